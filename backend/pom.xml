@@ -65,6 +65,7 @@
         <configuration>
           <protoSourceRoot>${project.basedir}/src/main/protobuf</protoSourceRoot>
           <attachProtoSources>false</attachProtoSources>
+          <checkStaleness>true</checkStaleness>
           <protocArtifact>com.google.protobuf:protoc:${protobuf.version}:exe:${os.detected.classifier}</protocArtifact>
         </configuration>
         <executions>
