@@ -43,9 +43,12 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- Most tests are over before optimised code would pay. Where allocation is tested, it is empty. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
-    <!-- Tags of tests: "slow" takes more than some seconds, "soak" more than a minute. -->
+    <!-- Most tests are over before optimised code would pay. Tests of the packaged jars verify the bytecode. -->
+    <test.jvm>-XX:+UnlockDiagnosticVMOptions -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:-BytecodeVerificationRemote</test.jvm>
+    <!-- Each JVM has to warm up, so only modules with many tests have more than one. -->
+    <test.forks>1</test.forks>
+    <!-- Tags of tests: see CONTRIBUTING.md. -->
+    <test.soak>false</test.soak>
     <test.groups/>
     <test.excludedGroups>soak</test.excludedGroups>
     <!-- Makes every jar reproducible: entries carry this time, not the clock's. -->
@@ -258,18 +261,24 @@
             <release>${maven.compiler.release}</release>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
-            <!-- In Maven's JVM, where javac and Error Prone warm up once; .mvn/jvm.config opens javac to Error Prone. -->
+            <!-- Loads Error Prone once, into Maven's JVM (see .mvn/jvm.config). As a plugin of javac it would be loaded and
+                 warmed up again for each of 40 compilations. -->
+            <compilerId>javac-with-errorprone</compilerId>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-options</arg>
               <arg>${javac.onWarnings}</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.*</arg>
+              <arg>-XepDisableWarningsInGeneratedCode</arg>
+              <arg>-XepExcludedPaths:.*/target/generated-.*</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-            </annotationProcessorPaths>
+            <proc>none</proc>
           </configuration>
+          <dependencies>
+            <!-- The last one that Maven 3.8 can load. -->
+            <dependency><groupId>org.codehaus.plexus</groupId><artifactId>plexus-compiler-javac-errorprone</artifactId><version>2.15.0</version></dependency>
+            <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></dependency>
+          </dependencies>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
@@ -278,11 +287,11 @@
             <argLine>${test.jvm}</argLine>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
-            <!-- Tests with real processes wait more than they compute. -->
-            <forkCount>2</forkCount>
+            <forkCount>${test.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
+              <test.soak>${test.soak}</test.soak>
               <!-- A backend that closes waits a second for connections that clients keep; Java's would keep theirs. -->
               <jdk.httpclient.keepalive.timeout>0</jdk.httpclient.keepalive.timeout>
               <!-- Java 25 would end those of HTTP/2 by it too, between two requests. Java 17 keeps them. -->
@@ -297,11 +306,11 @@
             <argLine>${test.jvm}</argLine>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
-            <!-- Tests with real processes wait more than they compute. -->
-            <forkCount>2</forkCount>
+            <forkCount>${test.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
+              <test.soak>${test.soak}</test.soak>
               <!-- A backend that closes waits a second for connections that clients keep; Java's would keep theirs. -->
               <jdk.httpclient.keepalive.timeout>0</jdk.httpclient.keepalive.timeout>
               <!-- Java 25 would end those of HTTP/2 by it too, between two requests. Java 17 keeps them. -->
@@ -376,7 +385,8 @@
       <!-- Only the long tests: meshes of processes that run, fail and recover for minutes. -->
       <id>soak</id>
       <properties>
-        <test.groups>soak</test.groups>
+        <test.soak>true</test.soak>
+        <test.groups>soak,rounds</test.groups>
         <test.excludedGroups/>
       </properties>
     </profile>

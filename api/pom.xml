@@ -12,7 +12,6 @@
   <description>The typed span API on the OpenTelemetry API.</description>
 
   <properties>
-    <test.jvm/>
   </properties>
 
   <dependencies>

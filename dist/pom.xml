@@ -35,7 +35,6 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <forkCount>1</forkCount>
           <systemPropertyVariables>
             <meshspan.version>${project.version}</meshspan.version>
             <!-- as -DaltDeploymentRepository=ID::ADDRESS says, which "deploy" takes -->

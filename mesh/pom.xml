@@ -12,6 +12,7 @@
   <description>The reference mesh: real nodes on real libraries.</description>
 
   <properties>
+    <test.forks>3</test.forks>
     <maven.deploy.skip>true</maven.deploy.skip>
     <endive.version>1.2.0</endive.version>
     <!-- newer plugins are not published -->

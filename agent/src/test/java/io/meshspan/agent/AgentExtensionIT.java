@@ -1,5 +1,6 @@
 package io.meshspan.agent;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -58,15 +59,16 @@ final class AgentExtensionIT {
     backend.close();
   }
 
-  /** The oldest and newest supported versions. */
+  /** The newest supported version, and in a soak run also the oldest. */
   static Stream<Path> agents() throws IOException {
     try (Stream<Path> files = Files.list(AGENTS)) {
-      return files.toList().stream();
+      return files.sorted(Comparator.reverseOrder()).limit(Boolean.getBoolean("test.soak") ? 2 : 1).toList().stream();
     }
   }
 
   @ParameterizedTest
   @MethodSource("agents")
+  @Tag("rounds")
   void tracesARequestFromHttpToTheRaftLog(Path agent) throws Exception {
     Process application = startPrices(agent, Map.of("MESHSPAN_REDACT", "user_agent.original"));
     int port = port(application);
@@ -88,6 +90,7 @@ final class AgentExtensionIT {
 
   @ParameterizedTest
   @MethodSource("agents")
+  @Tag("rounds")
   void tracesMembershipOfAPekkoCluster(Path agent) throws Exception {
     Process application = start(agent, OrderCluster.class, List.of(), Map.of());
     assertThat(firstLine(application)).isEqualTo("started");
@@ -113,7 +116,7 @@ final class AgentExtensionIT {
 
   @Test
   void theAgentCanUseMeshspansEngine() throws Exception {
-    Path newest = agents().max(Comparator.naturalOrder()).orElseThrow();
+    Path newest = agents().findFirst().orElseThrow();
     Process application = startPrices(newest, Map.of("MESHSPAN_SPAN_ENGINE", "meshspan"));
     int port = port(application);
     assertThat(get("http://127.0.0.1:" + port + "/prices")).isEqualTo("6 EUR");
@@ -143,7 +146,7 @@ final class AgentExtensionIT {
       throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-XX:TieredStopAtLevel=1"); // it only lives for seconds
+    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")); // it only lives for seconds
     command.add("-javaagent:" + agent);
     command.add("-Dotel.javaagent.extensions=" + EXTENSION);
     command.addAll(List.of("-cp", classPathOfTheApplication(), application.getName()));

@@ -26,9 +26,9 @@ public final class FreePorts {
 
   /**
    * Has a byte for each port, locked by the JVM that uses it; the system releases the locks of a
-   * killed one. All JVMs that test a module share a working directory.
+   * killed one.
    */
-  private static final FileChannel LEDGER = open();
+  private static final FileChannel LEDGER = LockFiles.open("test-ports.lock");
 
   private static final Set<FileLock> MINE = ConcurrentHashMap.newKeySet();
 
@@ -79,15 +79,6 @@ public final class FreePorts {
       return probe.isBound();
     } catch (IOException e) { // used by another program
       return false;
-    }
-  }
-
-  private static FileChannel open() {
-    Path place = Path.of("target", "test-ports.lock");
-    try {
-      return FileChannel.open(place, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

@@ -1,5 +1,7 @@
 package io.meshspan.api;
 
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -7,19 +9,26 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Serializes test classes that start a mesh of processes, across JVMs: a starting mesh needs all of
+ * Serializes tests or test classes that start a mesh of processes, across JVMs: a starting mesh needs all of
  * a small machine, and has time limits.
  */
-public final class OneMeshAtATime implements BeforeAllCallback {
-  /** In the module's directory, the working directory of all JVMs that test it. */
-  private static final Path PLACE = Path.of("target", "test-mesh.lock");
+public final class OneMeshAtATime implements BeforeAllCallback, BeforeEachCallback {
+  @Override
+  public void beforeAll(ExtensionContext context) throws IOException {
+    lock(context);
+  }
 
   @Override
-  public void beforeAll(ExtensionContext context) throws Exception {
-    FileChannel turn = FileChannel.open(PLACE, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    turn.lock(); // released with the channel, and by the system if this JVM is killed
-    context
-        .getStore(ExtensionContext.Namespace.create(OneMeshAtATime.class))
-        .put(PLACE, turn); // closes the channel, too
+  public void beforeEach(ExtensionContext context) throws IOException {
+    lock(context);
+  }
+
+  private static void lock(ExtensionContext context) throws IOException {
+    ExtensionContext.Store store = context.getStore(ExtensionContext.Namespace.create(OneMeshAtATime.class));
+    if (store.get("lock") == null) { // the test's class may have it
+      FileChannel file = LockFiles.open("test-mesh.lock");
+      file.lock(); // released with the channel, and by the system if this JVM is killed
+      store.put("lock", file); // closes the channel with the context
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.meshspan.backend;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonFactory;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Traces of 50,000 spans and searches of many megabytes, from a backend with a small heap. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("soak")
 final class LargeResponsesTest {
   private static final int HEAP_MEGABYTES = Integer.getInteger("answers.heap", 128);
   private static final int AT_ONCE = 4;

@@ -1,5 +1,6 @@
 package io.meshspan.cli;
 
+import org.junit.jupiter.api.Tag;
 import static io.meshspan.cli.Manifests.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -37,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the containers of {@code deploy/kubernetes} as processes, with their arguments and probes
  * but other folders and ports.
  */
-@ExtendWith(OneMeshAtATime.class)
 final class KubernetesIT {
   private static final Map<String, String> POD =
       Map.of("metadata.name", "node-1", "metadata.namespace", "tracing", "spec.nodeName", "worker");
@@ -70,6 +70,8 @@ final class KubernetesIT {
 
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "Elsewhere loopback is 127.0.0.1 alone.")
+  @Tag("soak")
+  @ExtendWith(OneMeshAtATime.class)
   void joinedNodesReportTheirPod() throws Exception {
     startBackend();
     JsonNode identity = Manifests.pod("mesh").path("initContainers").path(0);

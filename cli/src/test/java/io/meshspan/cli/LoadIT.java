@@ -1,5 +1,9 @@
 package io.meshspan.cli;
 
+import org.junit.jupiter.api.Tag;
+import io.meshspan.backend.Ports;
+import io.meshspan.backend.BackendConfig;
+import io.meshspan.backend.Backend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -31,13 +35,11 @@ final class LoadIT {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final int offset = MeshspanProcess.freePortOffset();
-  private MeshspanProcess up;
+  private final Backend up = backend(offset);
   @TempDir Path folder;
 
-  @BeforeAll
-  void start() {
-    up = MeshspanProcess.start("up", "--port-offset", "" + offset);
-    up.awaitOut("Press Ctrl-C to stop");
+  private static Backend backend(int offset) {
+ return Backend.start(BackendConfig.on(Ports.withOffset(offset)));
   }
 
   @AfterAll
@@ -50,7 +52,7 @@ final class LoadIT {
   void reportsWhatTheBackendReceived(String protocol) throws Exception {
     long before = status().path("spansReceived").longValue();
     Path file = folder.resolve(protocol + ".json");
-    try (MeshspanProcess load = load(protocol, "--rate", "500", "--for", "3s", report(file))) {
+    try (MeshspanProcess load = MeshspanProcess.start(load(protocol, "--rate", "500", "--for", "3s", report(file)))) {
       assertThat(load.awaitEnd()).as(load.out() + load.err()).isZero();
       assertThat(load.err()).isEmpty();
       assertThat(load.out()).contains("Done after ").contains("exported").contains("µs");
@@ -88,7 +90,7 @@ final class LoadIT {
   void reportsAllSpansWhenInterrupted() throws Exception {
     long before = status().path("spansReceived").longValue();
     Path file = folder.resolve("early.json");
-    try (MeshspanProcess load = load("grpc", "--rate", "200", "--for", "1h", report(file))) {
+    try (MeshspanProcess load = MeshspanProcess.start(load("grpc", "--rate", "200", "--for", "1h", report(file)))) {
       load.awaitOut("Press Ctrl-C to stop");
       await()
           .atMost(MeshspanProcess.PATIENCE)
@@ -106,6 +108,7 @@ final class LoadIT {
   }
 
   @Test
+  @Tag("soak")
   void reportsDroppedSpansWithTheReason() throws Exception {
     int other = MeshspanProcess.freePortOffset();
     Path file = folder.resolve("dropped.json");
@@ -129,6 +132,7 @@ final class LoadIT {
   }
 
   @Test
+  @Tag("soak")
   void sendsSpooledSpansLater() throws Exception {
     int other = MeshspanProcess.freePortOffset();
     String[] command = {
@@ -160,34 +164,31 @@ final class LoadIT {
     assertThat(first.path("created").longValue())
         .isEqualTo(first.path("exported").longValue() + first.path("spooled").longValue());
 
-    try (MeshspanProcess again = MeshspanProcess.start("up", "--port-offset", "" + other)) {
-      again.awaitOut("Press Ctrl-C to stop");
-      try (MeshspanProcess load = MeshspanProcess.start(command)) {
-        assertThat(load.awaitEnd()).as(load.err()).isZero();
+    Backend again = backend(other);
+    try (again) {
+CommandOutput load = CommandOutput.of(command);
+        assertThat(load.exitCode()).as(load.err()).isZero();
         JsonNode second = JSON.readTree(load.out());
         assertThat(second.path("found")).isEqualTo(first.path("spooled"));
         assertThat(second.path("exported").longValue())
             .isEqualTo(second.path("created").longValue() + second.path("found").longValue());
-      }
     }
   }
 
   @Test
   void suggestsASimilarFamily() throws Exception {
-    try (MeshspanProcess load = load("grpc", "--families", "raft,legder")) {
-      assertThat(load.awaitEnd()).isEqualTo(2);
+    CommandOutput load = CommandOutput.of(load("grpc", "--families", "raft,legder"));
+      assertThat(load.exitCode()).isEqualTo(2);
       assertThat(load.err())
           .contains("unknown family \"legder\"; did you mean ledger?")
           .contains("mape_k, mesh, spiffe");
-    }
   }
 
   @Test
   void sendsASingleFamily() throws Exception {
     Map<String, Long> before = spansByFamily();
-    try (MeshspanProcess load = load("grpc", "--for", "1s", "--families", "ebpf")) {
-      assertThat(load.awaitEnd()).isZero();
-    }
+    CommandOutput load = CommandOutput.of(load("grpc", "--for", "1s", "--families", "ebpf"));
+      assertThat(load.exitCode()).isZero();
     Map<String, Long> after = spansByFamily();
 
     assertThat(after.get("ebpf")).isGreaterThan(before.getOrDefault("ebpf", 0L));
@@ -206,13 +207,13 @@ final class LoadIT {
     return counts;
   }
 
-  private MeshspanProcess load(String protocol, String... options) {
+  private String[] load(String protocol, String... options) {
     int port = (protocol.equals("grpc") ? 4_317 : 4_318) + offset;
     List<String> command =
         new ArrayList<>(
             List.of("load", "--protocol", protocol, "--endpoint", "http://127.0.0.1:" + port));
     command.addAll(List.of(options));
-    return MeshspanProcess.start(command.toArray(String[]::new));
+    return command.toArray(String[]::new);
   }
 
   private static String report(Path file) {

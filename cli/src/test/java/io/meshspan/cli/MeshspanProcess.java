@@ -60,6 +60,7 @@ public final class MeshspanProcess implements AutoCloseable {
     if (Runtime.version().feature() >= 24) { // like the launcher
       command.add("--sun-misc-unsafe-memory-access=allow");
     }
+    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")); // it lives for seconds
     command.addAll(options);
     command.addAll(List.of("-jar", jar.toString()));
     command.addAll(List.of(arguments));

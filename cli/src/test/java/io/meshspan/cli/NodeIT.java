@@ -1,5 +1,6 @@
 package io.meshspan.cli;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -22,7 +23,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a mesh with one process per node, as docs/demo.md describes. */
-@ExtendWith(OneMeshAtATime.class)
 final class NodeIT {
   private static final Path PAGE = MeshspanProcess.REPOSITORY.resolve("docs/demo.md");
   private static final String SECTION = "\n## Nodes\n";
@@ -40,6 +40,8 @@ final class NodeIT {
   }
 
   @Test
+  @Tag("soak")
+  @ExtendWith(OneMeshAtATime.class)
   void runsTheCommandsOfTheDocumentation() throws Exception {
     writeFilesOfNodes();
     for (String command : block("sh").lines().toList()) {

@@ -195,11 +195,10 @@ final class TransferIT {
     to.close();
   }
 
-  private static String run(int exit, String... command) throws Exception {
-    try (MeshspanProcess process = MeshspanProcess.start(command)) {
-      assertThat(process.awaitEnd()).as(process.out() + process.err()).isEqualTo(exit);
-      return process.out() + "\n" + process.err();
-    }
+  private static String run(int exit, String... command) {
+    CommandOutput output = CommandOutput.of(command);
+    assertThat(output.exitCode()).as(output.text()).isEqualTo(exit);
+    return output.text();
   }
 
   private Path exported(Backend backend, String name, String... more) throws Exception {
@@ -263,7 +262,11 @@ final class TransferIT {
   @Test
   void writesParquet() throws Exception {
     send(from, EVERYTHING);
-    Path out = exported(from, "out.parquet", "--trace", TRACE, "--format", "parquet");
+    Path out = folder.resolve("out.parquet");
+    // By the packaged jar, which has only parts of Parquet's libraries.
+    try (MeshspanProcess export = MeshspanProcess.start("export", "--endpoint=" + page(from), "--trace=" + TRACE, "--format=parquet", out.toString())) {
+      assertThat(export.awaitEnd()).as(export.err()).isZero();
+    }
     assertThat(ParquetSpans.read(out)).singleElement().hasToString(IN_PARQUET);
   }
 
@@ -346,8 +349,8 @@ final class TransferIT {
       for (int i = 2; i <= spans; i++) {
         out.write(
             ","
-                + span.replaceAll(
-                    "\"0{31}1\",\"spanId\":\"0{15}1\"",
+                + span.replace(
+"\"%032x\",\"spanId\":\"%016x\"".formatted(1, 1),
                     "\"%032x\",\"spanId\":\"%016x\"".formatted(i, i)));
       }
       out.write("]}]}]}");
@@ -401,7 +404,7 @@ final class TransferIT {
     String nobody = otlp(from);
     from.close();
     assertThat(run(1, "import", "--endpoint", nobody, file.toString()))
-        .contains("no response from " + nobody + ": start a backend (java -jar ");
+        .contains("no response from " + nobody + ": start a backend (");
     assertThat(run(1, "export", "--endpoint", nobody, "-")).contains("no response from " + nobody);
     assertThat(run(1, "import", "--endpoint", page(to), file.toString()))
         .contains("does not accept OTLP (status 404)");

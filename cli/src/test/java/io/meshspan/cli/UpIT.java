@@ -1,5 +1,6 @@
 package io.meshspan.cli;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.api.FilePermissions;
@@ -61,6 +62,7 @@ final class UpIT {
   }
 
   @Test
+  @Tag("soak")
   void reportsDurabilityAndKeepsSpans() throws Exception {
     String data = folder.resolve("spans").toString();
     int offset = MeshspanProcess.freePortOffset();
@@ -103,15 +105,13 @@ final class UpIT {
         MeshspanProcess.start("up", "--data", data, "--port-offset", "" + first)) {
       up.awaitOut("Press Ctrl-C to stop");
       int second = MeshspanProcess.freePortOffset();
-      try (MeshspanProcess other =
-          MeshspanProcess.start("up", "--data", data, "--port-offset", "" + second)) {
-        assertThat(other.awaitEnd()).isEqualTo(1);
+CommandOutput other = CommandOutput.of("up", "--data", data, "--port-offset", "" + second);
+        assertThat(other.exitCode()).isEqualTo(1);
         assertThat(other.err().lines())
             .singleElement()
             .asString()
             .contains(data)
             .contains("is in use by process " + up.process().pid());
-      }
     }
   }
 
@@ -191,10 +191,9 @@ final class UpIT {
       assertThat(version.out()).matches("(?s).*\\d+\\.\\d+\\.\\d+.*");
     }
     for (String command : new String[] {"up", "demo", "load", "export", "import"}) {
-      try (MeshspanProcess help = MeshspanProcess.start(command, "--help")) {
-        assertThat(help.awaitEnd()).isZero();
+CommandOutput help = CommandOutput.of(command, "--help");
+        assertThat(help.exitCode()).isZero();
         assertThat(help.out()).contains("Examples:").contains("meshspan " + command);
-      }
     }
   }
 

@@ -105,17 +105,9 @@ final class UserErrorsTest {
 
   /** Runs a command that must fail, and returns the line that it prints. */
   private static String errorOf(String... arguments) {
-    ByteArrayOutputStream printed = new ByteArrayOutputStream();
-    PrintStream err = System.err;
-    System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
-    int exitCode;
-    try {
-      exitCode = MeshspanCli.run(arguments);
-    } finally {
-      System.setErr(err);
-    }
-    String message = printed.toString(StandardCharsets.UTF_8);
-    assertThat(exitCode).as("exit code").isIn(1, 2);
+    CommandOutput output = CommandOutput.of(arguments);
+    String message = output.err();
+    assertThat(output.exitCode()).as("exit code").isIn(1, 2);
     assertThat(message.lines()).as(message).hasSize(1);
     assertThat(message).startsWith("meshspan").doesNotContain("Exception");
     return message;

@@ -1,5 +1,6 @@
 package io.meshspan.mesh;
 
+import com.tngtech.archunit.core.importer.Location;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
@@ -18,9 +19,17 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 
-@AnalyzeClasses(packagesOf = MeshNode.class, importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packagesOf = MeshNode.class, importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.HandWritten.class})
 @Tag("slow")
 class ArchitectureTest {
+  /** Leaves out the EVM's compiled WebAssembly, which takes a minute to analyse. */
+  static final class HandWritten implements ImportOption {
+    @Override
+    public boolean includes(Location location) {
+      return !location.contains("/RevmModule");
+    }
+  }
+
   @ArchTest
   static final ArchRule noCycles =
       slices().matching("io.meshspan.mesh.(*)..").should().beFreeOfCycles();

@@ -54,6 +54,7 @@ final class Application {
   static Process start(End end, Map<String, String> environment, Path errors) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.addAll(List.of(Application.class.getName(), end.name()));
     ProcessBuilder builder = new ProcessBuilder(command).redirectError(errors.toFile());

@@ -1,5 +1,6 @@
 package io.meshspan.sdk;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests that malfunctioning backends do not slow down the application. {@code bench/run trouble}
  * shows the percentiles.
  */
+@Tag("slow")
 final class TroubledBackendTest {
   private static final int OPERATIONS = Integer.getInteger("trouble.operations", 20_000);
 

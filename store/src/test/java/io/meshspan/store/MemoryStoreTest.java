@@ -17,6 +17,7 @@ final class MemoryStoreTest extends SpanStoreContract {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Tag("rounds")
   void matchesTheNaiveModelWhileItDropsTraces(long seed) {
     StoreLimits narrow = new StoreLimits(40, 9, 1L << 30);
     try (SpanStore store = open(narrow);

@@ -1,5 +1,6 @@
 package io.meshspan.store;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.store.AppendOutcome.Refused;
@@ -28,10 +29,10 @@ public abstract class SpanStoreContract {
   /** An empty store with these limits. */
   protected abstract SpanStore open(StoreLimits limits);
 
-  /** Twenty fixed histories and one that is new in each run; the test's name shows its seed. */
+  /** Fixed histories, twenty in a soak run, and that of -Dtest.seed; test names show the seed. */
   public static List<Long> seeds() {
     List<Long> seeds = new ArrayList<>();
-    for (long seed = 1; seed <= 20; seed++) {
+    for (long seed = 1; seed <= (Boolean.getBoolean("test.soak") ? 20 : 1); seed++) {
       seeds.add(seed);
     }
     seeds.add(Long.getLong("test.seed", 20_261_127L));
@@ -40,6 +41,7 @@ public abstract class SpanStoreContract {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Tag("rounds")
   void matchesTheNaiveModel(long seed) {
     GeneratedHistory history = new GeneratedHistory(seed);
     try (SpanStore store = open(NARROW_TRACES);

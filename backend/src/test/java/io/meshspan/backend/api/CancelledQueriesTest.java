@@ -1,5 +1,6 @@
 package io.meshspan.backend.api;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -55,6 +56,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Queries whose client disconnects, with a store that waits before each trace. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 final class CancelledQueriesTest {
   private static final Instant NOW = Instant.parse("2026-01-31T12:00:00Z");
   private static final int SPANS = 40_000;

@@ -1,5 +1,6 @@
 package io.meshspan.backend.api;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A backend that allows one large response at a time. */
+@Tag("slow")
 final class MemoryLimitTest {
   private static final Duration PATIENCE = Duration.ofSeconds(2);
   private static final int SPANS = 50_000;

@@ -95,6 +95,11 @@ final class Chromium implements AutoCloseable {
             "--disable-background-networking",
             "--disable-component-update",
             "--disable-sync",
+            "--disable-extensions",
+            // One renderer for all pages: starting a process for each takes most of a test's time.
+            "--disable-site-isolation-trials",
+            "--renderer-process-limit=1",
+            "--disable-features=BackForwardCache,RenderDocument,SpareRendererForSitePerProcess",
             "--hide-scrollbars",
             "--force-device-scale-factor=1",
             "--user-data-dir=" + profile);

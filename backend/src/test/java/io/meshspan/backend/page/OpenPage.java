@@ -66,7 +66,8 @@ final class OpenPage implements TestInstancePreConstructCallback, ParameterResol
   }
 
   private static ExtensionContext.Store shared(ExtensionContext context) {
-    return context.getRoot().getStore(OURS);
+    // Surefire runs each class with a root context of its own.
+    return context.getStore(ExtensionContext.StoreScope.LAUNCHER_SESSION, OURS);
   }
 
   private static PageUnderTest page(ExtensionContext.Store shared) {

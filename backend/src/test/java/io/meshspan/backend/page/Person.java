@@ -57,8 +57,9 @@ final class Person {
   }
 
   void opens(String path) {
-    // A page before, so that what is seen next is surely the new one.
-    driver.get("about:blank");
+    if (path.contains("#")) { // the browser would only scroll a page that is open
+      driver.get("about:blank");
+    }
     driver.get(address.apply(path));
   }
 

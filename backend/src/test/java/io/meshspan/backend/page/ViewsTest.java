@@ -1,5 +1,6 @@
 package io.meshspan.backend.page;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * The table of views: navigation, titles, modules on demand, and the time range that views share.
  */
 @ExtendWith(OpenPage.class)
+@Tag("slow")
 class ViewsTest {
   private final Person person;
   private final Chromium chromium;

@@ -1,5 +1,6 @@
 package io.meshspan.cli.demo;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -73,6 +74,7 @@ final class DemoIT {
   }
 
   @Test
+  @Tag("soak")
   void killedDemoLeavesNoProcesses() throws Exception {
     try (MeshspanProcess demo = demo()) {
       await()
@@ -89,6 +91,7 @@ final class DemoIT {
   }
 
   @Test
+  @Tag("soak")
   void endsAfterItsTime() throws Exception {
     try (MeshspanProcess demo =
         MeshspanProcess.startIn(

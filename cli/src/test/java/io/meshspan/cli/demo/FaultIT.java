@@ -1,5 +1,7 @@
 package io.meshspan.cli.demo;
 
+import org.junit.jupiter.api.Tag;
+import io.meshspan.cli.CommandOutput;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -24,7 +26,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Injected faults are visible in the traces, and end in time. */
-@ExtendWith(OneMeshAtATime.class)
 final class FaultIT {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration SEEN_WITHIN = Duration.ofSeconds(60);
@@ -40,6 +41,8 @@ final class FaultIT {
       value = OS.WINDOWS,
       disabledReason =
           "Windows does not show the arguments of processes, by which nodes are found.")
+  @Tag("soak")
+  @ExtendWith(OneMeshAtATime.class)
   void showsEachFaultAndRecovers() throws Exception {
     Path timetable =
         Files.writeString(
@@ -106,8 +109,7 @@ final class FaultIT {
     assertThat(MeshspanProcess.processesBelow(folder)).isEmpty();
   }
 
-  private void anotherNodeLeadsWhenTheLeaderIsKilled(MeshspanProcess demo)
-      throws InterruptedException {
+  private void anotherNodeLeadsWhenTheLeaderIsKilled(MeshspanProcess demo) {
     Matcher killed = KILLED.matcher(fault("start", "kill", "leader", "--for", "60s"));
     assertThat(killed.find()).isTrue();
     await()
@@ -130,22 +132,18 @@ final class FaultIT {
     assertThat(fault()).contains("missing command: list, start or stop");
     Path timetable =
         Files.writeString(folder.resolve("t"), "30s pause node-1\n\nnow kill node-1\n");
-    try (MeshspanProcess demo = MeshspanProcess.start("demo", "--faults", timetable.toString())) {
-      assertThat(demo.awaitEnd()).isNotZero();
+    CommandOutput demo = CommandOutput.of("demo", "--faults", timetable.toString());
+      assertThat(demo.exitCode()).isNotZero();
       assertThat(demo.err()).contains(timetable + " line 3").contains("not a time like 90s");
-    }
   }
 
-  private String fault(String... arguments) throws InterruptedException {
+  private String fault(String... arguments) {
     List<String> all = new ArrayList<>(List.of("fault"));
     all.addAll(List.of(arguments));
     if (arguments.length > 0) {
       all.addAll(List.of("--port-offset", "" + offset));
     }
-    try (MeshspanProcess fault = MeshspanProcess.start(all.toArray(String[]::new))) {
-      fault.awaitEnd();
-      return fault.out() + fault.err();
-    }
+    return CommandOutput.of(all.toArray(String[]::new)).text();
   }
 
   private static String lastLine(MeshspanProcess demo) {

@@ -289,6 +289,7 @@ class ReplicatedSettingsTest {
   }
 
   @Test
+  @Tag("soak")
   void writesWorkAgainAfterALongTimeWithoutALeader() throws Exception {
     NodeId one = NODES.get(0);
     running.get(one).write("before", "1").get(60, TimeUnit.SECONDS);

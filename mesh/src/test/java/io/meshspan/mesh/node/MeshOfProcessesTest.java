@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three real processes, a real backend, real OTLP, and kill -9. */
 @ExtendWith(OneMeshAtATime.class)
-@Tag("slow")
+@Tag("soak")
 class MeshOfProcessesTest {
   private static final int NODES = 3;
   private static final Duration ELECTION_WITHIN = Duration.ofSeconds(10);

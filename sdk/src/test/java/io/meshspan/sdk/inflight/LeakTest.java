@@ -1,5 +1,6 @@
 package io.meshspan.sdk.inflight;
 
+import org.junit.jupiter.api.Tag;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs in a process of its own, since scopes are not watched if the context was used before the
  * start.
  */
+@Tag("slow")
 final class LeakTest {
   @TempDir private Path directory;
 
@@ -31,6 +33,8 @@ final class LeakTest {
       ProcessBuilder shop =
           new ProcessBuilder(
                   Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+"-XX:TieredStopAtLevel=1",
+"-XX:+UseSerialGC",
                   "-Dmeshspan.span.engine=" + engine,
                   "-cp",
                   System.getProperty("java.class.path"),

@@ -1,5 +1,6 @@
 package io.meshspan.sdk.spool;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes that are killed, or share a directory. */
+@Tag("slow")
 final class SpoolProcessesTest {
   private static final int ROUNDS = 10;
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Spans that try to break columns: each comes back as it went, and is found by what it says. */
 @Tag("slow")
+@Tag("rounds")
 final class HostileSpansOnDiskTest {
   private static final StoreLimits LIMITS = new StoreLimits(100_000, 1_000, 1L << 40);
 
@@ -35,7 +36,7 @@ final class HostileSpansOnDiskTest {
 
   static List<Long> seeds() {
     return LongStream.concat(
-            LongStream.rangeClosed(1, 12), LongStream.of(Long.getLong("test.seed", 20_261_127L)))
+            LongStream.rangeClosed(1, Boolean.getBoolean("test.soak") ? 12 : 2), LongStream.of(Long.getLong("test.seed", 20_261_127L)))
         .boxed()
         .toList();
   }

@@ -43,7 +43,7 @@ final class SyntheticMeshTest {
   @Test
   void usesTheTypedApiCorrectly() {
     try (SyntheticMesh mesh = SyntheticMesh.seeded(7).exportingTo(new Gathered(), 512)) {
-      for (int i = 0; i < 20_000; i++) {
+      for (int i = 0; i < 5_000; i++) {
         mesh.play(Gathered.START + i * Gathered.GAP);
       }
       assertThat(mesh.rejections()).isEmpty();

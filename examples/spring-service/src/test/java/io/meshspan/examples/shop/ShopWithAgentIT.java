@@ -1,5 +1,8 @@
 package io.meshspan.examples.shop;
 
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.meshspan.api.OneMeshAtATime;
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
@@ -24,6 +27,8 @@ import org.springframework.web.client.RestClient;
 
 /** Tests the packaged shop with the Java agent instead of the starter, on Spring Boot 4 and 3.5. */
 @Timeout(300) // s
+@Tag("soak")
+@ExtendWith(OneMeshAtATime.class)
 class ShopWithAgentIT {
   private static final Path AGENT = Path.of("target", "agent", "opentelemetry-javaagent.jar");
   private static final Path EXTENSION =

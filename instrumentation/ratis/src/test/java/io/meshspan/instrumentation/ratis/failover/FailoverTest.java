@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests writes while leaders are killed. System properties set the number of writes and kills: few
  * in every build, 75 and 3 with {@code bench/run raft-failover}.
  */
-@Tag("slow")
+@Tag("soak")
 final class FailoverTest {
   @Test
   void killedLeadersLeaveNoOrphansOrMissingLinks(@TempDir Path directory) throws Exception {
