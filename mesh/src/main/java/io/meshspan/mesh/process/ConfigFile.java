@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,10 +20,13 @@ import picocli.CommandLine.ParameterException;
 
 /**
  * Values for options that the command line does not set. Each line is {@code name = value}, where
- * the name has no dashes; {@code #} starts a comment. Paths are relative to the file.
+ * the name has no dashes; {@code #} outside quotes starts a comment. Paths are relative to the
+ * file.
  */
 public final class ConfigFile implements IDefaultValueProvider {
   private static final String UNIX = "unix:";
+  private static final Pattern QUOTED_ENTRY =
+      Pattern.compile("([^#=]*=\\s*(?:\"[^\"]*\"|'[^']*'))\\s*(?:#.*)?");
 
   private final CommandSpec command;
   private final Path file;
@@ -45,11 +50,16 @@ public final class ConfigFile implements IDefaultValueProvider {
     options.remove("config");
     List<String> lines = lines();
     for (int i = 0; i < lines.size(); i++) {
-      String line = lines.get(i).replaceFirst("(^|\\s)#.*", "").strip();
+      String line = withoutComment(lines.get(i)).strip();
       if (!line.isEmpty()) {
         add(line, i + 1);
       }
     }
+  }
+
+  private static String withoutComment(String line) {
+    Matcher quoted = QUOTED_ENTRY.matcher(line);
+    return quoted.matches() ? quoted.group(1) : line.replaceFirst("(^|\\s)#.*", "");
   }
 
   private List<String> lines() {

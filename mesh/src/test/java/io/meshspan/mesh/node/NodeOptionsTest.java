@@ -170,6 +170,24 @@ class NodeOptionsTest {
     assertThat(options.data()).isEqualTo(folder.resolve("v1.0"));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          "mesh #2"                | mesh #2
+          'mesh #2' # the 'second' | mesh #2
+          "mesh"# a "comment"      | mesh
+          ann's # isn't quoted     | ann's
+          """)
+  void aCommentStartsOnlyOutsideQuotes(String value, String directory) throws IOException {
+    Path file = file("id = node-1\nnodes = 3\nidentity = unix:s\ndata = " + value);
+
+    assertThat(NodeOptions.parse(List.of("--config", file.toString())).data())
+        .isEqualTo(folder.resolve(directory));
+  }
+
   private Path file(String content) throws IOException {
     return Files.writeString(folder.resolve("node.conf"), content);
   }
