@@ -65,11 +65,14 @@ public final class TextFile {
 
   /**
    * Reads settings that a person typed or pasted: no-break spaces and their like become spaces, and
-   * zero-width ones are dropped. An empty file is a {@link NotTextException}.
+   * zero-width ones and a terminal's colour codes are dropped. An empty file is a {@link
+   * NotTextException}.
    */
   public static String readSettings(Path file) throws IOException {
     String text =
-        read(file).replaceAll("\\p{Zs}", " ").replaceAll("[\\x{200B}\\x{2060}\\x{FEFF}]", "");
+        read(file)
+            .replaceAll("\\p{Zs}", " ")
+            .replaceAll("[\\x{200B}\\x{2060}\\x{FEFF}]|\\e\\[[0-9;]*m", "");
     if (text.isBlank()) {
       throw new NotTextException("this file is empty; check that it was saved");
     }
@@ -143,18 +146,24 @@ public final class TextFile {
 
   /** Drops byte order marks at the start of a line, where joined files have them too. */
   private static final class StrictReader extends Reader {
+    // Marks invalid bytes, since an exception would lose the text before them. In decoded text,
+    // it only follows a high surrogate.
+    private static final char INVALID = Character.MIN_LOW_SURROGATE;
+
     private final Reader decoded;
     private final Charset charset;
     private long line = 1;
-    private boolean isAtLineStart = true;
-    private boolean isInvalid;
+    private char previous = '\n';
+    private String problem = "";
 
     StrictReader(InputStream in, Charset charset) {
-      // NUL, which no text has, marks invalid bytes: an exception would lose the text before them.
       this.decoded =
           new InputStreamReader(
               in,
-              charset.newDecoder().onMalformedInput(CodingErrorAction.REPLACE).replaceWith("\0"));
+              charset
+                  .newDecoder()
+                  .onMalformedInput(CodingErrorAction.REPLACE)
+                  .replaceWith(String.valueOf(INVALID)));
       this.charset = charset;
     }
 
@@ -162,9 +171,8 @@ public final class TextFile {
     public int read(char[] buffer, int offset, int length) throws IOException {
       int end = offset;
       while (end == offset && length > 0) {
-        if (isInvalid) {
-          throw new NotTextException(
-              "line " + line + " is not " + charset + " text; save the file as UTF-8");
+        if (!problem.isEmpty()) {
+          throw new NotTextException("line " + line + " " + problem);
         }
         int count;
         try {
@@ -175,13 +183,16 @@ public final class TextFile {
         if (count < 0) {
           return -1;
         }
-        for (int i = offset; i < offset + count && !isInvalid; i++) {
+        for (int i = offset; i < offset + count && problem.isEmpty(); i++) {
           char c = buffer[i];
-          isInvalid = c == 0;
-          if (!isInvalid && !(c == 0xFEFF && isAtLineStart)) {
+          if (c == 0) {
+            problem = "has a NUL character; remove it, or save the file as UTF-8";
+          } else if (c == INVALID && !Character.isHighSurrogate(previous)) {
+            problem = "is not " + charset + " text; save the file as UTF-8";
+          } else if (c != 0xFEFF || previous != '\n') {
             buffer[end++] = c;
-            isAtLineStart = c == '\n';
-            line += isAtLineStart ? 1 : 0;
+            previous = c;
+            line += c == '\n' ? 1 : 0;
           }
         }
       }

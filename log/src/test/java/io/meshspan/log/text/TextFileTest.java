@@ -69,6 +69,27 @@ final class TextFileTest {
     assertThat(TextFile.toUtf8(bytes)).isEqualTo(bytes);
   }
 
+  @Test
+  void aNulInValidTextIsNamed() {
+    assertThatThrownBy(() -> read((TEXT + "end\0").getBytes(UTF_8)))
+        .hasMessageStartingWith("line 2001 has a NUL character");
+  }
+
+  @Test
+  void everySupplementaryCharacterIsValid() throws IOException {
+    StringBuilder text = new StringBuilder("x");
+    for (int codePoint = 0x10000; codePoint <= Character.MAX_CODE_POINT; codePoint++) {
+      text.appendCodePoint(codePoint);
+    }
+    assertThat(read(text.toString().getBytes(UTF_8))).isEqualTo(text.toString());
+  }
+
+  @Test
+  void settingsFromATerminalLoseTheirColourCodes() throws IOException {
+    Path file = Files.writeString(folder.resolve("file"), "\033[1;32mnodes\033[m = [3m");
+    assertThat(TextFile.readSettings(file)).isEqualTo("nodes = [3m");
+  }
+
   private String read(byte[] bytes) throws IOException {
     return TextFile.read(Files.write(folder.resolve("file"), bytes));
   }
