@@ -242,7 +242,7 @@ final class TransferIT {
     assertThat(Files.readAllLines(out)).hasSize(1);
 
     assertThat(run(0, "import", "--endpoint", otlp(to), out.toString()))
-        .contains("1 span accepted by " + otlp(to));
+        .contains("1 span taken by " + otlp(to));
     assertThat(exported(to, "again.jsonl", "--trace", TRACE)).hasSameBinaryContentAs(out);
   }
 
@@ -297,7 +297,7 @@ final class TransferIT {
     try (MeshspanProcess process =
         MeshspanProcess.start(new ProcessBuilder(command).redirectInput(piped.toFile()))) {
       assertThat(process.awaitEnd()).isZero();
-      assertThat(process.out()).contains("6 spans accepted");
+      assertThat(process.out()).contains("6 spans taken");
     }
   }
 
@@ -332,7 +332,7 @@ final class TransferIT {
       }
     }
     assertThat(run(0, "import", "--endpoint", otlp(from), file.toString()))
-        .contains(all + " spans accepted");
+        .contains(all + " spans taken");
     assertThat(Files.readAllLines(exported(from, "again"))).hasSize(all).doesNotHaveDuplicates();
   }
 
@@ -366,7 +366,7 @@ final class TransferIT {
             file.toString());
     try (MeshspanProcess process = MeshspanProcess.start(new ProcessBuilder(command))) {
       assertThat(process.awaitEnd()).as(process.err()).isZero();
-      assertThat(process.out()).contains(spans + " spans accepted");
+      assertThat(process.out()).contains(spans + " spans taken");
     }
   }
 

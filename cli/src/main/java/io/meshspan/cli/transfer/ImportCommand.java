@@ -72,7 +72,8 @@ public final class ImportCommand implements Callable<Integer> {
     sender.flush();
     printProblems(report, sender.accepted());
     PrintWriter out = spec.commandLine().getOut();
-    out.printf("%s accepted by %s.%n", count(sender.accepted(), "span"), endpoint);
+    // Released wording: scripts have no other way to read the count.
+    out.printf("%s taken by %s.%n", count(sender.accepted(), "span"), endpoint);
     for (Finding each : report.findings(Kind.OTHER_SIGNAL)) {
       out.printf("%s with %s skipped.%n", count(each.count(), "document"), each.text());
     }

@@ -98,7 +98,7 @@ final class ImportCommandTest {
   void otherSignalsAreCountedAndAreNoFailure() throws IOException {
     String others = "{\"resourceMetrics\":[]}\n".repeat(2) + "{\"resource\":{},\"scopeLogs\":[]}\n";
     assertThat(run(0, LINE + others + LINE))
-        .contains("2 spans accepted", "2 documents with metrics skipped", "1 document with logs");
+        .contains("2 spans taken", "2 documents with metrics skipped", "1 document with logs");
   }
 
   @Test
@@ -112,13 +112,13 @@ final class ImportCommandTest {
         .contains(
             "1 span rejected: start time is missing; set startTimeUnixNano to nanoseconds since 1970 (FILE, line 2, ",
             "1 span rejected: span is larger than the limit; use fewer or shorter attributes and events (FILE, line 3, ",
-            "2 spans accepted");
+            "2 spans taken");
   }
 
   @Test
   void theStartOfATruncatedFileIsImported() throws IOException {
     assertThat(run(1, LINE + "{\"resourceSpans\":[{"))
-        .contains("FILE: line 2, column 20: the file ends within an object", "1 span accepted");
+        .contains("FILE: line 2, column 20: the file ends within an object", "1 span taken");
   }
 
   @Test
