@@ -4,9 +4,9 @@ import io.meshspan.mesh.bytes.Bytes;
 import io.meshspan.mesh.bytes.Digest;
 import io.meshspan.mesh.contract.ContractCall;
 import io.meshspan.mesh.contract.RevertedException;
-import io.meshspan.mesh.ledger.Block;
 import io.meshspan.mesh.ledger.BlockHeader;
 import io.meshspan.mesh.ledger.Ledger;
+import io.meshspan.mesh.ledger.LedgerBlock;
 import io.meshspan.mesh.ledger.Receipt;
 import io.meshspan.mesh.ledger.Transaction;
 import java.math.BigInteger;
@@ -42,11 +42,11 @@ final class Proposals {
     }
   }
 
-  void find(Block block, Map<Digest, Receipt> receipts) {
+  void find(LedgerBlock block, Map<Digest, Receipt> receipts) {
     find(block, block.header(), receipts);
   }
 
-  private void find(Block block, BlockHeader state, Map<Digest, Receipt> receipts) {
+  private void find(LedgerBlock block, BlockHeader state, Map<Digest, Receipt> receipts) {
     for (Transaction transaction : block.transactions()) {
       Receipt receipt = receipts.get(transaction.id());
       if (receipt == null || receipt.isCommitted()) {

@@ -6,7 +6,7 @@ import io.meshspan.api.Meshspan;
 import io.meshspan.api.dao.VoteChoice;
 import io.meshspan.instrumentation.pekko.PekkoTracingSetup;
 import io.meshspan.mesh.link.LinkQuality;
-import io.meshspan.mesh.topology.Link;
+import io.meshspan.mesh.topology.MeshLink;
 import io.meshspan.mesh.topology.NodeAddresses;
 import io.meshspan.mesh.topology.NodeId;
 import java.math.BigInteger;
@@ -142,7 +142,7 @@ public final class Gossip implements AutoCloseable {
   }
 
   /** The quality of all links that any node has measured. */
-  public Map<Link, LinkQuality> links() {
+  public Map<MeshLink, LinkQuality> links() {
     return replicator.links();
   }
 

@@ -1,7 +1,7 @@
 package io.meshspan.mesh.gossip;
 
 import io.meshspan.mesh.link.LinkQuality;
-import io.meshspan.mesh.topology.Link;
+import io.meshspan.mesh.topology.MeshLink;
 import io.meshspan.mesh.topology.NodeId;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ import org.apache.pekko.cluster.typed.Subscribe;
 
 /** The root actor: writes this node's part of the shared state, and holds the state of all. */
 final class GossipReplicator {
-  private volatile Map<Link, LinkQuality> links = Map.of();
+  private volatile Map<MeshLink, LinkQuality> links = Map.of();
   private volatile Set<NodeId> present = Set.of();
   private volatile List<VoteIntention> intentions = List.of();
 
@@ -151,7 +151,7 @@ final class GossipReplicator {
     present = Set.copyOf(nodes);
   }
 
-  Map<Link, LinkQuality> links() {
+  Map<MeshLink, LinkQuality> links() {
     return links;
   }
 

@@ -1,7 +1,7 @@
 package io.meshspan.mesh.gossip;
 
 import io.meshspan.mesh.link.LinkQuality;
-import io.meshspan.mesh.topology.Link;
+import io.meshspan.mesh.topology.MeshLink;
 import io.meshspan.mesh.topology.NodeId;
 import java.util.Collection;
 import java.util.Map;
@@ -48,11 +48,11 @@ record LinkReport(NodeId reporter, NodeId neighbour, LinkQuality quality) {
    * Combines the reports of both ends of each link. The worse value counts, since a message and its
    * reply use both directions.
    */
-  static Map<Link, LinkQuality> combine(Collection<LinkReport> reports) {
-    Map<Link, LinkQuality> links = new TreeMap<>();
+  static Map<MeshLink, LinkQuality> combine(Collection<LinkReport> reports) {
+    Map<MeshLink, LinkQuality> links = new TreeMap<>();
     for (LinkReport report : reports) {
       if (!report.reporter().equals(report.neighbour())) {
-        Link link = Link.between(report.reporter(), report.neighbour());
+        MeshLink link = MeshLink.between(report.reporter(), report.neighbour());
         links.merge(link, report.quality(), LinkReport::worse);
       }
     }

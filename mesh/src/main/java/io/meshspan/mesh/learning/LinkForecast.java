@@ -42,7 +42,7 @@ public final class LinkForecast {
   /** Later probes do not count for a forecast. */
   private static final long MAX_DELAY_MILLIS = 750;
 
-  private final Map<NodeId, Link> links = new TreeMap<>();
+  private final Map<NodeId, TrackedLink> links = new TreeMap<>();
   private final ExampleBuffer examples = new ExampleBuffer();
   private final ForecastErrors errors = new ForecastErrors();
   private final LongSupplier epochMillis;
@@ -52,7 +52,7 @@ public final class LinkForecast {
   private long spansAgainAt;
 
   /** A link, and its forecasts whose time has not come. */
-  private record Link(LinkHistory history, Deque<Forecast> open) {}
+  private record TrackedLink(LinkHistory history, Deque<Forecast> open) {}
 
   private record Forecast(long whenMillis, LinkState state, double millis) {}
 
@@ -69,7 +69,8 @@ public final class LinkForecast {
   public LinkForecast(
       Collection<NodeId> neighbours, Duration day, LongSupplier epochMillis, Meshspan meshspan) {
     neighbours.forEach(
-        neighbour -> links.put(neighbour, new Link(new LinkHistory(day), new ArrayDeque<>())));
+        neighbour ->
+            links.put(neighbour, new TrackedLink(new LinkHistory(day), new ArrayDeque<>())));
     this.epochMillis = epochMillis;
     this.meshspan = meshspan;
   }
@@ -80,7 +81,7 @@ public final class LinkForecast {
    * @param smoothed the link's quality, with this probe
    */
   public synchronized void addMeasurement(NodeId neighbour, double millis, LinkQuality smoothed) {
-    Link link = links.get(neighbour);
+    TrackedLink link = links.get(neighbour);
     if (link == null) {
       return;
     }
@@ -146,7 +147,7 @@ public final class LinkForecast {
   }
 
   private Optional<LinkState> state(NodeId neighbour) {
-    Link link = links.get(neighbour);
+    TrackedLink link = links.get(neighbour);
     return link == null
         ? Optional.empty()
         : link.history().stateFor(epochMillis.getAsLong() + AHEAD.toMillis());

@@ -51,7 +51,7 @@ public final class BlockCodec {
   }
 
   /** Encodes a block: its header, then its transactions. */
-  public static Bytes encode(Block block) {
+  public static Bytes encode(LedgerBlock block) {
     return new LedgerWriter()
         .bytes(encode(block.header()))
         .list(block.transactions(), (out, transaction) -> out.bytes(encode(transaction)))
@@ -63,11 +63,12 @@ public final class BlockCodec {
    *
    * @throws MalformedLedgerException if the bytes are not a block
    */
-  public static Block decodeBlock(Bytes bytes) throws MalformedLedgerException {
+  public static LedgerBlock decodeBlock(Bytes bytes) throws MalformedLedgerException {
     return LedgerReader.read(
         bytes,
         "block",
         in ->
-            new Block(decodeHeader(in.bytes()), in.list(each -> decodeTransaction(each.bytes()))));
+            new LedgerBlock(
+                decodeHeader(in.bytes()), in.list(each -> decodeTransaction(each.bytes()))));
   }
 }

@@ -10,5 +10,5 @@ interface BlockImporter {
    *
    * @throws InvalidBlockException if the block is invalid; the state does not change
    */
-  void importBlock(Block block) throws InvalidBlockException;
+  void importBlock(LedgerBlock block) throws InvalidBlockException;
 }

@@ -34,7 +34,7 @@ final class BlockMaker {
    * @param block empty if every transaction was rejected
    * @param receipts of all transactions, including rejected ones
    */
-  record Result(Optional<Block> block, Map<Digest, Receipt> receipts) {}
+  record Result(Optional<LedgerBlock> block, Map<Digest, Receipt> receipts) {}
 
   Result make(BlockCutter.Batch batch, Instant cutAt, Predicate<Digest> isInChain) {
     BlockHeader parent = replica.tip();
@@ -71,7 +71,7 @@ final class BlockMaker {
     }
     try (BlockCreationSpan span = blockSpan(context, began, traces)) {
       long gas = receipts.values().stream().mapToLong(Receipt::gasUsed).sum();
-      Block block = replica.append(included, context, batch.lastIndex(), gas, run.seal());
+      LedgerBlock block = replica.append(included, context, batch.lastIndex(), gas, run.seal());
       span.blockTransactions(included.size())
           .blockSize(BlockCodec.encode(block).size())
           .blockHash(block.hash().toString());

@@ -60,7 +60,7 @@ final class Chain implements AutoCloseable {
     positions.truncate(known);
     BlockHeader last = known == 0 ? first : block(known).header();
     long position = known == 0 ? 0 : after(positions.get(known - 1), block(known));
-    Optional<Block> next = readAt(position);
+    Optional<LedgerBlock> next = readAt(position);
     while (next.isPresent() && next.get().header().follows(last)) {
       positions.add(position);
       last = next.get().header();
@@ -69,7 +69,7 @@ final class Chain implements AutoCloseable {
     }
     blocks.truncate(position);
     for (long height = Math.max(1, height() - RECENT); height <= height(); height++) {
-      Optional<Block> block = readAt(positions.get(height - 1));
+      Optional<LedgerBlock> block = readAt(positions.get(height - 1));
       if (block.isEmpty()) {
         truncate(height - 1); // damaged; it is made again with later ones
         return;
@@ -83,7 +83,7 @@ final class Chain implements AutoCloseable {
   }
 
   /** Returns empty if there is no valid block. */
-  private Optional<Block> readAt(long position) throws IOException {
+  private Optional<LedgerBlock> readAt(long position) throws IOException {
     Optional<Bytes> record = blocks.read(position);
     try {
       return record.isEmpty()
@@ -94,11 +94,11 @@ final class Chain implements AutoCloseable {
     }
   }
 
-  private static long after(long position, Block block) {
+  private static long after(long position, LedgerBlock block) {
     return RecordFile.after(position, BlockCodec.encode(block));
   }
 
-  void append(Block block) {
+  void append(LedgerBlock block) {
     try {
       positions.add(blocks.append(BlockCodec.encode(block)));
       index(block);
@@ -107,7 +107,7 @@ final class Chain implements AutoCloseable {
     }
   }
 
-  private void index(Block block) {
+  private void index(LedgerBlock block) {
     block.transactions().forEach(transaction -> heights.put(transaction.id(), block.height()));
   }
 
@@ -132,7 +132,7 @@ final class Chain implements AutoCloseable {
   }
 
   /** Returns the block at a height from 1 on. */
-  Block block(long height) {
+  LedgerBlock block(long height) {
     try {
       return readAt(positions.get(height - 1))
           .orElseThrow(() -> new IOException("the block is damaged"));

@@ -40,7 +40,7 @@ public final class Ledger implements BlockImporter, AutoCloseable {
   private final BlockMaker maker;
   private final BlockCutter cutter = new BlockCutter();
   private final Map<Digest, CompletableFuture<Receipt>> receipts = new HashMap<>();
-  private final List<BiConsumer<Block, Map<Digest, Receipt>>> listeners =
+  private final List<BiConsumer<LedgerBlock, Map<Digest, Receipt>>> listeners =
       new CopyOnWriteArrayList<>();
   private final List<Entry> deferred = new ArrayList<>();
   private Chain chain;
@@ -154,8 +154,8 @@ public final class Ledger implements BlockImporter, AutoCloseable {
     }
   }
 
-  private void notifyListeners(Block block, Map<Digest, Receipt> itsReceipts) {
-    for (BiConsumer<Block, Map<Digest, Receipt>> listener : listeners) {
+  private void notifyListeners(LedgerBlock block, Map<Digest, Receipt> itsReceipts) {
+    for (BiConsumer<LedgerBlock, Map<Digest, Receipt>> listener : listeners) {
       try {
         listener.accept(block, itsReceipts);
       } catch (RuntimeException e) {
@@ -224,7 +224,7 @@ public final class Ledger implements BlockImporter, AutoCloseable {
   }
 
   @Override
-  public synchronized void importBlock(Block block) throws InvalidBlockException {
+  public synchronized void importBlock(LedgerBlock block) throws InvalidBlockException {
     if (following) {
       throw new IllegalStateException("a ledger that follows the log does not import blocks");
     }
@@ -248,19 +248,19 @@ public final class Ledger implements BlockImporter, AutoCloseable {
    * receipts. Listeners run in the order of the blocks, on the thread that made them, and must not
    * block.
    */
-  public void addListener(BiConsumer<Block, Map<Digest, Receipt>> listener) {
+  public void addListener(BiConsumer<LedgerBlock, Map<Digest, Receipt>> listener) {
     listeners.add(listener);
   }
 
   /** Returns the block at a height from 1 on, if the chain has it. */
-  public synchronized Optional<Block> block(long height) {
+  public synchronized Optional<LedgerBlock> block(long height) {
     return height < 1 || height > chain.height()
         ? Optional.empty()
         : Optional.of(chain.block(height));
   }
 
   /** Returns the block that contains a recent transaction. */
-  public synchronized Optional<Block> blockOf(Digest transactionId) {
+  public synchronized Optional<LedgerBlock> blockOf(Digest transactionId) {
     return chain.heightOf(transactionId).flatMap(this::block);
   }
 
@@ -273,7 +273,7 @@ public final class Ledger implements BlockImporter, AutoCloseable {
   synchronized Optional<Replica> replicaAt(long height) {
     Replica earlier = new Replica(replica.executor());
     if (height > 0) {
-      Optional<Block> block = block(height);
+      Optional<LedgerBlock> block = block(height);
       if (block.isEmpty() || !replica.executor().has(block.get().header().stateRoot())) {
         return Optional.empty();
       }

@@ -51,7 +51,7 @@ public final class LedgerClient {
     }
     long compared = catchUp(peer, earlier.get());
     BlockHeader theirs = earlier.get().tip();
-    Optional<Block> ours = ledger.block(theirs.height());
+    Optional<LedgerBlock> ours = ledger.block(theirs.height());
     if (ours.isPresent() && !ours.get().header().equals(theirs)) {
       throw new InvalidBlockException(
           "block " + theirs.height() + " of " + peer + " differs from this node's");
@@ -83,12 +83,12 @@ public final class LedgerClient {
         long next = importer.tip().height() + 1;
         Bytes request = new LedgerRequest.Blocks(next, to).encode();
         Bytes response = neighbours.send(peer, request, span.trace());
-        List<Block> blocks = decode(peer, response, ResponseCodec::decodeBlocks);
+        List<LedgerBlock> blocks = decode(peer, response, ResponseCodec::decodeBlocks);
         if (blocks.isEmpty()) {
           throw new IOException(peer + " no longer has block " + next);
         }
         bytes += response.size();
-        for (Block block : blocks) {
+        for (LedgerBlock block : blocks) {
           importer.importBlock(block);
           imported++;
         }

@@ -48,18 +48,18 @@ public final class LedgerService {
         .stateSync(range.from(), range.to())
         .call(
             span -> {
-              List<Block> blocks = blocks(range);
+              List<LedgerBlock> blocks = blocks(range);
               Bytes response = ResponseCodec.encodeBlocks(blocks);
               span.syncPeer(sender.toString()).syncBlocks(blocks.size()).syncSize(response.size());
               return response;
             });
   }
 
-  private List<Block> blocks(LedgerRequest.Blocks range) {
-    List<Block> blocks = new ArrayList<>();
+  private List<LedgerBlock> blocks(LedgerRequest.Blocks range) {
+    List<LedgerBlock> blocks = new ArrayList<>();
     int bytes = 0;
     for (long height = range.from(); height <= range.to(); height++) {
-      Optional<Block> block = ledger.block(height);
+      Optional<LedgerBlock> block = ledger.block(height);
       int size = block.map(each -> BlockCodec.encode(each).size()).orElse(0);
       if (block.isEmpty() || bytes + size > MAX_RESPONSE_BYTES) {
         break;
@@ -76,7 +76,7 @@ public final class LedgerService {
   }
 
   private ResponseCodec.InclusionProof prove(
-      Block block, Digest transactionId, TraceContext trace) {
+      LedgerBlock block, Digest transactionId, TraceContext trace) {
     List<Transaction> transactions = block.transactions();
     int index = transactions.stream().map(Transaction::id).toList().indexOf(transactionId);
     MerkleProof proof = MerkleTree.ofTransactions(transactions).proof(index);

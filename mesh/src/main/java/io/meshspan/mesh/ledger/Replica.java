@@ -33,7 +33,7 @@ final class Replica implements BlockImporter {
 
   /** Executes the block without spans, as the nodes that made it recorded them. */
   @Override
-  public void importBlock(Block block) throws InvalidBlockException {
+  public void importBlock(LedgerBlock block) throws InvalidBlockException {
     validate(block);
     BlockHeader header = block.header();
     BlockContext context = new BlockContext(header.height(), header.time(), header.parent());
@@ -56,7 +56,7 @@ final class Replica implements BlockImporter {
     tip = header;
   }
 
-  private void validate(Block block) throws InvalidBlockException {
+  private void validate(LedgerBlock block) throws InvalidBlockException {
     BlockHeader header = block.header();
     if (header.height() != tip.height() + 1) {
       throw invalid(header, "does not follow block " + tip.height());
@@ -78,7 +78,7 @@ final class Replica implements BlockImporter {
   }
 
   /** Appends a block of transactions that this node executed. */
-  Block append(
+  LedgerBlock append(
       List<Transaction> transactions, BlockContext context, long lastIndex, long gas, Digest root) {
     tip =
         new BlockHeader(
@@ -89,6 +89,6 @@ final class Replica implements BlockImporter {
             MerkleTree.ofTransactions(transactions).root(),
             root,
             gas);
-    return new Block(tip, transactions);
+    return new LedgerBlock(tip, transactions);
   }
 }

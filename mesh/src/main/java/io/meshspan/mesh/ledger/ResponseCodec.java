@@ -8,13 +8,13 @@ import java.util.Optional;
 final class ResponseCodec {
   private ResponseCodec() {}
 
-  static Bytes encodeBlocks(List<Block> blocks) {
+  static Bytes encodeBlocks(List<LedgerBlock> blocks) {
     return new LedgerWriter()
         .list(blocks, (out, block) -> out.bytes(BlockCodec.encode(block)))
         .toBytes();
   }
 
-  static List<Block> decodeBlocks(Bytes bytes) throws MalformedLedgerException {
+  static List<LedgerBlock> decodeBlocks(Bytes bytes) throws MalformedLedgerException {
     return LedgerReader.read(
         bytes, "answer", in -> in.list(each -> BlockCodec.decodeBlock(each.bytes())));
   }

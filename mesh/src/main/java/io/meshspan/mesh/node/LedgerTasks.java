@@ -2,9 +2,9 @@ package io.meshspan.mesh.node;
 
 import io.meshspan.mesh.consensus.ReplicatedSettings;
 import io.meshspan.mesh.dao.GovernanceTask;
-import io.meshspan.mesh.ledger.Block;
 import io.meshspan.mesh.ledger.InvalidBlockException;
 import io.meshspan.mesh.ledger.Ledger;
+import io.meshspan.mesh.ledger.LedgerBlock;
 import io.meshspan.mesh.ledger.LedgerClient;
 import io.meshspan.mesh.ledger.Transaction;
 import io.meshspan.mesh.topology.NodeId;
@@ -166,7 +166,7 @@ final class LedgerTasks implements AutoCloseable {
 
   /** Checks a neighbour's Merkle proof for a transaction of the latest block. */
   private void prove() {
-    Optional<Block> newest = ledger.block(ledger.tip().height());
+    Optional<LedgerBlock> newest = ledger.block(ledger.tip().height());
     Optional<NodeId> neighbour = anyNeighbour();
     if (newest.isEmpty() || neighbour.isEmpty()) {
       return;

@@ -2,7 +2,7 @@ package io.meshspan.mesh.node;
 
 import io.meshspan.mesh.ledger.Receipt;
 import io.meshspan.mesh.link.LinkQuality;
-import io.meshspan.mesh.topology.Link;
+import io.meshspan.mesh.topology.MeshLink;
 import io.meshspan.mesh.topology.NodeId;
 import io.opentelemetry.api.trace.StatusCode;
 import java.math.BigInteger;
@@ -54,7 +54,7 @@ final class LedgerWorkload {
 
   private CompletableFuture<?> submit(
       NodeLedger.Member member, NodeId neighbour, LinkQuality quality) {
-    Link link = Link.between(context.self(), neighbour);
+    MeshLink link = MeshLink.between(context.self(), neighbour);
     LinkReportContract reports = member.reports();
     if (context.faults().isOn(NodeFault.REVERT)) {
       return traced("report", () -> reports.report(link, falsified(quality)));

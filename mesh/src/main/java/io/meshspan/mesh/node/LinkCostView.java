@@ -2,7 +2,7 @@ package io.meshspan.mesh.node;
 
 import io.meshspan.mesh.link.LinkQuality;
 import io.meshspan.mesh.routing.LinkCosts;
-import io.meshspan.mesh.topology.Link;
+import io.meshspan.mesh.topology.MeshLink;
 import io.meshspan.mesh.topology.NodeId;
 import io.meshspan.mesh.topology.Topology;
 import java.util.Map;
@@ -23,16 +23,16 @@ final class LinkCostView {
   private final NodeId self;
   private final Topology topology;
   private final Supplier<SortedMap<NodeId, LinkQuality>> own;
-  private final Supplier<Map<Link, LinkQuality>> others;
+  private final Supplier<Map<MeshLink, LinkQuality>> others;
   private final DoubleSupplier lossWeight;
   private final Set<NodeId> avoidedNodes = new ConcurrentSkipListSet<>();
-  private final Set<Link> avoidedLinks = new ConcurrentSkipListSet<>();
+  private final Set<MeshLink> avoidedLinks = new ConcurrentSkipListSet<>();
 
   LinkCostView(
       NodeId self,
       Topology topology,
       Supplier<SortedMap<NodeId, LinkQuality>> own,
-      Supplier<Map<Link, LinkQuality>> others,
+      Supplier<Map<MeshLink, LinkQuality>> others,
       DoubleSupplier lossWeight) {
     this.self = self;
     this.topology = topology;
@@ -47,13 +47,13 @@ final class LinkCostView {
 
   /** The costs, with the given quality of this node's own links. */
   LinkCosts with(SortedMap<NodeId, LinkQuality> ownLinks) {
-    Map<Link, LinkQuality> known = new TreeMap<>(others.get());
-    ownLinks.forEach((neighbour, quality) -> known.put(Link.between(self, neighbour), quality));
+    Map<MeshLink, LinkQuality> known = new TreeMap<>(others.get());
+    ownLinks.forEach((neighbour, quality) -> known.put(MeshLink.between(self, neighbour), quality));
     topology.links().stream().filter(this::isAvoided).forEach(link -> known.put(link, UNUSABLE));
     return new LinkCosts(known, lossWeight.getAsDouble());
   }
 
-  private boolean isAvoided(Link link) {
+  private boolean isAvoided(MeshLink link) {
     return avoidedLinks.contains(link)
         || avoidedNodes.contains(link.low())
         || avoidedNodes.contains(link.high());
@@ -65,7 +65,7 @@ final class LinkCostView {
   }
 
   /** Excludes a link from all routes; false if it was excluded. */
-  boolean avoid(Link link) {
+  boolean avoid(MeshLink link) {
     return avoidedLinks.add(link);
   }
 
@@ -74,8 +74,8 @@ final class LinkCostView {
     return avoidedNodes.remove(node);
   }
 
-  /** Ends {@link #avoid(Link)}; false if the link was not excluded. */
-  boolean admit(Link link) {
+  /** Ends {@link #avoid(MeshLink)}; false if the link was not excluded. */
+  boolean admit(MeshLink link) {
     return avoidedLinks.remove(link);
   }
 }

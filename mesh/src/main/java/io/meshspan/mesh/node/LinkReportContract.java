@@ -10,7 +10,7 @@ import io.meshspan.mesh.contract.Wallet;
 import io.meshspan.mesh.ledger.Ledger;
 import io.meshspan.mesh.ledger.Receipt;
 import io.meshspan.mesh.link.LinkQuality;
-import io.meshspan.mesh.topology.Link;
+import io.meshspan.mesh.topology.MeshLink;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -83,21 +83,21 @@ final class LinkReportContract {
     this.faults = faults;
   }
 
-  static String nameOf(Link link) {
+  static String nameOf(MeshLink link) {
     return "report " + link;
   }
 
   /** Updates the report of a link without submitting it, for {@link #wouldSucceed}. */
-  synchronized void update(Link link, LinkQuality quality) {
+  synchronized void update(MeshLink link, LinkQuality quality) {
     latest.put(nameOf(link), callOf(link, quality));
   }
 
-  CompletableFuture<Receipt> report(Link link, LinkQuality quality) {
+  CompletableFuture<Receipt> report(MeshLink link, LinkQuality quality) {
     update(link, quality);
     return call(nameOf(link), callOf(link, quality), REPORT_GAS);
   }
 
-  private Bytes callOf(Link link, LinkQuality quality) {
+  private Bytes callOf(MeshLink link, LinkQuality quality) {
     Bytes name = Digest.sha256(Bytes.of(link.toString().getBytes(StandardCharsets.UTF_8))).bytes();
     BigInteger rtt = BigInteger.valueOf(Math.round(quality.rttMillis() * MICROS_PER_MILLI));
     BigInteger loss = BigInteger.valueOf(Math.round(quality.loss() * PER_MILLE));
@@ -166,7 +166,7 @@ final class LinkReportContract {
     return Set.copyOf(held);
   }
 
-  synchronized boolean isHeld(Link link) {
+  synchronized boolean isHeld(MeshLink link) {
     return held.contains(nameOf(link));
   }
 

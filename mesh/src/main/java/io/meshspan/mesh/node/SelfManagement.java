@@ -8,7 +8,7 @@ import io.meshspan.mesh.autonomic.Reading.Quantity;
 import io.meshspan.mesh.gossip.Membership;
 import io.meshspan.mesh.link.LinkQuality;
 import io.meshspan.mesh.routing.Route;
-import io.meshspan.mesh.topology.Link;
+import io.meshspan.mesh.topology.MeshLink;
 import io.meshspan.mesh.topology.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -86,8 +86,8 @@ record SelfManagement(NodeContext context, List<ManagedResource> resources) impl
         .findFirst();
   }
 
-  private Link link(NodeId neighbour) {
-    return Link.between(context.self(), neighbour);
+  private MeshLink link(NodeId neighbour) {
+    return MeshLink.between(context.self(), neighbour);
   }
 
   @Override

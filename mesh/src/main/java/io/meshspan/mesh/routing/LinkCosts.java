@@ -1,7 +1,7 @@
 package io.meshspan.mesh.routing;
 
 import io.meshspan.mesh.link.LinkQuality;
-import io.meshspan.mesh.topology.Link;
+import io.meshspan.mesh.topology.MeshLink;
 import java.util.Map;
 import java.util.OptionalDouble;
 
@@ -12,7 +12,7 @@ import java.util.OptionalDouble;
  * @param lossWeight weight of loss relative to delay, 0 or more; 1 results in the expected time
  *     until one transmission succeeds (like ETT; Draves et al., MobiCom 2004)
  */
-public record LinkCosts(Map<Link, LinkQuality> links, double lossWeight) {
+public record LinkCosts(Map<MeshLink, LinkQuality> links, double lossWeight) {
   /** The cost of a link that has not been measured: usable, but not preferred. */
   static final double UNKNOWN = 100;
 
@@ -26,12 +26,12 @@ public record LinkCosts(Map<Link, LinkQuality> links, double lossWeight) {
     }
   }
 
-  boolean knows(Link link) {
+  boolean knows(MeshLink link) {
     return links.containsKey(link);
   }
 
   /** The expected time of a transmission in milliseconds; empty if the link must not be used. */
-  public OptionalDouble of(Link link) {
+  public OptionalDouble of(MeshLink link) {
     LinkQuality quality = links.get(link);
     if (quality == null) {
       return OptionalDouble.of(UNKNOWN);

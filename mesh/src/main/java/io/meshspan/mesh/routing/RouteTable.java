@@ -1,7 +1,7 @@
 package io.meshspan.mesh.routing;
 
 import io.meshspan.api.Meshspan;
-import io.meshspan.mesh.topology.Link;
+import io.meshspan.mesh.topology.MeshLink;
 import io.meshspan.mesh.topology.NodeId;
 import io.meshspan.mesh.topology.Topology;
 import java.util.Map;
@@ -57,7 +57,7 @@ public final class RouteTable {
     return true;
   }
 
-  private static boolean changed(Link link, LinkCosts old, LinkCosts now) {
+  private static boolean changed(MeshLink link, LinkCosts old, LinkCosts now) {
     // A first measurement counts as a change, however good the guess was.
     return old.knows(link) != now.knows(link) || changed(old.of(link), now.of(link));
   }

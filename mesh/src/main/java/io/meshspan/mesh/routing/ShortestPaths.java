@@ -1,6 +1,6 @@
 package io.meshspan.mesh.routing;
 
-import io.meshspan.mesh.topology.Link;
+import io.meshspan.mesh.topology.MeshLink;
 import io.meshspan.mesh.topology.NodeId;
 import io.meshspan.mesh.topology.Topology;
 import java.util.HashSet;
@@ -14,11 +14,12 @@ import org.jgrapht.graph.SimpleWeightedGraph;
 
 /** The mesh as a weighted graph. */
 final class ShortestPaths {
-  private final SimpleWeightedGraph<NodeId, Link> graph = new SimpleWeightedGraph<>(Link.class);
+  private final SimpleWeightedGraph<NodeId, MeshLink> graph =
+      new SimpleWeightedGraph<>(MeshLink.class);
 
   ShortestPaths(Topology topology, LinkCosts costs) {
     topology.nodes().forEach(graph::addVertex);
-    for (Link link : topology.links()) {
+    for (MeshLink link : topology.links()) {
       costs
           .of(link)
           .ifPresent(
@@ -42,13 +43,14 @@ final class ShortestPaths {
   }
 
   private static Optional<Route> between(
-      Graph<NodeId, Link> graph, NodeId source, NodeId destination) {
+      Graph<NodeId, MeshLink> graph, NodeId source, NodeId destination) {
     if (source.equals(destination)
         || !graph.containsVertex(source)
         || !graph.containsVertex(destination)) {
       return Optional.empty();
     }
-    GraphPath<NodeId, Link> path = DijkstraShortestPath.findPathBetween(graph, source, destination);
+    GraphPath<NodeId, MeshLink> path =
+        DijkstraShortestPath.findPathBetween(graph, source, destination);
     return path == null
         ? Optional.empty()
         : Optional.of(new Route(path.getVertexList(), path.getWeight()));

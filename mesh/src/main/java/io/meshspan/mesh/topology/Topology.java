@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 /**
  * The nodes and links of the mesh. Sparse on purpose: most messages need several hops. Immutable.
  */
-public record Topology(List<NodeId> nodes, SortedSet<Link> links) {
+public record Topology(List<NodeId> nodes, SortedSet<MeshLink> links) {
   public Topology {
     nodes = List.copyOf(nodes);
     links = Collections.unmodifiableSortedSet(new TreeSet<>(links));
@@ -26,18 +26,18 @@ public record Topology(List<NodeId> nodes, SortedSet<Link> links) {
       throw new IllegalArgumentException("a ring needs at least 3 nodes, got " + size);
     }
     List<NodeId> nodes = IntStream.rangeClosed(1, size).mapToObj(NodeId::new).toList();
-    SortedSet<Link> links = new TreeSet<>();
+    SortedSet<MeshLink> links = new TreeSet<>();
     for (int i = 0; i < size; i++) {
-      links.add(Link.between(nodes.get(i), nodes.get((i + 1) % size)));
+      links.add(MeshLink.between(nodes.get(i), nodes.get((i + 1) % size)));
     }
     if (size >= 5) {
-      links.add(new Link(nodes.get(1), nodes.get(3)));
+      links.add(new MeshLink(nodes.get(1), nodes.get(3)));
     }
     return new Topology(nodes, links);
   }
 
-  public Link closingLink() {
-    return new Link(nodes.get(0), nodes.get(nodes.size() - 1));
+  public MeshLink closingLink() {
+    return new MeshLink(nodes.get(0), nodes.get(nodes.size() - 1));
   }
 
   public List<NodeId> neighboursOf(NodeId node) {

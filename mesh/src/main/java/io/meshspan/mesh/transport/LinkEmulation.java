@@ -1,6 +1,6 @@
 package io.meshspan.mesh.transport;
 
-import io.meshspan.mesh.topology.Link;
+import io.meshspan.mesh.topology.MeshLink;
 import io.meshspan.mesh.topology.Topology;
 import java.time.Duration;
 import java.util.Map;
@@ -13,7 +13,7 @@ import java.util.TreeMap;
  *
  * @param delays by link; other links have no delay
  */
-public record LinkEmulation(Map<Link, LinkDelay> delays) {
+public record LinkEmulation(Map<MeshLink, LinkDelay> delays) {
   /** The length of an emulated day. */
   public static final Duration DAY = Duration.ofSeconds(40);
 
@@ -35,8 +35,8 @@ public record LinkEmulation(Map<Link, LinkDelay> delays) {
    */
   public static LinkEmulation withBusyClosingLink(Topology topology, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
-    Map<Link, LinkDelay> delays = new TreeMap<>();
-    for (Link link : topology.links()) {
+    Map<MeshLink, LinkDelay> delays = new TreeMap<>();
+    for (MeshLink link : topology.links()) {
       double late = random.nextDouble(-MOST_LATE, MOST_LATE);
       double busy = random.nextDouble(1.2, 1.5);
       long noise = random.nextLong();
@@ -51,7 +51,7 @@ public record LinkEmulation(Map<Link, LinkDelay> delays) {
     return new LinkEmulation(delays);
   }
 
-  LinkDelay delayOf(Link link) {
+  LinkDelay delayOf(MeshLink link) {
     return delays.getOrDefault(link, LinkDelay.steady(Duration.ZERO));
   }
 }

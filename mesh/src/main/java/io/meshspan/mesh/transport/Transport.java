@@ -1,6 +1,6 @@
 package io.meshspan.mesh.transport;
 
-import io.meshspan.mesh.topology.Link;
+import io.meshspan.mesh.topology.MeshLink;
 import io.meshspan.mesh.topology.NodeAddresses;
 import io.meshspan.mesh.topology.NodeId;
 import io.meshspan.mesh.topology.Topology;
@@ -245,7 +245,7 @@ public final class Transport implements AutoCloseable {
     DataInputStream in = NeighbourConnection.inputOf(secured);
     requireGreeting(FrameCodec.read(in), proven);
     tcp.setSoTimeout(0);
-    LinkDelay delay = emulation.delayOf(Link.between(self, proven));
+    LinkDelay delay = emulation.delayOf(MeshLink.between(self, proven));
     return new NeighbourConnection(proven, tcp, in, secured.getOutputStream(), delay);
   }
 

@@ -14,7 +14,7 @@ import io.meshspan.mesh.link.LinkQuality;
 import io.meshspan.mesh.routing.LinkCosts;
 import io.meshspan.mesh.routing.Route;
 import io.meshspan.mesh.routing.RouteTable;
-import io.meshspan.mesh.topology.Link;
+import io.meshspan.mesh.topology.MeshLink;
 import io.meshspan.mesh.topology.NodeId;
 import io.meshspan.mesh.topology.Topology;
 import io.meshspan.mesh.transport.Frame;
@@ -161,7 +161,7 @@ class LearnedRoutingTest {
       monitor.probeAll();
       for (int i = 0; i < sent.size(); i++) {
         NodeId neighbour = sentTo.get(i);
-        LinkDelay delay = links.delays().get(Link.between(self, neighbour));
+        LinkDelay delay = links.delays().get(MeshLink.between(self, neighbour));
         nanos = now * 1_000_000 + delay.at(now).toNanos() + delay.at(now + 250).toNanos();
         double millis =
             monitor.onReply(neighbour, new Frame.ProbeReply(sent.get(i).number())).orElseThrow();
@@ -186,14 +186,14 @@ class LearnedRoutingTest {
 
     private void route(
         Routing routing, Map<NodeId, LinkQuality> own, Function<SimulatedNode, Routing> ofOther) {
-      Map<Link, LinkQuality> known = new HashMap<>();
+      Map<MeshLink, LinkQuality> known = new HashMap<>();
       for (SimulatedNode other : nodes.values()) {
         ofOther
             .apply(other)
             .heard()
-            .forEach((end, it) -> known.put(Link.between(other.self, end), it));
+            .forEach((end, it) -> known.put(MeshLink.between(other.self, end), it));
       }
-      own.forEach((end, it) -> known.put(Link.between(self, end), it));
+      own.forEach((end, it) -> known.put(MeshLink.between(self, end), it));
       routing.routes.updateCosts(new LinkCosts(known, 1));
       for (NodeId destination : nodes.keySet()) {
         if (!destination.equals(self)) {
@@ -205,14 +205,14 @@ class LearnedRoutingTest {
     private double trueMillis(Route route) {
       double millis = 0;
       for (int i = 0; i < route.hops(); i++) {
-        Link link = Link.between(route.path().get(i), route.path().get(i + 1));
+        MeshLink link = MeshLink.between(route.path().get(i), route.path().get(i + 1));
         millis += links.delays().get(link).at(now).toNanos() / 1e6;
       }
       return millis;
     }
 
     private double best(NodeId destination) {
-      Map<Link, LinkQuality> real = new HashMap<>();
+      Map<MeshLink, LinkQuality> real = new HashMap<>();
       links
           .delays()
           .forEach(

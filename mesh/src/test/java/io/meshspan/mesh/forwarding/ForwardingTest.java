@@ -10,7 +10,7 @@ import io.meshspan.mesh.identity.IssuedIdentities;
 import io.meshspan.mesh.routing.LinkCosts;
 import io.meshspan.mesh.routing.Route;
 import io.meshspan.mesh.routing.RouteTable;
-import io.meshspan.mesh.topology.Link;
+import io.meshspan.mesh.topology.MeshLink;
 import io.meshspan.mesh.topology.NodeAddresses;
 import io.meshspan.mesh.topology.NodeId;
 import io.meshspan.mesh.topology.Topology;
@@ -188,7 +188,7 @@ class ForwardingTest {
     for (NodeId node : topology.nodes()) {
       start(node, topology);
     }
-    for (Link link : topology.links()) {
+    for (MeshLink link : topology.links()) {
       await()
           .atMost(10, SECONDS)
           .until(

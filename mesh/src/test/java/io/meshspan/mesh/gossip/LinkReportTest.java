@@ -3,7 +3,7 @@ package io.meshspan.mesh.gossip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.mesh.link.LinkQuality;
-import io.meshspan.mesh.topology.Link;
+import io.meshspan.mesh.topology.MeshLink;
 import io.meshspan.mesh.topology.NodeId;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +43,6 @@ class LinkReportTest {
                     new LinkReport(ONE, TWO, new LinkQuality(4, 1, 0)),
                     new LinkReport(TWO, ONE, new LinkQuality(3, 2, 0.5)),
                     new LinkReport(ONE, ONE, new LinkQuality(0, 0, 0)))))
-        .containsExactly(Map.entry(new Link(ONE, TWO), new LinkQuality(4, 2, 0.5)));
+        .containsExactly(Map.entry(new MeshLink(ONE, TWO), new LinkQuality(4, 2, 0.5)));
   }
 }

@@ -25,7 +25,7 @@ class LedgerTest extends LedgersUnderTest {
     timeIsUp(one, other);
     assertThat(one.tip().height()).isEqualTo(2);
     assertThat(one.tip()).isEqualTo(other.tip());
-    Block second = one.block(2).orElseThrow();
+    LedgerBlock second = one.block(2).orElseThrow();
     assertThat(second.transactions()).hasSize(36);
     assertThat(second.header().parent()).isEqualTo(one.block(1).orElseThrow().hash());
   }

@@ -84,7 +84,7 @@ class NeighboursOfLedgersTest extends LedgersUnderTest {
   @Test
   void aBlockWithAForgedHeaderIsRejected() throws Exception {
     Ledger ledger = open("one");
-    Block honest = followingBlock("a");
+    LedgerBlock honest = followingBlock("a");
     BlockHeader header = honest.header();
     for (BlockHeader forged :
         List.of(
@@ -98,7 +98,7 @@ class NeighboursOfLedgersTest extends LedgersUnderTest {
                 1, header.parent(), NOW, 1, header.transactionsRoot(), Digest.sha256(), 0),
             new BlockHeader(
                 1, header.parent(), NOW, 1, header.transactionsRoot(), header.stateRoot(), 7))) {
-      assertThatThrownBy(() -> ledger.importBlock(new Block(forged, honest.transactions())))
+      assertThatThrownBy(() -> ledger.importBlock(new LedgerBlock(forged, honest.transactions())))
           .isInstanceOf(InvalidBlockException.class);
       assertThat(ledger.tip().height()).isZero();
     }
@@ -148,7 +148,7 @@ class NeighboursOfLedgersTest extends LedgersUnderTest {
         .isEmpty();
   }
 
-  private Block followingBlock(String text) throws IOException {
+  private LedgerBlock followingBlock(String text) throws IOException {
     Ledger maker = following("maker");
     block(text, maker);
     return maker.block(1).orElseThrow();

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.mesh.dao.Dao;
 import io.meshspan.mesh.dao.Proposal;
 import io.meshspan.mesh.dao.VoteCount;
-import io.meshspan.mesh.ledger.Block;
 import io.meshspan.mesh.ledger.Ledger;
+import io.meshspan.mesh.ledger.LedgerBlock;
 import io.meshspan.mesh.ledger.Transaction;
 import io.meshspan.mesh.ledger.TransactionType;
 import java.io.IOException;
@@ -104,7 +104,7 @@ final class LedgerEvidence {
     Map<String, Long> gasOf = gasByTransaction("node-1");
     long compared = 0;
     for (long height = 1; height <= ledger.tip().height(); height++) {
-      Block block = ledger.block(height).orElseThrow();
+      LedgerBlock block = ledger.block(height).orElseThrow();
       List<Transaction> transactions = block.transactions();
       if (transactions.stream().allMatch(each -> gasOf.containsKey(each.id().toString()))) {
         assertThat(transactions.stream().mapToLong(each -> gasOf.get(each.id().toString())).sum())

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.mesh.link.LinkMonitor;
 import io.meshspan.mesh.link.LinkQuality;
-import io.meshspan.mesh.topology.Link;
+import io.meshspan.mesh.topology.MeshLink;
 import io.meshspan.mesh.topology.NodeId;
 import io.meshspan.mesh.topology.Topology;
 import io.meshspan.mesh.transport.Frame;
@@ -20,8 +20,8 @@ class LinkCostViewTest {
   private static final NodeId ONE = new NodeId(1);
   private static final NodeId TWO = new NodeId(2);
   private static final NodeId THREE = new NodeId(3);
-  private static final Link OWN = new Link(ONE, TWO);
-  private static final Link OTHERS = new Link(TWO, THREE);
+  private static final MeshLink OWN = new MeshLink(ONE, TWO);
+  private static final MeshLink OTHERS = new MeshLink(TWO, THREE);
 
   private final AtomicLong nanos = new AtomicLong();
   private final List<Frame.Probe> probes = new ArrayList<>();
@@ -63,7 +63,7 @@ class LinkCostViewTest {
     assertThat(costs.avoid(THREE)).isTrue();
     assertThat(costs.avoid(THREE)).as("it was avoided before").isFalse();
     assertThat(costs.current().of(OTHERS)).isEmpty();
-    assertThat(costs.current().of(new Link(ONE, THREE))).isEmpty();
+    assertThat(costs.current().of(new MeshLink(ONE, THREE))).isEmpty();
     assertThat(costs.current().of(OWN)).isPresent();
     assertThat(costs.admit(THREE)).isTrue();
     assertThat(costs.admit(THREE)).isFalse();

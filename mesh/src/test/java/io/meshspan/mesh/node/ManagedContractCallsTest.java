@@ -13,7 +13,7 @@ import io.meshspan.mesh.ledger.Ledger;
 import io.meshspan.mesh.ledger.LoneLog;
 import io.meshspan.mesh.ledger.Receipt;
 import io.meshspan.mesh.link.LinkQuality;
-import io.meshspan.mesh.topology.Link;
+import io.meshspan.mesh.topology.MeshLink;
 import io.meshspan.mesh.topology.NodeId;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.sdk.testing.junit5.OpenTelemetryExtension;
@@ -37,7 +37,7 @@ class ManagedContractCallsTest {
 
   private static final Clock CLOCK =
       Clock.fixed(Instant.parse("2026-05-04T10:00:00Z"), ZoneOffset.UTC);
-  private static final Link LINK = Link.between(new NodeId(1), new NodeId(2));
+  private static final MeshLink LINK = MeshLink.between(new NodeId(1), new NodeId(2));
   private static final LinkQuality FAST = new LinkQuality(12, 1, 0);
 
   /** The community's limit is 250 ms. */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.meshspan.api.Meshspan;
 import io.meshspan.mesh.link.LinkQuality;
-import io.meshspan.mesh.topology.Link;
+import io.meshspan.mesh.topology.MeshLink;
 import io.meshspan.mesh.topology.NodeId;
 import io.meshspan.mesh.topology.Topology;
 import io.opentelemetry.api.OpenTelemetry;
@@ -57,7 +57,7 @@ class RouteTableTest {
   void aFirstMeasurementAlwaysUpdatesRoutes() {
     RouteTable table =
         new RouteTable(ONE, FIVE, Meshspan.of(OpenTelemetry.noop()), UnaryOperator.identity());
-    Map<Link, LinkQuality> one =
+    Map<MeshLink, LinkQuality> one =
         Map.of(FIVE.closingLink(), new LinkQuality(LinkCosts.UNKNOWN, 0, 0));
     assertThat(table.updateCosts(new LinkCosts(one, 1))).isTrue();
     assertThat(table.updateCosts(new LinkCosts(one, 1))).isFalse();
@@ -69,7 +69,7 @@ class RouteTableTest {
     RouteTable table =
         new RouteTable(
             ONE, FIVE, Meshspan.of(TELEMETRY.getOpenTelemetry()), UnaryOperator.identity());
-    Map<Link, LinkQuality> links = everyLink(5);
+    Map<MeshLink, LinkQuality> links = everyLink(5);
     links.put(FIVE.closingLink(), new LinkQuality(90, 1, 0));
     table.updateCosts(new LinkCosts(links, 1));
     NodeId second = new NodeId(2);
@@ -91,7 +91,7 @@ class RouteTableTest {
     RouteTable table =
         new RouteTable(
             ONE, FIVE, Meshspan.of(TELEMETRY.getOpenTelemetry()), UnaryOperator.identity());
-    Map<Link, LinkQuality> links = everyLink(5);
+    Map<MeshLink, LinkQuality> links = everyLink(5);
     links.put(FIVE.closingLink(), new LinkQuality(90, 1, 0));
     assertThat(table.updateCosts(new LinkCosts(links, 1))).isTrue();
     Route route = table.to(FIFTH).orElseThrow();
@@ -111,7 +111,7 @@ class RouteTableTest {
 
   @Test
   void theLatestCostsAreRequestedOnceInsideTheSpanOfTheFirstRoute() {
-    Map<Link, LinkQuality> later = everyLink(5);
+    Map<MeshLink, LinkQuality> later = everyLink(5);
     later.put(FIVE.closingLink(), new LinkQuality(90, 1, 0));
     List<String> askedIn = new ArrayList<>();
     RouteTable table =
@@ -131,8 +131,8 @@ class RouteTableTest {
 
   @Test
   void aLossyLinkIsAvoidedDependingOnTheWeightOfLoss() {
-    Link direct = FIVE.closingLink();
-    Map<Link, LinkQuality> links = everyLink(5);
+    MeshLink direct = FIVE.closingLink();
+    Map<MeshLink, LinkQuality> links = everyLink(5);
     links.put(direct, new LinkQuality(8, 1, 0.4));
     assertThat(routeWith(new LinkCosts(links, 0)).hops()).isEqualTo(1);
     assertThat(routeWith(new LinkCosts(links, 3)).hops()).isEqualTo(3);
@@ -156,15 +156,15 @@ class RouteTableTest {
     return table.to(FIFTH).orElseThrow();
   }
 
-  private static Map<Link, LinkQuality> everyLink(double rttMillis) {
-    Map<Link, LinkQuality> links = new TreeMap<>();
+  private static Map<MeshLink, LinkQuality> everyLink(double rttMillis) {
+    Map<MeshLink, LinkQuality> links = new TreeMap<>();
     FIVE.links().forEach(link -> links.put(link, new LinkQuality(rttMillis, 0, 0)));
     return links;
   }
 
   private static LinkCosts randomCosts(Topology topology, Random random) {
-    Map<Link, LinkQuality> links = new TreeMap<>();
-    for (Link link : topology.links()) {
+    Map<MeshLink, LinkQuality> links = new TreeMap<>();
+    for (MeshLink link : topology.links()) {
       if (random.nextInt(6) > 0) { // else it is unknown
         links.put(link, new LinkQuality(random.nextDouble(50), 0, random.nextDouble()));
       }
@@ -181,7 +181,7 @@ class RouteTableTest {
     }
     double best = Double.POSITIVE_INFINITY;
     for (NodeId next : topology.neighboursOf(last)) {
-      var cost = costs.of(Link.between(last, next));
+      var cost = costs.of(MeshLink.between(last, next));
       if (cost.isPresent() && !way.contains(next)) {
         way.add(next);
         best = Math.min(best, cost.getAsDouble() + cheapest(topology, costs, way, destination));
@@ -194,7 +194,7 @@ class RouteTableTest {
   private static double costOf(Route route, LinkCosts costs) {
     double sum = 0;
     for (int i = 0; i < route.hops(); i++) {
-      Link link = Link.between(route.path().get(i), route.path().get(i + 1));
+      MeshLink link = MeshLink.between(route.path().get(i), route.path().get(i + 1));
       sum += costs.of(link).orElseThrow();
     }
     return sum;

@@ -11,7 +11,7 @@ class TopologyTest {
   @Test
   void fiveNodesAreARingWithOneChord() {
     assertThat(Topology.ringWithChord(5).links())
-        .map(Link::toString)
+        .map(MeshLink::toString)
         .containsExactly(
             "node-1--node-2",
             "node-1--node-5",
@@ -40,9 +40,9 @@ class TopologyTest {
   void aLinkHasOneNameFromBothEnds() {
     NodeId low = new NodeId(2);
     NodeId high = new NodeId(10);
-    assertThat(Link.between(high, low)).isEqualTo(Link.between(low, high));
-    assertThat(Link.parse("node-2--node-10")).isEqualTo(new Link(low, high));
-    assertThat(new Link(low, high).otherEnd(low)).isEqualTo(high);
+    assertThat(MeshLink.between(high, low)).isEqualTo(MeshLink.between(low, high));
+    assertThat(MeshLink.parse("node-2--node-10")).isEqualTo(new MeshLink(low, high));
+    assertThat(new MeshLink(low, high).otherEnd(low)).isEqualTo(high);
   }
 
   @ParameterizedTest

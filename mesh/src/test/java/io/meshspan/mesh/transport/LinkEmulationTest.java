@@ -3,7 +3,7 @@ package io.meshspan.mesh.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.meshspan.mesh.topology.Link;
+import io.meshspan.mesh.topology.MeshLink;
 import io.meshspan.mesh.topology.Topology;
 import java.time.Duration;
 import java.util.stream.LongStream;
@@ -20,7 +20,7 @@ class LinkEmulationTest {
     LinkEmulation again = LinkEmulation.withBusyClosingLink(FIVE, 20);
     LinkEmulation other = LinkEmulation.withBusyClosingLink(FIVE, 21);
     assertThat(again).isEqualTo(links);
-    for (Link link : FIVE.links()) {
+    for (MeshLink link : FIVE.links()) {
       assertThat(again.delayOf(link).at(123_456)).isEqualTo(links.delayOf(link).at(123_456));
       assertThat(other.delayOf(link)).isNotEqualTo(links.delayOf(link));
     }
@@ -36,7 +36,7 @@ class LinkEmulationTest {
 
   @Test
   void delaysRepeatEveryDayExceptForNoise() {
-    for (Link link : FIVE.links()) {
+    for (MeshLink link : FIVE.links()) {
       for (long time = 0; time < DAY; time += 500) {
         double today = millis(link, time);
         assertThat(millis(link, time + DAY)).isBetween(0.8 * today, 1.25 * today);
@@ -67,7 +67,7 @@ class LinkEmulationTest {
         .sum();
   }
 
-  private double millis(Link link, long time) {
+  private double millis(MeshLink link, long time) {
     return links.delayOf(link).at(time).toNanos() / 1e6;
   }
 }

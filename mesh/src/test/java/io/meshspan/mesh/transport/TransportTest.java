@@ -9,7 +9,7 @@ import io.meshspan.api.Meshspan;
 import io.meshspan.mesh.identity.IssuedIdentities;
 import io.meshspan.mesh.link.LinkMonitor;
 import io.meshspan.mesh.link.LinkQuality;
-import io.meshspan.mesh.topology.Link;
+import io.meshspan.mesh.topology.MeshLink;
 import io.meshspan.mesh.topology.NodeAddresses;
 import io.meshspan.mesh.topology.NodeId;
 import io.meshspan.mesh.topology.Topology;
@@ -40,7 +40,8 @@ class TransportTest {
   private static final NodeId ONE = new NodeId(1);
   private static final NodeId TWO = new NodeId(2);
   private static final LinkEmulation SLOW =
-      new LinkEmulation(Map.of(Link.between(ONE, TWO), LinkDelay.steady(Duration.ofMillis(20))));
+      new LinkEmulation(
+          Map.of(MeshLink.between(ONE, TWO), LinkDelay.steady(Duration.ofMillis(20))));
 
   private static final NodeId THREE = new NodeId(3);
 

@@ -4,8 +4,8 @@ package io.meshspan.mesh.topology;
  * A bidirectional link between two neighbours. The lower node comes first, so that each link has
  * one name.
  */
-public record Link(NodeId low, NodeId high) implements Comparable<Link> {
-  public Link {
+public record MeshLink(NodeId low, NodeId high) implements Comparable<MeshLink> {
+  public MeshLink {
     if (low.compareTo(high) >= 0) {
       throw new IllegalArgumentException(
           "the lower node must come first, got " + low + ", " + high);
@@ -13,8 +13,8 @@ public record Link(NodeId low, NodeId high) implements Comparable<Link> {
   }
 
   /** The link between two different nodes, in any order. */
-  public static Link between(NodeId one, NodeId other) {
-    return one.compareTo(other) < 0 ? new Link(one, other) : new Link(other, one);
+  public static MeshLink between(NodeId one, NodeId other) {
+    return one.compareTo(other) < 0 ? new MeshLink(one, other) : new MeshLink(other, one);
   }
 
   /**
@@ -22,13 +22,13 @@ public record Link(NodeId low, NodeId high) implements Comparable<Link> {
    *
    * @throws IllegalArgumentException if it is malformed
    */
-  public static Link parse(String name) {
+  public static MeshLink parse(String name) {
     String[] ends = name.split("--", -1);
     if (ends.length != 2) {
       throw new IllegalArgumentException(
           "a link must be like node-1--node-2, got \"" + name + "\"");
     }
-    return new Link(NodeId.parse(ends[0]), NodeId.parse(ends[1]));
+    return new MeshLink(NodeId.parse(ends[0]), NodeId.parse(ends[1]));
   }
 
   public boolean touches(NodeId node) {
@@ -40,7 +40,7 @@ public record Link(NodeId low, NodeId high) implements Comparable<Link> {
   }
 
   @Override
-  public int compareTo(Link other) {
+  public int compareTo(MeshLink other) {
     int byLow = low.compareTo(other.low);
     return byLow != 0 ? byLow : high.compareTo(other.high);
   }

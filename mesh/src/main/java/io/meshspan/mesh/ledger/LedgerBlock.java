@@ -8,8 +8,8 @@ import java.util.List;
  *
  * @param transactions in the order of execution
  */
-public record Block(BlockHeader header, List<Transaction> transactions) {
-  public Block {
+public record LedgerBlock(BlockHeader header, List<Transaction> transactions) {
+  public LedgerBlock {
     transactions = List.copyOf(transactions);
   }
 
