@@ -9,9 +9,9 @@ import java.util.List;
  *
  * @param sorted by caller and callee
  */
-public record Dependencies(List<Dependency> sorted, Coverage coverage) {
+public record Dependencies(List<Dependency> sorted, Completeness completeness) {
   public Dependencies {
     sorted = List.copyOf(sorted);
-    requireNonNull(coverage, "coverage");
+    requireNonNull(completeness, "coverage");
   }
 }

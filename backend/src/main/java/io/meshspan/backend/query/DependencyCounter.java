@@ -37,6 +37,6 @@ final class DependencyCounter implements CallObserver {
             (caller, callees) ->
                 new TreeMap<>(callees)
                     .forEach((callee, count) -> all.add(new Dependency(caller, callee, count[0]))));
-    return new Dependencies(all, isOutOfTime ? Coverage.OUT_OF_TIME : Coverage.COMPLETE);
+    return new Dependencies(all, isOutOfTime ? Completeness.OUT_OF_TIME : Completeness.COMPLETE);
   }
 }

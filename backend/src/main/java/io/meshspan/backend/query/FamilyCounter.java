@@ -30,7 +30,7 @@ final class FamilyCounter {
 
   private final Map<String, FamilyCount> sums = new TreeMap<>();
   private final BooleanSupplier isOutOfTime;
-  private FamilyCount counted = new FamilyCount(SpanFamily.OTHER, 0, 0);
+  private FamilyCount counted = new FamilyCount(FamilyClassifier.OTHER, 0, 0);
   private boolean isIncomplete;
 
   private FamilyCounter(BooleanSupplier isOutOfTime) {
@@ -39,7 +39,7 @@ final class FamilyCounter {
 
   /**
    * Counts the spans of each family in a time range. Spans that are not inspected in time count as
-   * {@link SpanFamily#OTHER}.
+   * {@link FamilyClassifier#OTHER}.
    *
    * @param checking wraps the observer of single spans
    */
@@ -49,12 +49,14 @@ final class FamilyCounter {
       UnaryOperator<SpanObserver> checking,
       BooleanSupplier isOutOfTime) {
     FamilyCounter counter = new FamilyCounter(isOutOfTime);
-    FamilyCount unnamed = new FamilyCount(SpanFamily.OTHER, 0, 0);
+    FamilyCount unnamed = new FamilyCount(FamilyClassifier.OTHER, 0, 0);
     for (NameCount each : store.countByName(range)) {
       FamilyCount count =
           new FamilyCount(
-              SpanFamily.ofName(each.name()).orElse(SpanFamily.OTHER), each.spans(), each.errors());
-      if (count.name().equals(SpanFamily.OTHER)) {
+              FamilyClassifier.ofName(each.name()).orElse(FamilyClassifier.OTHER),
+              each.spans(),
+              each.errors());
+      if (count.name().equals(FamilyClassifier.OTHER)) {
         unnamed = unnamed.plus(count);
       } else {
         counter.add(count);
@@ -66,12 +68,12 @@ final class FamilyCounter {
       long spans = Math.max(0, unnamed.spans() - counter.counted.spans());
       if (spans > 0) {
         long errors = Math.min(spans, Math.max(0, unnamed.errors() - counter.counted.errors()));
-        counter.add(new FamilyCount(SpanFamily.OTHER, spans, errors));
+        counter.add(new FamilyCount(FamilyClassifier.OTHER, spans, errors));
       }
     }
     return new FamilyCounts(
         List.copyOf(counter.sums.values()),
-        counter.isIncomplete ? Coverage.OUT_OF_TIME : Coverage.COMPLETE);
+        counter.isIncomplete ? Completeness.OUT_OF_TIME : Completeness.COMPLETE);
   }
 
   private void countByAttributes(
@@ -81,14 +83,15 @@ final class FamilyCounter {
             .filter(key -> key.place() == Place.SPAN)
             .map(AttributeKey::key)
             .collect(Collectors.toSet());
-    List<String> familyKeys = SpanFamily.familyKeys(keys);
+    List<String> familyKeys = FamilyClassifier.familyKeys(keys);
     SpanPredicate hasKey =
         new SpanPredicate.Any(
             familyKeys.stream()
                 .<SpanPredicate>map(
                     key -> new OnAttribute(EnumSet.of(Place.SPAN), key, any -> true))
                 .toList());
-    SpanPredicate isUnnamed = new SpanPredicate.OnName(name -> SpanFamily.ofName(name).isEmpty());
+    SpanPredicate isUnnamed =
+        new SpanPredicate.OnName(name -> FamilyClassifier.ofName(name).isEmpty());
     store.observe(
         new SpanProjection(range, isUnnamed.and(hasKey), familyKeys),
         checking.apply(span -> see(span, familyKeys)));
@@ -106,10 +109,10 @@ final class FamilyCounter {
   private static String familyOf(SpanCursor span, List<String> familyKeys) {
     for (int i = 0; i < familyKeys.size(); i++) {
       if (span.attribute(i).isPresent()) {
-        return SpanFamily.ofKey(familyKeys.get(i));
+        return FamilyClassifier.ofKey(familyKeys.get(i));
       }
     }
-    return SpanFamily.OTHER;
+    return FamilyClassifier.OTHER;
   }
 
   private void add(FamilyCount count) {

@@ -47,6 +47,6 @@ final class InstanceCallCounter implements CallObserver {
                     new InstanceCalls.Edge(
                         instances.get(each.parent()), instances.get(each.child()), each.calls()))
             .toList(),
-        all.coverage());
+        all.completeness());
   }
 }

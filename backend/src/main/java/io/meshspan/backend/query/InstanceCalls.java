@@ -6,10 +6,10 @@ import io.meshspan.store.ServiceInstance;
 import java.util.List;
 
 /** Calls between processes, most frequent first. */
-public record InstanceCalls(List<Edge> sorted, Coverage coverage) {
+public record InstanceCalls(List<Edge> sorted, Completeness completeness) {
   public InstanceCalls {
     sorted = List.copyOf(sorted);
-    requireNonNull(coverage, "coverage");
+    requireNonNull(completeness, "coverage");
   }
 
   public record Edge(ServiceInstance caller, ServiceInstance callee, long calls) {}

@@ -121,25 +121,26 @@ public final class QueryService implements SpanAccess {
    * Passes the traces with a matching span to the reader, newest first, up to the limit of the
    * query and within the time limit. The reader's time does not count.
    */
-  public Coverage search(TraceQuery query, TraceReader reader) throws IOException {
+  public Completeness search(TraceQuery query, TraceReader reader) throws IOException {
     return search(query, TraceLimit.newest(query.limit()), reader);
   }
 
   /** Uses another limit than that of the query. */
-  public Coverage search(TraceQuery query, TraceLimit limit, TraceReader reader)
+  public Completeness search(TraceQuery query, TraceLimit limit, TraceReader reader)
       throws IOException {
     return search(query, SpanFilter.NONE, limit, reader);
   }
 
   /** Passes only the traces that also have a span in the time range that matches the filter. */
-  public Coverage search(TraceQuery query, SpanFilter filter, TraceLimit limit, TraceReader reader)
+  public Completeness search(
+      TraceQuery query, SpanFilter filter, TraceLimit limit, TraceReader reader)
       throws IOException {
     Deadline deadline = new Deadline(scanTime);
-    Coverage[] coverage = {Coverage.COMPLETE};
+    Completeness[] completeness = {Completeness.COMPLETE};
     BooleanSupplier hasTime =
         () -> {
-          coverage[0] = deadline.isExpired() ? Coverage.OUT_OF_TIME : coverage[0];
-          return coverage[0] != Coverage.OUT_OF_TIME;
+          completeness[0] = deadline.isExpired() ? Completeness.OUT_OF_TIME : completeness[0];
+          return completeness[0] != Completeness.OUT_OF_TIME;
         };
     try {
       scan(
@@ -156,7 +157,7 @@ public final class QueryService implements SpanAccess {
                   deadline.pauseDuring(() -> read(trace, reader));
                   return TraceVisitor.Next.GO_ON;
                 }
-                coverage[0] = Coverage.LIMITED;
+                completeness[0] = Completeness.LIMITED;
                 return choice == TraceLimit.Choice.STOP
                     ? TraceVisitor.Next.STOP
                     : TraceVisitor.Next.GO_ON;
@@ -164,7 +165,7 @@ public final class QueryService implements SpanAccess {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
-    return coverage[0];
+    return completeness[0];
   }
 
   private static void read(Trace trace, TraceReader reader) {

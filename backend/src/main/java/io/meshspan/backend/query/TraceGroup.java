@@ -20,7 +20,7 @@ public enum TraceGroup {
     if (StreamingSpans.isStream(first)) {
       return STREAM;
     }
-    boolean isRequest = trace.spans().size() > 1 || REQUESTS.contains(SpanFamily.of(first));
+    boolean isRequest = trace.spans().size() > 1 || REQUESTS.contains(FamilyClassifier.of(first));
     return isRequest ? REQUEST : SINGLE;
   }
 }

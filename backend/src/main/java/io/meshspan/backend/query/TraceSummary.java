@@ -35,7 +35,7 @@ public record TraceSummary(
     Map<String, Integer> families = new TreeMap<>();
     int errors = 0;
     for (Span span : trace.spans()) {
-      families.merge(SpanFamily.of(span), 1, Integer::sum);
+      families.merge(FamilyClassifier.of(span), 1, Integer::sum);
       errors += span.failed() ? 1 : 0;
     }
     return new TraceSummary(

@@ -9,7 +9,7 @@ import io.meshspan.backend.api.endpoint.NotFoundException;
 import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.api.parameters.QueryParameters;
 import io.meshspan.backend.http.PlainText;
-import io.meshspan.backend.query.Coverage;
+import io.meshspan.backend.query.Completeness;
 import io.meshspan.backend.query.Dependencies;
 import io.meshspan.backend.query.Dependency;
 import io.meshspan.backend.query.QueryService;
@@ -144,8 +144,8 @@ public final class JaegerApi {
     return trace -> JaegerTraceJson.write(isRaw ? trace : ClockWarnings.addTo(trace), json);
   }
 
-  private static void reportTimeLimit(Coverage coverage, JaegerEnvelope envelope) {
-    if (coverage == Coverage.OUT_OF_TIME) {
+  private static void reportTimeLimit(Completeness completeness, JaegerEnvelope envelope) {
+    if (completeness == Completeness.OUT_OF_TIME) {
       envelope.addError(TIME_LIMIT_REACHED);
     }
   }
@@ -193,7 +193,7 @@ public final class JaegerApi {
               json.writeEndObject();
             }
           }
-          reportTimeLimit(dependencies.coverage(), envelope);
+          reportTimeLimit(dependencies.completeness(), envelope);
         });
   }
 }

@@ -1,10 +1,10 @@
 package io.meshspan.backend.api.meshspan;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.meshspan.backend.query.FamilyClassifier;
 import io.meshspan.backend.query.QueryService;
 import io.meshspan.backend.query.ServiceCount;
 import io.meshspan.backend.query.SharedSpanIds;
-import io.meshspan.backend.query.SpanFamily;
 import io.meshspan.backend.query.TraceSummary;
 import io.meshspan.store.Event;
 import io.meshspan.store.IncomingLink;
@@ -95,7 +95,7 @@ final class MeshspanTraceJson {
         "instance",
         labels.computeIfAbsent(span.resource(), each -> ServiceInstance.of(each).label()),
         json);
-    json.writeStringField("family", SpanFamily.of(span));
+    json.writeStringField("family", FamilyClassifier.of(span));
     if (!answered.contains(span.spanId())) {
       SearchResultJson.writeCalled(span, queries, json);
     }

@@ -1,11 +1,11 @@
 package io.meshspan.backend.api.meshspan;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.meshspan.backend.query.Coverage;
+import io.meshspan.backend.query.Completeness;
+import io.meshspan.backend.query.FamilyClassifier;
 import io.meshspan.backend.query.NodeCount;
 import io.meshspan.backend.query.QueryService;
 import io.meshspan.backend.query.ServiceCount;
-import io.meshspan.backend.query.SpanFamily;
 import io.meshspan.backend.query.TraceLimit;
 import io.meshspan.backend.query.TraceSummary;
 import io.meshspan.store.ServiceInstance;
@@ -26,10 +26,10 @@ final class SearchResultJson {
       throws IOException {
     json.writeStartObject();
     json.writeArrayFieldStart("traces");
-    Coverage coverage =
+    Completeness completeness =
         queries.search(query, limit, trace -> write(TraceSummary.of(trace), queries, json));
     json.writeEndArray();
-    json.writeBooleanField("partial", coverage != Coverage.COMPLETE);
+    json.writeBooleanField("partial", completeness != Completeness.COMPLETE);
     json.writeEndObject();
   }
 
@@ -47,7 +47,7 @@ final class SearchResultJson {
     }
     json.writeStringField("firstService", summary.first().service());
     json.writeStringField("firstName", summary.first().name());
-    json.writeStringField("family", SpanFamily.of(summary.first()));
+    json.writeStringField("family", FamilyClassifier.of(summary.first()));
     json.writeStringField("group", summary.group().name().toLowerCase(Locale.ROOT));
     if (summary.spans() == 1) {
       writeCalled(summary.first(), queries, json);

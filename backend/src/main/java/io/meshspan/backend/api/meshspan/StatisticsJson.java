@@ -2,7 +2,7 @@ package io.meshspan.backend.api.meshspan;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.meshspan.backend.query.BackendStatistics;
-import io.meshspan.backend.query.Coverage;
+import io.meshspan.backend.query.Completeness;
 import io.meshspan.backend.query.DiskStatistics;
 import io.meshspan.backend.query.FamilyCount;
 import io.meshspan.backend.query.FamilyCounts;
@@ -77,7 +77,7 @@ final class StatisticsJson {
       json.writeEndObject();
     }
     json.writeEndArray();
-    json.writeBooleanField("partial", families.coverage() != Coverage.COMPLETE);
+    json.writeBooleanField("partial", families.completeness() != Completeness.COMPLETE);
     json.writeEndObject();
   }
 
@@ -96,7 +96,7 @@ final class StatisticsJson {
       json.writeEndObject();
     }
     json.writeEndArray();
-    json.writeBooleanField("partial", calls.coverage() != Coverage.COMPLETE);
+    json.writeBooleanField("partial", calls.completeness() != Completeness.COMPLETE);
     json.writeEndObject();
   }
 

@@ -2,7 +2,7 @@ package io.meshspan.backend.query.traceql;
 
 import io.meshspan.backend.query.traceql.MatchedTrace.MatchedSpan;
 import io.meshspan.backend.query.traceql.MatchedTrace.Spanset;
-import io.meshspan.backend.query.traceql.ast.Pipeline;
+import io.meshspan.backend.query.traceql.ast.SpansetPipeline;
 import io.meshspan.backend.query.traceql.evaluate.ExpressionEvaluator;
 import io.meshspan.backend.query.traceql.evaluate.FieldResolver;
 import io.meshspan.backend.query.traceql.evaluate.PipelineEvaluator;
@@ -32,10 +32,10 @@ import java.util.Optional;
  * <p>Immutable and thread-safe.
  */
 public final class TraceQl {
-  private final Pipeline pipeline;
+  private final SpansetPipeline pipeline;
   private final SelectedFields selected;
 
-  private TraceQl(Pipeline pipeline) {
+  private TraceQl(SpansetPipeline pipeline) {
     this.pipeline = pipeline;
     this.selected = SelectedFields.of(pipeline);
   }

@@ -14,7 +14,7 @@ import io.meshspan.backend.api.otlp.OtlpTraces;
 import io.meshspan.backend.api.otlp.ProtobufJson;
 import io.meshspan.backend.api.otlp.ProtobufJson.Flavour;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
-import io.meshspan.backend.query.Coverage;
+import io.meshspan.backend.query.Completeness;
 import io.meshspan.backend.query.QueryService;
 import io.meshspan.backend.query.TraceReader;
 import io.meshspan.proto.jaeger.GetOperationsResponse;
@@ -121,7 +121,7 @@ public final class JaegerV3Api {
     return traces(
         reader -> {
           queries.askedBy(request).trace(id, reader);
-          return Coverage.COMPLETE;
+          return Completeness.COMPLETE;
         });
   }
 
@@ -132,16 +132,16 @@ public final class JaegerV3Api {
           json.writeStartObject();
           json.writeArrayFieldStart("summaries");
           ProtobufJson summaries = otlp(json);
-          Coverage coverage =
+          Completeness completeness =
               search.run(
                   queries.askedBy(request), trace -> summaries.write(TraceSummaries.of(trace)));
           json.writeEndArray();
-          end(coverage, json);
+          end(completeness, json);
         });
   }
 
   private interface Search {
-    Coverage run(TraceReader reader) throws IOException;
+    Completeness run(TraceReader reader) throws IOException;
   }
 
   private static ResponseBody traces(Search search) {
@@ -152,24 +152,24 @@ public final class JaegerV3Api {
           json.writeArrayFieldStart("resourceSpans");
           ProtobufJson otlp = otlp(json);
           int[] traces = new int[1];
-          Coverage coverage =
+          Completeness completeness =
               search.run(
                   trace -> {
                     traces[0]++;
                     OtlpTraces.write(trace, otlp);
                   });
-          if (traces[0] == 0 && coverage != Coverage.OUT_OF_TIME) {
+          if (traces[0] == 0 && completeness != Completeness.OUT_OF_TIME) {
             throw new NotFoundException("No traces found");
           }
           json.writeEndArray();
           json.writeEndObject();
-          end(coverage, json);
+          end(completeness, json);
         });
   }
 
   // Jaeger has no field for incomplete results. gRPC gateways add an error beside the result.
-  private static void end(Coverage coverage, JsonGenerator json) throws IOException {
-    if (coverage == Coverage.OUT_OF_TIME) {
+  private static void end(Completeness completeness, JsonGenerator json) throws IOException {
+    if (completeness == Completeness.OUT_OF_TIME) {
       writeError(json, HttpStatus.GATEWAY_TIMEOUT, TIME_LIMIT_REACHED);
     }
     json.writeEndObject();

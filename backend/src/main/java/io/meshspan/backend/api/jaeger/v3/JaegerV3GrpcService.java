@@ -8,7 +8,7 @@ import io.meshspan.backend.api.jaeger.JaegerSearchParameters;
 import io.meshspan.backend.api.otlp.OtlpTraces;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.grpc.GrpcResponse;
-import io.meshspan.backend.query.Coverage;
+import io.meshspan.backend.query.Completeness;
 import io.meshspan.backend.query.Dependencies;
 import io.meshspan.backend.query.QueryService;
 import io.meshspan.proto.jaeger.DependenciesResponse;
@@ -97,8 +97,8 @@ final class JaegerV3GrpcService {
                         .build())));
   }
 
-  private static void checkComplete(Coverage coverage) {
-    if (coverage == Coverage.OUT_OF_TIME) {
+  private static void checkComplete(Completeness completeness) {
+    if (completeness == Completeness.OUT_OF_TIME) {
       throw new DeadlineExceededException(JaegerV3Api.TIME_LIMIT_REACHED);
     }
   }
@@ -111,7 +111,7 @@ final class JaegerV3GrpcService {
         queries
             .askedBy(responses)
             .dependencies(GrpcTraceQuery.range(request.getStartTime(), request.getEndTime()));
-    checkComplete(dependencies.coverage());
+    checkComplete(dependencies.completeness());
     DependenciesResponse.Builder response = DependenciesResponse.newBuilder();
     for (io.meshspan.backend.query.Dependency each : dependencies.sorted()) {
       response.addDependencies(

@@ -2,7 +2,7 @@ package io.meshspan.backend.api.jaeger.v3;
 
 import io.meshspan.backend.api.jaeger.filter.FilterCompiler;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
-import io.meshspan.backend.query.Coverage;
+import io.meshspan.backend.query.Completeness;
 import io.meshspan.backend.query.QueryService;
 import io.meshspan.backend.query.SpanFilter;
 import io.meshspan.backend.query.TraceLimit;
@@ -22,7 +22,7 @@ record V3Search(TraceQuery query, SpanFilter filter) {
     return new V3Search(query, filter.map(FilterCompiler::compile).orElse(SpanFilter.NONE));
   }
 
-  Coverage run(QueryService queries, TraceReader reader) throws IOException {
+  Completeness run(QueryService queries, TraceReader reader) throws IOException {
     return queries.search(query, filter, TraceLimit.newest(query.limit()), reader);
   }
 }

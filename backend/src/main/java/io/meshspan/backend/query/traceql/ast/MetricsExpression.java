@@ -7,7 +7,7 @@ import java.util.List;
 /** An expression that results in time series. */
 public sealed interface MetricsExpression {
   /** A metrics function on the spans of a pipeline. */
-  record Metric(Pipeline pipeline, MetricsFunction function) implements MetricsExpression {}
+  record Metric(SpansetPipeline pipeline, MetricsFunction function) implements MetricsExpression {}
 
   /** Series stages, such as {@code topk}, applied to an expression. */
   record Staged(MetricsExpression of, List<SeriesStage> stages) implements MetricsExpression {

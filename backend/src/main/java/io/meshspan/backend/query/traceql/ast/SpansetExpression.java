@@ -9,5 +9,5 @@ public sealed interface SpansetExpression {
       implements SpansetExpression {}
 
   /** A pipeline in parentheses. */
-  record Nested(Pipeline pipeline) implements SpansetExpression {}
+  record Nested(SpansetPipeline pipeline) implements SpansetExpression {}
 }

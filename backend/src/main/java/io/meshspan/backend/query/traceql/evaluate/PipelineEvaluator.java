@@ -2,10 +2,10 @@ package io.meshspan.backend.query.traceql.evaluate;
 
 import io.meshspan.backend.query.traceql.ast.DurationLiteral;
 import io.meshspan.backend.query.traceql.ast.Expression;
-import io.meshspan.backend.query.traceql.ast.Pipeline;
 import io.meshspan.backend.query.traceql.ast.PipelineStage;
 import io.meshspan.backend.query.traceql.ast.PipelineStage.Scalar;
 import io.meshspan.backend.query.traceql.ast.SpansetExpression;
+import io.meshspan.backend.query.traceql.ast.SpansetPipeline;
 import io.meshspan.backend.query.traceql.ast.Value;
 import io.meshspan.store.Attribute;
 import io.meshspan.store.AttributeValue;
@@ -28,13 +28,13 @@ public final class PipelineEvaluator {
   }
 
   /** Returns the resulting spansets, each with at least one span. */
-  public List<SpanGroup> of(Pipeline pipeline) {
+  public List<SpanGroup> of(SpansetPipeline pipeline) {
     BitSet all = new BitSet();
     all.set(0, trace.size());
     return of(pipeline, List.of(new SpanGroup(all, List.of())));
   }
 
-  private List<SpanGroup> of(Pipeline pipeline, List<SpanGroup> start) {
+  private List<SpanGroup> of(SpansetPipeline pipeline, List<SpanGroup> start) {
     List<SpanGroup> groups = start;
     for (PipelineStage stage : pipeline.stages()) {
       groups = apply(stage, groups);

@@ -6,9 +6,9 @@ import io.meshspan.backend.query.traceql.ast.Expression.FieldOf;
 import io.meshspan.backend.query.traceql.ast.Field;
 import io.meshspan.backend.query.traceql.ast.Field.Intrinsic;
 import io.meshspan.backend.query.traceql.ast.Field.OfScope;
-import io.meshspan.backend.query.traceql.ast.Pipeline;
 import io.meshspan.backend.query.traceql.ast.PipelineStage;
 import io.meshspan.backend.query.traceql.ast.SpansetExpression;
+import io.meshspan.backend.query.traceql.ast.SpansetPipeline;
 import io.meshspan.backend.query.traceql.ast.Value;
 import io.meshspan.store.Attribute;
 import io.meshspan.store.AttributeValue;
@@ -38,7 +38,7 @@ public final class SelectedFields {
   /** The comparisons of each field; empty if the field is always included. */
   private final Map<Field, List<Expression>> fields = new LinkedHashMap<>();
 
-  public static SelectedFields of(Pipeline pipeline) {
+  public static SelectedFields of(SpansetPipeline pipeline) {
     SelectedFields selected = new SelectedFields();
     selected.add(pipeline);
     return selected;
@@ -82,7 +82,7 @@ public final class SelectedFields {
     return new Value.Absent();
   }
 
-  private void add(Pipeline pipeline) {
+  private void add(SpansetPipeline pipeline) {
     for (PipelineStage stage : pipeline.stages()) {
       if (stage instanceof PipelineStage.Select select) {
         add(select.spansets());

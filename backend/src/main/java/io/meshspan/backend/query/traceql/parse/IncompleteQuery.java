@@ -1,6 +1,6 @@
 package io.meshspan.backend.query.traceql.parse;
 
-import io.meshspan.backend.query.traceql.ast.Pipeline;
+import io.meshspan.backend.query.traceql.ast.SpansetPipeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,13 +9,13 @@ import java.util.Optional;
 public final class IncompleteQuery {
   private IncompleteQuery() {}
 
-  public static Pipeline parse(String query) {
+  public static SpansetPipeline parse(String query) {
     return parsed(query)
         .or(() -> parsed("{" + String.join("&&", conditions(query)) + "}"))
         .orElseGet(() -> Parser.parse("{}"));
   }
 
-  private static Optional<Pipeline> parsed(String query) {
+  private static Optional<SpansetPipeline> parsed(String query) {
     try {
       return Optional.of(Parser.parse(query));
     } catch (TraceQlException notYet) {

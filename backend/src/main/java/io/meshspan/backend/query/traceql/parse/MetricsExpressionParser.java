@@ -8,7 +8,7 @@ import io.meshspan.backend.query.traceql.ast.MetricsExpression.Constant;
 import io.meshspan.backend.query.traceql.ast.MetricsExpression.Metric;
 import io.meshspan.backend.query.traceql.ast.MetricsExpression.Staged;
 import io.meshspan.backend.query.traceql.ast.MetricsFunction;
-import io.meshspan.backend.query.traceql.ast.Pipeline;
+import io.meshspan.backend.query.traceql.ast.SpansetPipeline;
 import io.meshspan.backend.query.traceql.ast.Value;
 import io.meshspan.backend.query.traceql.evaluate.ExpressionEvaluator;
 import java.util.List;
@@ -24,7 +24,7 @@ final class MetricsExpressionParser {
 
   private final TokenStream tokens;
   private final ExpressionParser expressions;
-  private final Supplier<Pipeline> pipelines;
+  private final Supplier<SpansetPipeline> pipelines;
   private int metrics;
 
   /**
@@ -33,7 +33,7 @@ final class MetricsExpressionParser {
    * @param pipelines parses a pipeline at the current token
    */
   MetricsExpressionParser(
-      TokenStream tokens, ExpressionParser expressions, Supplier<Pipeline> pipelines) {
+      TokenStream tokens, ExpressionParser expressions, Supplier<SpansetPipeline> pipelines) {
     this.tokens = tokens;
     this.expressions = expressions;
     this.pipelines = pipelines;
@@ -61,7 +61,7 @@ final class MetricsExpressionParser {
   }
 
   /** Parses the function that follows a pipeline. */
-  MetricsExpression metric(Pipeline pipeline) {
+  MetricsExpression metric(SpansetPipeline pipeline) {
     Token bar = tokens.peek();
     if (!tokens.accept("|")) {
       throw tokens.expected("| and a function such as rate(), as this is not a metrics query");

@@ -5,10 +5,10 @@ import io.meshspan.backend.query.traceql.ast.Expression;
 import io.meshspan.backend.query.traceql.ast.Field;
 import io.meshspan.backend.query.traceql.ast.MetricsExpression;
 import io.meshspan.backend.query.traceql.ast.MetricsStatement;
-import io.meshspan.backend.query.traceql.ast.Pipeline;
 import io.meshspan.backend.query.traceql.ast.PipelineStage;
 import io.meshspan.backend.query.traceql.ast.PipelineStage.Scalar;
 import io.meshspan.backend.query.traceql.ast.SpansetExpression;
+import io.meshspan.backend.query.traceql.ast.SpansetPipeline;
 import io.meshspan.backend.query.traceql.ast.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,13 +37,13 @@ public final class Parser {
   }
 
   /** Parses a query for traces. For a metrics query, returns the traces that it would count. */
-  public static Pipeline parse(String query) {
+  public static SpansetPipeline parse(String query) {
     Parser parser = new Parser(query);
     MetricsExpressionParser metrics = parser.metrics();
     if (metrics.isArithmetic()) {
       throw parser.tokens.error(0, "a query with metrics arithmetic has no traces");
     }
-    Pipeline pipeline = parser.pipeline();
+    SpansetPipeline pipeline = parser.pipeline();
     if (parser.tokens.nextIs("|")) {
       metrics.withStages(metrics.metric(pipeline));
     }
@@ -72,14 +72,14 @@ public final class Parser {
   }
 
   /** Ends before the first metrics function. */
-  private Pipeline pipeline() {
+  private SpansetPipeline pipeline() {
     List<PipelineStage> stages = new ArrayList<>();
     stages.add(stage());
     while (tokens.nextIs("|") && !isBeforeMetrics()) {
       tokens.next();
       stages.add(stage());
     }
-    return new Pipeline(stages);
+    return new SpansetPipeline(stages);
   }
 
   private boolean isBeforeMetrics() {
@@ -251,7 +251,7 @@ public final class Parser {
     if (tokens.nextIs("{")) {
       unit = new SpansetExpression.Filter(expressions.filter());
     } else if (tokens.accept("(")) {
-      Pipeline inner = pipeline();
+      SpansetPipeline inner = pipeline();
       tokens.expect(")");
       unit =
           inner.stages().size() == 1 && inner.stages().get(0) instanceof PipelineStage.Select only

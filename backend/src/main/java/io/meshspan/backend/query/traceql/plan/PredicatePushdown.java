@@ -7,9 +7,9 @@ import io.meshspan.backend.query.traceql.ast.Expression.Matches;
 import io.meshspan.backend.query.traceql.ast.Field;
 import io.meshspan.backend.query.traceql.ast.Field.Intrinsic;
 import io.meshspan.backend.query.traceql.ast.Field.OfScope;
-import io.meshspan.backend.query.traceql.ast.Pipeline;
 import io.meshspan.backend.query.traceql.ast.PipelineStage;
 import io.meshspan.backend.query.traceql.ast.SpansetExpression;
+import io.meshspan.backend.query.traceql.ast.SpansetPipeline;
 import io.meshspan.backend.query.traceql.ast.Value;
 import io.meshspan.backend.query.traceql.evaluate.ExpressionEvaluator;
 import io.meshspan.backend.query.traceql.evaluate.FieldResolver;
@@ -47,7 +47,7 @@ public final class PredicatePushdown {
   private PredicatePushdown() {}
 
   /** The first filter is enough, since later stages only remove spans. */
-  public static SpanPredicate of(Pipeline pipeline) {
+  public static SpanPredicate of(SpansetPipeline pipeline) {
     for (PipelineStage stage : pipeline.stages()) {
       if (stage instanceof PipelineStage.Select select) {
         SpanPredicate test = of(select.spansets());
@@ -63,7 +63,7 @@ public final class PredicatePushdown {
    * Returns the predicate that exactly the matching spans satisfy; empty unless the pipeline is a
    * single, fully supported filter.
    */
-  public static Optional<SpanPredicate> exact(Pipeline pipeline) {
+  public static Optional<SpanPredicate> exact(SpansetPipeline pipeline) {
     return pipeline.stages().size() == 1
             && pipeline.stages().get(0) instanceof PipelineStage.Select select
             && select.spansets() instanceof SpansetExpression.Filter filter

@@ -1,7 +1,7 @@
 package io.meshspan.backend.query;
 
 /** Whether a result is complete. */
-public enum Coverage {
+public enum Completeness {
   COMPLETE,
   /** The limit of results was reached, and there are more. */
   LIMITED,

@@ -3,8 +3,8 @@ package io.meshspan.backend.query.traceql.ast;
 import java.util.List;
 
 /** Stages separated by {@code |}. */
-public record Pipeline(List<PipelineStage> stages) {
-  public Pipeline {
+public record SpansetPipeline(List<PipelineStage> stages) {
+  public SpansetPipeline {
     stages = List.copyOf(stages);
   }
 }

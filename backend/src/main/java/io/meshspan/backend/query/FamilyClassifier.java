@@ -14,7 +14,7 @@ import java.util.Set;
  * The component family of a span: by the prefix of its name for families of the registry, else by
  * attributes of OpenTelemetry's conventions.
  */
-public final class SpanFamily {
+public final class FamilyClassifier {
   /** Spans without a family. */
   public static final String OTHER = "other";
 
@@ -22,7 +22,7 @@ public final class SpanFamily {
   private static final List<String> BY_ATTRIBUTES = List.of("messaging", "db", "rpc", "http");
   private static final Set<String> BY_NAME = Set.copyOf(registered());
 
-  private SpanFamily() {}
+  private FamilyClassifier() {}
 
   /** Returns the family, or {@link #OTHER}. */
   public static String of(Span span) {
