@@ -136,7 +136,7 @@ final class Pipeline {
             .map(context -> withTls(exporter, context))
             .orElseGet(() -> withOwnEncoder(exporter));
     return code.clockOffset().isPresent()
-        ? new OffsetExporter(ours, code.clockOffset().get())
+        ? new ClockOffsetExporter(ours, code.clockOffset().get())
         : ours;
   }
 

@@ -172,7 +172,7 @@ public final class TailSampling implements SpanProcessor {
         .threshold()
         .ifPresentOrElse(
             threshold ->
-                decision.spans().forEach(span -> next.onEnd(ThinnedSpan.of(span, threshold))),
+                decision.spans().forEach(span -> next.onEnd(TailSampledSpan.of(span, threshold))),
             () -> notKept.accept(spans));
   }
 

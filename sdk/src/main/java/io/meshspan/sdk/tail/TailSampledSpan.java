@@ -12,10 +12,10 @@ import io.opentelemetry.sdk.trace.data.SpanData;
  * A span whose trace state has the threshold of the tail decision instead of the head sampler's, so
  * that counts can be extrapolated. Thread-safe.
  */
-final class ThinnedSpan extends DelegatingSpan {
+final class TailSampledSpan extends DelegatingSpan {
   private final SpanContext context;
 
-  private ThinnedSpan(ReadableSpan span, SpanContext context) {
+  private TailSampledSpan(ReadableSpan span, SpanContext context) {
     super(span);
     this.context = context;
   }
@@ -26,7 +26,7 @@ final class ThinnedSpan extends DelegatingSpan {
     if (!SamplingState.isBelow(threshold, context.getTraceState())) {
       return span;
     }
-    return new ThinnedSpan(
+    return new TailSampledSpan(
         span,
         SpanContext.create(
             context.getTraceId(),

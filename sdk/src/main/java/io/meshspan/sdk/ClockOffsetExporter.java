@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Adds an offset to the start, end and event timestamps of exported spans. */
-final class OffsetExporter implements SpanExporter {
+final class ClockOffsetExporter implements SpanExporter {
   private final SpanExporter exporter;
   private final Supplier<Duration> offset;
 
-  OffsetExporter(SpanExporter exporter, Supplier<Duration> offset) {
+  ClockOffsetExporter(SpanExporter exporter, Supplier<Duration> offset) {
     this.exporter = exporter;
     this.offset = offset;
   }

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-class OffsetExporterTest {
+class ClockOffsetExporterTest {
   private static final Instant BEGIN = Instant.parse("2026-01-02T03:04:05.000000006Z");
 
   @Test
@@ -39,7 +39,7 @@ class OffsetExporterTest {
     try (SdkTracerProvider provider =
         SdkTracerProvider.builder()
             .addSpanProcessor(
-                SimpleSpanProcessor.create(new OffsetExporter(exported, () -> offset)))
+                SimpleSpanProcessor.create(new ClockOffsetExporter(exported, () -> offset)))
             .build()) {
       provider
           .get("test")
