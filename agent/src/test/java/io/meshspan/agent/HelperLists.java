@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Writes the lists that {@link Helpers} reads, as part of the build. Superclasses precede their
- * subclasses. Names are those in the packaged jar.
+ * Writes the lists that {@link InjectedClasses} reads, as part of the build. Superclasses precede
+ * their subclasses. Names are those in the packaged jar.
  */
 final class HelperLists {
   private HelperLists() {}

@@ -10,13 +10,13 @@ import java.util.List;
  * Reads the names of helper classes that the agent injects into the application. The build
  * generates these lists.
  */
-public final class Helpers {
-  private Helpers() {}
+public final class InjectedClasses {
+  private InjectedClasses() {}
 
   /** The helper classes for a library, superclasses first. */
   public static List<String> of(String library) {
     String name = "/META-INF/meshspan/" + library + ".helpers";
-    try (InputStream list = Helpers.class.getResourceAsStream(name)) {
+    try (InputStream list = InjectedClasses.class.getResourceAsStream(name)) {
       if (list == null) {
         throw new IllegalStateException("missing in the extension's jar: " + name);
       }
