@@ -18,22 +18,22 @@ public final class ExportBench {
   /** Prints how much of a core each application needs after the warm-up. */
   public static void run(int seconds) throws IOException, InterruptedException {
     System.out.printf("Warms up for %d s and measures for %d s.%n%n", WARM_UP_SECONDS, seconds);
-    Map<Tracing, TracedProcess> applications = new EnumMap<>(Tracing.class);
+    Map<SdkUnderTest, TracedProcess> applications = new EnumMap<>(SdkUnderTest.class);
     try {
-      for (Tracing tracing : Tracing.values()) {
+      for (SdkUnderTest tracing : SdkUnderTest.values()) {
         applications.put(tracing, start(tracing));
       }
       TimeUnit.SECONDS.sleep(WARM_UP_SECONDS);
-      Map<Tracing, CpuTime> before = cpuTimes(applications);
+      Map<SdkUnderTest, CpuTime> before = cpuTimes(applications);
       long start = System.nanoTime();
       TimeUnit.SECONDS.sleep(seconds);
-      Map<Tracing, CpuTime> after = cpuTimes(applications);
+      Map<SdkUnderTest, CpuTime> after = cpuTimes(applications);
       double nanos = System.nanoTime() - start;
       System.out.println("Percent of a core at 1,000 spans per second:");
       System.out.println();
       System.out.println("| | creating spans | exporting | JVM | spans created | received |");
       System.out.println("|---|---|---|---|---|---|");
-      for (Tracing tracing : Tracing.values()) {
+      for (SdkUnderTest tracing : SdkUnderTest.values()) {
         print(tracing, after.get(tracing).since(before.get(tracing)), nanos, applications);
       }
     } finally {
@@ -41,17 +41,17 @@ public final class ExportBench {
     }
   }
 
-  private static TracedProcess start(Tracing tracing) throws IOException {
+  private static TracedProcess start(SdkUnderTest tracing) throws IOException {
     String classPath = System.getProperty("java.class.path");
     // With a large heap, each span would take memory that the system has not yet provided.
     return TracedProcess.start(
         "grpc", List.of("-Xmx64m", "-cp", classPath, SteadySpans.class.getName(), tracing.name()));
   }
 
-  private static Map<Tracing, CpuTime> cpuTimes(Map<Tracing, TracedProcess> applications)
+  private static Map<SdkUnderTest, CpuTime> cpuTimes(Map<SdkUnderTest, TracedProcess> applications)
       throws IOException {
-    Map<Tracing, CpuTime> times = new EnumMap<>(Tracing.class);
-    for (Map.Entry<Tracing, TracedProcess> each : applications.entrySet()) {
+    Map<SdkUnderTest, CpuTime> times = new EnumMap<>(SdkUnderTest.class);
+    for (Map.Entry<SdkUnderTest, TracedProcess> each : applications.entrySet()) {
       Process process = each.getValue().process();
       process.outputWriter().write("\n");
       process.outputWriter().flush();
@@ -61,7 +61,10 @@ public final class ExportBench {
   }
 
   private static void print(
-      Tracing tracing, CpuTime time, double nanos, Map<Tracing, TracedProcess> applications)
+      SdkUnderTest tracing,
+      CpuTime time,
+      double nanos,
+      Map<SdkUnderTest, TracedProcess> applications)
       throws IOException {
     TracedProcess application = applications.get(tracing);
     application.process().outputWriter().close(); // ends it

@@ -20,9 +20,9 @@ public final class SteadySpans {
 
   private SteadySpans() {}
 
-  /** Takes the name of a {@link Tracing}. */
+  /** Takes the name of a {@link SdkUnderTest}. */
   public static void main(String[] arguments) throws Exception {
-    Tracing.Running tracing = Tracing.valueOf(arguments[0]).start();
+    SdkUnderTest.Running tracing = SdkUnderTest.valueOf(arguments[0]).start();
     AtomicBoolean isRunning = new AtomicBoolean(true);
     long creatingThread = Thread.currentThread().getId();
     Thread input = new Thread(() -> isRunning.set(answerUntilEnd(creatingThread)), "input");

@@ -14,13 +14,13 @@ public final class RequestBench {
 
   /** Sends this many requests to each service as warm-up, and as many again to measure. */
   public static void run(int requests) throws IOException {
-    Map<Tracing, Service> services = new EnumMap<>(Tracing.class);
+    Map<TracingSetup, Service> services = new EnumMap<>(TracingSetup.class);
     try {
-      for (Tracing tracing : Tracing.values()) {
+      for (TracingSetup tracing : TracingSetup.values()) {
         services.put(tracing, new Service(tracing));
       }
       send(services, requests);
-      Map<Tracing, Long> nanos = new EnumMap<>(Tracing.class);
+      Map<TracingSetup, Long> nanos = new EnumMap<>(TracingSetup.class);
       services.forEach((tracing, service) -> nanos.put(tracing, -service.cpuNanos()));
       send(services, requests);
       services.forEach((tracing, service) -> nanos.merge(tracing, service.cpuNanos(), Long::sum));
@@ -30,14 +30,14 @@ public final class RequestBench {
     }
   }
 
-  private static void send(Map<Tracing, Service> services, int requests) {
+  private static void send(Map<TracingSetup, Service> services, int requests) {
     for (int sent = 0; sent < requests; sent += REQUESTS_PER_TURN) {
       services.values().forEach(service -> service.request(REQUESTS_PER_TURN));
     }
   }
 
   private static void print(
-      Map<Tracing, Service> services, Map<Tracing, Long> nanos, double requests) {
+      Map<TracingSetup, Service> services, Map<TracingSetup, Long> nanos, double requests) {
     System.out.println(
         "| traced by | µs of processor time per request | ratio | spans per request |");
     System.out.println("|---|---|---|---|");

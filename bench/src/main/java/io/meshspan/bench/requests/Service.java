@@ -16,7 +16,7 @@ final class Service implements AutoCloseable {
   private final HttpRequest request;
 
   /** Starts the service and waits until it takes requests. */
-  Service(Tracing tracing) throws IOException {
+  Service(TracingSetup tracing) throws IOException {
     traced = TracedProcess.start("http/protobuf", tracing.arguments());
     String port = traced.process().inputReader().readLine();
     request =

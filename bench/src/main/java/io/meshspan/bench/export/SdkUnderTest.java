@@ -6,7 +6,7 @@ import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdk;
 
 /** What traces the application. */
-enum Tracing {
+enum SdkUnderTest {
   NONE("untraced") {
     @Override
     Running start() {
@@ -34,7 +34,7 @@ enum Tracing {
 
   private final String text;
 
-  Tracing(String text) {
+  SdkUnderTest(String text) {
     this.text = text;
   }
 

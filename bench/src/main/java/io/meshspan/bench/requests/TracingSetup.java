@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What traces the service. */
-enum Tracing {
+enum TracingSetup {
   NONE("nothing", "service.jar", null),
   SPRING_BOOT("Spring Boot's OpenTelemetry starter", "service-spring-boot.jar", NONE),
   STARTER("Meshspan's starter", "service-meshspan.jar", SPRING_BOOT),
@@ -14,16 +14,16 @@ enum Tracing {
 
   private final String text;
   private final String jar;
-  private final Tracing baseline;
+  private final TracingSetup baseline;
 
-  Tracing(String text, String jar, Tracing baseline) {
+  TracingSetup(String text, String jar, TracingSetup baseline) {
     this.text = text;
     this.jar = jar;
     this.baseline = baseline == null ? this : baseline;
   }
 
   /** What it is compared with. */
-  Tracing baseline() {
+  TracingSetup baseline() {
     return baseline;
   }
 
