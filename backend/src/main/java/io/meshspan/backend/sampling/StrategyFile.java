@@ -1,11 +1,13 @@
 package io.meshspan.backend.sampling;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.meshspan.backend.receive.ingest.JsonInput;
+import io.meshspan.backend.receive.ingest.MalformedJsonException;
 import io.meshspan.backend.sampling.Strategy.Operation;
 import io.meshspan.backend.sampling.Strategy.Sampling;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,12 +20,7 @@ record StrategyFile(Strategy defaultStrategy, Map<String, Strategy> byService) {
   }
 
   static StrategyFile parse(String text) {
-    JsonNode root;
-    try {
-      root = new JsonMapper().reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(text);
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("it is not JSON: " + e.getOriginalMessage(), e);
-    }
+    JsonNode root = json(text);
     if (!root.isObject()
         || !(root.isEmpty() || root.has("default_strategy") || root.has("service_strategies"))) {
       throw new IllegalArgumentException(
@@ -41,6 +38,28 @@ record StrategyFile(Strategy defaultStrategy, Map<String, Strategy> byService) {
             ? Strategy.ALL
             : strategy(defaultStrategy, "default_strategy"),
         byService);
+  }
+
+  private static JsonNode json(String text) {
+    if (text.isBlank()) {
+      throw new IllegalArgumentException(
+          "it is empty; write an object with default_strategy and service_strategies");
+    }
+    List<JsonNode> root = new ArrayList<>(1);
+    try {
+      JsonInput.readFile(
+          new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
+          in -> {
+            root.add(in.tree());
+            if (in.parser().nextToken() != null) {
+              throw new MalformedJsonException(
+                  in.place(), "found a second document; keep only one");
+            }
+          });
+    } catch (IOException e) {
+      throw new IllegalArgumentException("it is not JSON: " + e.getMessage(), e);
+    }
+    return root.get(0);
   }
 
   private static Strategy strategy(JsonNode from, String place) {

@@ -1,6 +1,7 @@
 package io.meshspan.backend.sampling;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.meshspan.backend.sampling.Strategy.Sampling.RateLimiting;
 import java.io.IOException;
@@ -70,6 +71,21 @@ final class SamplingStrategiesTest {
     Path file = write("sampling.json", "\ufeff" + limit(param));
     assertThat(SamplingStrategies.ofFile(file).of("shop").sampling())
         .isEqualTo(new RateLimiting(200));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "'a':1 'b':2} | line 2, column 7: invalid JSON in an object",
+        "# note | line 2, column 1: JSON has no comments",
+        "} {} | line 2, column 3: found a second document",
+        "'a':[ | the file ends within a list"
+      })
+  void syntaxErrorsHaveAPlaceAndPlainWords(String secondLine, String expected) throws IOException {
+    Path file = write("sampling.json", "{\r\n" + secondLine);
+    assertThatThrownBy(() -> SamplingStrategies.ofFile(file)).hasMessageContaining(expected);
   }
 
   private static String limit(String param) {

@@ -146,7 +146,7 @@ public final class JsonInput {
   }
 
   /** Reads the current value. {@code asText} returns its numbers as they were written. */
-  JsonNode tree() throws IOException {
+  public JsonNode tree() throws IOException {
     valuesLeft = Long.MAX_VALUE;
     charsLeft = Long.MAX_VALUE;
     return value(Integer.MAX_VALUE);
