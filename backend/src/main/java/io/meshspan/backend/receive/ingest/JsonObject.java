@@ -30,25 +30,6 @@ public final class JsonObject {
     this.index = index;
   }
 
-  /** Parses JSON of any type. */
-  public static JsonNode parse(byte[] body) throws RejectedMessageException {
-    List<JsonNode> tree = new ArrayList<>(1);
-    JsonInput.readBody(
-        body,
-        in -> {
-          tree.add(in.tree());
-          if (in.parser().nextToken() != null) {
-            throw new MalformedJsonException(in.place(), "found a second document; send only one");
-          }
-        });
-    return tree.get(0);
-  }
-
-  /** The top-level object of a message. */
-  public static JsonObject root(JsonNode node) throws RejectedMessageException {
-    return named("message", node);
-  }
-
   /** An object whose name begins the paths in errors. */
   public static JsonObject named(String name, JsonNode node) throws RejectedMessageException {
     return new JsonObject(node, null, name, NO_INDEX).checked();
@@ -145,15 +126,13 @@ public final class JsonObject {
     return value.isValueNode() ? value.asText() : text(field);
   }
 
-  /** The fields of an object of strings. */
+  /** The fields of an object as {@link JsonScalars#text}, without nulls. */
   public Map<String, String> texts(String field) throws RejectedMessageException {
-    JsonNode object = object(field).node;
     Map<String, String> texts = new LinkedHashMap<>();
-    for (Map.Entry<String, JsonNode> entry : object.properties()) {
-      if (!entry.getValue().isTextual()) {
-        throw fieldError(field + "." + entry.getKey(), "a string");
+    for (Map.Entry<String, JsonNode> entry : object(field).node.properties()) {
+      if (!entry.getValue().isNull()) {
+        texts.put(entry.getKey(), JsonScalars.text(entry.getValue()));
       }
-      texts.put(entry.getKey(), entry.getValue().textValue());
     }
     return texts;
   }
@@ -164,13 +143,6 @@ public final class JsonObject {
 
   public long int64(String field) throws RejectedMessageException {
     return has(field) ? convert(field, JsonScalars::int64, "a 64-bit integer") : 0;
-  }
-
-  /** Whether a field is a number with a fraction. */
-  public boolean isFraction(String field) {
-    JsonNode value = field(field);
-    return JsonScalars.int64(value).isEmpty()
-        && JsonScalars.real(value).filter(number -> Math.abs(number) < 0x1p63).isPresent();
   }
 
   /** An unsigned 64-bit integer. Values from 2^63 on are negative. */
@@ -184,10 +156,6 @@ public final class JsonObject {
       throw fieldError(field, "an unsigned 32-bit integer");
     }
     return (int) value;
-  }
-
-  public double real(String field) throws RejectedMessageException {
-    return convert(field, JsonScalars::real, "a number");
   }
 
   private <T> T convert(String field, Function<JsonNode, Optional<T>> type, String expected)

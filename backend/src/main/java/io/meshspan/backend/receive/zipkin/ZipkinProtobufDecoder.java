@@ -15,10 +15,8 @@ import io.meshspan.backend.receive.protobuf.ProtobufReader;
 import io.meshspan.backend.receive.zipkin.ZipkinSpan.Annotation;
 import io.meshspan.backend.receive.zipkin.ZipkinSpan.Endpoint;
 import io.meshspan.store.SpanKind;
-import io.netty.util.NetUtil;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 
 /**
  * Decodes a list of Zipkin spans in protobuf, version 2. Unknown fields are ignored.
@@ -72,7 +70,7 @@ public final class ZipkinProtobufDecoder {
         case 2 << 3 | BYTES -> parentId.read();
         case 3 << 3 | BYTES -> id.read();
         case 4 << 3 | VARINT -> span.kind(kind((int) in.varint()));
-        case 5 << 3 | BYTES -> span.name(in.text());
+        case 5 << 3 | BYTES -> span.name(text(in));
         case 6 << 3 | FIXED64 -> timestamp = in.fixed64();
         case 7 << 3 | VARINT -> duration = in.varint();
         case 8 << 3 | BYTES -> local = endpoint(in);
@@ -84,7 +82,8 @@ public final class ZipkinProtobufDecoder {
     }
     return span.ids(traceId.traceIdOfAnyLength(), id.spanId(), parentId.parentId())
         .time(signed(timestamp), signed(duration))
-        .endpoints(local, remote);
+        .local(local)
+        .remote(remote);
   }
 
   private static Annotation annotation(ProtobufReader in) throws InvalidProtocolBufferException {
@@ -94,7 +93,7 @@ public final class ZipkinProtobufDecoder {
     for (int tag = in.tag(); tag != 0; tag = in.tag()) {
       switch (tag) {
         case 1 << 3 | FIXED64 -> timestamp = in.fixed64();
-        case 2 << 3 | BYTES -> value = in.text();
+        case 2 << 3 | BYTES -> value = text(in);
         default -> in.skip(tag);
       }
     }
@@ -109,8 +108,8 @@ public final class ZipkinProtobufDecoder {
     int outer = in.enter();
     for (int tag = in.tag(); tag != 0; tag = in.tag()) {
       switch (tag) {
-        case 1 << 3 | BYTES -> key = in.text();
-        case 2 << 3 | BYTES -> value = in.text();
+        case 1 << 3 | BYTES -> key = text(in);
+        case 2 << 3 | BYTES -> value = text(in);
         default -> in.skip(tag);
       }
     }
@@ -126,9 +125,9 @@ public final class ZipkinProtobufDecoder {
     int outer = in.enter();
     for (int tag = in.tag(); tag != 0; tag = in.tag()) {
       switch (tag) {
-        case 1 << 3 | BYTES -> service = in.text();
-        case 2 << 3 | BYTES -> ipv4 = address(in.copy(), 4);
-        case 3 << 3 | BYTES -> ipv6 = address(in.copy(), 16);
+        case 1 << 3 | BYTES -> service = text(in);
+        case 2 << 3 | BYTES -> ipv4 = Endpoint.addressOf(in.copy());
+        case 3 << 3 | BYTES -> ipv6 = Endpoint.addressOf(in.copy());
         case 4 << 3 | VARINT -> port = (int) in.varint();
         default -> in.skip(tag);
       }
@@ -137,13 +136,9 @@ public final class ZipkinProtobufDecoder {
     return new Endpoint(service, ipv6.isEmpty() ? ipv4 : ipv6, port);
   }
 
-  /** Returns "" for bytes that are not an address, rather than rejecting the span. */
-  private static String address(byte[] bytes, int length) {
-    try {
-      return bytes.length == length ? NetUtil.toAddressString(InetAddress.getByAddress(bytes)) : "";
-    } catch (UnknownHostException e) {
-      throw new IllegalArgumentException("an address has 4 or 16 bytes", e);
-    }
+  /** Replaces bytes that are not UTF-8, as in a truncated tag, rather than rejecting the batch. */
+  private static String text(ProtobufReader in) throws InvalidProtocolBufferException {
+    return new String(in.copy(), StandardCharsets.UTF_8);
   }
 
   private static SpanKind kind(int number) {

@@ -12,9 +12,13 @@ import io.meshspan.store.SpanId;
 import io.meshspan.store.SpanKind;
 import io.meshspan.store.Status;
 import io.meshspan.store.TraceId;
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 
@@ -46,6 +50,20 @@ final class ZipkinSpan {
    */
   record Endpoint(String service, String address, long port) {
     static final Endpoint NONE = new Endpoint("", "", 0);
+
+    /** Returns "" for bytes that are not an address, rather than rejecting the span. */
+    static String addressOf(byte[] bytes) {
+      try {
+        return NetUtil.toAddressString(InetAddress.getByAddress(bytes));
+      } catch (UnknownHostException e) {
+        return "";
+      }
+    }
+  }
+
+  /** A new span with the same ids and name. */
+  ZipkinSpan sibling() {
+    return new ZipkinSpan().ids(traceId, id, parent).name(name);
   }
 
   ZipkinSpan ids(Optional<TraceId> newTraceId, Optional<SpanId> newId, Optional<SpanId> newParent) {
@@ -71,8 +89,12 @@ final class ZipkinSpan {
     return this;
   }
 
-  ZipkinSpan endpoints(Endpoint newLocal, Endpoint newRemote) {
+  ZipkinSpan local(Endpoint newLocal) {
     local = newLocal;
+    return this;
+  }
+
+  ZipkinSpan remote(Endpoint newRemote) {
     remote = newRemote;
     return this;
   }
@@ -88,16 +110,21 @@ final class ZipkinSpan {
   Span toSpan(int maxBytes) throws RejectedSpanException {
     TraceId trace = traceId.orElseThrow(() -> new RejectedSpanException(RejectReason.TRACE_ID));
     SpanId span = id.orElseThrow(() -> new RejectedSpanException(RejectReason.SPAN_ID));
-    if (startMicros <= 0) {
+    LongSummaryStatistics annotated =
+        annotations.stream().mapToLong(Annotation::micros).filter(at -> at > 0).summaryStatistics();
+    boolean usesAnnotations = startMicros == 0 && annotated.getCount() > 0;
+    long first = usesAnnotations ? annotated.getMin() : startMicros;
+    if (first <= 0) {
       throw new RejectedSpanException(RejectReason.NO_START);
     }
-    long start = SpanTags.nanos(startMicros);
-    long end = SpanTags.nanos(startMicros + Math.max(0, durationMicros));
+    long start = SpanTags.nanos(first);
+    long end =
+        SpanTags.nanos(
+            durationMicros > 0
+                ? first + durationMicros
+                : usesAnnotations ? annotated.getMax() : first);
     if (size() > maxBytes) {
       throw new RejectedSpanException(RejectReason.TOO_LARGE);
-    }
-    if (parent.isPresent() && parent.get().equals(span)) {
-      throw new RejectedSpanException(RejectReason.OWN_PARENT);
     }
     // Zipkin has no internal kind; OpenTelemetry's Collector writes it as a tag.
     if (kind == SpanKind.UNSPECIFIED && tags.remove("span.kind", "internal")) {
@@ -115,7 +142,7 @@ final class ZipkinSpan {
     addAddress(remote, "network.peer", attributes);
     return Span.builder(trace, span, name)
         .lasting(start, end)
-        .parent(parent)
+        .parent(parent.filter(other -> !other.equals(span)))
         .kind(kind)
         .status(status)
         .attributes(attributes)
@@ -146,7 +173,8 @@ final class ZipkinSpan {
   }
 
   private long size() {
-    long size = name.length();
+    long size = (long) name.length() + local.service().length() + local.address().length();
+    size += remote.service().length() + remote.address().length();
     for (Map.Entry<String, String> tag : tags.entrySet()) {
       size += tag.getKey().length() + tag.getValue().length();
     }

@@ -1,2 +1,2 @@
-/** Decodes the spans of Zipkin clients: version 2, in JSON and protobuf. */
+/** Decodes Zipkin spans: version 2 in JSON and protobuf, 1 in JSON and Thrift. */
 package io.meshspan.backend.receive.zipkin;

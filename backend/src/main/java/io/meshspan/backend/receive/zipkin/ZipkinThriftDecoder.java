@@ -1,0 +1,245 @@
+package io.meshspan.backend.receive.zipkin;
+
+import io.meshspan.backend.receive.ingest.DecodedBatch;
+import io.meshspan.backend.receive.ingest.ReceiveLimits;
+import io.meshspan.backend.receive.ingest.RejectReason;
+import io.meshspan.backend.receive.ingest.RejectedMessageException;
+import io.meshspan.backend.receive.ingest.RejectedSpanException;
+import io.meshspan.backend.receive.zipkin.ZipkinSpan.Annotation;
+import io.meshspan.backend.receive.zipkin.ZipkinSpan.Endpoint;
+import io.meshspan.store.SpanId;
+import io.meshspan.store.TraceId;
+import io.netty.util.NetUtil;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Optional;
+import org.apache.thrift.TConfiguration;
+import org.apache.thrift.TException;
+import org.apache.thrift.protocol.TBinaryProtocol;
+import org.apache.thrift.protocol.TField;
+import org.apache.thrift.protocol.TList;
+import org.apache.thrift.protocol.TProtocol;
+import org.apache.thrift.protocol.TProtocolUtil;
+import org.apache.thrift.protocol.TType;
+import org.apache.thrift.transport.TMemoryInputTransport;
+
+/**
+ * Decodes a list of Zipkin spans in Thrift's binary protocol, version 1. Unknown fields are
+ * ignored.
+ *
+ * <p>Source: Zipkin's {@code zipkinCore.thrift}.
+ */
+public final class ZipkinThriftDecoder {
+  private static final int MAX_DEPTH = 16;
+
+  /** The minimal size of an annotation in a span's size limit. */
+  private static final int ELEMENT_BYTES = 16;
+
+  // The values of AnnotationType; all others are text.
+  private static final int BOOL = 0;
+  private static final int BYTES = 1;
+  private static final int I16 = 2;
+  private static final int I32 = 3;
+  private static final int I64 = 4;
+  private static final int DOUBLE = 5;
+
+  private final int maxSpanBytes;
+
+  public ZipkinThriftDecoder(ReceiveLimits limits) {
+    this.maxSpanBytes = limits.spanBytes();
+  }
+
+  public DecodedBatch parse(byte[] body) throws RejectedMessageException {
+    DecodedBatch batch = new DecodedBatch();
+    // Limits the lengths that a message can claim to its own size.
+    int max = Math.max(1, body.length);
+    int unread = body.length;
+    try {
+      TMemoryInputTransport bytes =
+          new TMemoryInputTransport(new TConfiguration(max, max, MAX_DEPTH), body);
+      Reader reader = new Reader(new TBinaryProtocol(bytes, max, max));
+      while (unread > 0) {
+        for (int spans = reader.listSize(); spans > 0; spans--) {
+          unread = bytes.getBytesRemainingInBuffer();
+          reader.addSpan(batch);
+        }
+        unread = bytes.getBytesRemainingInBuffer();
+      }
+    } catch (TException | RuntimeException e) {
+      throw RejectedMessageException.malformed(
+          "the body is cut off or invalid after byte "
+              + (body.length - unread)
+              + "; send a list of Zipkin v1 spans in Thrift's binary protocol");
+    }
+    return batch;
+  }
+
+  /** Tags are text, as in the other encodings. A number of a wrong length is kept as bytes. */
+  private static String text(int type, byte[] value) {
+    boolean isNumber = value.length > 0 && value.length <= Long.BYTES;
+    return switch (type) {
+      case BOOL -> String.valueOf(value.length > 0 && value[0] != 0);
+      case BYTES -> Base64.getEncoder().encodeToString(value);
+      case I16, I32, I64 -> isNumber ? new BigInteger(value).toString() : text(BYTES, value);
+      case DOUBLE ->
+          value.length == Double.BYTES
+              ? String.valueOf(ByteBuffer.wrap(value).getDouble())
+              : text(BYTES, value);
+      default -> new String(value, StandardCharsets.UTF_8);
+    };
+  }
+
+  private static Optional<SpanId> spanId(long bits) {
+    return bits == 0 ? Optional.empty() : Optional.of(new SpanId(bits));
+  }
+
+  private interface ElementReader {
+    void read() throws TException;
+  }
+
+  private final class Reader {
+    private final TProtocol in;
+
+    /** The annotations that the span may still have; negative if it is too large. */
+    private int remaining;
+
+    Reader(TProtocol in) {
+      this.in = in;
+    }
+
+    void addSpan(DecodedBatch batch) throws TException {
+      remaining = maxSpanBytes / ELEMENT_BYTES;
+      ZipkinV1Span span = span();
+      try {
+        if (remaining < 0) {
+          throw new RejectedSpanException(RejectReason.TOO_LARGE);
+        }
+        span.toSpans(maxSpanBytes).forEach(batch::add);
+      } catch (RejectedSpanException e) {
+        batch.reject(e.reason(), 1);
+      }
+    }
+
+    private ZipkinV1Span span() throws TException {
+      ZipkinSpan idsAndName = new ZipkinSpan();
+      ZipkinV1Span span = new ZipkinV1Span(idsAndName);
+      long high = 0;
+      long low = 0;
+      long id = 0;
+      long parent = 0;
+      long timestamp = 0;
+      long duration = 0;
+      for (int field = field(); field != 0; field = field()) {
+        switch (field) {
+          case 1 << 8 | TType.I64 -> low = in.readI64();
+          case 3 << 8 | TType.STRING -> idsAndName.name(in.readString());
+          case 4 << 8 | TType.I64 -> id = in.readI64();
+          case 5 << 8 | TType.I64 -> parent = in.readI64();
+          case 6 << 8 | TType.LIST -> elements(() -> addAnnotation(span));
+          case 8 << 8 | TType.LIST -> elements(() -> addTag(span));
+          case 10 << 8 | TType.I64 -> timestamp = in.readI64();
+          case 11 << 8 | TType.I64 -> duration = in.readI64();
+          case 12 << 8 | TType.I64 -> high = in.readI64();
+          default -> skip(field);
+        }
+      }
+      idsAndName.ids(
+          (high | low) == 0 ? Optional.empty() : Optional.of(new TraceId(high, low)),
+          spanId(id),
+          spanId(parent));
+      span.time(timestamp, duration);
+      return span;
+    }
+
+    private void addAnnotation(ZipkinV1Span span) throws TException {
+      long timestamp = 0;
+      String value = "";
+      Endpoint host = Endpoint.NONE;
+      for (int field = field(); field != 0; field = field()) {
+        switch (field) {
+          case 1 << 8 | TType.I64 -> timestamp = in.readI64();
+          case 2 << 8 | TType.STRING -> value = in.readString();
+          case 3 << 8 | TType.STRUCT -> host = endpoint();
+          default -> skip(field);
+        }
+      }
+      if (timestamp != 0 || !value.isEmpty()) {
+        span.add(new Annotation(timestamp, value), host);
+      }
+    }
+
+    private void addTag(ZipkinV1Span span) throws TException {
+      String key = null;
+      byte[] value = null;
+      int type = -1;
+      Endpoint host = Endpoint.NONE;
+      for (int field = field(); field != 0; field = field()) {
+        switch (field) {
+          case 1 << 8 | TType.STRING -> key = in.readString();
+          case 2 << 8 | TType.STRING -> value = bytes();
+          case 3 << 8 | TType.I32 -> type = in.readI32();
+          case 4 << 8 | TType.STRUCT -> host = endpoint();
+          default -> skip(field);
+        }
+      }
+      if (key != null && value != null) {
+        span.tag(key, text(type, value), host);
+      }
+    }
+
+    private Endpoint endpoint() throws TException {
+      int ipv4 = 0;
+      int port = 0;
+      String service = "";
+      String ipv6 = "";
+      for (int field = field(); field != 0; field = field()) {
+        switch (field) {
+          case 1 << 8 | TType.I32 -> ipv4 = in.readI32();
+          case 2 << 8 | TType.I16 -> port = Short.toUnsignedInt(in.readI16());
+          case 3 << 8 | TType.STRING -> service = in.readString();
+          case 4 << 8 | TType.STRING -> ipv6 = Endpoint.addressOf(bytes());
+          default -> skip(field);
+        }
+      }
+      return new Endpoint(
+          service, ipv6.isEmpty() && ipv4 != 0 ? NetUtil.intToIpAddress(ipv4) : ipv6, port);
+    }
+
+    /** The next field's id, followed by a byte with its type; 0 at the end of a struct. */
+    private int field() throws TException {
+      TField field = in.readFieldBegin();
+      return field.id << 8 | Byte.toUnsignedInt(field.type);
+    }
+
+    private void skip(int field) throws TException {
+      TProtocolUtil.skip(in, (byte) field, MAX_DEPTH);
+    }
+
+    private byte[] bytes() throws TException {
+      ByteBuffer from = in.readBinary();
+      byte[] bytes = new byte[from.remaining()];
+      from.get(bytes);
+      return bytes;
+    }
+
+    private void elements(ElementReader reader) throws TException {
+      for (int left = listSize(); left > 0; left--) {
+        if (--remaining < 0) {
+          skip(TType.STRUCT);
+        } else {
+          reader.read();
+        }
+      }
+    }
+
+    int listSize() throws TException {
+      TList list = in.readListBegin();
+      if (list.size > 0 && list.elemType != TType.STRUCT) {
+        throw new TException("a list of another type");
+      }
+      return list.size;
+    }
+  }
+}
