@@ -44,7 +44,10 @@ final class ReceiverPorts implements AutoCloseable {
                 ports.zipkin(),
                 "Zipkin spans",
                 maxBytes,
-                server -> mount(server, Receivers.ZIPKIN_PATH, receivers.zipkin())));
+                server -> {
+                  server.service(Receivers.ZIPKIN_V1_PATH, receivers.zipkinV1());
+                  mount(server, Receivers.ZIPKIN_PATH, receivers.zipkin());
+                }));
     jaegerHttp =
         listeners.open(
             ServerSpec.forSpans(

@@ -1,9 +1,12 @@
 package io.meshspan.backend.receive;
 
+import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.MediaType;
+import com.linecorp.armeria.server.DecoratingHttpServiceFunction;
 import com.linecorp.armeria.server.HttpService;
 import io.meshspan.backend.grpc.GrpcMessage;
 import io.meshspan.backend.grpc.GrpcResponse;
+import io.meshspan.backend.http.PlainText;
 import io.meshspan.backend.receive.ingest.DecodedBatch;
 import io.meshspan.backend.receive.ingest.Ingest;
 import io.meshspan.backend.receive.ingest.IngestCodec;
@@ -21,6 +24,7 @@ import io.meshspan.backend.receive.otlp.OtlpGrpcCodec;
 import io.meshspan.backend.receive.otlp.OtlpHttpCodec;
 import io.meshspan.backend.receive.zipkin.ZipkinJsonDecoder;
 import io.meshspan.backend.receive.zipkin.ZipkinProtobufDecoder;
+import io.meshspan.backend.receive.zipkin.ZipkinThriftDecoder;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanStore;
 import java.net.InetSocketAddress;
@@ -41,6 +45,7 @@ public final class Receivers {
   public static final String HTTP_PATH = "/v1/traces";
 
   public static final String ZIPKIN_PATH = "/api/v2/spans";
+  public static final String ZIPKIN_V1_PATH = "/api/v1/spans";
   public static final String JAEGER_PATH = "/api/traces";
 
   private final SpanStore store;
@@ -105,12 +110,32 @@ public final class Receivers {
   /** Zipkin spans in JSON or protobuf, for {@link #ZIPKIN_PATH}. */
   public HttpService zipkin() {
     return service(
-        Protocol.ZIPKIN,
-        Map.of(
-            MediaType.create("application", "json"),
-            new PlainTextCodec(limits, new ZipkinJsonDecoder(limits)::parse),
-            MediaType.create("application", "x-protobuf"),
-            new PlainTextCodec(limits, new ZipkinProtobufDecoder(limits)::parse)));
+            Protocol.ZIPKIN,
+            Map.of(
+                MediaType.create("application", "json"),
+                new PlainTextCodec(limits, new ZipkinJsonDecoder(limits)::parse),
+                MediaType.create("application", "x-protobuf"),
+                new PlainTextCodec(limits, new ZipkinProtobufDecoder(limits)::parse)))
+        .decorate(rejecting("x-thrift", "Thrift is Zipkin v1; post it to " + ZIPKIN_V1_PATH));
+  }
+
+  /** Zipkin spans of version 1 in JSON or Thrift, for {@link #ZIPKIN_V1_PATH}. */
+  public HttpService zipkinV1() {
+    return service(
+            Protocol.ZIPKIN,
+            Map.of(
+                MediaType.create("application", "json"),
+                new PlainTextCodec(limits, new ZipkinJsonDecoder(limits)::parseV1),
+                MediaType.create("application", "x-thrift"),
+                new PlainTextCodec(limits, new ZipkinThriftDecoder(limits)::parse)))
+        .decorate(rejecting("x-protobuf", "Protobuf is Zipkin v2; post it to " + ZIPKIN_PATH));
+  }
+
+  private static DecoratingHttpServiceFunction rejecting(String subtype, String message) {
+    return (service, context, request) ->
+        request.contentType() != null && request.contentType().subtype().equals(subtype)
+            ? PlainText.of(HttpStatus.UNSUPPORTED_MEDIA_TYPE, message)
+            : service.serve(context, request);
   }
 
   /** Jaeger spans in Thrift's binary protocol, for {@link #JAEGER_PATH}. */

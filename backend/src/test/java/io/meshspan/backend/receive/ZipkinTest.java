@@ -139,7 +139,7 @@ final class ZipkinTest {
     byte[] plain = CALL.getBytes(StandardCharsets.UTF_8);
     assertThat(send(plain, "Content-Type", "text/plain").statusCode()).isEqualTo(415);
     assertThat(send(plain, "Content-Type", "application/x-thrift").body())
-        .isEqualTo("Content-Type must be application/json or application/x-protobuf.\n");
+        .isEqualTo("Thrift is Zipkin v1; post it to /api/v1/spans\n");
     assertThat(
             send(
                     Client.gzip(ZipkinCall.inProtobuf()),
@@ -158,12 +158,13 @@ final class ZipkinTest {
             """
             [{"traceId":"abc","id":"1","timestamp":1700000000000001},
              {"traceId":"0","id":"1","timestamp":1700000000000001},
-             {"traceId":"abc","id":"3"}]
+             {"traceId":"abc","id":"3","timestamp":-1}]
             """);
     assertThat(response.statusCode()).isEqualTo(202);
     assertThat(response.body())
         .isEqualTo(
-            "spans refused: 1: trace id is not 16 bytes, or all zero; 1: start time is missing\n");
+            "spans refused: 1: trace id is not 16 bytes, or all zero (line 2, column 2);"
+                + " 1: start time is missing (line 3, column 2)\n");
     assertThat(client.json("/api/v3/services").toString())
         .isEqualTo("{\"services\":[\"unknown_service\"]}");
   }
@@ -172,12 +173,11 @@ final class ZipkinTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "{} | the message is not a JSON list of spans",
-        "[7] | message.spans[0] is not an object",
-        "[{\"traceId\":7}] | message.spans[0].traceId is not a string",
-        "[{\"traceId\":\"a\",\"id\":\"1\",\"timestamp\":1,\"tags\":{\"n\":7}}] | spans[0].tags.n",
-        "[ | the body is not JSON",
-        "[{\"traceId\":\"a\",\"id\":\"1\",\"parentId\":\"1\",\"timestamp\":1}] | its own parent",
+        "{} | line 1, column 1: expected a list of Zipkin spans",
+        "[7] | line 1, column 2: span is not an object",
+        "[{\"traceId\":[]}] | span.traceId is not a string",
+        "[ | the body ends within a list",
+        "[{\"binaryAnnotations\":[]}] | found v1; post it to /api/v1/spans",
         "[{\"traceId\":\"a\",\"id\":\"1\",\"timestamp\":9223372036854775807}] | after the year"
       })
   void malformedMessagesAreReportedInOneLine(String body, String expected) {
