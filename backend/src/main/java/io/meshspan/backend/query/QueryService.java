@@ -259,6 +259,14 @@ public final class QueryService implements SpanAccess {
     return read(id, reader, current);
   }
 
+  /**
+   * The service for a {@link TraceReader} that reads one more trace. The reader of a large trace
+   * has a permit, which covers two traces, and must not wait for another.
+   */
+  public QueryService whileReading(Trace trace) {
+    return isSmall(trace) ? this : withLimiter(MemoryLimiter.unlimited());
+  }
+
   /** Reads a trace with a permit, which is released early if the trace is small. */
   private boolean read(TraceId id, TraceReader reader, QueryContext current) throws IOException {
     boolean hasPermit = true;

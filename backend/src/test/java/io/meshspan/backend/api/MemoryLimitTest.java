@@ -10,8 +10,11 @@ import com.linecorp.armeria.server.ServerBuilder;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.meshspan.backend.GrpcClient;
+import io.meshspan.backend.api.endpoint.Endpoint;
 import io.meshspan.backend.api.jaeger.JaegerApi;
 import io.meshspan.backend.api.jaeger.v3.JaegerV3Api;
+import io.meshspan.backend.api.tempo.diff.TraceDiffEndpoint;
+import io.meshspan.backend.http.PlainText;
 import io.meshspan.backend.query.MemoryLimiter;
 import io.meshspan.backend.query.QueryService;
 import io.meshspan.proto.jaeger.GetTraceRequest;
@@ -64,6 +67,7 @@ final class MemoryLimitTest {
     ServerBuilder builder = Server.builder().http(0);
     new JaegerV3Api(queries).mount(builder);
     new JaegerApi(queries, (bytes, problems) -> List.of(), Clock.systemUTC()).mount(builder);
+    builder.service("/diff", Endpoint.post(PlainText::of, new TraceDiffEndpoint(queries)));
     server = builder.build();
     server.start().join();
   }
@@ -137,6 +141,18 @@ final class MemoryLimitTest {
     await().atMost(PATIENCE.multipliedBy(5)).until(second::isDone);
     assertThat(second.join().statusCode()).isEqualTo(200);
     assertThat(get(LARGE).statusCode()).as("and the place is free again").isEqualTo(200);
+  }
+
+  @Test
+  void aDiffDoesNotWaitForItsOwnPermit() throws Exception {
+    // Like a large trace, a missing one is looked up with a permit.
+    String body = "{'base':{'traceId':'1'},'compare':{'traceId':'3'}}".replace('\'', '"');
+    HttpRequest diff =
+        HttpRequest.newBuilder(request(LARGE).uri().resolve("/diff"))
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(body))
+            .build();
+    assertThat(http.send(diff, BodyHandlers.ofString()).body()).contains("03 not found");
   }
 
   @Test

@@ -49,7 +49,7 @@ public final class TraceDiffEndpoint implements Endpoint.Handler {
                 baseId,
                 base ->
                     read(
-                        cancellable,
+                        cancellable.whileReading(base),
                         compareId,
                         compare -> JSON.writeValue(json, document(format, base, compare)))));
   }
