@@ -2,16 +2,31 @@ package io.meshspan.store;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.List;
+
 /** The outcome of appending a batch. */
 public sealed interface AppendOutcome {
   /**
    * The batch was accepted.
    *
    * @param added new spans
-   * @param alreadyHeld duplicates, which change nothing
+   * @param alreadyHeld duplicates, which change nothing, and pieces that were merged into a span
    * @param beyondTraceLimit spans that were rejected because their trace is full
+   * @param beyondPieceLimit pieces that were rejected because their span is full
+   * @param completed the spans whose pieces now have a start and an end, for the first time
    */
-  record Stored(int added, int alreadyHeld, int beyondTraceLimit) implements AppendOutcome {}
+  record Stored(
+      int added, int alreadyHeld, int beyondTraceLimit, int beyondPieceLimit, List<Span> completed)
+      implements AppendOutcome {
+    public Stored {
+      completed = List.copyOf(completed);
+    }
+
+    /** The outcome of a batch without pieces. */
+    public Stored(int added, int alreadyHeld, int beyondTraceLimit) {
+      this(added, alreadyHeld, beyondTraceLimit, 0, List.of());
+    }
+  }
 
   /** The whole batch was rejected and may be sent again. */
   record Refused(Reason reason) implements AppendOutcome {

@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 
 /**
  * The store in memory. One writer at a time publishes a new immutable state of a trace; readers
@@ -50,12 +51,19 @@ final class MemoryStore implements SpanStore {
       }
       int added = 0;
       int rejected = 0;
+      PieceMerger merger = new PieceMerger();
       for (Map.Entry<TraceId, List<Span>> entry : byTrace.entrySet()) {
         Set<Identity> known = touch(entry.getKey());
+        StoredTrace before = byId.get(entry.getKey());
+        List<Span> stored = before == null ? List.of() : before.trace().spans();
+        int room = limits.spansPerTrace() - stored.size();
         List<Span> accepted = new ArrayList<>();
+        List<Span> pieces = new ArrayList<>(0);
         for (Span span : entry.getValue()) {
-          if (!known.contains(span.identity())) {
-            if (known.size() < limits.spansPerTrace()) {
+          if (span.piece().isPresent()) {
+            pieces.add(span);
+          } else if (!known.contains(span.identity())) {
+            if (accepted.size() < room) {
               known.add(span.identity());
               accepted.add(span);
             } else {
@@ -64,10 +72,18 @@ final class MemoryStore implements SpanStore {
           }
         }
         added += accepted.size();
-        publish(entry.getKey(), accepted);
+        List<Span> replaced = List.of();
+        if (!pieces.isEmpty()) {
+          List<Span> all = Stream.concat(stored.stream(), accepted.stream()).toList();
+          PieceMerger.Change change = merger.merge(all, pieces, room - accepted.size());
+          replaced = change.replaced();
+          accepted.addAll(change.written());
+          change.written().forEach(span -> known.add(span.identity()));
+        }
+        publish(entry.getKey(), before, accepted, replaced);
       }
       makeRoom();
-      return new AppendOutcome.Stored(added, batch.size() - added - rejected, rejected);
+      return merger.outcome(batch.size(), added, rejected);
     }
   }
 
@@ -78,12 +94,11 @@ final class MemoryStore implements SpanStore {
     return identities.get(id);
   }
 
-  private void publish(TraceId id, List<Span> added) {
+  private void publish(TraceId id, StoredTrace before, List<Span> added, List<Span> replaced) {
     if (added.isEmpty()) {
       return;
     }
-    StoredTrace before = byId.get(id);
-    StoredTrace after = before == null ? StoredTrace.of(id, added) : before.with(added);
+    StoredTrace after = before == null ? StoredTrace.of(id, added) : before.with(added, replaced);
     TracePosition position = after.position();
     byId.put(id, after);
     newestFirst.put(position, after);
@@ -98,8 +113,15 @@ final class MemoryStore implements SpanStore {
     for (Span span : added) {
       weight += shared.add(span);
     }
-    long spans = counts.spans() + added.size();
+    replaced.forEach(this::unindex);
+    long spans = counts.spans() + added.size() - replaced.size();
     counts = new StoreCounts(spans, byId.size(), counts.spansDropped());
+  }
+
+  private void unindex(Span span) {
+    links.remove(span);
+    operations.remove(span);
+    weight -= shared.remove(span);
   }
 
   private void makeRoom() {
@@ -109,12 +131,8 @@ final class MemoryStore implements SpanStore {
       StoredTrace dropped = byId.remove(oldest);
       newestFirst.remove(dropped.position());
       List<Span> spans = dropped.trace().spans();
-      spans.forEach(links::remove);
-      spans.forEach(operations::remove);
+      spans.forEach(this::unindex);
       weight -= dropped.weight();
-      for (Span span : spans) {
-        weight -= shared.remove(span);
-      }
       counts =
           new StoreCounts(
               counts.spans() - spans.size(), byId.size(), counts.spansDropped() + spans.size());

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param endEpochNanos nanoseconds since 1970; before the start if the clock was set back
  * @param traceState as in W3C Trace Context; "" for none
  * @param flags OTLP's span flags; the lowest byte has W3C's trace flags
+ * @param piece present if the span may arrive in pieces
  */
 public record Span(
     TraceId traceId,
@@ -29,7 +30,8 @@ public record Span(
     int flags,
     Dropped dropped,
     Scope scope,
-    Resource resource) {
+    Resource resource,
+    Optional<Piece> piece) {
 
   public Span {
     requireNonNull(traceId, "traceId");
@@ -50,6 +52,7 @@ public record Span(
     requireNonNull(dropped, "dropped");
     requireNonNull(scope, "scope");
     requireNonNull(resource, "resource");
+    requireNonNull(piece, "piece");
   }
 
   public static SpanBuilder builder(TraceId traceId, SpanId spanId, String name) {
@@ -74,7 +77,29 @@ public record Span(
         flags,
         dropped,
         scope,
-        resource);
+        resource,
+        piece);
+  }
+
+  Span with(Piece other) {
+    return new Span(
+        traceId,
+        spanId,
+        parent,
+        name,
+        kind,
+        startEpochNanos,
+        endEpochNanos,
+        status,
+        attributes,
+        events,
+        links,
+        traceState,
+        flags,
+        dropped,
+        scope,
+        resource,
+        Optional.of(other));
   }
 
   /** The duration in nanoseconds; 0 if the clock was set back. */
@@ -94,6 +119,6 @@ public record Span(
     return new Identity(spanId, kind, resource.service());
   }
 
-  /** Spans of a trace with equal identities are duplicates. */
+  /** Spans of a trace with equal identities are duplicates, unless both are pieces. */
   public record Identity(SpanId id, SpanKind kind, String service) {}
 }

@@ -21,6 +21,7 @@ public final class SpanBuilder {
   private Dropped dropped = Dropped.NOTHING;
   private Scope scope = Scope.UNKNOWN;
   private Resource resource = new Resource(List.of());
+  private Optional<Piece> piece = Optional.empty();
 
   SpanBuilder(TraceId traceId, SpanId spanId, String name) {
     this.traceId = traceId;
@@ -90,6 +91,11 @@ public final class SpanBuilder {
     return this;
   }
 
+  public SpanBuilder piece(Optional<Piece> piece) {
+    this.piece = piece;
+    return this;
+  }
+
   /**
    * Builds the span.
    *
@@ -112,6 +118,7 @@ public final class SpanBuilder {
         flags,
         dropped,
         scope,
-        resource);
+        resource,
+        piece);
   }
 }

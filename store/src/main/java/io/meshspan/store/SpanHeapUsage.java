@@ -21,6 +21,9 @@ public final class SpanHeapUsage {
     long sum = SPAN_AND_INDEXES + span.name().length() + span.traceState().length();
     sum += span.status().message().length() + of(span.attributes());
     sum += ofShared(span);
+    if (span.piece().isPresent()) {
+      sum += OBJECT * (1 + span.piece().get().merged().size());
+    }
     for (Event event : span.events()) {
       sum += OBJECT + event.name().length() + of(event.attributes());
     }

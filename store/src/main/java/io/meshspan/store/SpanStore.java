@@ -19,7 +19,7 @@ import java.util.Set;
  *
  * <p>Thread-safe. Readers see each trace as it was between two batches. Spans with the same trace
  * id, span id, kind and service are duplicates. So a client and a server that share a span id, as
- * in Zipkin, are two spans.
+ * in Zipkin, are two spans. Spans with a {@link Piece} are merged instead.
  */
 public interface SpanStore extends AutoCloseable {
   /**

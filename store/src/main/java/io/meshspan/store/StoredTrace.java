@@ -22,11 +22,14 @@ final class StoredTrace {
     return new StoredTrace(id, new ArrayList<>(spans), TRACE_AND_INDEXES + weight(spans));
   }
 
-  StoredTrace with(List<Span> added) {
+  StoredTrace with(List<Span> added, List<Span> replaced) {
     List<Span> all = new ArrayList<>(trace.spans().size() + added.size());
     all.addAll(trace.spans());
     all.addAll(added);
-    return new StoredTrace(trace.id(), all, weight + weight(added));
+    if (!replaced.isEmpty()) {
+      SpanVersions.removeReplaced(all);
+    }
+    return new StoredTrace(trace.id(), all, weight + weight(added) - weight(replaced));
   }
 
   private static long weight(List<Span> spans) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.store.AppendOutcome.Refused;
 import io.meshspan.store.AppendOutcome.Stored;
+import io.meshspan.store.Piece.Shared;
+import io.meshspan.store.Piece.TimeSource;
 import io.meshspan.store.TraceVisitor.Next;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,9 +18,11 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What every store promises. A subclass says how to open an empty one. */
 public abstract class SpanStoreContract {
@@ -132,7 +136,7 @@ public abstract class SpanStoreContract {
     return observed;
   }
 
-  private static Map<String, Integer> calls(SpanStore store, TimeRange range) {
+  public static Map<String, Integer> calls(SpanStore store, TimeRange range) {
     Map<String, Integer> calls = new TreeMap<>();
     store.calls(
         range,
@@ -374,6 +378,107 @@ public abstract class SpanStoreContract {
     store.close();
     assertThat(store.append(List.of(span(1, 1))))
         .isEqualTo(new Refused(AppendOutcome.Reason.CLOSED));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"012", "021", "102", "120", "201", "210"})
+  void piecesMakeOneSpanInAnyOrder(String order) {
+    List<Span> pieces =
+        List.of(
+            piece("job", TimeSource.REPORTED, TimeSource.NONE).lasting(10, 10).build(),
+            piece("job", TimeSource.REPORTED, TimeSource.REPORTED)
+                .lasting(10, 60)
+                .kind(SpanKind.CLIENT)
+                .resource(Resource.ofService("shop"))
+                .attributes(List.of(Attribute.of("done", "yes")))
+                .build(),
+            tag("late", "yes"));
+    try (SpanStore store = open(WIDE)) {
+      List<Span> completed = new ArrayList<>();
+      for (int i = 0; i < 6; i++) { // each piece twice
+        completed.addAll(
+            ((Stored) store.append(List.of(pieces.get(order.charAt(i % 3) - '0')))).completed());
+      }
+      assertThat(completed).extracting(Span::durationNanos).containsExactly(50L);
+      TraceQuery query = TraceQuery.newest(9, new TimeRange(10, 10));
+      assertThat(
+              store
+                  .search(query.tagged(Map.of("done", "yes", "late", "yes")).lasting(50, 50))
+                  .traces())
+          .hasSize(1);
+      assertThat(store.search(query.lasting(0, 1)).traces()).isEmpty();
+      assertThat(store.services()).containsExactly("shop");
+      assertThat(store.operations("shop")).containsExactly(new Operation("job", SpanKind.CLIENT));
+      assertThat(store.counts()).isEqualTo(new StoreCounts(1, 1, 0));
+    }
+  }
+
+  @Test
+  void aLaterPieceChangesATagAndARetriedOneDoesNot() {
+    try (SpanStore store = open(WIDE)) {
+      store.append(List.of(tag("state", "running"), tag("state", "done")));
+      store.append(List.of(tag("state", "running")));
+      assertThat(store.trace(TRACE).orElseThrow().spans())
+          .flatExtracting(Span::attributes)
+          .containsExactly(Attribute.of("state", "done"));
+    }
+  }
+
+  @Test
+  void piecesOfOtherSidesStaySeparate() {
+    SpanBuilder span = piece("get", TimeSource.REPORTED, TimeSource.NONE);
+    List<Span> sides =
+        List.of(
+            span.kind(SpanKind.CLIENT).resource(Resource.ofService("shop")).build(),
+            span.kind(SpanKind.SERVER).build(),
+            span.resource(Resource.ofService("stock"))
+                .attributes(List.of(Attribute.of("network.local.address", "10.0.0.1")))
+                .build(),
+            span.attributes(List.of(Attribute.of("network.local.address", "10.0.0.2"))).build(),
+            span.piece(Optional.of(new Piece(TimeSource.REPORTED, TimeSource.NONE, Shared.YES)))
+                .build());
+    try (SpanStore store = open(WIDE)) {
+      store.append(sides);
+      assertThat(store.trace(TRACE).orElseThrow().spans())
+          .containsExactlyInAnyOrderElementsOf(sides);
+    }
+  }
+
+  @Test
+  void aPieceDoesNotChangeAWholeSpan() {
+    try (SpanStore store = open(WIDE)) {
+      store.append(List.of(span(1, 1)));
+      assertThat(store.append(List.of(tag("late", "yes")))).isEqualTo(new Stored(0, 1, 0));
+      assertThat(store.trace(TRACE).orElseThrow().spans()).containsExactly(span(1, 1));
+    }
+  }
+
+  @Test
+  void aFullTraceAcceptsPiecesOfItsSpansUpToTheirLimits() {
+    try (SpanStore store = open(new StoreLimits(100, 1, 1L << 30))) {
+      Span first = tag("n", "first");
+      assertThat(
+              store.append(
+                  List.of(
+                      first,
+                      first.at(new SpanId(2), Optional.empty()),
+                      tag("n", "x".repeat(4 << 20)))))
+          .isEqualTo(new Stored(1, 0, 1, 1, List.of()));
+      assertThat(store.append(IntStream.range(0, 1_024).mapToObj(i -> tag("n", "" + i)).toList()))
+          .isEqualTo(new Stored(0, 1_023, 0, 1, List.of()));
+    }
+  }
+
+  private static SpanBuilder piece(String name, TimeSource start, TimeSource end) {
+    return Span.builder(TRACE, new SpanId(1), name)
+        .piece(Optional.of(new Piece(start, end, Shared.NO)));
+  }
+
+  private static Span tag(String key, String value) {
+    return piece("", TimeSource.NONE, TimeSource.NONE)
+        .lasting(900, 900)
+        .attributes(List.of(Attribute.of(key, value)))
+        .build();
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.meshspan.store.AttributeValue;
 import io.meshspan.store.Dropped;
 import io.meshspan.store.Event;
 import io.meshspan.store.Link;
+import io.meshspan.store.Piece;
 import io.meshspan.store.Resource;
 import io.meshspan.store.Scope;
 import io.meshspan.store.Span;
@@ -70,6 +71,7 @@ final class BatchReader extends ByteReader {
         .dropped(new Dropped(smallInt(), smallInt(), smallInt()))
         .scope(scope())
         .resource(resource())
+        .piece(Piece.ofCode((flags & 0xFF) >> 2, List.of()))
         .build();
   }
 

@@ -4,6 +4,7 @@ import io.meshspan.store.Attribute;
 import io.meshspan.store.AttributeValue;
 import io.meshspan.store.Event;
 import io.meshspan.store.Link;
+import io.meshspan.store.Piece;
 import io.meshspan.store.Resource;
 import io.meshspan.store.Scope;
 import io.meshspan.store.Span;
@@ -60,7 +61,7 @@ final class BatchWriter extends ByteWriter {
   }
 
   private void span(Span span, boolean sameTrace) {
-    int8((sameTrace ? 1 : 0) | (span.parent().isPresent() ? 2 : 0));
+    int8((sameTrace ? 1 : 0) | (span.parent().isPresent() ? 2 : 0) | Piece.codeOf(span) << 2);
     if (!sameTrace) {
       traceId(span.traceId());
     }

@@ -1,7 +1,6 @@
 package io.meshspan.store.disk;
 
 import io.meshspan.store.Span;
-import io.meshspan.store.Trace;
 import io.meshspan.store.TraceId;
 import io.meshspan.store.segment.Segment;
 import io.meshspan.store.segment.SegmentHistory;
@@ -113,7 +112,9 @@ final class Compaction {
 
   private void replace(List<Segment> replaced, List<Segment> by) {
     if (!replaced.isEmpty()) {
-      snapshot.updateAndGet(current -> current.replace(replaced, by));
+      synchronized (snapshot) {
+        snapshot.updateAndGet(current -> current.replace(replaced, by));
+      }
       replaced.forEach(files::delete);
     }
   }
@@ -152,8 +153,7 @@ final class Compaction {
     }
   }
 
-  private static SegmentHistory merge(List<Segment> parts, SegmentWriter writer)
-      throws IOException {
+  private SegmentHistory merge(List<Segment> parts, SegmentWriter writer) throws IOException {
     PriorityQueue<Turn> turns =
         new PriorityQueue<>(Comparator.comparing((Turn turn) -> turn.part.position()).reversed());
     parts.forEach(part -> addNext(part.oldestFirst(), turns));
@@ -166,19 +166,21 @@ final class Compaction {
       if (parts.stream().mapToInt(each -> each.partsOf(id)).sum() == 1) {
         writer.add(id, spans);
       } else if (inSeveral.add(id)) {
-        List<Span> all = new ArrayList<>();
-        parts.forEach(each -> all.addAll(each.spansOf(id)));
-        all.sort(Trace.BY_START);
-        writer.add(id, all);
+        writer.add(id, TraceParts.join(parts, id));
       }
     }
     if (parts.stream().anyMatch(each -> !each.damagedBlocks().isEmpty())) {
       throw new IOException("a segment is damaged; it and those beside it are not merged");
     }
+    List<Segment> others = new ArrayList<>(snapshot.get().segments());
+    others.removeAll(parts);
     return new SegmentHistory(
         parts.stream().mapToLong(each -> each.history().tracesBegun()).sum(),
         parts.get(0).history().level() + 1,
-        parts.stream().map(Segment::number).toList());
+        parts.stream().map(Segment::number).toList(),
+        Snapshot.revisedTraces(parts)
+            .filter(id -> others.stream().anyMatch(each -> each.partsOf(id) > 0))
+            .toList());
   }
 
   private static void addNext(Iterator<TracePart> rest, PriorityQueue<Turn> turns) {

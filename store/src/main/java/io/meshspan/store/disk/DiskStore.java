@@ -67,7 +67,7 @@ public final class DiskStore extends SnapshotQueries {
     segments = new SegmentFiles(files, disk, deletes, clock);
     List<Skipped> skipped = new ArrayList<>();
     List<Segment> found = segments.openAll(skipped);
-    snapshot.set(new Snapshot(new MemTable(options.spansPerTrace()), List.of(), found, 0));
+    snapshot.set(Snapshot.of(new MemTable(options.spansPerTrace()), found));
     List<Long> logs = files.logs();
     for (long log : logs) {
       skipped.addAll(LogReader.replay(files.log(log), batch -> snapshot.get().append(batch)));
@@ -201,8 +201,10 @@ public final class DiskStore extends SnapshotQueries {
         MemTable frozen = snapshot().frozen().get(0);
         long lastLog = commits.lastFrozenLog();
         // A memtable of duplicates and refused spans is empty.
-        List<Segment> written = frozen.spans() == 0 ? List.of() : List.of(segments.write(frozen));
-        snapshot.updateAndGet(current -> current.flushed(written));
+        List<Segment> written = frozen.isEmpty() ? List.of() : List.of(segments.write(frozen));
+        synchronized (snapshot) {
+          snapshot.updateAndGet(current -> current.flushed(written));
+        }
         for (long log : files.logs()) {
           if (log <= lastLog) {
             deletes.delete(files.log(log));

@@ -108,7 +108,9 @@ final class GroupCommit {
                 options.durability());
         logError = "";
         for (Waiting batch : batches) {
-          batch.outcome = snapshot.get().append(batch.spans);
+          synchronized (snapshot) {
+            batch.outcome = snapshot.get().append(batch.spans);
+          }
         }
         if (firstArrival.equals(Instant.MAX)) {
           firstArrival = clock.instant();

@@ -7,6 +7,7 @@ import io.meshspan.store.AppendOutcome;
 import io.meshspan.store.AttributeKey;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.Operation;
+import io.meshspan.store.PieceMerger;
 import io.meshspan.store.Resource;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanHeapUsage;
@@ -24,10 +25,13 @@ import io.meshspan.store.segment.Segment.ServiceOperation;
 import io.meshspan.store.segment.TracePart;
 import io.meshspan.store.segment.TraceSource;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +42,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Recent spans, which are in the log but in no segment yet. One writer at a time; readers take no
@@ -56,6 +61,12 @@ final class MemTable implements TraceSource {
   /** Traces without spans here: all that came were duplicates or beyond the limit. */
   private final Map<TraceId, MemTableTrace> emptyTraces = new HashMap<>();
 
+  /** The traces in which this memtable replaces a span of another source. */
+  private final Set<TraceId> revisedTraces = new LinkedHashSet<>();
+
+  private final Map<TraceId, Integer> hiddenSpans = new ConcurrentHashMap<>();
+
+  private volatile boolean hasReplacedSpans;
   private Resource lastResource;
   private volatile long spans;
   private volatile long traces;
@@ -72,11 +83,15 @@ final class MemTable implements TraceSource {
         batch.stream().collect(groupingBy(Span::traceId, LinkedHashMap::new, toList()));
     int added = 0;
     int rejected = 0;
+    PieceMerger merger = new PieceMerger();
     for (Map.Entry<TraceId, List<Span>> entry : byTrace.entrySet()) {
       MemTableTrace known = byId.get(entry.getKey());
       MemTableTrace trace = known == null ? begin(entry.getKey(), elsewhere) : known;
+      List<Span> pieces = new ArrayList<>(0);
       for (Span span : entry.getValue()) {
-        if (trace.isNew(span)) {
+        if (span.piece().isPresent()) {
+          pieces.add(span);
+        } else if (trace.isNew(span)) {
           if (trace.knownSpans() < spansPerTrace) {
             trace.add(span);
             weigh(span);
@@ -86,9 +101,34 @@ final class MemTable implements TraceSource {
           }
         }
       }
-      publish(trace);
+      if (pieces.isEmpty()) {
+        publish(trace);
+      } else {
+        mergeAndPublish(trace, pieces, merger, elsewhere);
+      }
     }
-    return new AppendOutcome.Stored(added, batch.size() - added - rejected, rejected);
+    return merger.outcome(batch.size(), added, rejected);
+  }
+
+  private void mergeAndPublish(
+      MemTableTrace trace,
+      List<Span> pieces,
+      PieceMerger merger,
+      Collection<? extends TraceSource> elsewhere) {
+    List<Span> stored = trace.withIdsOf(pieces, () -> TraceParts.join(elsewhere, trace.id()));
+    PieceMerger.Change change = merger.merge(stored, pieces, spansPerTrace - trace.knownSpans());
+    trace.apply(change);
+    change.written().forEach(this::weigh);
+    if (!change.replaced().isEmpty()) {
+      hasReplacedSpans = true;
+    }
+    long expected = spans + change.written().size() - change.replaced().size();
+    publish(trace);
+    if (spans > expected) { // a replaced span was not here
+      revisedTraces.add(trace.id());
+      TraceParts.hideReplaced(
+          Stream.<TraceSource>concat(Stream.of(this), elsewhere.stream()).toList(), trace.id());
+    }
   }
 
   private MemTableTrace begin(TraceId id, Collection<? extends TraceSource> elsewhere) {
@@ -96,10 +136,7 @@ final class MemTable implements TraceSource {
     if (empty != null) {
       return empty;
     }
-    List<Span> spansElsewhere = new ArrayList<>();
-    for (TraceSource each : elsewhere) {
-      spansElsewhere.addAll(each.spansOf(id));
-    }
+    List<Span> spansElsewhere = TraceParts.join(elsewhere, id);
     MemTableTrace trace = new MemTableTrace(id, spansElsewhere);
     if (!spansElsewhere.isEmpty()) {
       emptyTraces.put(id, trace);
@@ -115,7 +152,11 @@ final class MemTable implements TraceSource {
       weight -= SpanHeapUsage.ofShared(span);
     }
     lastResource = span.resource();
-    operations.add(new ServiceOperation(span.service(), new Operation(span.name(), span.kind())));
+    operations.add(operationOf(span));
+  }
+
+  private static ServiceOperation operationOf(Span span) {
+    return new ServiceOperation(span.service(), new Operation(span.name(), span.kind()));
   }
 
   /** If memory runs out at any step, the next batch for the trace repeats it. */
@@ -146,8 +187,35 @@ final class MemTable implements TraceSource {
     }
   }
 
+  /** The number of spans that are not hidden. */
   long spans() {
-    return spans;
+    return spans - hiddenSpans.values().stream().mapToLong(Integer::longValue).sum();
+  }
+
+  /** Whether it has no spans, not even hidden ones. */
+  boolean isEmpty() {
+    return spans == 0;
+  }
+
+  /** Only for a frozen memtable. */
+  List<TraceId> revisedTraces() {
+    return List.copyOf(revisedTraces);
+  }
+
+  @Override
+  public void hide(TraceId id, BitSet hidden) {
+    if (hiddenSpans.remove(id) != null || !hidden.isEmpty()) {
+      byId.get(id).hide(hidden);
+    }
+    if (!hidden.isEmpty()) {
+      hiddenSpans.put(id, hidden.cardinality());
+      hasReplacedSpans = true;
+    }
+  }
+
+  @Override
+  public Set<TraceId> tracesWithHiddenSpans() {
+    return hiddenSpans.keySet();
   }
 
   /** How many traces had no span in another source when their first one came. */
@@ -167,7 +235,13 @@ final class MemTable implements TraceSource {
   }
 
   Set<ServiceOperation> operations() {
-    return operations;
+    if (!hasReplacedSpans) {
+      return operations;
+    }
+    // An earlier version may have lacked its name, kind or service.
+    Set<ServiceOperation> current = new HashSet<>();
+    forEachSpan(TimeRange.ALWAYS, span -> current.add(operationOf(span)));
+    return current;
   }
 
   @Override
@@ -185,7 +259,7 @@ final class MemTable implements TraceSource {
   public void resourcesOf(TraceId id, BiConsumer<SpanId, Resource> to) {
     MemTableTrace trace = byId.get(id);
     if (trace != null) {
-      trace.published().forEach(span -> to.accept(span.spanId(), span.resource()));
+      trace.visible().forEach(span -> to.accept(span.spanId(), span.resource()));
     }
   }
 
@@ -245,9 +319,7 @@ final class MemTable implements TraceSource {
   private void forEachSpan(TimeRange range, Consumer<Span> to) {
     for (MemTableTrace trace : byId.values()) {
       if (trace.mayHaveSpanIn(range)) {
-        trace.published().stream()
-            .filter(span -> range.contains(span.startEpochNanos()))
-            .forEach(to);
+        trace.visible().stream().filter(span -> range.contains(span.startEpochNanos())).forEach(to);
       }
     }
   }

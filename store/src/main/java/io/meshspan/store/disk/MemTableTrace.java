@@ -1,9 +1,12 @@
 package io.meshspan.store.disk;
 
+import io.meshspan.store.PieceMerger;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanCursor;
+import io.meshspan.store.SpanId;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanProjection;
+import io.meshspan.store.SpanVersions;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.Trace;
 import io.meshspan.store.TraceFilter;
@@ -15,8 +18,13 @@ import io.meshspan.store.segment.CalleeObserver;
 import io.meshspan.store.segment.TracePart;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The spans of a trace in a memtable. One writer at a time, many readers. */
 final class MemTableTrace {
@@ -28,9 +36,13 @@ final class MemTableTrace {
   private final LongSet ids = new LongSet();
   private final List<Span> pending = new ArrayList<>(0);
   private int sameIds;
+  private boolean hasPendingVersions;
   private Optional<TracePosition> position = Optional.empty();
 
   private volatile State state = new State(new Span[4], 0, Long.MAX_VALUE, 0);
+
+  /** Present once spans are hidden, which happens only after the memtable was frozen. */
+  private volatile Optional<List<Span>> withoutHidden = Optional.empty();
 
   /**
    * A trace without spans here.
@@ -101,16 +113,51 @@ final class MemTableTrace {
     pending.add(span);
   }
 
+  /** The current spans with the ids of these pieces, here and in other sources. */
+  List<Span> withIdsOf(List<Span> pieces, Supplier<List<Span>> inOtherSources) {
+    Set<SpanId> known =
+        pieces.stream()
+            .map(Span::spanId)
+            .filter(span -> ids.contains(span.bits()))
+            .collect(Collectors.toSet());
+    if (known.isEmpty()) {
+      return List.of();
+    }
+    List<Span> spans = new ArrayList<>(published());
+    spans.addAll(pending);
+    if (elsewhere.stream().anyMatch(span -> known.contains(span.id()))) {
+      spans.addAll(inOtherSources.get());
+    }
+    spans.removeIf(span -> !known.contains(span.spanId()));
+    SpanVersions.removeReplaced(spans);
+    return spans;
+  }
+
+  /** Applies a change, which readers see after {@link #publish}. */
+  void apply(PieceMerger.Change change) {
+    hasPendingVersions |= !change.replaced().isEmpty();
+    change.written().forEach(this::add);
+    sameIds -= change.replaced().size();
+  }
+
   /**
-   * Publishes the added spans, including those of an attempt that ran out of memory, and returns
-   * their number.
+   * Publishes the added spans, including those of an attempt that ran out of memory, and returns by
+   * how many spans the trace grew here.
    */
   int publish() {
-    int added = pending.size();
-    if (added == 0) {
+    if (pending.isEmpty()) {
       return 0;
     }
+    int before = state.size;
     State now = state;
+    List<Span> appended = pending;
+    if (hasPendingVersions) {
+      appended = new ArrayList<>(published());
+      appended.addAll(pending);
+      SpanVersions.removeReplaced(appended);
+      now = new State(new Span[0], 0, Long.MAX_VALUE, 0);
+    }
+    int added = appended.size();
     Span[] spans = now.spans;
     if (now.size + added > spans.length) {
       spans = Arrays.copyOf(spans, Math.max(now.size + added, spans.length * 2));
@@ -118,14 +165,15 @@ final class MemTableTrace {
     long earliest = now.earliestStart;
     long latest = now.latestStart;
     int size = now.size;
-    for (Span span : pending) {
+    for (Span span : appended) {
       spans[size++] = span;
       earliest = Math.min(earliest, span.startEpochNanos());
       latest = Math.max(latest, span.startEpochNanos());
     }
     state = new State(spans, size, earliest, latest);
     pending.clear();
-    return added;
+    hasPendingVersions = false;
+    return size - before;
   }
 
   /** The position in the memtable's order; empty until it is published. */
@@ -147,13 +195,32 @@ final class MemTableTrace {
   }
 
   /** In the order of their arrival. */
-  List<Span> published() {
+  private List<Span> published() {
     State now = state;
     return Arrays.asList(now.spans).subList(0, now.size);
   }
 
+  /** The published spans that are not hidden. */
+  List<Span> visible() {
+    Optional<List<Span>> rest = withoutHidden;
+    return rest.isPresent() ? rest.get() : published();
+  }
+
+  /** Hides the spans with these indexes into {@link #spans}, and no others. */
+  void hide(BitSet hidden) {
+    List<Span> all = spans();
+    withoutHidden =
+        hidden.isEmpty()
+            ? Optional.empty()
+            : Optional.of(
+                IntStream.range(0, all.size())
+                    .filter(i -> !hidden.get(i))
+                    .mapToObj(all::get)
+                    .toList());
+  }
+
   boolean matches(TraceFilter filter) {
-    for (Span span : published()) {
+    for (Span span : visible()) {
       if (filter.range().contains(span.startEpochNanos()) && filter.test().passes(span)) {
         return true;
       }
@@ -163,7 +230,7 @@ final class MemTableTrace {
 
   /** Passes on the spans that start in the range and have a parent. */
   Next calls(TimeRange range, CalleeObserver observer) {
-    for (Span span : published()) {
+    for (Span span : visible()) {
       if (span.parent().isPresent()
           && range.contains(span.startEpochNanos())
           && observer.see(id, span.parent().get(), span.resource()) == Next.STOP) {
@@ -174,7 +241,7 @@ final class MemTableTrace {
   }
 
   Next observe(SpanProjection projection, SpanObserver observer) {
-    for (Span span : published()) {
+    for (Span span : visible()) {
       if (projection.matches(span)
           && observer.see(SpanCursor.of(span, projection.keys())) == Next.STOP) {
         return Next.STOP;

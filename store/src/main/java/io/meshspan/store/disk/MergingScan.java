@@ -1,6 +1,7 @@
 package io.meshspan.store.disk;
 
 import io.meshspan.store.Span;
+import io.meshspan.store.SpanVersions;
 import io.meshspan.store.Trace;
 import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TraceId;
@@ -88,6 +89,7 @@ final class MergingScan {
       boolean isAllOfIt = source == turn.source && source.partsOf(id) == 1;
       all.addAll(isAllOfIt ? here : source.spansOf(id));
     }
+    SpanVersions.removeReplaced(all);
     all.sort(Trace.BY_START);
     return all;
   }

@@ -64,7 +64,7 @@ final class SegmentFiles {
           for (MemTableTrace trace : memTable.oldestFirst()) {
             writer.add(trace.id(), trace.spans());
           }
-          return new SegmentHistory(memTable.tracesBegun(), 0, List.of());
+          return new SegmentHistory(memTable.tracesBegun(), 0, List.of(), memTable.revisedTraces());
         });
   }
 

@@ -2,14 +2,20 @@ package io.meshspan.store.disk;
 
 import io.meshspan.store.AppendOutcome;
 import io.meshspan.store.Span;
+import io.meshspan.store.TraceId;
 import io.meshspan.store.segment.Segment;
 import io.meshspan.store.segment.TraceSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The sources of a store's spans at one moment. Each span is in exactly one of them.
+ *
+ * <p>{@link #append}, {@link #flushed} and {@link #replace} hide replaced versions of spans.
+ * Callers hold the monitor of the store's reference to its snapshot, so that a new segment misses
+ * none.
  *
  * @param active the memtable that new spans are added to
  * @param frozen memtables that are being written as segments; at most one
@@ -20,6 +26,21 @@ record Snapshot(MemTable active, List<MemTable> frozen, List<Segment> segments, 
   Snapshot {
     frozen = List.copyOf(frozen);
     segments = segments.stream().sorted(Comparator.comparing(Segment::path)).toList();
+  }
+
+  /** The sources of a store that was just opened. */
+  static Snapshot of(MemTable empty, List<Segment> segments) {
+    return new Snapshot(empty, List.of(), segments, 0).hidingReplaced(revisedTraces(segments));
+  }
+
+  static Stream<TraceId> revisedTraces(List<Segment> segments) {
+    return segments.stream().flatMap(each -> each.history().revisedTraces().stream()).distinct();
+  }
+
+  private Snapshot hidingReplaced(Stream<TraceId> traces) {
+    List<TraceSource> sources = sources();
+    traces.distinct().forEach(id -> TraceParts.hideReplaced(sources, id));
+    return this;
   }
 
   /** Adds a batch to the active memtable, without spans that are in any source. */
@@ -36,14 +57,21 @@ record Snapshot(MemTable active, List<MemTable> frozen, List<Segment> segments, 
   Snapshot flushed(List<Segment> written) {
     List<Segment> all = new ArrayList<>(segments);
     all.addAll(written);
-    return new Snapshot(active, List.of(), all, spansDropped);
+    return new Snapshot(active, List.of(), all, spansDropped)
+        .hidingReplaced(frozen.stream().flatMap(each -> each.tracesWithHiddenSpans().stream()));
   }
 
   Snapshot replace(List<Segment> replaced, List<Segment> by) {
     List<Segment> all = new ArrayList<>(segments);
     all.removeAll(replaced);
     all.addAll(by);
-    return new Snapshot(active, frozen, all, spansDropped + spans(replaced) - spans(by));
+    if (by.isEmpty()) {
+      // A span's new version may expire before the old one.
+      return new Snapshot(active, frozen, all, spansDropped + spans(replaced))
+          .hidingReplaced(revisedTraces(replaced));
+    }
+    return new Snapshot(active, frozen, all, spansDropped)
+        .hidingReplaced(replaced.stream().flatMap(each -> each.tracesWithHiddenSpans().stream()));
   }
 
   /** All sources, newest first. */

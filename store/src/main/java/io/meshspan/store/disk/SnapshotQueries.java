@@ -17,7 +17,6 @@ import io.meshspan.store.TraceId;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.segment.Segment;
 import io.meshspan.store.segment.Segment.ServiceOperation;
-import io.meshspan.store.segment.TraceSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -34,20 +33,8 @@ abstract class SnapshotQueries implements SpanStore {
 
   @Override
   public Optional<Trace> trace(TraceId id) {
-    List<Span> spans = new ArrayList<>();
-    int sources = 0;
-    for (TraceSource source : snapshot().sources()) {
-      List<Span> here = source.spansOf(id);
-      sources += here.isEmpty() ? 0 : 1;
-      spans.addAll(here);
-    }
-    if (spans.isEmpty()) {
-      return Optional.empty();
-    }
-    if (sources > 1) {
-      spans.sort(Trace.BY_START);
-    }
-    return Optional.of(new Trace(id, spans));
+    List<Span> spans = TraceParts.join(snapshot().sources(), id);
+    return spans.isEmpty() ? Optional.empty() : Optional.of(new Trace(id, spans));
   }
 
   @Override

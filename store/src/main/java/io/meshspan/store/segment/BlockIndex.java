@@ -1,5 +1,6 @@
 package io.meshspan.store.segment;
 
+import io.meshspan.store.TraceId;
 import io.meshspan.store.bytes.ByteReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,8 +77,12 @@ record BlockIndex(long spans, SegmentHistory history, long tablesWeight, List<En
       offset = Math.addExact(offset, length);
       firstTrace += traces;
     }
+    List<TraceId> revised = new ArrayList<>();
+    while (!in.atEnd()) {
+      revised.add(new TraceId(in.int64(), in.int64()));
+    }
     return new BlockIndex(
-        spans, new SegmentHistory(tracesBegun, level, replaces), tablesWeight, entries);
+        spans, new SegmentHistory(tracesBegun, level, replaces, revised), tablesWeight, entries);
   }
 
   int parts() {

@@ -6,6 +6,7 @@ import io.meshspan.store.SpanId;
 import io.meshspan.store.TraceId;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -63,9 +64,12 @@ final class BlockTraces {
 
   /** Passes on the id and resource of each span of a trace. */
   void resources(int trace, BiConsumer<SpanId, Resource> to) {
+    BitSet hidden = segment.hiddenRows(block);
     for (int row = firstRows[trace]; row < firstRows[trace + 1]; row++) {
-      SpanId id = new SpanId(block.numbers(Section.SPAN_IDS)[row]);
-      to.accept(id, block.shape(row).resource());
+      if (!hidden.get(row)) {
+        SpanId id = new SpanId(block.numbers(Section.SPAN_IDS)[row]);
+        to.accept(id, block.shape(row).resource());
+      }
     }
   }
 

@@ -3,6 +3,7 @@ package io.meshspan.store.segment;
 import io.meshspan.store.Dropped;
 import io.meshspan.store.Event;
 import io.meshspan.store.Link;
+import io.meshspan.store.Piece;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanId;
 import io.meshspan.store.TraceId;
@@ -111,6 +112,11 @@ final class BlockWriter {
     if (!span.links().isEmpty()) {
       numbers[Section.LINK_COUNTS].add(span.links().size());
     }
+    if (Piece.isMerged(span)) {
+      List<Long> fingerprints = span.piece().orElseThrow().merged();
+      numbers[Section.PIECE_COUNTS].add(fingerprints.size());
+      fingerprints.forEach(numbers[Section.FINGERPRINTS]::add);
+    }
   }
 
   private void add(Event event, long spanStart) {
@@ -189,6 +195,7 @@ final class BlockWriter {
   static boolean isRaw(int id) {
     return id == Section.SPAN_IDS
         || id == Section.FOREIGN_PARENTS
+        || id == Section.FINGERPRINTS
         || id == Section.LINK_SPANS
         || id == Section.LINK_FOREIGN_TRACES;
   }

@@ -5,6 +5,7 @@ import io.meshspan.store.Resource;
 import io.meshspan.store.SpanId;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceVisitor.Next;
+import java.util.BitSet;
 
 /** Finds the calls between services in the columns of a segment. */
 final class CallRows {
@@ -30,6 +31,7 @@ final class CallRows {
     long[] starts = block.starts();
     long[] parents = block.numbers(Section.PARENTS);
     long[] foreign = block.numbers(Section.FOREIGN_PARENTS);
+    BitSet hidden = segment.hiddenRows(block);
     int nextParent = 0;
     int nextForeign = 0;
     for (int row = 0; row < starts.length; row++) {
@@ -38,8 +40,12 @@ final class CallRows {
       }
       int distance = (int) parents[nextParent++];
       long parent = distance == 0 ? foreign[nextForeign++] : 0;
-      if (!range.contains(starts[row])) {
+      if (!range.contains(starts[row]) || hidden.get(row)) {
         continue;
+      }
+      if (hidden.get(row - distance)) {
+        parent = block.numbers(Section.SPAN_IDS)[row - distance];
+        distance = 0;
       }
       Resource callee = block.shape(row).resource();
       Next next =

@@ -32,6 +32,7 @@ final class RowFilter {
     if (!rows.isEmpty() && !isInRange) {
       rows.and(inRange.rows(block));
     }
+    rows.andNot(segment.hiddenRows(block));
     return rows;
   }
 }

@@ -4,11 +4,13 @@ import io.meshspan.store.Attribute;
 import io.meshspan.store.Dropped;
 import io.meshspan.store.Event;
 import io.meshspan.store.Link;
+import io.meshspan.store.Piece;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanId;
 import io.meshspan.store.Status;
 import io.meshspan.store.TraceId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -31,6 +33,8 @@ final class RowReader {
   private int nextLink;
   private int nextForeignLink;
   private int nextLinkedId;
+  private int nextPieceCount;
+  private int nextFingerprint;
 
   /**
    * Starts at the first row.
@@ -57,6 +61,7 @@ final class RowReader {
     nextMessage += shape.has(SpanShape.HAS_STATUS_MESSAGE) ? 1 : 0;
     nextTraceState += shape.has(SpanShape.HAS_TRACE_STATE) ? 1 : 0;
     nextDropped += shape.has(SpanShape.HAS_DROPPED) ? 3 : 0;
+    nextFingerprint += pieceCount(shape);
     if (shape.has(SpanShape.HAS_EVENTS)) {
       int last = nextEvent + (int) block.numbers(Section.EVENT_COUNTS)[nextEventCount++];
       while (nextEvent < last) {
@@ -114,7 +119,25 @@ final class RowReader {
         shape.flags(),
         dropped,
         shape.scope(),
-        shape.resource());
+        shape.resource(),
+        Piece.ofCode(shape.traits() >> SpanShape.PIECE_SHIFT, fingerprints(pieceCount(shape))));
+  }
+
+  private int pieceCount(SpanShape shape) {
+    return shape.has(SpanShape.HAS_FINGERPRINTS)
+        ? (int) block.numbers(Section.PIECE_COUNTS)[nextPieceCount++]
+        : 0;
+  }
+
+  private List<Long> fingerprints(int count) {
+    if (count == 0) {
+      return List.of();
+    }
+    nextFingerprint += count;
+    return Arrays.stream(
+            block.numbers(Section.FINGERPRINTS), nextFingerprint - count, nextFingerprint)
+        .boxed()
+        .toList();
   }
 
   private Optional<SpanId> parent(int here) {

@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * An immutable, memory-mapped file of spans. On the heap it has a few numbers for each block and,
@@ -50,6 +51,8 @@ public final class Segment implements TraceSource {
   private final BitSet verified = new BitSet();
   private final BitSet damaged = new BitSet();
   private SoftReference<SegmentTables> tables = new SoftReference<>(null);
+  private final HiddenRows hidden = new HiddenRows();
+  private volatile VisibleShapes visibleShapes = new VisibleShapes(-1, new BitSet());
 
   private Segment(Path path, long number, ByteBuffer bytes, ByteBuffer[] sections) {
     this.path = path;
@@ -92,8 +95,9 @@ public final class Segment implements TraceSource {
     return bytes.limit();
   }
 
+  /** The number of spans that are not hidden. */
   public long spans() {
-    return index.spans();
+    return index.spans() - hidden.count();
   }
 
   /** The estimated heap usage in bytes of what its spans share, while the segment is in use. */
@@ -218,6 +222,33 @@ public final class Segment implements TraceSource {
   }
 
   @Override
+  public void hide(TraceId id, BitSet spans) {
+    int from = 0;
+    for (int part : parts.of(id)) {
+      Optional<Block> block =
+          spans.isEmpty() ? Optional.empty() : block(index.blockOf(part), tables());
+      int[] rows = {};
+      if (block.isPresent()) {
+        int trace = part - block.get().firstTrace();
+        int[] firstRows = block.get().firstRows();
+        int to = from + firstRows[trace + 1] - firstRows[trace];
+        rows = spans.get(from, to).stream().map(span -> firstRows[trace] + span).toArray();
+        from = to;
+      }
+      hidden.set(part, rows);
+    }
+  }
+
+  @Override
+  public Set<TraceId> tracesWithHiddenSpans() {
+    return hidden.parts().stream().map(parts::idOf).collect(Collectors.toSet());
+  }
+
+  BitSet hiddenRows(Block block) {
+    return hidden.of(block);
+  }
+
+  @Override
   public void resourcesOf(TraceId id, BiConsumer<SpanId, Resource> to) {
     for (int part : parts.of(id)) {
       block(index.blockOf(part), tables())
@@ -258,13 +289,34 @@ public final class Segment implements TraceSource {
 
   public Set<ServiceOperation> operations() {
     Set<ServiceOperation> all = new HashSet<>();
-    for (SpanShape shape : tables().shapes()) {
+    for (SpanShape shape : hidden.count() == 0 ? tables().shapes() : visibleShapes()) {
       all.add(
           new ServiceOperation(
               shape.resource().service(), new Operation(shape.name(), shape.kind())));
     }
     return all;
   }
+
+  private List<SpanShape> visibleShapes() {
+    VisibleShapes visible = visibleShapes;
+    if (visible.version() != hidden.version()) {
+      visible = new VisibleShapes(hidden.version(), new BitSet());
+      for (Block block : blocks(bounds -> true)) {
+        long[] shapes = block.numbers(Section.SHAPES);
+        BitSet skipped = hidden.of(block);
+        for (int row = 0; row < shapes.length; row++) {
+          if (!skipped.get(row)) {
+            visible.numbers().set((int) shapes[row]);
+          }
+        }
+      }
+      visibleShapes = visible;
+    }
+    return visible.numbers().stream().mapToObj(tables().shapes()::get).toList();
+  }
+
+  /** The shapes of the rows that one version of {@link HiddenRows} leaves. */
+  private record VisibleShapes(long version, BitSet numbers) {}
 
   public record ServiceOperation(String service, Operation operation) {}
 
@@ -297,9 +349,14 @@ public final class Segment implements TraceSource {
     return false;
   }
 
-  /** The sums of all spans by minute; empty if there were too many to store. */
+  /**
+   * The sums of all spans by minute; empty if there were too many to store, or some spans are
+   * hidden.
+   */
   public Optional<List<SpanRollup>> rollups() {
-    return SegmentRollups.read(sections[SegmentFormat.ROLL_UPS], tables().strings(), deflation);
+    return hidden.count() > 0
+        ? Optional.empty()
+        : SegmentRollups.read(sections[SegmentFormat.ROLL_UPS], tables().strings(), deflation);
   }
 
   /** Sums the spans that start in the range, by reading their blocks. */
@@ -307,8 +364,9 @@ public final class Segment implements TraceSource {
     for (Block block : blocks(bounds -> bounds.overlap(range))) {
       long[] starts = block.starts();
       long[] durations = block.numbers(Section.DURATIONS);
+      BitSet skipped = hidden.of(block);
       for (int row = 0; row < starts.length; row++) {
-        if (range.contains(starts[row])) {
+        if (range.contains(starts[row]) && !skipped.get(row)) {
           into.add(block.shape(row).rollupKey(), starts[row], Math.max(0, durations[row]));
         }
       }

@@ -30,7 +30,9 @@ public final class SegmentAnatomy {
           "traces of links",
           "span ids of links",
           "trace ids of links",
-          "spans of links");
+          "spans of links",
+          "numbers of pieces",
+          "fingerprints of pieces");
 
   /** By their order in the footer. */
   private static final List<String> BEHIND_BLOCKS =

@@ -5,6 +5,7 @@ import io.meshspan.store.AttributeValue;
 import io.meshspan.store.Dropped;
 import io.meshspan.store.Event;
 import io.meshspan.store.Link;
+import io.meshspan.store.Piece;
 import io.meshspan.store.Resource;
 import io.meshspan.store.Scope;
 import io.meshspan.store.Span;
@@ -92,7 +93,9 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
         | (span.traceState().isEmpty() ? 0 : SpanShape.HAS_TRACE_STATE)
         | (span.dropped().equals(Dropped.NOTHING) ? 0 : SpanShape.HAS_DROPPED)
         | (span.events().isEmpty() ? 0 : SpanShape.HAS_EVENTS)
-        | (span.links().isEmpty() ? 0 : SpanShape.HAS_LINKS);
+        | (span.links().isEmpty() ? 0 : SpanShape.HAS_LINKS)
+        | (Piece.isMerged(span) ? SpanShape.HAS_FINGERPRINTS : 0)
+        | Piece.codeOf(span) << SpanShape.PIECE_SHIFT;
   }
 
   @SuppressWarnings("ReferenceEquality") // The dictionary finds equal resources.

@@ -153,6 +153,10 @@ public final class SegmentWriter implements AutoCloseable {
     index.varint(tables.weight());
     index.varint(blocks);
     index.raw(blockIndex);
+    for (TraceId id : history.revisedTraces()) {
+      index.int64(id.high());
+      index.int64(id.low());
+    }
     return index.toBytes();
   }
 

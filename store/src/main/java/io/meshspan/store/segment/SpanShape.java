@@ -31,6 +31,10 @@ record SpanShape(
   static final int HAS_DROPPED = 8;
   static final int HAS_EVENTS = 16;
   static final int HAS_LINKS = 32;
+  static final int HAS_FINGERPRINTS = 64;
+
+  /** The position of a piece's code in the traits. */
+  static final int PIECE_SHIFT = 7;
 
   SpanShape {
     columns = List.copyOf(columns);

@@ -5,8 +5,10 @@ import io.meshspan.store.Span;
 import io.meshspan.store.SpanId;
 import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TraceId;
+import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
@@ -15,8 +17,19 @@ public interface TraceSource {
   /** The number of parts of this trace; 0 if the source has none. */
   int partsOf(TraceId id);
 
-  /** The spans of this trace in this source, in the order of their start. */
+  /** The spans of this trace in this source, including hidden ones, in the order of their start. */
   List<Span> spansOf(TraceId id);
+
+  /**
+   * Sets which spans of a trace have a newer version in another source. Counts, sums and scans of
+   * single spans then skip them. One caller at a time.
+   *
+   * @param spans indexes into {@link #spansOf}
+   */
+  void hide(TraceId id, BitSet spans);
+
+  /** The traces with hidden spans. */
+  Set<TraceId> tracesWithHiddenSpans();
 
   /** Passes on the id and resource of each span of this trace. */
   void resourcesOf(TraceId id, BiConsumer<SpanId, Resource> to);

@@ -129,6 +129,7 @@ final class ClockWarnings {
         span.flags(),
         span.dropped(),
         span.scope(),
-        span.resource());
+        span.resource(),
+        span.piece());
   }
 }

@@ -195,7 +195,8 @@ final class SpanAssembler {
             span.flags(),
             span.dropped(),
             scope,
-            resource),
+            resource,
+            span.piece()),
         place);
   }
 }

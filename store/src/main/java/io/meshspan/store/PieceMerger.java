@@ -1,0 +1,139 @@
+package io.meshspan.store;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Merges the pieces of one batch with stored spans, trace by trace. Pieces with the same id are one
+ * span, unless their kind, service, local address, port or {@link Piece#shared} differ. Pieces have
+ * no links, trace state, flags or dropped counts. Not thread-safe.
+ */
+public final class PieceMerger {
+  // For all spans with one id. They bound the work for a piece, since a merge copies the span.
+  private static final int MAX_PIECES = 1_024;
+  private static final long MAX_HEAP_BYTES = 4L << 20;
+
+  private final List<Span> completed = new ArrayList<>();
+  private int added;
+  private int beyondTraceLimit;
+  private int beyondPieceLimit;
+
+  /**
+   * The change of a trace.
+   *
+   * @param replaced stored spans, each of which has a new version in {@code written}
+   * @param written new spans and new versions
+   */
+  public record Change(List<Span> replaced, List<Span> written) {}
+
+  /**
+   * Merges the pieces of one trace.
+   *
+   * @param stored its current spans; at least those with the ids of the pieces
+   * @param room how many more spans the trace may have
+   */
+  public Change merge(List<Span> stored, List<Span> pieces, int room) {
+    Map<SpanId, List<Slot>> byId = new LinkedHashMap<>();
+    pieces.forEach(piece -> byId.putIfAbsent(piece.spanId(), new ArrayList<>(1)));
+    Set<Span.Identity> whole = new HashSet<>();
+    for (Span span : stored) {
+      List<Slot> slots = byId.get(span.spanId());
+      if (slots != null && span.piece().isPresent()) {
+        slots.add(new Slot(new PartialSpan(span)));
+      } else if (slots != null) {
+        whole.add(span.identity());
+      }
+    }
+    int addedBefore = added;
+    for (Span piece : pieces) {
+      if (!whole.contains(piece.identity())) {
+        add(
+            new PartialSpan(asOnePiece(piece)),
+            byId.get(piece.spanId()),
+            room - (added - addedBefore));
+      }
+    }
+    Change change = new Change(new ArrayList<>(), new ArrayList<>());
+    byId.values().forEach(slots -> slots.forEach(slot -> collect(slot, change)));
+    return change;
+  }
+
+  /** A merged span from another store counts as one piece, as it does when a log is replayed. */
+  private static Span asOnePiece(Span span) {
+    Piece piece = span.piece().orElseThrow();
+    return piece.merged().isEmpty()
+        ? span
+        : span.with(new Piece(piece.start(), piece.end(), piece.shared()));
+  }
+
+  private void add(PartialSpan piece, List<Slot> slots, int room) {
+    Slot target = null;
+    int pieces = 1;
+    long bytes = piece.bytes();
+    for (Slot slot : slots) {
+      if (slot.current.contains(piece)) {
+        return;
+      }
+      // A piece that matches both sides of a call goes to the earlier one.
+      if (slot.current.matches(piece)
+          && (target == null
+              || Trace.BY_START.compare(slot.current.span(), target.current.span()) < 0)) {
+        target = slot;
+      }
+      pieces += slot.current.pieces();
+      bytes += slot.current.bytes();
+    }
+    if (pieces > MAX_PIECES || (pieces > 1 && bytes > MAX_HEAP_BYTES)) {
+      beyondPieceLimit++;
+    } else if (target != null) {
+      target.current = target.current.merge(piece);
+    } else if (room <= 0) {
+      beyondTraceLimit++;
+    } else {
+      slots.add(new Slot(Optional.empty(), piece));
+      added++;
+    }
+  }
+
+  private void collect(Slot slot, Change change) {
+    if (slot.current.pieces() > slot.stored.map(PartialSpan::pieces).orElse(0)) {
+      slot.stored.ifPresent(before -> change.replaced().add(before.span()));
+      change.written().add(slot.current.span());
+      if (slot.current.isComplete() && slot.stored.filter(PartialSpan::isComplete).isEmpty()) {
+        completed.add(slot.current.span());
+      }
+    }
+  }
+
+  /** The outcome of the batch, given the counts of its spans that are no pieces. */
+  public AppendOutcome.Stored outcome(int batchSize, int wholeAdded, int wholeRejected) {
+    int allAdded = added + wholeAdded;
+    int rejected = beyondTraceLimit + wholeRejected;
+    return new AppendOutcome.Stored(
+        allAdded,
+        batchSize - allAdded - rejected - beyondPieceLimit,
+        rejected,
+        beyondPieceLimit,
+        completed);
+  }
+
+  /** A span before and during the batch. */
+  private static final class Slot {
+    private final Optional<PartialSpan> stored;
+    private PartialSpan current;
+
+    Slot(PartialSpan stored) {
+      this(Optional.of(stored), stored);
+    }
+
+    Slot(Optional<PartialSpan> stored, PartialSpan current) {
+      this.stored = stored;
+      this.current = current;
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package io.meshspan.store.disk;
+
+import io.meshspan.store.Span;
+import io.meshspan.store.SpanVersions;
+import io.meshspan.store.Trace;
+import io.meshspan.store.TraceId;
+import io.meshspan.store.segment.TraceSource;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Combines the parts of a trace, which may have several versions of a span. */
+final class TraceParts {
+  private TraceParts() {}
+
+  /** The latest version of each span in these sources, in the order of their start. */
+  static List<Span> join(Collection<? extends TraceSource> sources, TraceId id) {
+    List<Span> spans = new ArrayList<>();
+    int found = 0;
+    for (TraceSource source : sources) {
+      found += spans.addAll(source.spansOf(id)) ? 1 : 0;
+    }
+    if (found > 1) {
+      SpanVersions.removeReplaced(spans);
+      spans.sort(Trace.BY_START);
+    }
+    return spans;
+  }
+
+  /** Hides the replaced spans of a trace in all sources of a store, and no others. */
+  static void hideReplaced(List<TraceSource> sources, TraceId id) {
+    List<TraceSource> holders = sources.stream().filter(each -> each.partsOf(id) > 0).toList();
+    if (holders.size() == 1) {
+      holders.get(0).hide(id, new BitSet());
+      return;
+    }
+    List<List<Span>> parts = holders.stream().map(each -> each.spansOf(id)).toList();
+    Predicate<Span> isReplaced =
+        SpanVersions.replacedIn(parts.stream().flatMap(List::stream).toList());
+    for (int i = 0; i < holders.size(); i++) {
+      BitSet hidden = new BitSet();
+      for (int span = 0; span < parts.get(i).size(); span++) {
+        hidden.set(span, isReplaced.test(parts.get(i).get(span)));
+      }
+      holders.get(i).hide(id, hidden);
+    }
+  }
+}
