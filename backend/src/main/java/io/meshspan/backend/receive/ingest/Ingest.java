@@ -72,10 +72,13 @@ public final class Ingest {
     }
     AppendOutcome.Stored stored = (AppendOutcome.Stored) outcome;
     batch.reject(RejectReason.TRACE_FULL, stored.beyondTraceLimit());
+    batch.reject(RejectReason.TOO_LARGE, stored.beyondPieceLimit());
     counter.addMessage(stored.added() + (long) stored.alreadyHeld());
     batch.rejected().forEach(counter::addRejectedSpans);
     // Exporters send a batch again when they missed the response.
-    if (stored.added() > 0) {
+    if (!stored.completed().isEmpty()) {
+      observer.accept(stored.completed());
+    } else if (stored.added() > 0 && batch.spans().get(0).piece().isEmpty()) {
       observer.accept(batch.spans());
     }
     return batch;
