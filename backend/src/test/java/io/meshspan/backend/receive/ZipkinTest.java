@@ -7,6 +7,7 @@ import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Client;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -130,6 +131,47 @@ final class ZipkinTest {
   }
 
   @Test
+  void piecesOfBothVersionsAreOneSpanForTraceQlAndMetrics() {
+    String span = "[{'traceId':'abc','id':'1',%s}]";
+    String flushed = "'name':'job','timestamp':1700000000000000";
+    String late = span.formatted("'binaryAnnotations':[{'key':'late','value':1}]");
+    assertThat(postV1(late).statusCode()).isEqualTo(202);
+    String finished = flushed + ",'duration':5000,'tags':{'done':true}";
+    for (String fields : List.of(flushed, finished, finished, "'tags':{'later':2}")) {
+      assertThat(post(span.formatted(fields).replace('\'', '"')).statusCode()).isEqualTo(202);
+    }
+    assertThat(client.json("/api/traces/abc").at("/data/0/spans")).hasSize(1);
+    String query =
+        URLEncoder.encode(
+            "{.late=`1` && .done=`true` && .later=`2` && duration=5ms}", StandardCharsets.UTF_8);
+    assertThat(
+            get(backend.ports().tempo(), "/api/search?start=1699999999&end=1700000001&q=" + query))
+        .contains("abc\"");
+    assertThat(get(backend.ports().metrics(), "/metrics").lines())
+        .filteredOn(line -> line.startsWith("traces_span_metrics_calls_total"))
+        .singleElement()
+        .asString()
+        .contains("job")
+        .endsWith(" 1.0");
+    assertThat(postV1(CALL).body()).contains("found v2; post it to /api/v2/spans");
+  }
+
+  private String get(int port, String path) {
+    return client
+        .send(HttpRequest.newBuilder(URI.create("http://localhost:" + port + path)).build())
+        .body();
+  }
+
+  private HttpResponse<String> postV1(String json) {
+    URI uri = URI.create("http://localhost:" + backend.ports().zipkin() + "/api/v1/spans");
+    return client.send(
+        HttpRequest.newBuilder(uri)
+            .POST(BodyPublishers.ofString(json.replace('\'', '"')))
+            .header("Content-Type", "application/json")
+            .build());
+  }
+
+  @Test
   void gzipIsAcceptedAndOtherTypesAreNot() {
     byte[] zipped = Client.gzip(CALL.getBytes(StandardCharsets.UTF_8));
     assertThat(
@@ -215,7 +257,6 @@ final class ZipkinTest {
         ZipkinCall.list(
             ZipkinCall.span(trace, 1, out -> out.writeFixed64(6, 1_700_000_000_000_001L)),
             ZipkinCall.span(new byte[7], 2, out -> out.writeFixed64(6, 1_700_000_000_000_001L)),
-            ZipkinCall.span(trace, 3, out -> {}),
             ZipkinCall.span(trace, 4, out -> out.writeFixed64(6, -1)),
             ZipkinCall.span(trace, 5, out -> out.writeByteArray(2, new byte[3])),
             ZipkinCall.span(trace, 6, out -> out.writeString(5, "x".repeat(2 << 20))));
@@ -223,7 +264,6 @@ final class ZipkinTest {
     assertThat(response.statusCode()).isEqualTo(202);
     assertThat(response.body())
         .contains("1: trace id is not 16 bytes")
-        .contains("1: start time is missing")
         .contains("1: a time is after the year 2262")
         .contains("1: parent span id is not 8 bytes")
         .contains("1: span is larger than the limit");

@@ -13,6 +13,7 @@ import io.meshspan.backend.receive.ingest.RejectedMessageException;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
 import io.meshspan.backend.receive.zipkin.ZipkinSpan.Annotation;
 import io.meshspan.backend.receive.zipkin.ZipkinSpan.Endpoint;
+import io.meshspan.store.Piece.Shared;
 import io.meshspan.store.SpanId;
 import io.meshspan.store.SpanKind;
 import io.meshspan.store.TraceId;
@@ -118,6 +119,7 @@ public final class ZipkinJsonDecoder {
     ZipkinSpan span =
         idsAndName(from)
             .kind(kind(from.scalar("kind")))
+            .shared(from.bool("shared") ? Shared.YES : Shared.NO)
             .time(micros(from, "timestamp"), micros(from, "duration"))
             .local(endpoint(from.object("localEndpoint")))
             .remote(endpoint(from.object("remoteEndpoint")));

@@ -14,6 +14,7 @@ import io.meshspan.backend.receive.protobuf.IdReader;
 import io.meshspan.backend.receive.protobuf.ProtobufReader;
 import io.meshspan.backend.receive.zipkin.ZipkinSpan.Annotation;
 import io.meshspan.backend.receive.zipkin.ZipkinSpan.Endpoint;
+import io.meshspan.store.Piece.Shared;
 import io.meshspan.store.SpanKind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -56,7 +57,7 @@ public final class ZipkinProtobufDecoder {
 
   private static ZipkinSpan span(ProtobufReader in)
       throws InvalidProtocolBufferException, RejectedSpanException {
-    ZipkinSpan span = new ZipkinSpan();
+    ZipkinSpan span = new ZipkinSpan().shared(Shared.NO);
     IdReader traceId = new IdReader(in);
     IdReader parentId = new IdReader(in);
     IdReader id = new IdReader(in);
@@ -77,6 +78,7 @@ public final class ZipkinProtobufDecoder {
         case 9 << 3 | BYTES -> remote = endpoint(in);
         case 10 << 3 | BYTES -> span.add(annotation(in));
         case 11 << 3 | BYTES -> addTag(in, span);
+        case 13 << 3 | VARINT -> span.shared(in.varint() != 0 ? Shared.YES : Shared.NO);
         default -> in.skip(tag);
       }
     }

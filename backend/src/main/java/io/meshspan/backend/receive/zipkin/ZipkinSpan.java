@@ -5,9 +5,13 @@ import io.meshspan.backend.receive.ingest.RejectedSpanException;
 import io.meshspan.backend.receive.ingest.SpanTags;
 import io.meshspan.store.Attribute;
 import io.meshspan.store.Event;
+import io.meshspan.store.Piece;
+import io.meshspan.store.Piece.Shared;
+import io.meshspan.store.Piece.TimeSource;
 import io.meshspan.store.Resource;
 import io.meshspan.store.Scope;
 import io.meshspan.store.Span;
+import io.meshspan.store.SpanBuilder;
 import io.meshspan.store.SpanId;
 import io.meshspan.store.SpanKind;
 import io.meshspan.store.Status;
@@ -35,6 +39,7 @@ final class ZipkinSpan {
   private Optional<SpanId> parent = Optional.empty();
   private String name = "";
   private SpanKind kind = SpanKind.UNSPECIFIED;
+  private Shared shared = Shared.UNKNOWN; // version 1 has no such field
   private long startMicros;
   private long durationMicros;
   private Endpoint local = Endpoint.NONE;
@@ -83,6 +88,11 @@ final class ZipkinSpan {
     return this;
   }
 
+  ZipkinSpan shared(Shared newShared) {
+    shared = newShared;
+    return this;
+  }
+
   ZipkinSpan time(long newStartMicros, long newDurationMicros) {
     startMicros = newStartMicros;
     durationMicros = newDurationMicros;
@@ -110,19 +120,9 @@ final class ZipkinSpan {
   Span toSpan(int maxBytes) throws RejectedSpanException {
     TraceId trace = traceId.orElseThrow(() -> new RejectedSpanException(RejectReason.TRACE_ID));
     SpanId span = id.orElseThrow(() -> new RejectedSpanException(RejectReason.SPAN_ID));
-    LongSummaryStatistics annotated =
-        annotations.stream().mapToLong(Annotation::micros).filter(at -> at > 0).summaryStatistics();
-    boolean usesAnnotations = startMicros == 0 && annotated.getCount() > 0;
-    long first = usesAnnotations ? annotated.getMin() : startMicros;
-    if (first <= 0) {
+    if (startMicros < 0) {
       throw new RejectedSpanException(RejectReason.NO_START);
     }
-    long start = SpanTags.nanos(first);
-    long end =
-        SpanTags.nanos(
-            durationMicros > 0
-                ? first + durationMicros
-                : usesAnnotations ? annotated.getMax() : first);
     if (size() > maxBytes) {
       throw new RejectedSpanException(RejectReason.TOO_LARGE);
     }
@@ -140,8 +140,7 @@ final class ZipkinSpan {
       attributes.add(Attribute.of("peer.service", remote.service()));
     }
     addAddress(remote, "network.peer", attributes);
-    return Span.builder(trace, span, name)
-        .lasting(start, end)
+    return withTimes(Span.builder(trace, span, name))
         .parent(parent.filter(other -> !other.equals(span)))
         .kind(kind)
         .status(status)
@@ -153,6 +152,32 @@ final class ZipkinSpan {
                 ? new Resource(List.of())
                 : Resource.ofService(local.service()))
         .build();
+  }
+
+  private SpanBuilder withTimes(SpanBuilder span) throws RejectedSpanException {
+    long start = startMicros;
+    long end = startMicros;
+    TimeSource startSource = TimeSource.REPORTED;
+    TimeSource endSource = TimeSource.NONE;
+    if (startMicros == 0) {
+      LongSummaryStatistics annotated =
+          annotations.stream()
+              .mapToLong(Annotation::micros)
+              .filter(at -> at > 0)
+              .summaryStatistics();
+      boolean hasTimes = annotated.getCount() > 0;
+      // A late tag has no time at all. It needs one until its span arrives.
+      start = hasTimes ? annotated.getMin() : System.currentTimeMillis() * 1_000;
+      end = hasTimes ? annotated.getMax() : start;
+      startSource = hasTimes ? TimeSource.EVENTS : TimeSource.NONE;
+      endSource = startSource;
+    }
+    if (durationMicros > 0) {
+      end = start + durationMicros;
+      endSource = TimeSource.REPORTED;
+    }
+    return span.lasting(SpanTags.nanos(start), SpanTags.nanos(end))
+        .piece(Optional.of(new Piece(startSource, endSource, shared)));
   }
 
   private List<Event> events() throws RejectedSpanException {
