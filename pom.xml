@@ -57,6 +57,7 @@
     <re2j.version>1.8</re2j.version>
     <thrift.version>0.23.0</thrift.version>
     <jaeger-client.version>1.8.1</jaeger-client.version>
+    <aircompressor.version>2.0.3</aircompressor.version>
     <armeria.version>1.40.0</armeria.version>
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -153,6 +154,7 @@
         <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId><version>${aircompressor.version}</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
       <dependency>
         <groupId>org.apache.thrift</groupId><artifactId>libthrift</artifactId><version>${thrift.version}</version>

@@ -73,6 +73,19 @@
                   </excludes>
                 </filter>
                 <filter>
+                  <!-- The receivers decompress three of its formats. -->
+                  <artifact>io.airlift:aircompressor</artifact>
+                  <excludes>
+                    <exclude>io/airlift/compress/bzip2/**</exclude>
+                    <exclude>io/airlift/compress/deflate/**</exclude>
+                    <exclude>io/airlift/compress/gzip/**</exclude>
+                    <exclude>io/airlift/compress/hadoop/**</exclude>
+                    <exclude>io/airlift/compress/lzo/**</exclude>
+                    <exclude>io/airlift/compress/*/*Hadoop*</exclude>
+                    <exclude>io/airlift/compress/*/*Codec*</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <!-- Columns of spans have no geometry: Parquet's statistics only name its types. -->
                   <artifact>org.locationtech.jts:jts-core</artifact>
                   <includes><include>org/locationtech/jts/geom/**</include><include>org/locationtech/jts/io/**</include></includes>
