@@ -74,6 +74,10 @@ public record BackendConfig(
     return new BackendConfig(ports, data, storeLimits, limits, sampling, access);
   }
 
+  public BackendConfig withMessageLimit(MessageLimit limit) {
+    return withReceiveLimits(limit.receiveLimits());
+  }
+
   public BackendConfig withSampling(SamplingStrategies strategies) {
     return new BackendConfig(ports, data, storeLimits, receiveLimits, strategies, access);
   }

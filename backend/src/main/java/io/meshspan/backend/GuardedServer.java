@@ -27,7 +27,7 @@ import java.util.concurrent.CompletionException;
 /** Builds and starts servers, each with its guard and limits. */
 final class GuardedServer {
   /** For queries, which have small requests or none. */
-  private static final int MIN_REQUEST_BYTES = 64 << 10;
+  private static final int MAX_QUERY_BYTES = 64 << 10;
 
   private static final Duration SHUTDOWN_QUIET_PERIOD = Duration.ofMillis(50);
   private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(3);
@@ -41,7 +41,8 @@ final class GuardedServer {
             .port(
                 address,
                 access.certificate().isPresent() ? SessionProtocol.HTTPS : SessionProtocol.HTTP)
-            .maxRequestLength(Math.max(spec.maxRequestBytes(), MIN_REQUEST_BYTES))
+            // Receivers enforce their own limit, to respond in the client's protocol.
+            .maxRequestLength(spec.work() == ServerSpec.Work.RECEIVE ? 0 : MAX_QUERY_BYTES)
             .requestTimeout(Duration.ofSeconds(30))
             .maxNumConnections(1_000)
             // The default registry is shared by all servers of the JVM.

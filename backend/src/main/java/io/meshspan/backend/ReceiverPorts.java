@@ -32,18 +32,14 @@ final class ReceiverPorts implements AutoCloseable {
   ReceiverPorts(
       Listeners listeners, BackendConfig config, Receivers receivers, HealthService health) {
     Ports ports = config.ports();
-    int maxBytes = config.receiveLimits().messageBytes();
     Consumer<ServerBuilder> otlp = server -> mountOtlp(server, receivers, health);
-    otlpGrpc =
-        listeners.open(ServerSpec.forSpans(ports.otlpGrpc(), "OTLP over gRPC", maxBytes, otlp));
-    otlpHttp =
-        listeners.open(ServerSpec.forSpans(ports.otlpHttp(), "OTLP over HTTP", maxBytes, otlp));
+    otlpGrpc = listeners.open(ServerSpec.forSpans(ports.otlpGrpc(), "OTLP over gRPC", otlp));
+    otlpHttp = listeners.open(ServerSpec.forSpans(ports.otlpHttp(), "OTLP over HTTP", otlp));
     zipkin =
         listeners.open(
             ServerSpec.forSpans(
                 ports.zipkin(),
                 "Zipkin spans",
-                maxBytes,
                 server -> {
                   server.service(Receivers.ZIPKIN_V1_PATH, receivers.zipkinV1());
                   mount(server, Receivers.ZIPKIN_PATH, receivers.zipkin());
@@ -53,7 +49,6 @@ final class ReceiverPorts implements AutoCloseable {
             ServerSpec.forSpans(
                 ports.jaegerHttp(),
                 "Jaeger spans over HTTP",
-                maxBytes,
                 server -> mount(server, Receivers.JAEGER_PATH, receivers.jaeger())));
     // UDP supports neither a token nor TLS, and would bypass both.
     Access access = listeners.access();

@@ -8,11 +8,9 @@ import java.util.function.Consumer;
  *
  * @param port 0 for a free one
  * @param purpose for the error message when the port is in use
- * @param maxRequestBytes 0 for requests without a body
  * @param mount adds the services
  */
-record ServerSpec(
-    int port, String purpose, Work work, int maxRequestBytes, Consumer<ServerBuilder> mount) {
+record ServerSpec(int port, String purpose, Work work, Consumer<ServerBuilder> mount) {
   /** Selects the thread pool. */
   enum Work {
     RECEIVE,
@@ -20,11 +18,10 @@ record ServerSpec(
   }
 
   static ServerSpec forQueries(int port, String purpose, Consumer<ServerBuilder> mount) {
-    return new ServerSpec(port, purpose, Work.QUERY, 0, mount);
+    return new ServerSpec(port, purpose, Work.QUERY, mount);
   }
 
-  static ServerSpec forSpans(
-      int port, String purpose, int maxRequestBytes, Consumer<ServerBuilder> mount) {
-    return new ServerSpec(port, purpose, Work.RECEIVE, maxRequestBytes, mount);
+  static ServerSpec forSpans(int port, String purpose, Consumer<ServerBuilder> mount) {
+    return new ServerSpec(port, purpose, Work.RECEIVE, mount);
   }
 }

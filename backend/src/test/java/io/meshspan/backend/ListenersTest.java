@@ -35,7 +35,7 @@ final class ListenersTest {
       Server responses =
           listeners.open(ServerSpec.forQueries(0, "answers", server -> server.service("/", slow)));
       Server receiver =
-          listeners.open(ServerSpec.forSpans(0, "spans", 0, server -> server.service("/", spans)));
+          listeners.open(ServerSpec.forSpans(0, "spans", server -> server.service("/", spans)));
       assertThat(statusOf(responses)).isEqualTo(200);
       assertThat(statusOf(receiver)).isEqualTo(200);
       readers.countDown();

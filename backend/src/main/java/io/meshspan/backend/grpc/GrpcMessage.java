@@ -12,13 +12,13 @@ import java.util.Arrays;
 /** A length-prefixed gRPC message: a compression flag, four bytes of length, the message. */
 public final class GrpcMessage {
   static final MediaType TYPE = MediaType.parse("application/grpc");
-  private static final int PREFIX_BYTES = 5;
+  public static final int PREFIX_BYTES = 5;
 
-  private final byte[] bytes;
+  private final byte[] framed;
   private final String encoding;
 
-  private GrpcMessage(byte[] bytes, String encoding) {
-    this.bytes = bytes;
+  private GrpcMessage(byte[] framed, String encoding) {
+    this.framed = framed;
     this.encoding = encoding;
   }
 
@@ -50,12 +50,12 @@ public final class GrpcMessage {
     }
     String encoding =
         framed[0] == 0 ? "identity" : request.headers().get("grpc-encoding", "identity");
-    return new GrpcMessage(Arrays.copyOfRange(framed, PREFIX_BYTES, framed.length), encoding);
+    return new GrpcMessage(framed, encoding);
   }
 
   /** The message, still compressed. */
   public byte[] bytes() {
-    return bytes.clone();
+    return Arrays.copyOfRange(framed, PREFIX_BYTES, framed.length);
   }
 
   /** The compression, "identity" for none. */

@@ -18,9 +18,7 @@ public final class GrpcResponse {
   /** Responds with one message and status OK. */
   public static HttpResponse of(byte[] message) {
     return HttpResponse.of(
-        headers().add("grpc-accept-encoding", "gzip").build(),
-        GrpcMessage.framed(message),
-        trailers(GrpcStatusCode.OK));
+        headers().build(), GrpcMessage.framed(message), trailers(GrpcStatusCode.OK));
   }
 
   /** Responds with a status and no message ("Trailers-Only"). */
@@ -48,8 +46,8 @@ public final class GrpcResponse {
     return (context, request) ->
         HttpResponse.of(
             request
-                .aggregate()
-                .handle((all, thrown) -> status(GrpcStatusCode.UNIMPLEMENTED, message)));
+                .subscribe()
+                .handle((end, thrown) -> status(GrpcStatusCode.UNIMPLEMENTED, message)));
   }
 
   /** The response to a request that is not a gRPC call. */

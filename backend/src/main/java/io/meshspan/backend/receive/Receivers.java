@@ -11,6 +11,7 @@ import io.meshspan.backend.receive.ingest.DecodedBatch;
 import io.meshspan.backend.receive.ingest.Ingest;
 import io.meshspan.backend.receive.ingest.IngestCodec;
 import io.meshspan.backend.receive.ingest.IngestService;
+import io.meshspan.backend.receive.ingest.MessageBudget;
 import io.meshspan.backend.receive.ingest.PlainTextCodec;
 import io.meshspan.backend.receive.ingest.ProtocolCounts;
 import io.meshspan.backend.receive.ingest.ReceiveCounter;
@@ -32,7 +33,6 @@ import java.net.SocketException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /** The HTTP services and the UDP port that store spans. Thread-safe. */
@@ -51,7 +51,7 @@ public final class Receivers {
   private final SpanStore store;
   private final ReceiveLimits limits;
   private final Consumer<List<Span>> observer;
-  private final Semaphore permits;
+  private final MessageBudget budget;
   private final Map<Protocol, ReceiveCounter> counters = new EnumMap<>(Protocol.class);
   private final OtlpDecoder otlp;
 
@@ -64,7 +64,7 @@ public final class Receivers {
     this.store = store;
     this.limits = limits;
     this.observer = observer;
-    this.permits = new Semaphore(limits.concurrentMessages());
+    this.budget = new MessageBudget(limits);
     this.otlp = new OtlpDecoder(limits);
     for (Protocol each : Protocol.values()) {
       counters.put(each, new ReceiveCounter());
@@ -72,12 +72,12 @@ public final class Receivers {
   }
 
   private Ingest ingest(Protocol protocol) {
-    return new Ingest(store, counters.get(protocol), permits, observer);
+    return new Ingest(store, counters.get(protocol), observer);
   }
 
   /** OTLP over gRPC, for {@link #GRPC_PATH}. */
   public HttpService grpc() {
-    OtlpGrpcCodec codec = new OtlpGrpcCodec(limits, otlp);
+    OtlpGrpcCodec codec = new OtlpGrpcCodec(otlp);
     IngestService service =
         service(
             Protocol.OTLP_GRPC,
@@ -103,8 +103,8 @@ public final class Receivers {
     return service(
         Protocol.OTLP_HTTP,
         Map.of(
-            OtlpHttpCodec.PROTOBUF, new OtlpHttpCodec(limits, otlp, OtlpHttpCodec.PROTOBUF),
-            OtlpHttpCodec.JSON, new OtlpHttpCodec(limits, otlp, OtlpHttpCodec.JSON)));
+            OtlpHttpCodec.PROTOBUF, new OtlpHttpCodec(otlp, OtlpHttpCodec.PROTOBUF),
+            OtlpHttpCodec.JSON, new OtlpHttpCodec(otlp, OtlpHttpCodec.JSON)));
   }
 
   /** Zipkin spans in JSON or protobuf, for {@link #ZIPKIN_PATH}. */
@@ -113,9 +113,9 @@ public final class Receivers {
             Protocol.ZIPKIN,
             Map.of(
                 MediaType.create("application", "json"),
-                new PlainTextCodec(limits, new ZipkinJsonDecoder(limits)::parse),
+                new PlainTextCodec(new ZipkinJsonDecoder(limits)::parse),
                 MediaType.create("application", "x-protobuf"),
-                new PlainTextCodec(limits, new ZipkinProtobufDecoder(limits)::parse)))
+                new PlainTextCodec(new ZipkinProtobufDecoder(limits)::parse)))
         .decorate(rejecting("x-thrift", "Thrift is Zipkin v1; post it to " + ZIPKIN_V1_PATH));
   }
 
@@ -125,9 +125,9 @@ public final class Receivers {
             Protocol.ZIPKIN,
             Map.of(
                 MediaType.create("application", "json"),
-                new PlainTextCodec(limits, new ZipkinJsonDecoder(limits)::parseV1),
+                new PlainTextCodec(new ZipkinJsonDecoder(limits)::parseV1),
                 MediaType.create("application", "x-thrift"),
-                new PlainTextCodec(limits, new ZipkinThriftDecoder(limits)::parse)))
+                new PlainTextCodec(new ZipkinThriftDecoder(limits)::parse)))
         .decorate(rejecting("x-protobuf", "Protobuf is Zipkin v2; post it to " + ZIPKIN_PATH));
   }
 
@@ -140,7 +140,7 @@ public final class Receivers {
 
   /** Jaeger spans in Thrift's binary protocol, for {@link #JAEGER_PATH}. */
   public HttpService jaeger() {
-    PlainTextCodec codec = new PlainTextCodec(limits, new JaegerThriftDecoder(limits)::batch);
+    PlainTextCodec codec = new PlainTextCodec(new JaegerThriftDecoder(limits)::batch);
     return service(
         Protocol.JAEGER_HTTP,
         Map.of(
@@ -149,7 +149,7 @@ public final class Receivers {
   }
 
   private IngestService service(Protocol protocol, Map<MediaType, IngestCodec> codecs) {
-    return new IngestService(ingest(protocol), codecs);
+    return new IngestService(ingest(protocol), budget, codecs);
   }
 
   /**

@@ -6,7 +6,8 @@ import com.google.protobuf.ByteString;
 import com.sun.management.ThreadMXBean;
 import io.meshspan.backend.Client;
 import io.meshspan.backend.SentSpans;
-import io.meshspan.backend.receive.ingest.Gzip;
+import io.meshspan.backend.receive.ingest.Compression;
+import io.meshspan.backend.receive.ingest.MessageBudget;
 import io.meshspan.backend.receive.ingest.PlainTextCodec;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
 import io.meshspan.backend.receive.ingest.RejectedMessageException;
@@ -79,7 +80,10 @@ final class DamagedMessagesTest {
                     new Case(
                         "OTLP in protobuf in gzip",
                         Client.gzip(otlp),
-                        body -> spans.decode(Gzip.decompress(body, LIMITS.inflatedBytes())),
+                        body ->
+                            spans.decode(
+                                Compression.decompress(
+                                    "gzip", body, new MessageBudget(LIMITS).open())),
                         seed)));
   }
 

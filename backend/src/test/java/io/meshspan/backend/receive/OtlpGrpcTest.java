@@ -92,21 +92,6 @@ final class OtlpGrpcTest {
   }
 
   @Test
-  void largeMessagesExhaustAResource() {
-    BackendConfig config =
-        BackendConfig.onFreePorts()
-            .withReceiveLimits(new ReceiveLimits(100_000, 200_000, 50_000, 4));
-    try (Backend backend = Backend.start(config)) {
-      byte[] bomb = io.meshspan.backend.Client.gzip(new byte[10_000_000]);
-      byte[] framed = framed(bomb);
-      framed[0] = 1;
-      AggregatedHttpResponse response =
-          call(backend.otlpGrpcPort(), Receivers.GRPC_PATH, framed, "grpc-encoding", "gzip");
-      assertThat(response.headers().get("grpc-status")).isEqualTo("8");
-    }
-  }
-
-  @Test
   void aBackendThatShutsDownIsUnavailableAndRetryable() {
     SpanStore closed = SpanStore.inMemory(LIMITS);
     closed.close();
@@ -149,12 +134,9 @@ final class OtlpGrpcTest {
         .array();
   }
 
-  private static AggregatedHttpResponse call(int port, String path, byte[] body, String... header) {
+  private static AggregatedHttpResponse call(int port, String path, byte[] body) {
     var headers =
         RequestHeaders.builder(HttpMethod.POST, path).add("content-type", "application/grpc");
-    for (int i = 0; i < header.length; i += 2) {
-      headers.add(header[i], header[i + 1]);
-    }
     return WebClient.of("h2c://127.0.0.1:" + port)
         .execute(headers.build(), HttpData.wrap(body))
         .aggregate()

@@ -27,7 +27,7 @@ final class OtlpHttpTest {
       Backend.start(
           BackendConfig.onFreePorts()
               .withStoreLimits(new StoreLimits(1_000, 3, 1L << 28))
-              .withReceiveLimits(new ReceiveLimits(200_000, 500_000, 50_000, 4)));
+              .withReceiveLimits(new ReceiveLimits(200_000, 50_000, 500_000)));
   private final Client client = new Client(backend);
 
   @AfterEach
@@ -199,16 +199,6 @@ final class OtlpHttpTest {
                 .post(body, "Content-Type", "application/x-protobuf", "Content-Encoding", "br")
                 .statusCode())
         .isEqualTo(415);
-  }
-
-  @Test
-  void messagesBeyondTheSizeLimitsAreRejected() {
-    byte[] bomb = Client.gzip(new byte[20_000_000]);
-    HttpResponse<String> inflated =
-        client.post(bomb, "Content-Type", "application/json", "Content-Encoding", "gzip");
-    assertThat(inflated.statusCode()).isEqualTo(413);
-    assertThat(inflated.body()).contains("send smaller batches");
-    assertThat(client.post(new byte[300_000], PROTOBUF).statusCode()).isEqualTo(413);
   }
 
   @Test

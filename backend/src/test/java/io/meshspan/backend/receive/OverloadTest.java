@@ -1,6 +1,8 @@
 package io.meshspan.backend.receive;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.Any;
@@ -10,17 +12,22 @@ import com.linecorp.armeria.client.WebClient;
 import com.linecorp.armeria.common.AggregatedHttpResponse;
 import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpMethod;
+import com.linecorp.armeria.common.HttpRequest;
+import com.linecorp.armeria.common.HttpRequestWriter;
 import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.common.RequestHeaders;
 import com.linecorp.armeria.server.Server;
+import com.linecorp.armeria.server.ServiceRequestContext;
 import io.meshspan.backend.SentSpans;
-import io.meshspan.backend.receive.ingest.DecodedBatch;
 import io.meshspan.backend.receive.ingest.Ingest;
 import io.meshspan.backend.receive.ingest.IngestCodec;
 import io.meshspan.backend.receive.ingest.IngestService;
+import io.meshspan.backend.receive.ingest.MessageBudget;
+import io.meshspan.backend.receive.ingest.MessageBudget.Reservation;
 import io.meshspan.backend.receive.ingest.PlainTextCodec;
 import io.meshspan.backend.receive.ingest.ReceiveCounter;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
+import io.meshspan.backend.receive.ingest.RejectedMessageException;
 import io.meshspan.backend.receive.otlp.OtlpDecoder;
 import io.meshspan.backend.receive.otlp.OtlpGrpcCodec;
 import io.meshspan.backend.receive.otlp.OtlpHttpCodec;
@@ -38,11 +45,6 @@ import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -51,52 +53,31 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The receivers while the limit of one concurrent message is reached. */
+/** The receivers while another message takes the whole budget. */
 final class OverloadTest {
-  private static final ReceiveLimits ONE_AT_A_TIME =
-      new ReceiveLimits(1 << 20, 1 << 20, 1 << 20, 1);
+  private static final ReceiveLimits LIMITS = new ReceiveLimits(1 << 20, 1 << 20, 1 << 20);
 
   private final SpanStore store = SpanStore.inMemory(new StoreLimits(1_000, 100, 1L << 28));
-  private final CountDownLatch end = new CountDownLatch(1);
+  private final MessageBudget budget = new MessageBudget(LIMITS);
+  private final Reservation other = budget.open();
   private final AtomicInteger answered = new AtomicInteger();
-  private final ExecutorService thread = Executors.newSingleThreadExecutor();
-  private Future<DecodedBatch> slow;
   private Server server;
 
   @BeforeEach
-  void occupy() throws InterruptedException {
-    Ingest ingest = new Ingest(store, new ReceiveCounter(), new Semaphore(1), batch -> {});
-    CountDownLatch reading = new CountDownLatch(1);
-    slow =
-        thread.submit(
-            () ->
-                ingest.store(
-                    0,
-                    () -> {
-                      reading.countDown();
-                      awaitEnd();
-                      return new DecodedBatch();
-                    }));
-    reading.await();
-    OtlpDecoder otlp = new OtlpDecoder(ONE_AT_A_TIME);
+  void occupy() throws RejectedMessageException {
+    other.growTo(LIMITS.inFlightBytes());
+    Ingest ingest = new Ingest(store, new ReceiveCounter(), batch -> {});
+    OtlpDecoder otlp = new OtlpDecoder(LIMITS);
     server =
         Server.builder()
             .http(0)
-            .service(
-                Receivers.GRPC_PATH,
-                service(ingest, "grpc", new OtlpGrpcCodec(ONE_AT_A_TIME, otlp)))
+            .service(Receivers.GRPC_PATH, service(ingest, "grpc", new OtlpGrpcCodec(otlp)))
             .service(
                 Receivers.HTTP_PATH,
-                service(
-                    ingest,
-                    "x-protobuf",
-                    new OtlpHttpCodec(ONE_AT_A_TIME, otlp, OtlpHttpCodec.PROTOBUF)))
+                service(ingest, "x-protobuf", new OtlpHttpCodec(otlp, OtlpHttpCodec.PROTOBUF)))
             .service(
                 Receivers.ZIPKIN_PATH,
-                service(
-                    ingest,
-                    "json",
-                    new PlainTextCodec(ONE_AT_A_TIME, new ZipkinJsonDecoder(ONE_AT_A_TIME)::parse)))
+                service(ingest, "json", new PlainTextCodec(new ZipkinJsonDecoder(LIMITS)::parse)))
             .decorator(
                 (delegate, context, request) ->
                     delegate
@@ -110,23 +91,12 @@ final class OverloadTest {
     server.start().join();
   }
 
-  private static IngestService service(Ingest ingest, String type, IngestCodec codec) {
-    return new IngestService(ingest, Map.of(MediaType.create("application", type), codec));
-  }
-
-  private void awaitEnd() {
-    try {
-      end.await();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  private IngestService service(Ingest ingest, String type, IngestCodec codec) {
+    return new IngestService(ingest, budget, Map.of(MediaType.create("application", type), codec));
   }
 
   @AfterEach
-  void release() throws Exception {
-    end.countDown();
-    slow.get(20, TimeUnit.SECONDS);
-    thread.shutdown();
+  void release() {
     server.close();
     store.close();
   }
@@ -168,6 +138,41 @@ final class OverloadTest {
     assertThat(zipkin.headers().get("retry-after")).isEqualTo("5");
   }
 
+  @Test
+  void aMessageThatCanNeverFitIsNotRetried() {
+    HttpRequestWriter request = upload();
+    request.write(HttpData.wrap(new byte[LIMITS.messageBytes() + 1]));
+    request.close();
+    WebClient client = WebClient.of("http://127.0.0.1:" + server.activeLocalPort());
+    assertThat(client.blocking().execute(request).status().code()).isEqualTo(413);
+  }
+
+  @Test
+  void anUploadHoldsItsBytesUntilItIsAborted() throws Exception {
+    other.close();
+    HttpRequestWriter request = upload();
+    IngestService service =
+        service(
+            new Ingest(store, new ReceiveCounter(), batch -> {}),
+            "x-protobuf",
+            new OtlpHttpCodec(new OtlpDecoder(LIMITS), OtlpHttpCodec.PROTOBUF));
+    var response = service.serve(ServiceRequestContext.of(request), request).aggregate();
+    request.write(HttpData.wrap(new byte[10]));
+    request.whenConsumed().join();
+    other.growTo(LIMITS.inFlightBytes() - 10);
+    assertThatThrownBy(() -> other.growTo(LIMITS.inFlightBytes())).hasMessageContaining("later");
+
+    request.abort();
+    await().until(response::isDone);
+    assertThatCode(() -> budget.open().growTo(LIMITS.inFlightBytes())).doesNotThrowAnyException();
+  }
+
+  private static HttpRequestWriter upload() {
+    return HttpRequest.streaming(
+        RequestHeaders.of(
+            HttpMethod.POST, Receivers.HTTP_PATH, "content-type", "application/x-protobuf"));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"gRPC", "HTTP"})
   void exportersRetryUntilTheBatchIsStored(String protocol) {
@@ -192,7 +197,7 @@ final class OverloadTest {
       provider.get("test").spanBuilder("raft.commit").startSpan().end();
       await().until(() -> answered.get() >= 1);
       assertThat(store.counts().spans()).isZero();
-      end.countDown();
+      other.close();
       CompletableResultCode sent = provider.forceFlush().join(20, TimeUnit.SECONDS);
       assertThat(sent.isSuccess()).isTrue();
     }

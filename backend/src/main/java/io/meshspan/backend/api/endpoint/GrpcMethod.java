@@ -22,6 +22,9 @@ import java.io.IOException;
  * @param <Q> the request message
  */
 public final class GrpcMethod<Q extends MessageLite> implements HttpService {
+  /** Health checks also run on the ports for spans, whose servers have no limit. */
+  private static final int MAX_REQUEST_BYTES = 64 << 10;
+
   private final Parser<Q> parser;
   private final Handler<Q> handler;
 
@@ -37,7 +40,11 @@ public final class GrpcMethod<Q extends MessageLite> implements HttpService {
    */
   public static <Q extends MessageLite> void mount(
       ServerBuilder server, String path, Parser<Q> parser, Handler<Q> handler) {
-    server.service(path, new GrpcMethod<>(parser, handler));
+    server
+        .route()
+        .path(path)
+        .maxRequestLength(MAX_REQUEST_BYTES)
+        .build(new GrpcMethod<>(parser, handler));
   }
 
   /** Handles calls, on a thread that may block. */

@@ -5,33 +5,25 @@ import io.meshspan.store.AppendOutcome;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanStore;
 import java.util.List;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
-/**
- * Stores the spans of one protocol, and counts them. Messages beyond the limit of concurrent
- * messages are rejected.
- */
+/** Stores the spans of one protocol, and counts them. */
 public final class Ingest {
   private final SpanStore store;
   private final ReceiveCounter counter;
-  private final Semaphore permits;
   private final Consumer<List<Span>> observer;
 
   /**
-   * @param permits limits concurrent messages; may be shared by several protocols
    * @param observer receives batches with new spans after they were stored, on the thread that
    *     stored them
    */
-  public Ingest(
-      SpanStore store, ReceiveCounter counter, Semaphore permits, Consumer<List<Span>> observer) {
+  public Ingest(SpanStore store, ReceiveCounter counter, Consumer<List<Span>> observer) {
     this.store = store;
     this.counter = counter;
-    this.permits = permits;
     this.observer = observer;
   }
 
-  /** Decodes a message that was admitted. */
+  /** Decodes a message. */
   public interface Decoding {
     DecodedBatch decode() throws RejectedMessageException;
   }
@@ -45,24 +37,11 @@ public final class Ingest {
   public DecodedBatch store(long bytes, Decoding message) throws RejectedMessageException {
     counter.addBytes(bytes);
     try {
-      if (!permits.tryAcquire()) {
-        throw new RejectedMessageException(
-            Kind.NO_ROOM, "too many batches arrive at once: send this one again later");
-      }
-      try {
-        return append(message.decode());
-      } finally {
-        permits.release();
-      }
+      return append(message.decode());
     } catch (RejectedMessageException e) {
       counter.addRejectedMessage(e.kind());
       throw e;
     }
-  }
-
-  /** Counts a message that exceeded the size limit while it was received. */
-  void countTooLarge() {
-    counter.addRejectedMessage(Kind.TOO_LARGE);
   }
 
   private DecodedBatch append(DecodedBatch batch) throws RejectedMessageException {

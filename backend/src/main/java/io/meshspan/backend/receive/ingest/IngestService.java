@@ -1,17 +1,17 @@
 package io.meshspan.backend.receive.ingest;
 
 import com.linecorp.armeria.common.AggregatedHttpRequest;
-import com.linecorp.armeria.common.ContentTooLargeException;
+import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpMethod;
 import com.linecorp.armeria.common.HttpRequest;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.MediaType;
-import com.linecorp.armeria.common.util.Exceptions;
+import com.linecorp.armeria.common.RequestHeaders;
 import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.meshspan.backend.http.PlainText;
-import io.meshspan.backend.receive.ingest.RejectedMessageException.Kind;
+import io.meshspan.backend.receive.ingest.MessageBudget.Reservation;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -23,10 +23,12 @@ public final class IngestService implements HttpService {
   private static final Logger LOG = LoggerFactory.getLogger(IngestService.class);
 
   private final Ingest ingest;
+  private final MessageBudget budget;
   private final Map<MediaType, IngestCodec> codecs;
 
-  public IngestService(Ingest ingest, Map<MediaType, IngestCodec> codecs) {
+  public IngestService(Ingest ingest, MessageBudget budget, Map<MediaType, IngestCodec> codecs) {
     this.ingest = ingest;
+    this.budget = budget;
     this.codecs = codecs;
   }
 
@@ -50,30 +52,28 @@ public final class IngestService implements HttpService {
               .sorted()
               .collect(Collectors.joining(" or ", "Content-Type must be ", ".")));
     }
+    Reservation reservation = budget.open();
     return HttpResponse.of(
-        request
-            .aggregate()
-            .thenApplyAsync(all -> ingest(all, codec.get()), context.blockingTaskExecutor())
-            .exceptionally(thrown -> failed(thrown, codec.get())));
+        RequestBody.read(request, reservation, codec.get().prefixBytes())
+            .thenApplyAsync(
+                body -> ingest(request.headers(), body, reservation, codec.get()),
+                context.blockingTaskExecutor())
+            .whenComplete((response, thrown) -> reservation.close()));
   }
 
-  private HttpResponse ingest(AggregatedHttpRequest request, IngestCodec codec) {
+  private HttpResponse ingest(
+      RequestHeaders headers, RequestBody body, Reservation reservation, IngestCodec codec) {
+    Ingest.Decoding decoding =
+        () ->
+            codec.decode(
+                AggregatedHttpRequest.of(headers, HttpData.wrap(body.take())), reservation);
     try {
-      return codec.accepted(ingest.store(request.content().length(), () -> codec.decode(request)));
+      return codec.accepted(ingest.store(body.receivedBytes(), decoding));
     } catch (RejectedMessageException e) {
       return codec.rejected(e);
+    } catch (RuntimeException | Error e) {
+      LOG.warn("Failed to store a batch of spans", e);
+      return codec.failed("the backend failed; its log says why");
     }
-  }
-
-  private HttpResponse failed(Throwable thrown, IngestCodec codec) {
-    Throwable cause = Exceptions.peel(thrown);
-    if (cause instanceof ContentTooLargeException) {
-      ingest.countTooLarge();
-      return codec.rejected(
-          new RejectedMessageException(
-              Kind.TOO_LARGE, "the message is too large: send smaller batches"));
-    }
-    LOG.warn("Failed to store a batch of spans", cause);
-    return codec.failed("the backend failed; its log says why");
   }
 }

@@ -9,8 +9,7 @@ import io.meshspan.backend.http.PlainText;
 public final class PlainTextCodec extends HttpCodec {
   private final Decoder decoder;
 
-  public PlainTextCodec(ReceiveLimits limits, Decoder decoder) {
-    super(limits);
+  public PlainTextCodec(Decoder decoder) {
     this.decoder = decoder;
   }
 

@@ -3,21 +3,48 @@ package io.meshspan.backend.receive.ingest;
 /**
  * Limits of the receivers.
  *
- * @param messageBytes of a message as received
- * @param inflatedBytes of a decompressed message
+ * @param messageBytes of a message, both as received and decompressed; at most 1 GiB
  * @param spanBytes of a span in protobuf
- * @param concurrentMessages that are decoded and stored; clients retry the others later
+ * @param inFlightBytes of all messages that are being received, decoded or stored; clients retry
+ *     the others later
  */
-public record ReceiveLimits(
-    int messageBytes, int inflatedBytes, int spanBytes, int concurrentMessages) {
+public record ReceiveLimits(int messageBytes, int spanBytes, long inFlightBytes) {
+  /** As OTLP recommends. */
+  public static final int DEFAULT_MESSAGE_BYTES = 64 << 20;
+
+  public static final int MAX_MESSAGE_BYTES = 1 << 30;
+
+  /** Decoded spans take several times their encoded size, and the store up to half of the heap. */
+  private static final int HEAP_PER_BYTE_IN_FLIGHT = 12;
+
+  /** Leaves room for other messages beside the largest one. */
+  private static final int HEAP_PER_MESSAGE_BYTE = 15;
+
   public ReceiveLimits {
-    if (messageBytes < 1 || inflatedBytes < 1 || spanBytes < 1 || concurrentMessages < 1) {
+    if (messageBytes < 1 || spanBytes < 1) {
       throw new IllegalArgumentException("the limits of receivers must be at least 1");
+    }
+    if (messageBytes > Math.min(MAX_MESSAGE_BYTES, inFlightBytes)) {
+      throw new IllegalArgumentException("messageBytes must not exceed inFlightBytes or 1 GiB");
     }
   }
 
-  /** 16 MiB compressed and 64 MiB decompressed, 1 MiB per span, 32 concurrent messages. */
+  /** The default limits for this JVM's heap. */
   public static ReceiveLimits standard() {
-    return new ReceiveLimits(16 << 20, 64 << 20, 1 << 20, 32);
+    return of(DEFAULT_MESSAGE_BYTES, Runtime.getRuntime().maxMemory());
+  }
+
+  /** Limits for a heap. If it is too small for such messages, their limit is lower. */
+  public static ReceiveLimits of(int messageBytes, long heapBytes) {
+    long fitting = Math.max(1, (heapBytes / HEAP_PER_MESSAGE_BYTE) >> 20) << 20;
+    return new ReceiveLimits(
+        (int) Math.min(messageBytes, fitting),
+        1 << 20,
+        Math.max(fitting, heapBytes / HEAP_PER_BYTE_IN_FLIGHT));
+  }
+
+  /** The {@code -Xmx} that such messages need, in bytes. Some collectors withhold a part of it. */
+  public static long heapFor(int messageBytes) {
+    return (HEAP_PER_MESSAGE_BYTE + 1L) * messageBytes;
   }
 }

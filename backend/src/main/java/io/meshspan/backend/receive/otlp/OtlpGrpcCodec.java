@@ -8,10 +8,10 @@ import com.linecorp.armeria.common.HttpResponse;
 import io.meshspan.backend.grpc.GrpcMessage;
 import io.meshspan.backend.grpc.GrpcResponse;
 import io.meshspan.backend.grpc.GrpcStatusCode;
+import io.meshspan.backend.receive.ingest.Compression;
 import io.meshspan.backend.receive.ingest.DecodedBatch;
-import io.meshspan.backend.receive.ingest.Gzip;
 import io.meshspan.backend.receive.ingest.IngestCodec;
-import io.meshspan.backend.receive.ingest.ReceiveLimits;
+import io.meshspan.backend.receive.ingest.MessageBudget.Reservation;
 import io.meshspan.backend.receive.ingest.RejectedMessageException;
 import io.meshspan.proto.rpc.RetryInfo;
 import io.meshspan.proto.rpc.Status;
@@ -20,36 +20,37 @@ import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceResponse;
 
 /** OTLP over gRPC: {@code TraceService/Export}. */
 public final class OtlpGrpcCodec implements IngestCodec {
-  private final ReceiveLimits limits;
   private final OtlpDecoder decoder;
 
-  public OtlpGrpcCodec(ReceiveLimits limits, OtlpDecoder decoder) {
-    this.limits = limits;
+  public OtlpGrpcCodec(OtlpDecoder decoder) {
     this.decoder = decoder;
   }
 
   @Override
-  public DecodedBatch decode(AggregatedHttpRequest request) throws RejectedMessageException {
+  public DecodedBatch decode(AggregatedHttpRequest request, Reservation reservation)
+      throws RejectedMessageException {
     GrpcMessage message;
     try {
       message = GrpcMessage.of(request);
     } catch (InvalidProtocolBufferException e) {
       throw RejectedMessageException.malformed(e.getMessage());
     }
-    return switch (message.encoding()) {
-      case "identity" -> decoder.decode(message.bytes());
-      case "gzip" -> decoder.decode(Gzip.decompress(message.bytes(), limits.inflatedBytes()));
-      default ->
-          throw RejectedMessageException.malformed(
-              "grpc-encoding \""
-                  + message.encoding()
-                  + "\" is not supported: send gzip or identity");
-    };
+    return decoder.decode(Compression.decompress(message.encoding(), message.bytes(), reservation));
+  }
+
+  @Override
+  public int prefixBytes() {
+    return GrpcMessage.PREFIX_BYTES;
   }
 
   @Override
   public HttpResponse accepted(DecodedBatch batch) {
-    return GrpcResponse.of(response(batch).toByteArray());
+    return withEncodings(GrpcResponse.of(response(batch).toByteArray()));
+  }
+
+  private static HttpResponse withEncodings(HttpResponse response) {
+    return response.mapHeaders(
+        headers -> headers.toBuilder().set("grpc-accept-encoding", Compression.ACCEPTED).build());
   }
 
   /** The response to an export, with the number of rejected spans. */
@@ -68,7 +69,8 @@ public final class OtlpGrpcCodec implements IngestCodec {
   @Override
   public HttpResponse rejected(RejectedMessageException e) {
     return switch (e.kind()) {
-      case MALFORMED, UNSUPPORTED -> failed(GrpcStatusCode.INVALID_ARGUMENT, e);
+      case MALFORMED -> failed(GrpcStatusCode.INVALID_ARGUMENT, e);
+      case UNSUPPORTED -> withEncodings(failed(GrpcStatusCode.UNIMPLEMENTED, e));
       case TOO_LARGE -> failed(GrpcStatusCode.RESOURCE_EXHAUSTED, e);
       case NO_ROOM -> retryLater(e);
       case ENDING -> failed(GrpcStatusCode.UNAVAILABLE, e);

@@ -8,7 +8,6 @@ import com.linecorp.armeria.common.MediaType;
 import io.meshspan.backend.grpc.GrpcStatusCode;
 import io.meshspan.backend.receive.ingest.DecodedBatch;
 import io.meshspan.backend.receive.ingest.HttpCodec;
-import io.meshspan.backend.receive.ingest.ReceiveLimits;
 import io.meshspan.backend.receive.ingest.RejectedMessageException;
 import io.meshspan.proto.rpc.Status;
 
@@ -23,8 +22,7 @@ public final class OtlpHttpCodec extends HttpCodec {
   /**
    * @param type of requests and responses: {@link #PROTOBUF} or {@link #JSON}
    */
-  public OtlpHttpCodec(ReceiveLimits limits, OtlpDecoder decoder, MediaType type) {
-    super(limits);
+  public OtlpHttpCodec(OtlpDecoder decoder, MediaType type) {
     this.decoder = decoder;
     this.type = type;
   }

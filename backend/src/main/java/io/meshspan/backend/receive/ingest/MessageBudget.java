@@ -1,0 +1,73 @@
+package io.meshspan.backend.receive.ingest;
+
+import io.meshspan.backend.receive.ingest.RejectedMessageException.Kind;
+
+/**
+ * Limits the bytes of each message, and of all messages in flight. Thread-safe.
+ *
+ * <p>Bytes are reserved as they arrive, so a client cannot block others by announcing a length.
+ */
+public final class MessageBudget {
+  private final int maxMessageBytes;
+  private long freeBytes;
+
+  public MessageBudget(ReceiveLimits limits) {
+    this.maxMessageBytes = limits.messageBytes();
+    this.freeBytes = limits.inFlightBytes();
+  }
+
+  /** Starts an empty reservation. */
+  public Reservation open() {
+    return new Reservation();
+  }
+
+  /** The share of one message: the larger of its received and its decompressed size. */
+  public final class Reservation implements AutoCloseable {
+    private long reserved;
+
+    private Reservation() {}
+
+    int maxBytes() {
+      return maxMessageBytes;
+    }
+
+    /**
+     * Raises the reservation, at most to the limit for a message. A failure releases it in the same
+     * step, so that one of several competing messages always completes.
+     */
+    public void growTo(long bytes) throws RejectedMessageException {
+      synchronized (MessageBudget.this) {
+        long more = Math.max(0, Math.min(bytes, maxMessageBytes) - reserved);
+        if (more > freeBytes) {
+          close();
+          throw new RejectedMessageException(
+              Kind.NO_ROOM, "too many batches arrive at once: send this one again later");
+        }
+        freeBytes -= more;
+        reserved += more;
+      }
+    }
+
+    // Over gRPC, Meshspan's SDK splits a batch on the words "too large".
+    RejectedMessageException tooLarge() {
+      String limit =
+          maxMessageBytes % (1 << 20) == 0
+              ? (maxMessageBytes >> 20) + " MiB"
+              : maxMessageBytes + " bytes";
+      return new RejectedMessageException(
+          Kind.TOO_LARGE,
+          "the message is too large: the limit is "
+              + limit
+              + ", also after decompression; send smaller batches, or raise --max-message-size");
+    }
+
+    /** Releases the bytes. Idempotent. */
+    @Override
+    public void close() {
+      synchronized (MessageBudget.this) {
+        freeBytes += reserved;
+        reserved = 0;
+      }
+    }
+  }
+}
