@@ -38,7 +38,7 @@ final class StorageOptions {
   @Option(
       names = "--keep-bytes",
       paramLabel = "SIZE",
-      converter = DiskLimit.class,
+      converter = SizeConverter.Disk.class,
       description =
           "With --data: deletes the oldest spans when they take more than this, such as 512m, 20g"
               + " or 1t. The log of recent spans and archived traces are not included (default:"

@@ -57,6 +57,10 @@ public final class UpCommand implements Callable<Integer> {
               + " (default: sample everything). Changes apply at once.")
   private Path sampling;
 
+  @Mixin
+  private final ReceiveOptions receiveOptions =
+      new ReceiveOptions(Runtime.getRuntime().maxMemory());
+
   @Mixin private StorageOptions storageOptions;
 
   @Mixin private AccessOptions accessOptions;
@@ -72,6 +76,7 @@ public final class UpCommand implements Callable<Integer> {
     Backend backend = start(access, data);
     Runtime.getRuntime().addShutdownHook(new Thread(backend::close, "meshspan-stop"));
     new StartupMessage(out, access).print(backend);
+    receiveOptions.notice().ifPresent(out::println);
     out.printf("%s%nPress Ctrl-C to stop.%n", storageOptions.description());
     out.flush();
     new CountDownLatch(1).await(); // until a signal stops the process
@@ -82,6 +87,7 @@ public final class UpCommand implements Callable<Integer> {
     BackendConfig config =
         BackendConfig.on(Ports.withOffset(portOffset.value()))
             .withAccess(access)
+            .withMessageLimit(receiveOptions.limit())
             .withSampling(strategies());
     return Backend.start(data.map(config::withData).orElse(config));
   }
