@@ -11,9 +11,6 @@
   <artifactId>meshspan-api</artifactId>
   <description>The typed span API on the OpenTelemetry API.</description>
 
-  <properties>
-  </properties>
-
   <dependencies>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-testing</artifactId><scope>test</scope></dependency>
@@ -72,6 +69,7 @@
                 <include>io/meshspan/api/CatalogSpan*.class</include>
                 <include>io/meshspan/api/FilePermissions.class</include>
                 <include>io/meshspan/api/FreePorts.class</include>
+                <include>io/meshspan/api/LockFiles.class</include>
                 <include>io/meshspan/api/OneMeshAtATime.class</include>
                 <include>io/meshspan/api/Recorder*.class</include>
                 <include>io/meshspan/api/EverySpan*.class</include>
