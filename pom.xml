@@ -110,6 +110,7 @@
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-conventions</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-codegen</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-log</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-log</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-testing</artifactId><version>${project.version}</version></dependency>

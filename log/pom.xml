@@ -10,4 +10,20 @@
   </parent>
   <artifactId>meshspan-log</artifactId>
   <description>Append-only logs with checksums, for the SDK's spool and the store, and a reader of text files.</description>
+
+  <build>
+    <plugins>
+      <!-- The fuzzer, for the tests of other modules -->
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>fuzzer</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><includes><include>io/meshspan/log/fuzz/**</include></includes></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

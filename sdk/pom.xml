@@ -34,6 +34,7 @@
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-extension-declarative-config</artifactId><optional>true</optional></dependency>
     <!-- the typed spans' tests, which hold over every engine, and what calls every span of the registry -->
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-log</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- a real receiver; it knows nothing of the sdk -->
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-backend</artifactId><scope>test</scope></dependency>
     <!-- Armeria's classes carry them, and the compiler looks for them -->
