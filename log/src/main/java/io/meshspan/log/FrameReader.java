@@ -46,9 +46,10 @@ public final class FrameReader implements Closeable {
    */
   public Optional<Frame> next(long from) throws IOException {
     try {
-      Optional<Frame> frame = read(from);
+      // Reading each of many torn frames up to its claimed end would take quadratic time.
+      Optional<Frame> frame = search.hasChecked(from) ? Optional.empty() : read(from);
       if (frame.isEmpty() && from < length) {
-        OptionalLong position = search.next(from + 1);
+        OptionalLong position = search.next(from);
         return position.isPresent() ? read(position.getAsLong()) : frame;
       }
       return frame;

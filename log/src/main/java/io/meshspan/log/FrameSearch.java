@@ -45,12 +45,17 @@ final class FrameSearch {
     return valid.isEmpty() ? OptionalLong.empty() : OptionalLong.of(valid.first());
   }
 
+  /** Whether a search has passed this position. */
+  boolean hasChecked(long position) {
+    return position < searchedTo;
+  }
+
   /** Adds valid frames until there is one and all candidates before it are checked. */
   private void search() throws IOException {
     PriorityQueue<Candidate> candidates =
         new PriorityQueue<>(Comparator.comparingLong(Candidate::end));
     CRC32C checksum = new CRC32C(); // from the start of this search
-    ByteBuffer window = ByteBuffer.allocate(1 << 16).limit(0);
+    ByteBuffer window = ByteBuffer.allocate((int) Math.min(1 << 13, length - searchedTo)).limit(0);
     long windowStart = searchedTo;
     boolean isFull = false;
     for (long position = searchedTo; ; position++) {

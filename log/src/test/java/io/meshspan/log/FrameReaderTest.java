@@ -79,14 +79,25 @@ final class FrameReaderTest {
   @ParameterizedTest
   @MethodSource("formats")
   void workGrowsWithTheLengthOfTheLogWhateverItsText(FrameFormat format) throws IOException {
-    long once = bytesReadOf(format, 1 << 18);
-    long fourTimes = bytesReadOf(format, 1 << 20);
+    long once = bytesReadOf(format, starts(format, 1 << 18).array(), 0);
+    long fourTimes = bytesReadOf(format, starts(format, 1 << 20).array(), 0);
     assertThat(fourTimes).isLessThan(5 * once);
   }
 
-  /** Counts the bytes that are read of a torn frame whose text repeats the start of a frame. */
-  private long bytesReadOf(FrameFormat format, int length) throws IOException {
-    Path file = Files.write(directory.resolve("log"), starts(format, length).array());
+  @ParameterizedTest
+  @MethodSource("formats")
+  void tornFramesBetweenValidOnesAreNotEachReadToTheirEnd(FrameFormat format) throws IOException {
+    ByteBuffer log = ByteBuffer.wrap(starts(format, 36 * 1_000).array());
+    for (int at = 12; at < log.limit(); at += 36) {
+      log.put(at, format.frame(at, new byte[12]));
+    }
+
+    assertThat(bytesReadOf(format, log.array(), 1_000)).isLessThan(4L * log.limit());
+  }
+
+  /** Counts the bytes that are read of a log with this many valid frames. */
+  private long bytesReadOf(FrameFormat format, byte[] log, int frames) throws IOException {
+    Path file = Files.write(directory.resolve("log"), log);
     long[] count = new long[1];
     RandomAccessFile counting =
         new RandomAccessFile(file.toFile(), "r") {
@@ -98,7 +109,11 @@ final class FrameReaderTest {
           }
         };
     try (FrameReader reader = new FrameReader(format, file, counting)) {
-      assertThat(reader.next(0)).isEmpty();
+      long end = 0;
+      for (int i = 0; i < frames; i++) {
+        end = reader.next(end).orElseThrow().end();
+      }
+      assertThat(reader.next(end)).isEmpty();
     }
     return count[0];
   }
