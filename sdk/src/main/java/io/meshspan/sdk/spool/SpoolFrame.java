@@ -42,16 +42,21 @@ record SpoolFrame(Map<String, Integer> spansByType, byte[] payload) {
     return ByteBuffer.allocate(Short.BYTES).putShort((short) value).array();
   }
 
-  /** Empty if the body is of another version. */
+  /** Empty if the body is damaged or of another version. */
   static Optional<SpoolFrame> of(byte[] body) {
     ByteBuffer in = ByteBuffer.wrap(body);
     if (in.get() != VERSION) {
       return Optional.empty();
     }
     Map<String, Integer> types = new LinkedHashMap<>();
+    long total = 0;
     try {
       for (int count = Short.toUnsignedInt(in.getShort()); count > 0; count--) {
         int spans = in.getInt();
+        total += spans;
+        if (spans < 0 || total > Integer.MAX_VALUE) {
+          return Optional.empty();
+        }
         byte[] name = new byte[Short.toUnsignedInt(in.getShort())];
         in.get(name);
         types.merge(new String(name, UTF_8), spans, Integer::sum);

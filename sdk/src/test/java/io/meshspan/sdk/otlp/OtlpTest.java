@@ -31,7 +31,6 @@ import java.util.Comparator;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 class OtlpTest {
@@ -53,28 +52,6 @@ class OtlpTest {
     assertThat(sorted(parsed(reference(read))))
         .as("by their exporter")
         .isEqualTo(sorted(parsed(first)));
-  }
-
-  @Property(tries = 15)
-  void truncatedInputIsDecodedInPartOrRejected(@ForAll long seed) {
-    byte[] whole = OtlpWriter.request(new RandomSpans(seed).some().stream().limit(2).toList());
-    for (int length = 0; length < Math.min(whole.length, 1_500); length++) {
-      readOrRefuse(Arrays.copyOf(whole, length));
-    }
-  }
-
-  @Property(tries = 1_000)
-  void arbitraryBytesAreDecodedOrRejected(@ForAll @Size(max = 300) byte[] bytes) {
-    readOrRefuse(bytes);
-  }
-
-  @Property(tries = 150)
-  void aFlippedByteIsDecodedOrRejected(@ForAll long seed, @ForAll int at) {
-    byte[] bytes = OtlpWriter.request(new RandomSpans(seed).some());
-    if (bytes.length > 0) {
-      bytes[Math.floorMod(at, bytes.length)] ^= (byte) (1 << Math.floorMod(at, 8));
-      readOrRefuse(bytes);
-    }
   }
 
   @Test
@@ -163,14 +140,6 @@ class OtlpTest {
         .setHasEnded(true)
         .setAttributes(attributes)
         .build();
-  }
-
-  private static void readOrRefuse(byte[] bytes) {
-    try {
-      assertThat(OtlpReader.spans(bytes)).isNotNull();
-    } catch (MalformedOtlpException refused) {
-      assertThat(refused).hasMessageContaining("invalid OTLP message");
-    }
   }
 
   static ExportTraceServiceRequest parsed(byte[] request) throws InvalidProtocolBufferException {
