@@ -4,6 +4,7 @@ import io.meshspan.api.catalog.NearestName;
 import io.meshspan.log.text.NotTextException;
 import io.meshspan.log.text.TextFile;
 import java.io.IOException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -42,13 +43,18 @@ public final class ConfigFile implements IDefaultValueProvider {
    * @throws ParameterException with file, line and name, if an entry is not valid
    */
   public ConfigFile(Path file, CommandSpec command) {
+    this(file, read(file, command), command);
+  }
+
+  /** Parses the text of a file. */
+  public ConfigFile(Path file, String text, CommandSpec command) {
     this.command = command;
     this.file = file;
     for (OptionSpec option : command.options()) {
       options.put(option.longestName().substring(2), option);
     }
     options.remove("config");
-    List<String> lines = lines();
+    List<String> lines = text.lines().toList();
     for (int i = 0; i < lines.size(); i++) {
       String line = withoutComment(lines.get(i)).strip();
       if (!line.isEmpty()) {
@@ -62,16 +68,18 @@ public final class ConfigFile implements IDefaultValueProvider {
     return quoted.matches() ? quoted.group(1) : line.replaceFirst("(^|\\s)#.*", "");
   }
 
-  private List<String> lines() {
+  private static String read(Path file, CommandSpec command) {
+    String problem;
     try {
-      return TextFile.readSettings(file).lines().toList();
+      return TextFile.readSettings(file);
     } catch (NoSuchFileException e) {
-      throw error("there is no file " + file);
+      problem = "there is no file " + file;
     } catch (NotTextException e) {
-      throw error(file + ": " + e.getMessage());
+      problem = file + ": " + e.getMessage();
     } catch (IOException e) {
-      throw error(file + " cannot be read: " + e.getMessage());
+      problem = file + " cannot be read: " + e.getMessage();
     }
+    throw new ParameterException(command.commandLine(), problem);
   }
 
   private void add(String line, int number) {
@@ -122,10 +130,16 @@ public final class ConfigFile implements IDefaultValueProvider {
       return null;
     }
     String value = setting.value();
-    if (value.startsWith(UNIX)) {
-      return UNIX + file.resolveSibling(value.substring(UNIX.length()));
+    try {
+      if (value.startsWith(UNIX)) {
+        return UNIX + file.resolveSibling(value.substring(UNIX.length()));
+      }
+      return option.type() == Path.class ? file.resolveSibling(value).toString() : value;
+    } catch (InvalidPathException e) {
+      throw error(
+          place(setting.line())
+              + "the path has a character that this system does not allow; remove it");
     }
-    return option.type() == Path.class ? file.resolveSibling(value).toString() : value;
   }
 
   /** The place of an option's value as a prefix for messages; empty if the command line sets it. */

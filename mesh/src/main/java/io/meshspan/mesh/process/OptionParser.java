@@ -13,6 +13,7 @@ public final class OptionParser {
 
   public OptionParser(Object options) {
     this.command = new CommandLine(options).setCaseInsensitiveEnumValuesAllowed(true);
+    command.setInterpolateVariables(false); // values in a file are literal
     command.getCommandSpec().parser().collectErrors(true);
   }
 
