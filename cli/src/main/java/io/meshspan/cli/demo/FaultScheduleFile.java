@@ -31,15 +31,18 @@ final class FaultScheduleFile implements FaultSchedule {
 
   /** Throws {@link UserErrorException} with the line number if a line is invalid. */
   static FaultScheduleFile read(Path file) {
-    List<String> lines;
     try {
-      lines = TextFile.readSettings(file).lines().toList();
+      return parse(file, TextFile.readSettings(file));
     } catch (NotTextException e) {
       throw new UserErrorException("--faults: " + file + ": " + e.getMessage() + ".", e);
     } catch (IOException e) {
       throw new UserErrorException(
           "--faults: cannot read " + file + ": specify on, off or a readable file.", e);
     }
+  }
+
+  static FaultScheduleFile parse(Path file, String text) {
+    List<String> lines = text.lines().toList();
     List<Entry> entries = new ArrayList<>();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i).replaceAll("#.*", "").strip();
