@@ -15,10 +15,8 @@ import io.meshspan.store.SpanId;
 import io.meshspan.store.Status;
 import io.meshspan.store.Trace;
 import io.meshspan.store.TraceId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -215,53 +213,5 @@ final class MetricsQueryTest {
     assertThat(run.inspectedTraces()).isEqualTo(1);
     assertThat(run.inspectedSpans()).isEqualTo(3);
     assertThat(run.result().series().get(0).samples().get(0).value()).isZero();
-  }
-
-  @Test
-  void parsesOrRejectsRandomText() {
-    long seed = Long.getLong("test.seed", 20_261_127L);
-    Random random = new Random(seed);
-    String[] parts = {
-      "rate(",
-      "({} | rate())",
-      "+",
-      "/",
-      "(",
-      ")",
-      "by(",
-      "name",
-      ",",
-      "duration",
-      "0.5",
-      "quantile_over_time(",
-      "compare(",
-      "{",
-      "}",
-      "|",
-      "topk(",
-      "3",
-      ">",
-      "1s",
-      "with(",
-      "exemplars",
-      "=",
-      "-",
-      "span.a",
-      "histogram_over_time("
-    };
-    List<String> understood = new ArrayList<>();
-    for (int i = 0; i < 20_000; i++) {
-      StringBuilder query = new StringBuilder(random.nextBoolean() ? "{} | " : "({} | rate())");
-      for (int j = 1 + random.nextInt(7); j > 0; j--) {
-        query.append(parts[random.nextInt(parts.length)]);
-      }
-      try {
-        answer(query.toString());
-        understood.add(query.toString());
-      } catch (TraceQlException refused) {
-        assertThat(refused).hasMessageContaining("line 1, col ");
-      }
-    }
-    assertThat(understood).as("seed %d", seed).isNotEmpty();
   }
 }

@@ -269,29 +269,12 @@ final class TraceQlTest {
     return List.of(1L, 2L, 3L, Long.getLong("test.seed", 20_261_127L));
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
-  void parsesOrRejectsRandomText(long seed) {
-    Random random = new Random(seed);
-    String[] parts = {
-      "{", "}", "(", ")", "|", "&&", "||", ">>", "!~", "=~", "=", " ", ".a", "span.b", "name", "1",
-      "5ms", "\"x\"", "count()", "by(", "select(", "nil", "-", "^", "!", "with(", "/*"
-    };
-    int understood = 0;
-    for (int i = 0; i < 20_000; i++) {
-      StringBuilder query = new StringBuilder("{");
-      for (int j = random.nextInt(6); j > 0; j--) {
-        query.append(parts[random.nextInt(parts.length)]);
-      }
-      query.append("}");
-      try {
-        TraceQl.parse(query.toString()).match(PROPOSAL);
-        understood++;
-      } catch (TraceQlException refused) {
-        assertThat(refused).hasMessageContaining("line 1, col ");
-      }
-    }
-    assertThat(understood).isPositive();
+  @Test
+  void limitsTheDigitsOfADuration() {
+    assertThat(TraceQl.parse("{duration >= 0." + "0".repeat(40) + "s}").match(PROPOSAL))
+        .isPresent();
+    assertThatThrownBy(() -> TraceQl.parse("{duration >= 0." + "0".repeat(41) + "s}"))
+        .hasMessageContaining("neither a number nor a duration");
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -1,10 +1,9 @@
 package io.meshspan.backend.api.jaeger.filter;
 
 import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.query.SpanFilter;
-import io.meshspan.backend.query.traceql.parse.RegexSize;
+import io.meshspan.backend.query.traceql.parse.RegexCompiler;
 import io.meshspan.proto.jaeger.expression.Call;
 import io.meshspan.proto.jaeger.expression.Expression;
 import io.meshspan.proto.jaeger.expression.ScalarList;
@@ -148,14 +147,11 @@ public final class FilterCompiler {
     if (++patterns > MAX_PATTERNS) {
       throw invalid("it has more than " + MAX_PATTERNS + " regular expressions");
     }
-    if (new RegexSize(text).isTooLarge()) {
-      throw invalid("\"" + text + "\" has too many repetitions or groups");
-    }
     try {
-      Pattern compiled = Pattern.compile(text);
+      Pattern compiled = RegexCompiler.compile(text, 0);
       return any(subject, value -> compiled.matcher(value.text()).find());
-    } catch (PatternSyntaxException e) {
-      throw invalid("\"" + text + "\" is not a regular expression: " + e.getDescription());
+    } catch (IllegalArgumentException e) {
+      throw invalid("\"" + text + "\": " + e.getMessage());
     }
   }
 

@@ -20,7 +20,7 @@ public final class DurationLiteral {
           "d", 86_400_000_000_000L,
           "w", 604_800_000_000_000L);
   private static final Pattern PART =
-      Pattern.compile("(\\d+(?:\\.\\d*)?|\\.\\d+)(ns|us|µs|ms|s|m|h|d|w)");
+      Pattern.compile("(\\d{1,40}+(?:\\.\\d{0,40}+)?|\\.\\d{1,40}+)(ns|us|µs|ms|s|m|h|d|w)");
 
   private DurationLiteral() {}
 
@@ -33,7 +33,7 @@ public final class DurationLiteral {
     Matcher part = PART.matcher(text);
     BigDecimal sum = BigDecimal.ZERO;
     int end = 0;
-    while (part.find() && part.start() == end) {
+    while (part.region(end, text.length()).lookingAt()) {
       sum =
           sum.add(
               new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(NANOS.get(part.group(2)))));

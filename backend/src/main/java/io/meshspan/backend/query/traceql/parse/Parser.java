@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Parses queries for spans and for metrics. */
 public final class Parser {
@@ -27,6 +26,10 @@ public final class Parser {
   private static final List<String> COMPARISONS = List.of("=", "!=", "<", "<=", ">", ">=");
   private static final Set<String> AGGREGATES = Set.of("count", "avg", "min", "max", "sum");
   private static final Expression TRUE = new Expression.Literal(Value.of(true), 0);
+
+  /** Tell {@code (count() > 1)}, a pipeline, from {@code (count() + 1)}, a number. */
+  private static final Set<String> OF_PIPELINE =
+      Set.of("{", "by", "select", "coalesce", "=", "!=", "<", "<=", ">", ">=");
 
   private final TokenStream tokens;
   private final ExpressionParser expressions;
@@ -109,14 +112,8 @@ public final class Parser {
       }
     }
     boolean isSpanset =
-        first.is("{") || (first.is("(") && tokens.parenthesesHoldToken(Parser::isOfPipeline));
+        first.is("{") || (first.is("(") && tokens.parenthesesHoldOneOf(OF_PIPELINE));
     return isSpanset ? new PipelineStage.Select(spansets()) : compare();
-  }
-
-  /** Tells {@code (count() > 1)}, a pipeline, from {@code (count() + 1)}, a number. */
-  private static boolean isOfPipeline(Token token) {
-    return Stream.concat(Stream.of("{", "by", "select", "coalesce"), COMPARISONS.stream())
-        .anyMatch(token::is);
   }
 
   private PipelineStage by() {

@@ -1,5 +1,7 @@
 package io.meshspan.backend.query.traceql.parse;
 
+import java.util.Set;
+
 /**
  * A token of a query.
  *
@@ -20,6 +22,10 @@ public record Token(Kind kind, String text, int position) {
 
   boolean is(String symbolOrWord) {
     return (kind == Kind.SYMBOL || kind == Kind.WORD) && text.equals(symbolOrWord);
+  }
+
+  boolean isOneOf(Set<String> symbolsOrWords) {
+    return (kind == Kind.SYMBOL || kind == Kind.WORD) && symbolsOrWords.contains(text);
   }
 
   String shown() {

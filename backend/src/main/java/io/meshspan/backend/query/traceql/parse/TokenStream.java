@@ -1,10 +1,14 @@
 package io.meshspan.backend.query.traceql.parse;
 
 import io.meshspan.backend.query.traceql.parse.Token.Kind;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The tokens of a query. Throws {@link TraceQlException} for unexpected ones. */
@@ -14,6 +18,7 @@ public final class TokenStream {
 
   private final String query;
   private final List<Token> tokens;
+  private final Map<Set<String>, BitSet> holding = new HashMap<>();
   private int at;
   private int depth;
 
@@ -45,26 +50,32 @@ public final class TokenStream {
   /** Whether the parentheses that start here contain {@code |} followed by one of these words. */
   boolean parenthesesHold(Set<String> afterBar) {
     return anyInParentheses(
-        i -> tokens.get(i).is("|") && afterBar.stream().anyMatch(tokens.get(i + 1)::is));
+        afterBar, i -> tokens.get(i).is("|") && tokens.get(i + 1).isOneOf(afterBar));
   }
 
-  boolean parenthesesHoldToken(Predicate<Token> wanted) {
-    return anyInParentheses(i -> wanted.test(tokens.get(i)));
+  boolean parenthesesHoldOneOf(Set<String> words) {
+    return anyInParentheses(words, i -> tokens.get(i).isOneOf(words));
   }
 
-  private boolean anyInParentheses(IntPredicate wanted) {
-    int open = 0;
-    for (int i = at; i < tokens.size(); i++) {
+  /** Answers for all parentheses in one pass, since nested ones ask again. */
+  private boolean anyInParentheses(Set<String> key, IntPredicate wanted) {
+    return holding.computeIfAbsent(key, any -> parenthesesAround(wanted)).get(at);
+  }
+
+  private BitSet parenthesesAround(IntPredicate wanted) {
+    BitSet around = new BitSet();
+    Deque<Integer> open = new ArrayDeque<>(); // without those that are known to hold one
+    for (int i = 0; i < tokens.size(); i++) {
       if (tokens.get(i).is("(")) {
-        open++;
-      } else if (tokens.get(i).is(")") && --open == 0) {
-        return false;
-      }
-      if (wanted.test(i)) {
-        return true;
+        open.push(i);
+      } else if (tokens.get(i).is(")")) {
+        open.poll();
+      } else if (wanted.test(i)) {
+        open.forEach(around::set);
+        open.clear();
       }
     }
-    return false;
+    return around;
   }
 
   Token next() {

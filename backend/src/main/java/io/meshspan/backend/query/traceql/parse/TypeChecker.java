@@ -1,7 +1,6 @@
 package io.meshspan.backend.query.traceql.parse;
 
 import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import io.meshspan.backend.query.traceql.ast.Expression;
 import io.meshspan.backend.query.traceql.ast.Expression.Binary;
 import io.meshspan.backend.query.traceql.ast.Expression.FieldOf;
@@ -65,16 +64,12 @@ final class TypeChecker {
     if (!(pattern instanceof Literal literal) || !(literal.value() instanceof Value.Text text)) {
       throw tokens.error(pattern.position(), "a regular expression must be a string");
     }
-    if (new RegexSize(text.value()).isTooLarge()) {
-      throw tokens.error(
-          pattern.position(), "the regular expression has too many repetitions or groups");
-    }
     try {
-      Pattern compiled = Pattern.compile(text.value(), Pattern.DOTALL);
+      Pattern compiled = RegexCompiler.compile(text.value(), Pattern.DOTALL);
       return new Expression.Matches(
           of, compiled, operator.text().equals("=~"), operator.position());
-    } catch (PatternSyntaxException e) {
-      throw tokens.error(pattern.position(), "invalid regular expression: " + e.getDescription());
+    } catch (IllegalArgumentException e) {
+      throw tokens.error(pattern.position(), e.getMessage());
     }
   }
 
