@@ -7,6 +7,9 @@ import java.util.List;
 
 /** A typed value: OTLP's {@code AnyValue}. */
 public sealed interface AttributeValue {
+  /** The most levels of a value in a store on disk. A value that is no list or map has one. */
+  int MAX_LEVELS = 100;
+
   /**
    * The text that searches compare: strings unchanged, numbers, booleans, lists and maps as JSON,
    * bytes in base64, and "" for {@link Empty}.

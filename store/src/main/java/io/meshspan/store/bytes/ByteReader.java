@@ -54,6 +54,15 @@ public class ByteReader {
     return bounded(varint());
   }
 
+  /** A varint from 0 to this maximum. */
+  public final int upTo(long max) {
+    long value = varint();
+    if (value < 0 || value > Math.min(max, Integer.MAX_VALUE)) {
+      throw new IllegalArgumentException("a count is " + value + ", not 0 to " + max);
+    }
+    return (int) value;
+  }
+
   public final byte[] raw(long length) {
     byte[] read = new byte[bounded(length)];
     bytes.get(read);

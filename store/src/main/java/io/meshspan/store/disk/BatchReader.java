@@ -28,6 +28,7 @@ final class BatchReader extends ByteReader {
   private final List<String> strings = new ArrayList<>();
   private final List<Scope> scopes = new ArrayList<>();
   private final List<Resource> resources = new ArrayList<>();
+  private int level;
 
   private BatchReader(byte[] body) {
     super(ByteBuffer.wrap(body, BatchWriter.HEADER_BYTES, body.length - BatchWriter.HEADER_BYTES));
@@ -141,7 +142,8 @@ final class BatchReader extends ByteReader {
 
   private <T> List<T> list(Supplier<T> one) {
     int count = count();
-    List<T> all = new ArrayList<>(count);
+    // Each of many nested lists could claim all remaining bytes.
+    List<T> all = new ArrayList<>(Math.min(count, 64));
     for (int i = 0; i < count; i++) {
       all.add(one.get());
     }
@@ -149,18 +151,24 @@ final class BatchReader extends ByteReader {
   }
 
   private AttributeValue value() {
+    if (++level > AttributeValue.MAX_LEVELS) {
+      throw new IllegalArgumentException("a value is nested too deeply");
+    }
     int type = int8();
-    return switch (type) {
-      case 0 -> new AttributeValue.Text(string());
-      case 1 -> new AttributeValue.Bool(false);
-      case 2 -> new AttributeValue.Bool(true);
-      case 3 -> new AttributeValue.Whole(zigzag());
-      case 4 -> new AttributeValue.Real(Double.longBitsToDouble(int64()));
-      case 5 -> new AttributeValue.Bytes(string());
-      case 6 -> new AttributeValue.Sequence(list(this::value));
-      case 7 -> new AttributeValue.Group(attributes());
-      case 8 -> new AttributeValue.Empty();
-      default -> throw new IllegalArgumentException("unknown value type " + type);
-    };
+    AttributeValue value =
+        switch (type) {
+          case 0 -> new AttributeValue.Text(string());
+          case 1 -> new AttributeValue.Bool(false);
+          case 2 -> new AttributeValue.Bool(true);
+          case 3 -> new AttributeValue.Whole(zigzag());
+          case 4 -> new AttributeValue.Real(Double.longBitsToDouble(int64()));
+          case 5 -> new AttributeValue.Bytes(string());
+          case 6 -> new AttributeValue.Sequence(list(this::value));
+          case 7 -> new AttributeValue.Group(attributes());
+          case 8 -> new AttributeValue.Empty();
+          default -> throw new IllegalArgumentException("unknown value type " + type);
+        };
+    level--;
+    return value;
   }
 }

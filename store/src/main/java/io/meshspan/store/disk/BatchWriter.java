@@ -25,6 +25,7 @@ final class BatchWriter extends ByteWriter {
   private final Map<String, Integer> strings = new HashMap<>();
   private final Map<Scope, Integer> scopes = new HashMap<>();
   private final Map<Resource, Integer> resources = new HashMap<>();
+  private int level;
 
   private BatchWriter() {}
 
@@ -162,6 +163,10 @@ final class BatchWriter extends ByteWriter {
   }
 
   private void value(AttributeValue value) {
+    if (++level > AttributeValue.MAX_LEVELS) {
+      throw new IllegalArgumentException(
+          "a value has more than " + AttributeValue.MAX_LEVELS + " levels; flatten it");
+    }
     if (value instanceof AttributeValue.Text text) {
       int8(0);
       string(text.value());
@@ -186,5 +191,6 @@ final class BatchWriter extends ByteWriter {
     } else {
       int8(8);
     }
+    level--;
   }
 }

@@ -4,6 +4,7 @@ import io.meshspan.store.AttributeKey;
 import io.meshspan.store.SpanPredicate.Place;
 import io.meshspan.store.TimeRange;
 import java.util.BitSet;
+import java.util.Objects;
 import java.util.Set;
 
 /** Collects the attribute keys of all blocks with spans in a time range. */
@@ -29,14 +30,14 @@ final class AttributeKeyScan {
   }
 
   private void add(Block block) {
-    mark(block.numbers(Section.SHAPES), shapes);
-    mark(block.numbers(Section.EVENT_SHAPES), partShapes);
-    mark(block.numbers(Section.LINK_SHAPES), partShapes);
+    mark(block.numbers(Section.SHAPES), tables.shapes().size(), shapes);
+    mark(block.numbers(Section.EVENT_SHAPES), tables.partShapes().size(), partShapes);
+    mark(block.numbers(Section.LINK_SHAPES), tables.partShapes().size(), partShapes);
   }
 
-  private static void mark(long[] numbers, BitSet in) {
+  private static void mark(long[] numbers, int limit, BitSet in) {
     for (long each : numbers) {
-      in.set((int) each);
+      in.set(Objects.checkIndex((int) each, limit));
     }
   }
 

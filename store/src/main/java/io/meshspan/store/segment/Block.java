@@ -11,7 +11,7 @@ import java.util.function.ObjLongConsumer;
 /** The columns of one block, which are decoded when they are needed. Not thread-safe. */
 final class Block {
   private static final long[] NO_NUMBERS = {};
-  private static final int MAX_ROWS = 1 << 20;
+  private static final int MAX_VALUES = 1 << 26;
 
   private final BlockIndex.Entry entry;
   private final ByteBuffer bytes;
@@ -33,20 +33,42 @@ final class Block {
     this.tables = tables;
     this.deflation = deflation;
     ByteReader in = new ByteReader(bytes);
-    this.rows = bounded(in.varint());
-    this.traces = bounded(in.varint());
+    this.rows = entry.rows();
+    this.traces = entry.traces();
+    require(in.varint() == rows && in.varint() == traces, "rows or traces");
     int sections = in.count();
     this.ids = new int[sections];
     this.counts = new int[sections];
     this.offsets = new int[sections + 1];
     for (int i = 0; i < sections; i++) {
       ids[i] = (int) in.varint();
-      counts[i] = bounded(in.varint());
+      counts[i] = in.upTo(MAX_VALUES);
       offsets[i + 1] = offsets[i] + in.count();
     }
     for (int i = 0; i <= sections; i++) {
       offsets[i] += in.position();
     }
+    checkCounts();
+  }
+
+  /** A constant column takes two bytes whatever its count, so counts are checked by each other. */
+  private void checkCounts() {
+    long events = count(Section.EVENT_SHAPES);
+    long links = count(Section.LINK_SHAPES);
+    require(count(Section.SHAPES) == rows && count(Section.DURATIONS) == rows, "rows");
+    require(count(Section.EVENT_TIMES) == events, "events");
+    require(count(Section.LINK_TRACES) == links && count(Section.LINK_ROWS) == links, "links");
+    // A row has three dropped counts.
+    long most = (rows + events + links) * Math.max(3, tables.widestShape());
+    for (int i = 0; i < ids.length; i++) {
+      require(
+          counts[i] <= (BlockWriter.isRaw(ids[i]) ? bytes.limit() / Long.BYTES : most), "values");
+    }
+  }
+
+  private int count(int section) {
+    int index = find(section);
+    return index < 0 ? 0 : counts[index];
   }
 
   private ByteReader section(int index) {
@@ -58,12 +80,10 @@ final class Block {
     return Arrays.binarySearch(ids, section);
   }
 
-  private static int bounded(long count) {
-    if (count < 0 || count > (long) MAX_ROWS * 64) {
-      throw new IllegalArgumentException(
-          "a block has at most " + MAX_ROWS * 64L + " elements, not " + count);
+  private static void require(boolean isValid, String what) {
+    if (!isValid) {
+      throw new IllegalArgumentException("a block has a wrong number of " + what);
     }
-    return (int) count;
   }
 
   int rows() {
@@ -157,8 +177,10 @@ final class Block {
       long[] sizes = numbers(Section.TRACE_ROWS);
       int[] first = new int[traces + 1];
       for (int i = 0; i < traces; i++) {
+        require(sizes[i] > 0 && sizes[i] <= rows, "rows in a trace");
         first[i + 1] = first[i] + (int) sizes[i];
       }
+      require(first[traces] == rows, "rows in its traces");
       firstRows = first;
     }
     return firstRows;

@@ -53,8 +53,8 @@ record BlockIndex(long spans, SegmentHistory history, long tablesWeight, List<En
     for (int i = 0; i < blocks; i++) {
       int length = Math.toIntExact(in.varint());
       int checksum = in.int32();
-      int rows = Math.toIntExact(in.varint());
-      int traces = Math.toIntExact(in.varint());
+      int rows = in.upTo(SegmentWriter.ROWS_PER_BLOCK);
+      int traces = in.upTo(rows);
       long leastStart = in.varint();
       long mostStart = leastStart + in.varint();
       long mostDuration = in.varint();

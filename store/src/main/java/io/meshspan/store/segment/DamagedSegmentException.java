@@ -9,4 +9,8 @@ public final class DamagedSegmentException extends IOException {
   DamagedSegmentException(String message) {
     super(message);
   }
+
+  DamagedSegmentException(String message, Throwable cause) {
+    super(message, cause);
+  }
 }

@@ -168,7 +168,12 @@ final class IntegerColumn {
   }
 
   private static void readMagnitudes(ByteReader in, long[] into, int count, Deflation deflation) {
-    long[] lengths = read(in, count, deflation);
+    long[] lengths = new long[count];
+    switch (in.int8()) {
+      case FRAME -> Frame.read(in, lengths, count);
+      case DEFLATED_CODES -> readDeflatedCodes(in, lengths, count, deflation);
+      default -> throw new IllegalArgumentException("unknown form of bit lengths");
+    }
     BitPackedArray bits = BitPackedArray.read(in);
     for (int i = 0; i < count; i++) {
       int length = (int) lengths[i];

@@ -59,14 +59,18 @@ final class NestedValue {
 
   static AttributeValue read(String text) {
     NestedValue reader = new NestedValue(text);
-    AttributeValue value = reader.value();
+    AttributeValue value = reader.value(0);
     if (reader.at != text.length()) {
       throw new IllegalArgumentException("data follows the end of a value");
     }
     return value;
   }
 
-  private AttributeValue value() {
+  private AttributeValue value(int depth) {
+    // One more level for the map that holds the attributes of a resource or scope.
+    if (depth > AttributeValue.MAX_LEVELS) {
+      throw new IllegalArgumentException("a value is nested too deeply");
+    }
     char type = from.charAt(at++);
     return switch (type) {
       case 't' -> new AttributeValue.Text(text());
@@ -75,27 +79,27 @@ final class NestedValue {
       case 'd' -> new AttributeValue.Real(Double.longBitsToDouble(number()));
       case 'y' -> new AttributeValue.Bool(true);
       case 'n' -> new AttributeValue.Bool(false);
-      case 'l' -> sequence();
-      case 'g' -> group();
+      case 'l' -> sequence(depth);
+      case 'g' -> group(depth);
       case 'e' -> new AttributeValue.Empty();
       default -> throw new IllegalArgumentException("unknown value type " + type);
     };
   }
 
-  private AttributeValue sequence() {
+  private AttributeValue sequence(int depth) {
     long count = number();
     List<AttributeValue> values = new ArrayList<>();
     for (long i = 0; i < count; i++) {
-      values.add(value());
+      values.add(value(depth + 1));
     }
     return new AttributeValue.Sequence(values);
   }
 
-  private AttributeValue group() {
+  private AttributeValue group(int depth) {
     long count = number();
     List<Attribute> entries = new ArrayList<>();
     for (long i = 0; i < count; i++) {
-      entries.add(new Attribute(text(), value()));
+      entries.add(new Attribute(text(), value(depth + 1)));
     }
     return new AttributeValue.Group(entries);
   }

@@ -27,10 +27,12 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -38,7 +40,9 @@ import java.util.stream.Collectors;
  * An immutable, memory-mapped file of spans. On the heap it has a few numbers for each block and,
  * while memory suffices, what its spans share. Thread-safe.
  *
- * <p>Damaged blocks are skipped and reported by {@link #damagedBlocks}.
+ * <p>Damaged blocks are skipped and reported by {@link #damagedBlocks}. A query that meets invalid
+ * content behind a valid checksum throws an {@link java.io.UncheckedIOException} whose cause is a
+ * {@link DamagedSegmentException}.
  */
 public final class Segment implements TraceSource {
   private final Path path;
@@ -47,6 +51,7 @@ public final class Segment implements TraceSource {
   private final ByteBuffer[] sections;
   private final BlockIndex index;
   private final TracePartIndex parts;
+  private final DamageGuard guard = new DamageGuard(this);
   private final Deflation deflation = new Deflation();
   private final BitSet verified = new BitSet();
   private final BitSet damaged = new BitSet();
@@ -62,6 +67,14 @@ public final class Segment implements TraceSource {
     this.index = BlockIndex.read(new ByteReader(sections[SegmentFormat.INDEX]));
     this.parts =
         new TracePartIndex(sections[SegmentFormat.TRACE_IDS], sections[SegmentFormat.PART_ORDER]);
+    parts.check(index.parts());
+    for (BlockIndex.Entry entry : index.entries()) {
+      Objects.checkFromIndexSize(entry.offset(), entry.length(), bytes.limit());
+      Objects.checkFromIndexSize(
+          entry.filterOffset(), entry.filterLength(), sections[SegmentFormat.TEXT_FILTERS].limit());
+      Objects.checkFromToIndex(
+          entry.bounds().leastStart(), entry.bounds().mostStart(), Long.MAX_VALUE);
+    }
   }
 
   /**
@@ -79,7 +92,15 @@ public final class Segment implements TraceSource {
       }
       bytes = file.map(FileChannel.MapMode.READ_ONLY, 0, file.size());
     }
-    return new Segment(path, number, bytes, SegmentFormat.sections(path, bytes));
+    return of(path, number, bytes);
+  }
+
+  static Segment of(Path path, long number, ByteBuffer bytes) throws IOException {
+    try {
+      return new Segment(path, number, bytes, SegmentFormat.sections(path, bytes));
+    } catch (RuntimeException e) {
+      throw new DamagedSegmentException("the index is invalid", e);
+    }
   }
 
   public Path path() {
@@ -135,7 +156,7 @@ public final class Segment implements TraceSource {
   }
 
   /**
-   * A part of the file whose checksum is wrong.
+   * A part of the file whose checksum or content is wrong.
    *
    * @param offset of its first byte
    */
@@ -153,10 +174,20 @@ public final class Segment implements TraceSource {
     synchronized (deflation) {
       SegmentTables read = tables.get();
       if (read == null) {
-        read = SegmentTables.read(sections[SegmentFormat.TABLES], deflation);
+        read =
+            guard.shared(
+                "tables",
+                () ->
+                    SegmentTables.read(sections[SegmentFormat.TABLES], tablesWeight(), deflation));
         tables = new SoftReference<>(read);
       }
       return read;
+    }
+  }
+
+  void markDamaged(int block) {
+    synchronized (verified) {
+      damaged.set(block);
     }
   }
 
@@ -206,19 +237,24 @@ public final class Segment implements TraceSource {
 
   @Override
   public List<Span> spansOf(TraceId id) {
-    List<Integer> found = parts.of(id);
-    if (found.isEmpty()) {
-      return List.of();
-    }
-    SegmentTables shared = tables();
     List<Span> spans = new ArrayList<>();
-    for (int part : found) {
-      int blockNumber = index.blockOf(part);
-      block(blockNumber, shared)
-          .ifPresent(
-              block -> spans.addAll(new BlockTraces(this, block).spans(part - block.firstTrace())));
-    }
+    forEachPart(id, (traces, trace) -> spans.addAll(traces.spans(trace)));
     return spans;
+  }
+
+  private void forEachPart(TraceId id, BiConsumer<BlockTraces, Integer> action) {
+    for (int part : parts.of(id)) {
+      guard.run(
+          () ->
+              block(index.blockOf(part), tables())
+                  .ifPresent(
+                      block ->
+                          action.accept(new BlockTraces(this, block), part - block.firstTrace())));
+    }
+  }
+
+  private void forEachBlock(Predicate<BlockBounds> bounds, Consumer<Block> action) {
+    guard.run(() -> blocks(bounds).forEach(action));
   }
 
   @Override
@@ -250,26 +286,22 @@ public final class Segment implements TraceSource {
 
   @Override
   public void resourcesOf(TraceId id, BiConsumer<SpanId, Resource> to) {
-    for (int part : parts.of(id)) {
-      block(index.blockOf(part), tables())
-          .ifPresent(
-              block -> new BlockTraces(this, block).resources(part - block.firstTrace(), to));
-    }
+    forEachPart(id, (traces, trace) -> traces.resources(trace, to));
   }
 
   @Override
   public Iterator<TracePart> newestFirst(TraceFilter filter, BooleanSupplier shouldContinue) {
-    return new ReverseTraceScan(this, filter, shouldContinue);
+    return guard.scan(new ReverseTraceScan(this, filter, shouldContinue));
   }
 
   /** All traces, by the start of their first span here. */
   public Iterator<TracePart> oldestFirst() {
-    return new ForwardTraceScan(this);
+    return guard.scan(new ForwardTraceScan(this));
   }
 
   /** Passes matching spans to an observer, in any order. */
   public TraceVisitor.Next observe(SpanProjection projection, SpanObserver observer) {
-    return SpanScan.run(this, projection, observer);
+    return guard.get(() -> SpanScan.run(this, projection, observer));
   }
 
   /**
@@ -279,17 +311,18 @@ public final class Segment implements TraceSource {
    * @param unresolved receives calls whose caller is in another part or source
    */
   public TraceVisitor.Next calls(TimeRange range, CallObserver known, CalleeObserver unresolved) {
-    return CallRows.show(this, range, known, unresolved);
+    return guard.get(() -> CallRows.show(this, range, known, unresolved));
   }
 
   /** Adds the keys of spans that start in the range, and possibly of others in their blocks. */
   public void addKeys(TimeRange range, Set<AttributeKey> to) {
-    new AttributeKeyScan(this, range).addTo(to);
+    guard.run(() -> new AttributeKeyScan(this, range).addTo(to));
   }
 
   public Set<ServiceOperation> operations() {
     Set<ServiceOperation> all = new HashSet<>();
-    for (SpanShape shape : hidden.count() == 0 ? tables().shapes() : visibleShapes()) {
+    for (SpanShape shape :
+        hidden.count() == 0 ? tables().shapes() : guard.get(this::visibleShapes)) {
       all.add(
           new ServiceOperation(
               shape.resource().service(), new Operation(shape.name(), shape.kind())));
@@ -306,7 +339,9 @@ public final class Segment implements TraceSource {
         BitSet skipped = hidden.of(block);
         for (int row = 0; row < shapes.length; row++) {
           if (!skipped.get(row)) {
-            visible.numbers().set((int) shapes[row]);
+            visible
+                .numbers()
+                .set(Objects.checkIndex((int) shapes[row], block.tables().shapes().size()));
           }
         }
       }
@@ -323,11 +358,15 @@ public final class Segment implements TraceSource {
   /** The links to this trace. */
   public List<IncomingLink> linksTo(TraceId id) {
     List<IncomingLink> found = new ArrayList<>();
-    for (Block block : blocks(BlockBounds::hasLinks)) {
-      if (pointsAt(id, block)) {
-        new BlockTraces(this, block).all().forEach(span -> found.addAll(IncomingLink.of(span, id)));
-      }
-    }
+    forEachBlock(
+        BlockBounds::hasLinks,
+        block -> {
+          if (pointsAt(id, block)) {
+            new BlockTraces(this, block)
+                .all()
+                .forEach(span -> found.addAll(IncomingLink.of(span, id)));
+          }
+        });
     return found;
   }
 
@@ -341,7 +380,7 @@ public final class Segment implements TraceSource {
       }
     }
     long[] foreign = block.numbers(Section.LINK_FOREIGN_TRACES);
-    for (int i = 0; i < foreign.length; i += 2) {
+    for (int i = 0; i + 1 < foreign.length; i += 2) {
       if (foreign[i + 1] == id.low() && foreign[i] == id.high()) {
         return true;
       }
@@ -356,20 +395,29 @@ public final class Segment implements TraceSource {
   public Optional<List<SpanRollup>> rollups() {
     return hidden.count() > 0
         ? Optional.empty()
-        : SegmentRollups.read(sections[SegmentFormat.ROLL_UPS], tables().strings(), deflation);
+        : guard.shared(
+            "sums",
+            () ->
+                SegmentRollups.read(
+                    sections[SegmentFormat.ROLL_UPS],
+                    index.spans(),
+                    tables().strings(),
+                    deflation));
   }
 
   /** Sums the spans that start in the range, by reading their blocks. */
   public void rollUp(TimeRange range, SpanRollups into) {
-    for (Block block : blocks(bounds -> bounds.overlap(range))) {
-      long[] starts = block.starts();
-      long[] durations = block.numbers(Section.DURATIONS);
-      BitSet skipped = hidden.of(block);
-      for (int row = 0; row < starts.length; row++) {
-        if (range.contains(starts[row]) && !skipped.get(row)) {
-          into.add(block.shape(row).rollupKey(), starts[row], Math.max(0, durations[row]));
-        }
-      }
-    }
+    forEachBlock(
+        bounds -> bounds.overlap(range),
+        block -> {
+          long[] starts = block.starts();
+          long[] durations = block.numbers(Section.DURATIONS);
+          BitSet skipped = hidden.of(block);
+          for (int row = 0; row < starts.length; row++) {
+            if (range.contains(starts[row]) && !skipped.get(row)) {
+              into.add(block.shape(row).rollupKey(), starts[row], Math.max(0, durations[row]));
+            }
+          }
+        });
   }
 }

@@ -56,15 +56,11 @@ final class SegmentRollups {
   }
 
   static Optional<List<SpanRollup>> read(
-      ByteBuffer section, List<String> strings, Deflation deflation) {
+      ByteBuffer section, long spans, List<String> strings, Deflation deflation) {
     ByteReader in = new ByteReader(section);
     boolean isStored = in.int8() == 1;
-    int count = Math.toIntExact(in.varint());
-    int buckets = Math.toIntExact(in.varint());
-    if (count < 0 || count > MAX_ROLLUPS || buckets < 0 || buckets > 65L * MAX_ROLLUPS) {
-      throw new IllegalArgumentException(
-          "a segment has " + count + " roll-ups with " + buckets + " buckets");
-    }
+    int count = in.upTo(Math.min(spans, MAX_ROLLUPS));
+    int buckets = in.upTo(65L * count);
     long[][] columns = new long[9][];
     for (int i = 0; i < columns.length; i++) {
       columns[i] = IntegerColumn.read(in, i == 8 ? buckets : count, deflation);

@@ -6,22 +6,27 @@ import io.meshspan.store.Scope;
 import io.meshspan.store.bytes.ByteReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * What the spans of a segment share; {@link SegmentTablesWriter} writes it.
  *
  * @param partShapes of events and links
+ * @param widestShape the most attributes of a span, event or link
  */
 record SegmentTables(
-    List<String> strings, List<Column> columns, List<SpanShape> shapes, List<EventShape> partShapes)
+    List<String> strings,
+    List<Column> columns,
+    List<SpanShape> shapes,
+    List<EventShape> partShapes,
+    int widestShape)
     implements StringToNumberCorrelation.Shapes {
 
-  static SegmentTables read(ByteBuffer section, Deflation deflation) {
+  static SegmentTables read(ByteBuffer section, long weight, Deflation deflation) {
     ByteReader in = new ByteReader(section);
-    List<String> strings = texts(in, deflation);
+    List<String> strings = texts(in, weight, deflation);
     List<Column> columns = new ArrayList<>();
     int columnCount = in.count();
     for (int i = 0; i < columnCount; i++) {
@@ -32,11 +37,11 @@ record SegmentTables(
               EnumCodes.TYPES.get((int) in.varint())));
     }
     List<Resource> resources = new ArrayList<>();
-    for (String each : texts(in, deflation)) {
+    for (String each : texts(in, weight, deflation)) {
       resources.add(new Resource(group(each).entries()));
     }
     List<Scope> scopes = new ArrayList<>();
-    List<String> scopeTexts = texts(in, deflation);
+    List<String> scopeTexts = texts(in, weight, deflation);
     for (int i = 0; i < scopeTexts.size(); i += 3) {
       scopes.add(
           new Scope(
@@ -57,13 +62,21 @@ record SegmentTables(
               scopes.get(numbers[4]),
               numbers[5],
               numbers[6],
-              from(numbers, 7)));
+              columns(numbers, 7, columnCount)));
     }
     List<EventShape> partShapes = new ArrayList<>();
     for (int[] numbers : shapes(described)) {
-      partShapes.add(new EventShape(strings.get(numbers[0]), numbers[1], from(numbers, 2)));
+      partShapes.add(
+          new EventShape(strings.get(numbers[0]), numbers[1], columns(numbers, 2, columnCount)));
     }
-    return new SegmentTables(strings, columns, shapes, partShapes);
+    int widest = 0;
+    for (SpanShape shape : shapes) {
+      widest = Math.max(widest, shape.columns().size());
+    }
+    for (EventShape shape : partShapes) {
+      widest = Math.max(widest, shape.columns().size());
+    }
+    return new SegmentTables(strings, columns, shapes, partShapes, widest);
   }
 
   @Override
@@ -76,13 +89,16 @@ record SegmentTables(
     return shapes.get(shape).resourceNumber();
   }
 
-  // A string may take less than a byte, so the count cannot be checked against the remaining bytes.
-  private static List<String> texts(ByteReader in, Deflation deflation) {
-    return StringTable.read(in, Math.toIntExact(in.varint()), deflation);
+  // A string may take less than a byte. But an entry weighs at least 64, and has up to three.
+  private static List<String> texts(ByteReader in, long weight, Deflation deflation) {
+    return StringTable.read(in, in.upTo(weight / 16), deflation);
   }
 
   private static AttributeValue.Group group(String text) {
-    return (AttributeValue.Group) NestedValue.read(text);
+    if (NestedValue.read(text) instanceof AttributeValue.Group group) {
+      return group;
+    }
+    throw new IllegalArgumentException("attributes are not a map");
   }
 
   private static List<int[]> shapes(ByteReader in) {
@@ -98,7 +114,11 @@ record SegmentTables(
     return all;
   }
 
-  private static List<Integer> from(int[] numbers, int index) {
-    return Arrays.stream(numbers, index, numbers.length).boxed().toList();
+  private static List<Integer> columns(int[] numbers, int from, int columnCount) {
+    List<Integer> columns = new ArrayList<>();
+    for (int i = from; i < numbers.length; i++) {
+      columns.add(Objects.checkIndex(numbers[i], columnCount));
+    }
+    return columns;
   }
 }

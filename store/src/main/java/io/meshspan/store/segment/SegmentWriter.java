@@ -10,7 +10,7 @@ import java.util.List;
 
 /** Writes a segment; the package's page has the grammar. Not thread-safe. */
 public final class SegmentWriter implements AutoCloseable {
-  private static final int ROWS_PER_BLOCK = 2_048;
+  static final int ROWS_PER_BLOCK = 2_048;
   private static final long WEIGHT_PER_BLOCK = 8L << 20;
 
   private final Destination destination;

@@ -43,10 +43,7 @@ record StringColumn(List<String> entries, long[] codes) {
   }
 
   static StringColumn read(ByteReader in, int count, List<String> shared, Deflation deflation) {
-    int size = Math.toIntExact(in.varint());
-    if (size < 0 || size > count) {
-      throw new IllegalArgumentException(size + " distinct strings for " + count + " values");
-    }
+    int size = in.upTo(count);
     long[] references = IntegerColumn.read(in, size, deflation);
     int inlineCount = 0;
     for (long reference : references) {

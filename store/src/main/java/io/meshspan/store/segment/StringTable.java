@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Encodes strings: their common prefix, then the rests as hex digits of four bits, deflated or
@@ -153,7 +154,7 @@ final class StringTable {
   }
 
   private static String text(byte[] bytes, int from, int end) {
-    int at = from;
+    int at = Objects.checkFromToIndex(from, end, bytes.length);
     while (at < end && bytes[at] >= 0) {
       at++;
     }

@@ -4,6 +4,7 @@ import io.meshspan.store.TraceId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntToLongFunction;
 
 /**
@@ -32,6 +33,17 @@ final class TracePartIndex {
     this.count = ids.limit() / ID_BYTES;
     this.order = order;
     this.width = order.get(0);
+  }
+
+  /** Throws a runtime exception unless it has this many parts, and all can be read. */
+  void check(int parts) {
+    if (count != parts) {
+      throw new IllegalArgumentException(count + " trace ids for " + parts + " parts");
+    }
+    for (int i = 0; i < count; i++) {
+      Objects.checkIndex(partAt(i), count);
+      var unused = idOf(i);
+    }
   }
 
   /** 64 bits; the highest ones are the most evenly spread, whichever part of the ids is random. */
