@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
 /**
@@ -97,7 +96,7 @@ public final class TextFile {
       InputStream in = new BufferedInputStream(withAvailable(bytes, 0));
       if (head(in).startsWith(GZIP)) {
         // The JDK looks for a further gzip member only if bytes are available at that moment.
-        in = new BufferedInputStream(withAvailable(new GZIPInputStream(withAvailable(in, 1)), 0));
+        in = new BufferedInputStream(withAvailable(new GzipInput(withAvailable(in, 1)), 0));
       }
       return new StrictReader(in, charset(head(in)));
     } catch (ZipException | EOFException e) {

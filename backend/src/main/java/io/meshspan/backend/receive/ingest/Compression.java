@@ -2,11 +2,11 @@ package io.meshspan.backend.receive.ingest;
 
 import io.meshspan.backend.receive.ingest.MessageBudget.Reservation;
 import io.meshspan.backend.receive.ingest.RejectedMessageException.Kind;
+import io.meshspan.log.text.GzipInput;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 
@@ -54,7 +54,7 @@ public final class Compression {
 
   private static void gzip(byte[] message, MessageBuffer out)
       throws IOException, RejectedMessageException {
-    try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(message), 8192)) {
+    try (InputStream in = new GzipInput(new ByteArrayInputStream(message))) {
       out.append(in);
     }
   }
