@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 
 /** A call between two services in Zipkin's protobuf format. */
-final class ZipkinCall {
+public final class ZipkinCall {
   private static final byte[] TRACE = {0, 0, 0, 0, 0, 0, 0xa, (byte) 0xbc};
 
   private ZipkinCall() {}
@@ -17,7 +17,7 @@ final class ZipkinCall {
   }
 
   /** The spans of ZipkinTest, with unknown fields. */
-  static byte[] inProtobuf() {
+  public static byte[] inProtobuf() {
     byte[] client =
         span(
             TRACE,
