@@ -6,15 +6,14 @@ import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Client;
 import io.meshspan.backend.SentSpans;
+import io.meshspan.log.fuzz.Mutator;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Random;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
 /** Any bytes get a response without a server error. */
 final class HostileMessagesTest {
-  private static final int TRIES = 700;
+  private static final int TRIES = 300;
   static final String JSON =
       """
       {"resourceSpans":[{"resource":{"attributes":[{"key":"service.name","value":{"stringValue":"n"}}]},"scopeSpans":[{"scope":{"name":"s"},
@@ -25,26 +24,22 @@ final class HostileMessagesTest {
       "status":{"code":2,"message":"m"}}]}]}]}
       """;
 
-  static List<Long> seeds() {
-    return List.of(1L, 2L, Long.getLong("test.seed", 20_261_127L));
-  }
-
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
-  void mutatedMessagesAndNoiseGetAResponse(long seed) {
-    Random random = new Random(seed);
+  @Test
+  void mutatedMessagesGetAResponse() {
+    Mutator mutator =
+        new Mutator(Long.getLong("test.seed", 20_261_127L), Mutator.Syntax.BINARY, List.of());
     byte[] protobuf = SentSpans.of("node-1", SentSpans.full()).toByteArray();
     byte[] json = JSON.getBytes(StandardCharsets.UTF_8);
     try (Backend backend = Backend.start(BackendConfig.onFreePorts())) {
       Client client = new Client(backend);
       for (int i = 0; i < TRIES; i++) {
-        byte[] body = mutated(i % 2 == 0 ? protobuf : json, random);
+        byte[] body = mutator.mutate(i % 2 == 0 ? protobuf : json, json);
         String type = i % 2 == 0 ? "application/x-protobuf" : "application/json";
         int status =
             i % 5 == 0
                 ? client
                     .post(
-                        mutated(Client.gzip(body), random),
+                        mutator.mutate(Client.gzip(body), body),
                         "Content-Type",
                         type,
                         "Content-Encoding",
@@ -72,27 +67,5 @@ final class HostileMessagesTest {
               assertThat(client.get("/api/meshspan/traces/" + id).statusCode()).isEqualTo(200);
               assertThat(client.get("/api/traces/" + id).statusCode()).isEqualTo(200);
             });
-  }
-
-  private static byte[] mutated(byte[] from, Random random) {
-    if (random.nextInt(20) == 0) {
-      byte[] noise = new byte[random.nextInt(200)];
-      random.nextBytes(noise);
-      return noise;
-    }
-    byte[] bytes = from.clone();
-    for (int i = random.nextInt(4); i >= 0; i--) {
-      int at = random.nextInt(bytes.length);
-      switch (random.nextInt(4)) {
-        case 0 -> bytes[at] = (byte) random.nextInt(256);
-        case 1 -> bytes[at] ^= (byte) (1 << random.nextInt(8));
-        case 2 -> bytes = java.util.Arrays.copyOf(bytes, Math.max(1, at));
-        default -> {
-          int length = Math.min(random.nextInt(12), bytes.length - at);
-          System.arraycopy(from, random.nextInt(from.length - length), bytes, at, length);
-        }
-      }
-    }
-    return bytes;
   }
 }

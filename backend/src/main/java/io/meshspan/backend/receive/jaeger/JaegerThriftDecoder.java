@@ -156,10 +156,11 @@ public final class JaegerThriftDecoder {
     private Resource process() throws TException {
       remaining = limits.spanBytes() / ELEMENT_BYTES;
       List<Attribute> attributes = new ArrayList<>();
+      String[] service = new String[1];
       struct(
           field -> {
             if (field.id == 1 && field.type == TType.STRING) {
-              attributes.add(0, Attribute.of("service.name", in.readString()));
+              service[0] = in.readString();
             } else if (field.id == 2 && field.type == TType.LIST) {
               elements(() -> attributes.add(tag()));
             } else {
@@ -168,6 +169,9 @@ public final class JaegerThriftDecoder {
           });
       if (remaining < 0) {
         throw new TException("a process of too many tags");
+      }
+      if (service[0] != null) {
+        attributes.add(0, Attribute.of("service.name", service[0]));
       }
       return new Resource(attributes);
     }

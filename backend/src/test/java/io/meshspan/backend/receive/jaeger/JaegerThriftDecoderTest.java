@@ -16,12 +16,12 @@ import io.jaegertracing.thriftjava.TagType;
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Client;
-import io.meshspan.backend.receive.Damage;
 import io.meshspan.backend.receive.Receivers;
 import io.meshspan.backend.receive.ingest.DecodedBatch;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
 import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.ingest.RejectedMessageException;
+import io.meshspan.log.fuzz.Mutator;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -30,6 +30,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -162,11 +163,12 @@ final class JaegerThriftDecoderTest {
 
   @Test
   void damagedDatagramsDoNotStopTheReceiver() throws Exception {
-    Damage damage = new Damage(3);
+    Mutator mutator = new Mutator(3, Mutator.Syntax.BINARY, List.of());
     byte[] whole = JaegerBatch.compact(JaegerBatch.span());
     for (int i = 0; i < 300; i++) {
-      datagram(damage.to(whole));
-      datagram(damage.noise());
+      byte[] damaged = mutator.mutate(whole, whole);
+      // macOS sends no datagram above 9 KiB.
+      datagram(Arrays.copyOf(damaged, Math.min(damaged.length, 8_192)));
     }
     byte[] good = JaegerBatch.compact(new Span(0xdef, 0, 1, 0, "good", 1, JaegerBatch.MICROS, 0));
     await()

@@ -2,11 +2,11 @@ package io.meshspan.backend.receive.otlp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.backend.receive.Damage;
 import io.meshspan.backend.receive.ingest.DecodedBatch;
 import io.meshspan.backend.receive.ingest.PlainTextCodec;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
 import io.meshspan.backend.receive.ingest.RejectedMessageException;
+import io.meshspan.log.fuzz.Mutator;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -56,12 +56,12 @@ final class OtlpDecoderTest {
   void damagedRequestsAreDecodedOrRejectedLikeByTheGeneratedClasses(long seed) {
     // Values beyond the nesting limit are skipped, so damage in them is not detected.
     GeneratedRequests requests = new GeneratedRequests(new Random(seed), DEEP);
-    Damage damage = new Damage(seed);
+    Mutator mutator = new Mutator(seed, Mutator.Syntax.BINARY, List.of());
     int malformed = 0;
     for (int i = 0; i < TRIES; i++) {
       byte[] whole = requests.next();
       for (int j = 0; j < 4 && whole.length > 0; j++) {
-        byte[] request = damage.to(whole);
+        byte[] request = mutator.mutate(whole, whole);
         String expected = read(theirs::parse, request);
         String actual = read(ours::decode, request);
         if (!actual.equals(LONG_VARINT)) { // protobuf's reader accepts some of these
