@@ -19,8 +19,10 @@ public final class RegexCompiler {
   /** RE2/J recurses for each step that reads no character. */
   private static final long MAX_EMPTY_STEPS = 4_000;
 
-  /** RE2/J copies the rest of the text for each member of a class, flag and quotation. */
-  private static final long MAX_WORK = 1_000;
+  /**
+   * RE2/J copies the rest of the text for each escape and flag, and twice for a member of a class.
+   */
+  private static final long MAX_WORK = 2_000;
 
   // RE2/J 1.8 never finishes folding the case of these old Cyrillic letters.
   private static final int FIRST_UNFOLDABLE = 0x1C80;
@@ -91,7 +93,7 @@ public final class RegexCompiler {
           || work > MAX_WORK
           || outer.size() > MAX_DEPTH) {
         throw new IllegalArgumentException(
-            "the regular expression has too many repetitions, groups or classes; shorten it");
+            "the regular expression has too many repetitions, groups, classes or escapes; shorten it");
       }
     }
     return rewritten.append(text, copiedTo, text.length()).toString();
@@ -126,6 +128,7 @@ public final class RegexCompiler {
       }
     } else {
       add("(?:)");
+      work += text.charAt(at) == '\\' ? 1 : 0;
       if (accept("[")) {
         characterClass();
       } else if (!escapedClass()) {
@@ -163,7 +166,7 @@ public final class RegexCompiler {
   /** Reads the rest of a class such as {@code [^]a-z[:digit:]]}. */
   private void characterClass() {
     accept("^");
-    for (int first = at; at < text.length() && (at == first || !accept("]")); work++) {
+    for (int first = at; at < text.length() && (at == first || !accept("]")); work += 2) {
       if (!accept('[', NAMED_CLASS) && !escapedClass()) {
 
         int low = character();
@@ -176,7 +179,7 @@ public final class RegexCompiler {
   private boolean escapedClass() {
     int start = at;
     boolean isClass = accept('\\', ESCAPED_CLASS);
-    work += at - start > 2 ? 5 : 0; // a class of Unicode has hundreds of ranges
+    work += at - start > 2 ? 10 : 0; // a class of Unicode has hundreds of ranges
     return isClass;
   }
 
@@ -208,7 +211,7 @@ public final class RegexCompiler {
         throw new IllegalArgumentException(
             "the regular expression cannot ignore the case of U+1C80 to U+1C88; narrow its range, or remove (?i)");
       }
-      work += Math.max(0, Math.min(high, Character.MAX_VALUE) - low) / 512;
+      work += Math.max(0, Math.min(high, Character.MAX_VALUE) - low) / 256;
     }
   }
 

@@ -67,4 +67,11 @@ final class RegexCompilerTest {
           .isTrue();
     }
   }
+
+  @Test
+  void twoThousandEscapesAreTheLimit() {
+    assertThat(RegexCompiler.compile("\\.".repeat(2_000), 0).matches(".".repeat(2_000))).isTrue();
+    assertThatThrownBy(() -> RegexCompiler.compile("\\.".repeat(2_001), 0))
+        .hasMessageContaining("too many");
+  }
 }
