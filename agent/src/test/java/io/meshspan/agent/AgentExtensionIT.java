@@ -1,6 +1,5 @@
 package io.meshspan.agent;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -31,6 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,7 +62,11 @@ final class AgentExtensionIT {
   /** The newest supported version, and in a soak run also the oldest. */
   static Stream<Path> agents() throws IOException {
     try (Stream<Path> files = Files.list(AGENTS)) {
-      return files.sorted(Comparator.reverseOrder()).limit(Boolean.getBoolean("test.soak") ? 2 : 1).toList().stream();
+      return files
+          .sorted(Comparator.reverseOrder())
+          .limit(Boolean.getBoolean("test.soak") ? 2 : 1)
+          .toList()
+          .stream();
     }
   }
 
@@ -146,7 +150,8 @@ final class AgentExtensionIT {
       throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")); // it only lives for seconds
+    command.addAll(
+        List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")); // it only lives for seconds
     command.add("-javaagent:" + agent);
     command.add("-Dotel.javaagent.extensions=" + EXTENSION);
     command.addAll(List.of("-cp", classPathOfTheApplication(), application.getName()));

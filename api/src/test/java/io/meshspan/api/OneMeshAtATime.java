@@ -1,16 +1,14 @@
 package io.meshspan.api;
 
-import org.junit.jupiter.api.extension.BeforeEachCallback;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Serializes tests or test classes that start a mesh of processes, across JVMs: a starting mesh needs all of
- * a small machine, and has time limits.
+ * Serializes tests or test classes that start a mesh of processes, across JVMs: a starting mesh
+ * needs all of a small machine, and has time limits.
  */
 public final class OneMeshAtATime implements BeforeAllCallback, BeforeEachCallback {
   @Override
@@ -24,7 +22,8 @@ public final class OneMeshAtATime implements BeforeAllCallback, BeforeEachCallba
   }
 
   private static void lock(ExtensionContext context) throws IOException {
-    ExtensionContext.Store store = context.getStore(ExtensionContext.Namespace.create(OneMeshAtATime.class));
+    ExtensionContext.Store store =
+        context.getStore(ExtensionContext.Namespace.create(OneMeshAtATime.class));
     if (store.get("lock") == null) { // the test's class may have it
       FileChannel file = LockFiles.open("test-mesh.lock");
       file.lock(); // released with the channel, and by the system if this JVM is killed

@@ -63,7 +63,13 @@ final class IncrementalBuildTest {
     MeshspanProcess program =
         MeshspanProcess.start(
             new ProcessBuilder(
-                java.toString(), "-XX:TieredStopAtLevel=1", PROGRAM.toString(), sources.toString(), command, "--for", "9s"));
+                java.toString(),
+                "-XX:TieredStopAtLevel=1",
+                PROGRAM.toString(),
+                sources.toString(),
+                command,
+                "--for",
+                "9s"));
     program.awaitEnd();
     return program;
   }

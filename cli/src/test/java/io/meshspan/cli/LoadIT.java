@@ -1,14 +1,13 @@
 package io.meshspan.cli;
 
-import org.junit.jupiter.api.Tag;
-import io.meshspan.backend.Ports;
-import io.meshspan.backend.BackendConfig;
-import io.meshspan.backend.Backend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.meshspan.backend.Backend;
+import io.meshspan.backend.BackendConfig;
+import io.meshspan.backend.Ports;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,7 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -39,7 +38,7 @@ final class LoadIT {
   @TempDir Path folder;
 
   private static Backend backend(int offset) {
- return Backend.start(BackendConfig.on(Ports.withOffset(offset)));
+    return Backend.start(BackendConfig.on(Ports.withOffset(offset)));
   }
 
   @AfterAll
@@ -52,7 +51,8 @@ final class LoadIT {
   void reportsWhatTheBackendReceived(String protocol) throws Exception {
     long before = status().path("spansReceived").longValue();
     Path file = folder.resolve(protocol + ".json");
-    try (MeshspanProcess load = MeshspanProcess.start(load(protocol, "--rate", "500", "--for", "3s", report(file)))) {
+    try (MeshspanProcess load =
+        MeshspanProcess.start(load(protocol, "--rate", "500", "--for", "3s", report(file)))) {
       assertThat(load.awaitEnd()).as(load.out() + load.err()).isZero();
       assertThat(load.err()).isEmpty();
       assertThat(load.out()).contains("Done after ").contains("exported").contains("µs");
@@ -90,7 +90,8 @@ final class LoadIT {
   void reportsAllSpansWhenInterrupted() throws Exception {
     long before = status().path("spansReceived").longValue();
     Path file = folder.resolve("early.json");
-    try (MeshspanProcess load = MeshspanProcess.start(load("grpc", "--rate", "200", "--for", "1h", report(file)))) {
+    try (MeshspanProcess load =
+        MeshspanProcess.start(load("grpc", "--rate", "200", "--for", "1h", report(file)))) {
       load.awaitOut("Press Ctrl-C to stop");
       await()
           .atMost(MeshspanProcess.PATIENCE)
@@ -166,29 +167,29 @@ final class LoadIT {
 
     Backend again = backend(other);
     try (again) {
-CommandOutput load = CommandOutput.of(command);
-        assertThat(load.exitCode()).as(load.err()).isZero();
-        JsonNode second = JSON.readTree(load.out());
-        assertThat(second.path("found")).isEqualTo(first.path("spooled"));
-        assertThat(second.path("exported").longValue())
-            .isEqualTo(second.path("created").longValue() + second.path("found").longValue());
+      CommandOutput load = CommandOutput.of(command);
+      assertThat(load.exitCode()).as(load.err()).isZero();
+      JsonNode second = JSON.readTree(load.out());
+      assertThat(second.path("found")).isEqualTo(first.path("spooled"));
+      assertThat(second.path("exported").longValue())
+          .isEqualTo(second.path("created").longValue() + second.path("found").longValue());
     }
   }
 
   @Test
   void suggestsASimilarFamily() throws Exception {
     CommandOutput load = CommandOutput.of(load("grpc", "--families", "raft,legder"));
-      assertThat(load.exitCode()).isEqualTo(2);
-      assertThat(load.err())
-          .contains("unknown family \"legder\"; did you mean ledger?")
-          .contains("mape_k, mesh, spiffe");
+    assertThat(load.exitCode()).isEqualTo(2);
+    assertThat(load.err())
+        .contains("unknown family \"legder\"; did you mean ledger?")
+        .contains("mape_k, mesh, spiffe");
   }
 
   @Test
   void sendsASingleFamily() throws Exception {
     Map<String, Long> before = spansByFamily();
     CommandOutput load = CommandOutput.of(load("grpc", "--for", "1s", "--families", "ebpf"));
-      assertThat(load.exitCode()).isZero();
+    assertThat(load.exitCode()).isZero();
     Map<String, Long> after = spansByFamily();
 
     assertThat(after.get("ebpf")).isGreaterThan(before.getOrDefault("ebpf", 0L));

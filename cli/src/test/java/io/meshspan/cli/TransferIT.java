@@ -264,7 +264,13 @@ final class TransferIT {
     send(from, EVERYTHING);
     Path out = folder.resolve("out.parquet");
     // By the packaged jar, which has only parts of Parquet's libraries.
-    try (MeshspanProcess export = MeshspanProcess.start("export", "--endpoint=" + page(from), "--trace=" + TRACE, "--format=parquet", out.toString())) {
+    try (MeshspanProcess export =
+        MeshspanProcess.start(
+            "export",
+            "--endpoint=" + page(from),
+            "--trace=" + TRACE,
+            "--format=parquet",
+            out.toString())) {
       assertThat(export.awaitEnd()).as(export.err()).isZero();
     }
     assertThat(ParquetSpans.read(out)).singleElement().hasToString(IN_PARQUET);
@@ -350,7 +356,7 @@ final class TransferIT {
         out.write(
             ","
                 + span.replace(
-"\"%032x\",\"spanId\":\"%016x\"".formatted(1, 1),
+                    "\"%032x\",\"spanId\":\"%016x\"".formatted(1, 1),
                     "\"%032x\",\"spanId\":\"%016x\"".formatted(i, i)));
       }
       out.write("]}]}]}");

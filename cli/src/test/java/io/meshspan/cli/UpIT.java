@@ -1,6 +1,5 @@
 package io.meshspan.cli;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.api.FilePermissions;
@@ -10,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,13 +105,13 @@ final class UpIT {
         MeshspanProcess.start("up", "--data", data, "--port-offset", "" + first)) {
       up.awaitOut("Press Ctrl-C to stop");
       int second = MeshspanProcess.freePortOffset();
-CommandOutput other = CommandOutput.of("up", "--data", data, "--port-offset", "" + second);
-        assertThat(other.exitCode()).isEqualTo(1);
-        assertThat(other.err().lines())
-            .singleElement()
-            .asString()
-            .contains(data)
-            .contains("is in use by process " + up.process().pid());
+      CommandOutput other = CommandOutput.of("up", "--data", data, "--port-offset", "" + second);
+      assertThat(other.exitCode()).isEqualTo(1);
+      assertThat(other.err().lines())
+          .singleElement()
+          .asString()
+          .contains(data)
+          .contains("is in use by process " + up.process().pid());
     }
   }
 
@@ -191,9 +191,9 @@ CommandOutput other = CommandOutput.of("up", "--data", data, "--port-offset", ""
       assertThat(version.out()).matches("(?s).*\\d+\\.\\d+\\.\\d+.*");
     }
     for (String command : new String[] {"up", "demo", "load", "export", "import"}) {
-CommandOutput help = CommandOutput.of(command, "--help");
-        assertThat(help.exitCode()).isZero();
-        assertThat(help.out()).contains("Examples:").contains("meshspan " + command);
+      CommandOutput help = CommandOutput.of(command, "--help");
+      assertThat(help.exitCode()).isZero();
+      assertThat(help.out()).contains("Examples:").contains("meshspan " + command);
     }
   }
 

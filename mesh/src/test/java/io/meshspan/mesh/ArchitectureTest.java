@@ -1,6 +1,5 @@
 package io.meshspan.mesh;
 
-import com.tngtech.archunit.core.importer.Location;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
@@ -13,13 +12,16 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 
-@AnalyzeClasses(packagesOf = MeshNode.class, importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.HandWritten.class})
+@AnalyzeClasses(
+    packagesOf = MeshNode.class,
+    importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.HandWritten.class})
 @Tag("slow")
 class ArchitectureTest {
   /** Leaves out the EVM's compiled WebAssembly, which takes a minute to analyse. */

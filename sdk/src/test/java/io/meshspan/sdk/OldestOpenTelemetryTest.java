@@ -56,8 +56,8 @@ final class OldestOpenTelemetryTest {
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-"-XX:TieredStopAtLevel=1",
-"-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 classPath + File.pathSeparator + JARS,
                 OldestOpenTelemetryApplication.class.getName(),

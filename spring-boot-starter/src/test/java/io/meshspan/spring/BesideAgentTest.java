@@ -43,7 +43,7 @@ class BesideAgentTest {
           new ProcessBuilder(
               Path.of(System.getProperty("java.home"), "bin", "java").toString(),
               "-XX:TieredStopAtLevel=1",
-"-XX:+UseSerialGC",
+              "-XX:+UseSerialGC",
               "-javaagent:" + AGENT,
               "-cp",
               System.getProperty("java.class.path"),

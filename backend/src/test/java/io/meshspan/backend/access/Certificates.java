@@ -26,8 +26,8 @@ record Certificates(Path certificate, Path key) {
         new ProcessBuilder(
                 List.of(
                     keytool,
-"-J-XX:TieredStopAtLevel=1",
-"-J-XX:+UseSerialGC",
+                    "-J-XX:TieredStopAtLevel=1",
+                    "-J-XX:+UseSerialGC",
                     "-genkeypair",
                     "-alias",
                     "own",

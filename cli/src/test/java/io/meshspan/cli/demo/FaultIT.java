@@ -1,13 +1,12 @@
 package io.meshspan.cli.demo;
 
-import org.junit.jupiter.api.Tag;
-import io.meshspan.cli.CommandOutput;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.meshspan.api.OneMeshAtATime;
+import io.meshspan.cli.CommandOutput;
 import io.meshspan.cli.MeshspanProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -133,8 +133,8 @@ final class FaultIT {
     Path timetable =
         Files.writeString(folder.resolve("t"), "30s pause node-1\n\nnow kill node-1\n");
     CommandOutput demo = CommandOutput.of("demo", "--faults", timetable.toString());
-      assertThat(demo.exitCode()).isNotZero();
-      assertThat(demo.err()).contains(timetable + " line 3").contains("not a time like 90s");
+    assertThat(demo.exitCode()).isNotZero();
+    assertThat(demo.err()).contains(timetable + " line 3").contains("not a time like 90s");
   }
 
   private String fault(String... arguments) {

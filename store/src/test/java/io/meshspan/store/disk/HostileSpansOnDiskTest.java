@@ -36,7 +36,8 @@ final class HostileSpansOnDiskTest {
 
   static List<Long> seeds() {
     return LongStream.concat(
-            LongStream.rangeClosed(1, Boolean.getBoolean("test.soak") ? 12 : 2), LongStream.of(Long.getLong("test.seed", 20_261_127L)))
+            LongStream.rangeClosed(1, Boolean.getBoolean("test.soak") ? 12 : 2),
+            LongStream.of(Long.getLong("test.seed", 20_261_127L)))
         .boxed()
         .toList();
   }

@@ -1,13 +1,11 @@
 package io.meshspan.examples.shop;
 
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.meshspan.api.OneMeshAtATime;
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.meshspan.api.FreePorts;
+import io.meshspan.api.OneMeshAtATime;
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.spring.ReceivedSpans;
@@ -18,7 +16,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
