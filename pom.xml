@@ -385,7 +385,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Only the long tests: meshes of processes that run, fail and recover for minutes. -->
+      <!-- Only the long tests, and randomized tests with all their rounds. -->
       <id>soak</id>
       <properties>
         <test.soak>true</test.soak>

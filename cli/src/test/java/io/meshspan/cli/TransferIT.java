@@ -1,5 +1,6 @@
 package io.meshspan.cli;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -328,8 +329,9 @@ final class TransferIT {
   }
 
   @Test
+  @Tag("rounds")
   void exportsMoreTracesThanOneResponse() throws Exception {
-    int all = 3_300;
+    int all = Boolean.getBoolean("test.soak") ? 3_300 : 1_600; // a response has 1,500
     Path file = folder.resolve("many");
     try (BufferedWriter out = Files.newBufferedWriter(file)) {
       for (int i = 1; i <= all; i++) {

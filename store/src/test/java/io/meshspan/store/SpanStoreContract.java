@@ -1,5 +1,6 @@
 package io.meshspan.store;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.store.AppendOutcome.Refused;
@@ -17,11 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-<<<<<<< ours
 import java.util.stream.IntStream;
-=======
-import org.junit.jupiter.api.Tag;
->>>>>>> theirs
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

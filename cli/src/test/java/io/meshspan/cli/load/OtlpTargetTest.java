@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("slow")
+@Tag("rounds")
 final class OtlpTargetTest {
   private static final int AT_A_TIME = 4;
 
@@ -37,7 +38,8 @@ final class OtlpTargetTest {
       int port = protocol == Protocol.GRPC ? backend.otlpGrpcPort() : backend.otlpHttpPort();
       SpanExporter exporter = OtlpTarget.of(protocol, "http://127.0.0.1:" + port).exporter(threads);
 
-      assertThat(failures(exporter, List.of(oneSpan()), 4_000)).isEmpty();
+      int batches = Boolean.getBoolean("test.soak") ? 4_000 : 400;
+      assertThat(failures(exporter, List.of(oneSpan()), batches)).isEmpty();
 
       assertThat(exporter.shutdown().join(10, TimeUnit.SECONDS).isSuccess()).isTrue();
     } finally {

@@ -1,5 +1,6 @@
 package io.meshspan.cli.transfer;
 
+import java.util.Base64;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.cli.ParquetSpans;
@@ -30,10 +31,10 @@ final class ParquetTraceFileTest {
     try (OutputStream out = Files.newOutputStream(file);
         TraceFile spans = new ParquetTraceFile(out)) {
       for (int i = 0; i < 2_500; i++) {
-        byte[] noise = new byte[8_000];
+        byte[] noise = new byte[6_000];
         random.nextBytes(noise);
         names.add(
-            i + new String(noise, StandardCharsets.ISO_8859_1).replaceAll("[^0-9a-zA-Z]", "-"));
+            i + Base64.getEncoder().encodeToString(noise));
         assertThat(spans.add(answer(names.get(i)))).isTrue();
       }
       assertThat(Files.size(file)).isPositive();
