@@ -413,10 +413,10 @@ final class TransferIT {
     from.close();
     assertThat(run(1, "import", "--endpoint", nobody, file.toString()))
         .contains("no response from " + nobody + ": start a backend (");
-    assertThat(run(1, "export", "--endpoint", nobody, "-")).contains("no response from " + nobody);
+    assertThat(run(1, "export", "--endpoint", nobody, file.toString())).contains("no response from " + nobody);
     assertThat(run(1, "import", "--endpoint", page(to), file.toString()))
         .contains("does not accept OTLP (status 404)");
-    assertThat(run(1, "export", "--endpoint", otlp(to), "-"))
+    assertThat(run(1, "export", "--endpoint", otlp(to), file.toString()))
         .contains("does not support searches (status 404)");
     assertThat(run(1, "import", "--endpoint", otlp(to), folder.resolve("nowhere").toString()))
         .contains("cannot read " + folder.resolve("nowhere"));
