@@ -7,7 +7,8 @@ import java.io.PrintStream;
 
 /**
  * The result of a command that ran in this JVM, which saves the seconds that a process takes to
- * start. For signals, the environment, the packaged jar and the file "-", which is closed, use {@link MeshspanProcess}.
+ * start. For signals, the environment, the packaged jar and the file "-", which is closed, use
+ * {@link MeshspanProcess}.
  */
 public record CommandOutput(int exitCode, String out, String err) {
   public static CommandOutput of(String... arguments) {

@@ -1,6 +1,5 @@
 package io.meshspan.cli;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -413,7 +413,8 @@ final class TransferIT {
     from.close();
     assertThat(run(1, "import", "--endpoint", nobody, file.toString()))
         .contains("no response from " + nobody + ": start a backend (");
-    assertThat(run(1, "export", "--endpoint", nobody, file.toString())).contains("no response from " + nobody);
+    assertThat(run(1, "export", "--endpoint", nobody, file.toString()))
+        .contains("no response from " + nobody);
     assertThat(run(1, "import", "--endpoint", page(to), file.toString()))
         .contains("does not accept OTLP (status 404)");
     assertThat(run(1, "export", "--endpoint", otlp(to), file.toString()))

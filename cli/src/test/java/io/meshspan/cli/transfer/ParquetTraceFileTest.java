@@ -1,6 +1,5 @@
 package io.meshspan.cli.transfer;
 
-import java.util.Base64;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.cli.ParquetSpans;
@@ -11,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import org.apache.parquet.example.data.Group;
@@ -33,8 +33,7 @@ final class ParquetTraceFileTest {
       for (int i = 0; i < 2_500; i++) {
         byte[] noise = new byte[6_000];
         random.nextBytes(noise);
-        names.add(
-            i + Base64.getEncoder().encodeToString(noise));
+        names.add(i + Base64.getEncoder().encodeToString(noise));
         assertThat(spans.add(answer(names.get(i)))).isTrue();
       }
       assertThat(Files.size(file)).isPositive();
