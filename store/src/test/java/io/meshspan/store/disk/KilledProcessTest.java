@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.meshspan.store.segment.Segment;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -26,17 +25,20 @@ final class KilledProcessTest {
     Random random = new Random(seed);
     long acknowledged = 0;
     int kills = Integer.getInteger("store.kills", Boolean.getBoolean("test.soak") ? 20 : 3);
-    for (int round = 0; round < kills; round++) {
+    // On a busy machine, a process may be killed before its first compaction.
+    boolean isCompacted = false;
+    for (int round = 0; round < kills || (!isCompacted && round < 50); round++) {
       acknowledged = killedAfter(1 + random.nextInt(400), acknowledged);
       try (DiskStore store = DiskStore.open(directory, DiskStoreOptions.standard())) {
         // What is gone stays so, and is missed in the end at the latest.
         assertHas(store, Math.max(0, acknowledged - 1_000), acknowledged, seed);
+        isCompacted |=
+            store.snapshot().segments().stream().anyMatch(each -> each.history().level() > 0);
       }
     }
     try (DiskStore store = DiskStore.open(directory, DiskStoreOptions.standard())) {
       assertHas(store, 0, acknowledged, seed);
-      List<Segment> segments = store.snapshot().segments();
-      assertThat(segments).anyMatch(segment -> segment.history().level() > 0);
+      assertThat(isCompacted).as("segments were compacted").isTrue();
       // A kill may leave the last span unacknowledged though it is there.
       assertThat(store.counts().spans()).isBetween(acknowledged, acknowledged + 1);
     }
