@@ -60,6 +60,6 @@ public final class ContextCarrier {
    * <p>Callbacks on the result of {@code toCompletableFuture()} do not.
    */
   public static <T> CompletionStage<T> stage(CompletionStage<T> stage) {
-    return CarryingStage.of(stage, Context.current());
+    return ContextPropagatingStage.of(stage, Context.current());
   }
 }

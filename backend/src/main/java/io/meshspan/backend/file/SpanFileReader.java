@@ -5,7 +5,7 @@ import io.meshspan.backend.receive.ingest.JsonInput;
 import io.meshspan.backend.receive.ingest.JsonInput.Place;
 import io.meshspan.backend.receive.ingest.MalformedJsonException;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
-import io.meshspan.backend.receive.json.Rejection;
+import io.meshspan.backend.receive.json.SpanRejection;
 import io.meshspan.backend.receive.json.SpanJsonReader;
 import io.meshspan.backend.receive.json.SpanSink;
 import io.meshspan.backend.receive.otlp.OtlpDecoder;
@@ -79,7 +79,7 @@ public final class SpanFileReader {
     }
 
     @Override
-    public void reject(Rejection rejection, Place place) {
+    public void reject(SpanRejection rejection, Place place) {
       report.add(FileReport.Kind.REJECTED, rejection.text(), 1, place.toString());
     }
 

@@ -1,7 +1,7 @@
 package io.meshspan.bench.store;
 
 import io.meshspan.store.segment.Segment;
-import io.meshspan.store.segment.SegmentAnatomy;
+import io.meshspan.store.segment.SegmentSizes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ final class SegmentBytes {
     for (Path file : segments(store)) {
       Segment segment = Segment.open(file, 0);
       spans += segment.spans();
-      SegmentAnatomy.of(segment)
+      SegmentSizes.of(segment)
           .forEach((part, length) -> bytes.merge(part, length.doubleValue(), Double::sum));
     }
     double divisor = Math.max(1, spans);

@@ -51,7 +51,7 @@ public final class Segment implements TraceSource {
   private final ByteBuffer[] sections;
   private final BlockIndex index;
   private final TracePartIndex parts;
-  private final DamageGuard guard = new DamageGuard(this);
+  private final CorruptionDetector guard = new CorruptionDetector(this);
   private final Deflation deflation = new Deflation();
   private final BitSet verified = new BitSet();
   private final BitSet damaged = new BitSet();

@@ -13,7 +13,7 @@ public record BatchSink(DecodedBatch batch) implements SpanSink {
   }
 
   @Override
-  public void reject(Rejection rejection, Place place) {
+  public void reject(SpanRejection rejection, Place place) {
     RejectReason reason = rejection.reason();
     batch.reject(
         reason,

@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 final class Deferred<T> {
   private final List<Runnable> waiting = new ArrayList<>();
   private T value; // both are null until one is known
-  private Rejection failure;
+  private SpanRejection failure;
 
   /** Calls one of the consumers, at once or on completion. */
-  void then(Consumer<T> onValue, Consumer<Rejection> onFailure) {
+  void then(Consumer<T> onValue, Consumer<SpanRejection> onFailure) {
     if (value != null) {
       onValue.accept(value);
     } else if (failure != null) {
@@ -31,11 +31,11 @@ final class Deferred<T> {
   }
 
   /** Does nothing if it is done. */
-  void fail(Rejection rejection) {
+  void fail(SpanRejection rejection) {
     finish(null, rejection);
   }
 
-  private void finish(T result, Rejection rejection) {
+  private void finish(T result, SpanRejection rejection) {
     if (!isDone()) {
       value = result;
       failure = rejection;

@@ -9,7 +9,7 @@ import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.ingest.RejectedMessageException;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
 import io.meshspan.backend.receive.jaeger.JaegerJsonDecoder;
-import io.meshspan.backend.receive.json.Rejection.Format;
+import io.meshspan.backend.receive.json.SpanRejection.Format;
 import io.meshspan.store.Resource;
 import io.meshspan.store.Scope;
 import io.meshspan.store.Span;
@@ -22,13 +22,13 @@ import java.util.function.Consumer;
 /** Decodes spans and joins them with their scope and resource, which come before or after them. */
 final class SpanAssembler {
   private static final Resource NO_RESOURCE = new Resource(List.of());
-  private static final Rejection UNFINISHED =
-      new Rejection(
+  private static final SpanRejection UNFINISHED =
+      new SpanRejection(
           RejectReason.MALFORMED,
           "reading stopped before the span's resource, scope or process",
           "correct the error that stopped it");
-  private static final Rejection PAGE_FORMAT =
-      new Rejection(
+  private static final SpanRejection PAGE_FORMAT =
+      new SpanRejection(
           RejectReason.MALFORMED,
           "this is the page's format, from /api/meshspan",
           "save /api/v3/traces/ID instead");
@@ -94,7 +94,7 @@ final class SpanAssembler {
 
     void readSpan() throws IOException {
       Place place = beginSpan();
-      Consumer<Rejection> reject = rejection -> reject(rejection, place);
+      Consumer<SpanRejection> reject = rejection -> reject(rejection, place);
       Format format = Format.OTLP;
       try {
         JsonNode json = in.boundedTree();
@@ -116,9 +116,9 @@ final class SpanAssembler {
               .then(of -> accept(span, span.scope(), of, place), reject);
         }
       } catch (RejectedSpanException e) {
-        reject.accept(Rejection.of(e, format));
+        reject.accept(SpanRejection.of(e, format));
       } catch (RejectedMessageException e) {
-        reject.accept(Rejection.malformed(e.getMessage()));
+        reject.accept(SpanRejection.malformed(e.getMessage()));
       }
     }
 
@@ -149,9 +149,9 @@ final class SpanAssembler {
     try {
       to.complete(decoder.decode(in.boundedTree()));
     } catch (RejectedSpanException e) {
-      to.fail(Rejection.of(e, Format.OTLP));
+      to.fail(SpanRejection.of(e, Format.OTLP));
     } catch (RejectedMessageException e) {
-      to.fail(Rejection.malformed(e.getMessage()));
+      to.fail(SpanRejection.malformed(e.getMessage()));
     }
   }
 
@@ -171,7 +171,7 @@ final class SpanAssembler {
     return current;
   }
 
-  private void reject(Rejection rejection, Place place) {
+  private void reject(SpanRejection rejection, Place place) {
     bufferedSpans--;
     sink.reject(rejection, place);
   }

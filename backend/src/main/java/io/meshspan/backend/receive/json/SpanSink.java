@@ -7,7 +7,7 @@ import io.meshspan.store.Span;
 public interface SpanSink {
   void accept(Span span, Place place);
 
-  void reject(Rejection rejection, Place place);
+  void reject(SpanRejection rejection, Place place);
 
   /** A value of a span, scope or resource was replaced or left out. */
   void warn(String warning, Place place);

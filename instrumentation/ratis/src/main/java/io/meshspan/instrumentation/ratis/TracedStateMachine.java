@@ -125,7 +125,7 @@ final class TracedStateMachine implements StateMachine {
   @Override
   public DataApi data() {
     DataApi data = application.data();
-    return data == DataApi.DEFAULT ? data : new TracedData(data);
+    return data == DataApi.DEFAULT ? data : new TracedDataApi(data);
   }
 
   @Override

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Measures how many bytes each part of a segment takes. */
-public final class SegmentAnatomy {
+public final class SegmentSizes {
   /** By section id. */
   private static final List<String> OF_BLOCKS =
       List.of(
@@ -38,7 +38,7 @@ public final class SegmentAnatomy {
   private static final List<String> BEHIND_BLOCKS =
       List.of("tables", "index", "trace ids", "order of trace ids", "sums by minute", "filters");
 
-  private SegmentAnatomy() {}
+  private SegmentSizes() {}
 
   /**
    * The bytes of each part by a readable name; attributes by place and key. Damaged blocks are left

@@ -4,7 +4,7 @@ import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
 
 /** Why a span in JSON is rejected, and what to do about it. */
-public record Rejection(RejectReason reason, String cause, String remedy) {
+public record SpanRejection(RejectReason reason, String cause, String remedy) {
   /** The format of a span, whose field names the remedy uses. */
   enum Format {
     OTLP("traceId", "spanId", "startTimeUnixNano", "nanoseconds"),
@@ -23,11 +23,11 @@ public record Rejection(RejectReason reason, String cause, String remedy) {
     }
   }
 
-  static Rejection malformed(String cause) {
-    return new Rejection(RejectReason.MALFORMED, cause, "correct it");
+  static SpanRejection malformed(String cause) {
+    return new SpanRejection(RejectReason.MALFORMED, cause, "correct it");
   }
 
-  static Rejection of(RejectedSpanException e, Format format) {
+  static SpanRejection of(RejectedSpanException e, Format format) {
     String remedy =
         switch (e.reason()) {
           case TRACE_ID -> "set " + format.traceId + " to 32 hex digits";
@@ -40,7 +40,7 @@ public record Rejection(RejectReason reason, String cause, String remedy) {
           case TOO_LARGE -> "use fewer or shorter attributes and events";
           default -> "correct it";
         };
-    return new Rejection(e.reason(), e.getMessage(), remedy);
+    return new SpanRejection(e.reason(), e.getMessage(), remedy);
   }
 
   public String text() {

@@ -11,10 +11,10 @@ import java.util.function.Supplier;
  * check little. Only when one fails is the whole segment decoded, which tells damage from a failure
  * of the query's own callbacks. Thread-safe.
  */
-final class DamageGuard {
+final class CorruptionDetector {
   private final Segment segment;
 
-  DamageGuard(Segment segment) {
+  CorruptionDetector(Segment segment) {
     this.segment = segment;
   }
 

@@ -16,11 +16,11 @@ import java.util.function.Function;
  * A stage that runs its callbacks in a context. Implemented as a proxy, since the interface has
  * forty methods that only differ in the types of their parameters.
  */
-final class CarryingStage implements InvocationHandler {
+final class ContextPropagatingStage implements InvocationHandler {
   private final CompletionStage<?> stage;
   private final Context context;
 
-  private CarryingStage(CompletionStage<?> stage, Context context) {
+  private ContextPropagatingStage(CompletionStage<?> stage, Context context) {
     this.stage = stage;
     this.context = context;
   }
@@ -30,9 +30,9 @@ final class CarryingStage implements InvocationHandler {
     Objects.requireNonNull(stage, "stage");
     return (CompletionStage<T>)
         Proxy.newProxyInstance(
-            CarryingStage.class.getClassLoader(),
+            ContextPropagatingStage.class.getClassLoader(),
             new Class<?>[] {CompletionStage.class},
-            new CarryingStage(stage, context));
+            new ContextPropagatingStage(stage, context));
   }
 
   @Override

@@ -13,10 +13,10 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 /**
  * The data interface of the application's state machine, which receives entries without envelopes.
  */
-final class TracedData implements StateMachine.DataApi {
+final class TracedDataApi implements StateMachine.DataApi {
   private final StateMachine.DataApi application;
 
-  TracedData(StateMachine.DataApi application) {
+  TracedDataApi(StateMachine.DataApi application) {
     this.application = application;
   }
 
