@@ -17,6 +17,7 @@ import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
 /**
@@ -96,7 +97,8 @@ public final class ConfigFile implements IDefaultValueProvider {
       throw error(place(number) + "unknown name \"" + name + "\"; " + advice);
     }
     String value = value(options.get(name), parts[1].strip());
-    if (value.isEmpty()) {
+    // The option parser would set the option to null.
+    if (value.isEmpty() || value.equals(Option.NULL_VALUE)) {
       throw error(place(number) + name + " has no value");
     }
     Setting previous = settings.put(options.get(name), new Setting(value, number));

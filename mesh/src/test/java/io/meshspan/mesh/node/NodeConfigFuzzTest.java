@@ -97,6 +97,13 @@ final class NodeConfigFuzzTest extends FuzzTarget {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"identity", "otlp", "nodes"})
+  void theOptionParsersWordForNullIsNoValue(String name) {
+    assertThatThrownBy(() -> new ConfigFile(file, name + " = _NULL_", command.getCommandSpec()))
+        .hasMessage(file + ":1: " + name + " has no value");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"a${", "${b}", "c$$"})
   void aDollarSignIsNoVariable(String name) throws IOException {
     Files.writeString(file, String.join("\n", REQUIRED).replace("data=d", "data=" + name));
