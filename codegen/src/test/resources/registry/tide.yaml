@@ -144,3 +144,15 @@ groups:
     stability: development
     brief: Distance between a high water and the low water after it.
     recorded: true
+
+  - id: finding.rough-sea
+    type: finding
+    stability: development
+    brief: A station cannot measure.
+    check: Wait for calmer weather.
+    sentence: "{subject} has no level of {tide.station.id}."
+    evidence:
+      - {span: tide.measure, attribute: tide.measurement.outcome, is: too_rough}
+      - {span: tide.measure, attribute: tide.level, above: 5.5, about: mesh.node.id}
+      - {span: tide.measure, event: tide.alarm, about: mesh}
+    explains: [rough-sea]

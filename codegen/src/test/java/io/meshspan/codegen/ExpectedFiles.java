@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -32,7 +33,12 @@ public final class ExpectedFiles {
   public void match(List<GeneratedFile> generated) throws IOException {
     if (Boolean.getBoolean(updateProperty)) {
       Files.createDirectories(folder);
-      OutputFolder.replace(folder, generated);
+      // Some of the other files are generated elsewhere, and would be deleted as stale.
+      List<GeneratedFile> all = new ArrayList<>(generated);
+      for (String name : byHand) {
+        all.add(new GeneratedFile(name, Files.readString(folder.resolve(name))));
+      }
+      OutputFolder.replace(folder, all);
     }
     TreeMap<String, String> expected = new TreeMap<>();
     try (Stream<Path> files = Files.walk(folder)) {

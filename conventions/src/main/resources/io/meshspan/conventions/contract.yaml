@@ -73,6 +73,11 @@ groups:
         min: 0
         examples: [3120]
         stability: development
+      - id: contract.error
+        type: string
+        brief: Name of the custom error that the call reverted with, without arguments.
+        examples: [TooSlow]
+        stability: development
 
   - id: span.contract.call
     type: span
@@ -97,6 +102,8 @@ groups:
       - ref: contract.call.outcome
         requirement_level: recommended
       - ref: contract.value
+        requirement_level: recommended
+      - ref: contract.error
         requirement_level: recommended
 
   - id: span.contract.deploy
@@ -134,3 +141,23 @@ groups:
     from:
       spans: [contract.call, contract.deploy]
       attribute: contract.gas.used
+
+  - id: finding.revert
+    type: finding
+    stability: development
+    brief: >-
+      Calls of a function revert far more often than before. The subject is the sender, or the
+      function if most senders are affected.
+    check: Read the contract's error, and look for a recent change of its parameters.
+    evidence:
+      - {span: contract.call, attribute: contract.call.outcome, is: reverted}
+    explains: [revert]
+
+  - id: finding.out-of-gas
+    type: finding
+    stability: development
+    brief: A sender gives a function much less gas than it usually uses.
+    check: Check the sender's gas estimate.
+    evidence:
+      - {span: contract.call, attribute: contract.call.outcome, is: out_of_gas}
+    explains: [missed-quorum]

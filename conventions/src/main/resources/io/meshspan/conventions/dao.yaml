@@ -226,3 +226,14 @@ groups:
     attributes:
       - ref: dao.proposal.state
         requirement_level: required
+
+  - id: finding.missed-quorum
+    type: finding
+    stability: development
+    brief: A vote ended without its quorum.
+    check: Find out which members did not vote.
+    sentence: >-
+      A vote missed its quorum: {dao.votes.received} of {dao.votes.needed} votes.
+    evidence:
+      - {span: dao.quorum_check, attribute: dao.quorum.reached, is: "false", about: mesh}
+    lag: 60

@@ -289,3 +289,13 @@ groups:
     from:
       spans: [ebpf.buffer_read]
       attribute: ebpf.events.lost
+
+  - id: finding.full-buffer
+    type: finding
+    stability: development
+    brief: A node's eBPF buffer overflows, so events are lost.
+    check: Enlarge the buffer, or read it more often.
+    sentence: >-
+      {subject} lost {ebpf.events.lost} eBPF events: its buffer is full.
+    evidence:
+      - {span: ebpf.buffer_read, attribute: ebpf.events.lost, above: 0}

@@ -140,6 +140,11 @@ groups:
         brief: Hash of the transferred bytes, to compare both ends.
         examples: ["sha256:1b4f0e9851971998e732078544c96b36"]
         stability: development
+      - id: fl.missing.ids
+        type: "string[]"
+        brief: IDs of the invited clients whose update did not arrive in time.
+        examples: [[node-2]]
+        stability: development
 
   - id: span.fl.local_training
     type: span
@@ -185,6 +190,9 @@ groups:
         requirement_level: recommended
       - ref: fl.clients.failed
         requirement_level: recommended
+      - ref: fl.missing.ids
+        requirement_level: recommended
+    events: [fl.outlier]
 
   - id: span.fl.model_upload
     type: span
@@ -226,6 +234,15 @@ groups:
       - ref: fl.model.hash
         requirement_level: recommended
 
+  - id: event.fl.outlier
+    type: event
+    name: fl.outlier
+    stability: development
+    brief: An update that was not merged, since it differs too much from the others.
+    attributes:
+      - ref: fl.client.id
+        requirement_level: recommended
+
   - id: metric.fl.loss
     type: metric
     metric_name: fl.loss
@@ -236,3 +253,23 @@ groups:
     from:
       spans: [fl.aggregation]
       attribute: fl.loss
+
+  - id: finding.straggler
+    type: finding
+    stability: development
+    brief: A client trains much more slowly than the others and than before.
+    check: Check its load and the size of its data.
+    sentence: >-
+      {subject} trains slowly: {value} a round, the others {others}.
+    evidence:
+      - {span: fl.local_training, slow: duration}
+
+  - id: finding.poison
+    type: finding
+    stability: development
+    brief: A client's model update is an outlier.
+    check: Check its training data, and whether it is compromised.
+    sentence: >-
+      {subject}'s model update in round {fl.round} is an outlier.
+    evidence:
+      - {span: fl.aggregation, event: fl.outlier, about: fl.client.id}

@@ -260,3 +260,13 @@ groups:
     from:
       spans: [mape_k.analyze]
       attribute: mape_k.anomalies.count
+
+  - id: finding.stall
+    type: finding
+    stability: development
+    brief: A node's autonomic loop fails.
+    check: Open the trace to see which phase fails or times out.
+    sentence: >-
+      {subject}'s autonomic loop failed in cycle {mape_k.cycle.number}.
+    evidence:
+      - {span: mape_k.cycle, attribute: mape_k.cycle.outcome, is: failed}

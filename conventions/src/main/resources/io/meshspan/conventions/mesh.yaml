@@ -72,6 +72,80 @@ groups:
         brief: Type of the message, as the protocol names it.
         examples: [chat, sensor_reading, route_update]
         stability: development
+      - id: mesh.next_hop.id
+        type: string
+        brief: ID of the neighbour that a PRODUCER span sends the message to.
+        examples: [node-3]
+        stability: development
+      - id: mesh.previous_hop.id
+        type: string
+        brief: ID of the neighbour that a CONSUMER span received the message from.
+        examples: [node-1]
+        stability: development
+      - id: mesh.peer.id
+        type: string
+        brief: ID of the node at the other end of the link.
+        examples: [node-2]
+        stability: development
+      - id: mesh.link.state
+        type:
+          members:
+            - id: up
+              value: up
+              brief: The link works as usual.
+              stability: development
+            - id: down
+              value: down
+              brief: There is no connection.
+              stability: development
+            - id: lossy
+              value: lossy
+              brief: There is a connection, but many probes get no answer.
+              stability: development
+            - id: slow
+              value: slow
+              brief: Probes take much longer than usual.
+              stability: development
+        brief: State of the link, as this end sees it.
+        examples: [down]
+        stability: development
+      - id: mesh.link.reason
+        type:
+          members:
+            - id: closed
+              value: closed
+              brief: The connection was closed.
+              stability: development
+            - id: refused
+              value: refused
+              brief: The peer's host refuses connections.
+              stability: development
+            - id: timed_out
+              value: timed_out
+              brief: A connection or handshake got no answer.
+              stability: development
+            - id: identity
+              value: identity
+              brief: One side rejected the certificate of the other.
+              stability: development
+        brief: Why the link is down.
+        examples: [refused]
+        stability: development
+      - id: mesh.link.round_trip_time
+        type: double
+        brief: Latest round-trip time of the link.
+        unit: s
+        min: 0
+        examples: [0.012]
+        stability: development
+      - id: mesh.link.loss
+        type: double
+        brief: Share of the latest probes that got no answer.
+        unit: "1"
+        min: 0
+        max: 1
+        examples: [0.5]
+        stability: development
 
   - id: span.mesh.node_discovery
     type: span
@@ -138,6 +212,53 @@ groups:
         requirement_level: recommended
       - ref: mesh.message.type
         requirement_level: recommended
+      - ref: mesh.next_hop.id
+        requirement_level: recommended
+      - ref: mesh.previous_hop.id
+        requirement_level: recommended
+
+  - id: span.mesh.link_change
+    type: span
+    java: linkChange
+    span_kind: internal
+    stability: development
+    brief: Change of the state of a link to a neighbour. Each end reports its own view.
+    note: A node may repeat a state, so that a restarted backend learns it.
+    source: Katz & Ward, Bidirectional Forwarding Detection, RFC 5880 §6.2
+    attributes:
+      - ref: mesh.peer.id
+        requirement_level: required
+      - ref: mesh.link.state
+        requirement_level: required
+      - ref: mesh.link.reason
+        requirement_level: recommended
+      - ref: mesh.link.round_trip_time
+        requirement_level: recommended
+      - ref: mesh.link.loss
+        requirement_level: recommended
+
+  - id: span.mesh.node_start
+    type: span
+    java: nodeStart
+    span_kind: internal
+    stability: development
+    brief: Start of a node's process, until it can take part in the mesh.
+    source: Chandra & Toueg, Unreliable Failure Detectors for Reliable Distributed Systems, 1996
+    attributes:
+      - ref: mesh.node.id
+        requirement_level: required
+
+  - id: span.mesh.node_stop
+    type: span
+    java: nodeStop
+    span_kind: internal
+    stability: development
+    brief: Announcement of an orderly stop. The silence that follows is not a fault.
+    note: Record it before the node closes its links, and close the SDK last.
+    source: Chandra & Toueg, Unreliable Failure Detectors for Reliable Distributed Systems, 1996
+    attributes:
+      - ref: mesh.node.id
+        requirement_level: required
 
   - id: metric.mesh.nodes
     type: metric
@@ -148,3 +269,66 @@ groups:
     brief: Number of reachable members of the mesh that this node knows, including itself.
     recorded: true
     value_type: int
+
+  - id: finding.silent
+    type: finding
+    stability: development
+    brief: A node sends no spans, while its peers go on.
+    check: Check its process, its host, and its connection to the backend.
+    explains: [split-vote, missed-quorum, straggler, slow-follower, stall, full-buffer, routing-loop]
+
+  - id: finding.kill
+    type: finding
+    stability: development
+    brief: A node's process ended without announcing a stop.
+    check: Read the end of its log, and look for the kernel's out-of-memory killer.
+    explains: [split-vote, missed-quorum, straggler, slow-follower, stall, full-buffer, routing-loop]
+
+  - id: finding.pause
+    type: finding
+    stability: development
+    brief: >-
+      A node's process was frozen: its connections stayed open, but it did not answer.
+    check: >-
+      Look for long garbage collections, swapping, CPU throttling or a suspended virtual machine.
+    explains: [split-vote, missed-quorum, straggler, slow-follower, stall, full-buffer, routing-loop]
+
+  - id: finding.partition
+    type: finding
+    stability: development
+    brief: Two groups of nodes go on, but do not hear each other in any protocol.
+    check: Check firewalls and routes between the groups.
+    explains: [split-vote, missed-quorum, straggler, routing-loop, cut, drop]
+
+  - id: finding.cut
+    type: finding
+    stability: development
+    brief: A link is down, while both of its nodes run.
+    check: Check the network between the two nodes.
+    explains: [routing-loop, drop]
+
+  - id: finding.drop
+    type: finding
+    stability: development
+    brief: A link loses messages.
+    check: Check for congestion, and the error counters of both network interfaces.
+    explains: [routing-loop, cut, delay]
+
+  - id: finding.delay
+    type: finding
+    stability: development
+    brief: A link is much slower than usual, in both directions.
+    check: Check for congestion or a changed route between the two nodes.
+    explains: [routing-loop]
+
+  - id: finding.routing-loop
+    type: finding
+    stability: development
+    brief: A node sends messages back to the neighbour they came from.
+    check: Compare its routing table with its neighbours'.
+
+  - id: finding.clock-skew
+    type: finding
+    stability: development
+    brief: Spans start before their parents on other nodes, so a node's clock is wrong.
+    check: Check its time synchronisation.

@@ -139,6 +139,14 @@ groups:
         brief: Whether the server voted for the candidate.
         examples: [true]
         stability: development
+      - id: raft.log.flush_time
+        type: double
+        brief: Duration of a recent flush of this server's log to disk.
+        note: A sample, so not every commit has it.
+        unit: s
+        min: 0
+        examples: [0.004]
+        stability: development
 
   - id: span.raft.log_replicate
     type: span
@@ -210,6 +218,8 @@ groups:
         requirement_level: recommended
       - ref: raft.entries.replayed
         requirement_level: recommended
+      - ref: raft.log.flush_time
+        requirement_level: recommended
 
   - id: event.raft.vote
     type: event
@@ -255,3 +265,28 @@ groups:
     stability: development
     brief: Completed elections, by outcome.
     counts: raft.leader_election
+
+  - id: finding.slow-follower
+    type: finding
+    stability: development
+    brief: >-
+      A server, follower or leader, stores Raft's log much more slowly than the others and than
+      before.
+    check: Check the latency of its disk, and what else writes to it.
+    sentence: >-
+      {subject} stores Raft's log slowly: {value} an entry, the others {others}.
+    evidence:
+      - {span: raft.log_replicate, span_kind: server, slow: duration}
+      - {span: raft.commit, slow: raft.log.flush_time}
+    explains: [straggler]
+
+  - id: finding.split-vote
+    type: finding
+    stability: development
+    brief: Elections fail one after another, so the group has no leader.
+    check: >-
+      Check that a majority of servers runs and is connected, and that election timeouts exceed the
+      round-trip time.
+    evidence:
+      - {span: raft.leader_election}
+    explains: [missed-quorum, straggler, stall]

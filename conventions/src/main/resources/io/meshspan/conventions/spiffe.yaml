@@ -77,24 +77,30 @@ groups:
               stability: development
             - id: untrusted
               value: untrusted
-              brief: The peer's certificate does not lead to a root of its trust domain.
+              brief: A certificate does not lead to a root of its trust domain.
               stability: development
             - id: expired
               value: expired
-              brief: The peer's certificate is past its notAfter time.
+              brief: A certificate is past its notAfter time.
               stability: development
             - id: not_yet_valid
               value: not_yet_valid
-              brief: The peer's certificate is before its notBefore time; check the clocks.
+              brief: A certificate is before its notBefore time; check the clocks.
               stability: development
             - id: unauthorized
               value: unauthorized
               brief: >-
-                The peer's certificate is valid, but its SPIFFE ID is not authorized to connect.
+                A certificate is valid, but its SPIFFE ID is not authorized to connect.
               stability: development
         brief: Outcome of the handshake for the side that reports the span.
+        note: The rejected certificate may be this side's own; spiffe.refused.id names it.
         examples: [accepted, expired]
         outcome: true
+        stability: development
+      - id: spiffe.refused.id
+        type: string
+        brief: SPIFFE ID in the certificate that was rejected, by either side.
+        examples: ["spiffe://mesh.example/node/node-3"]
         stability: development
 
   - id: span.spiffe.svid_fetch
@@ -158,6 +164,8 @@ groups:
         requirement_level: recommended
       - ref: spiffe.handshake.outcome
         requirement_level: recommended
+      - ref: spiffe.refused.id
+        requirement_level: recommended
 
   - id: metric.spiffe.svid.expiry
     type: metric
@@ -167,3 +175,59 @@ groups:
     stability: development
     brief: Seconds until the current SVID expires; negative afterwards.
     recorded: true
+
+  - id: finding.svid-expiry
+    type: finding
+    stability: development
+    brief: A node presents an expired certificate.
+    check: Check the identity service, and the node's renewals.
+    sentence: >-
+      {subject}'s certificate has expired.
+    evidence:
+      - span: spiffe.mtls_handshake
+        attribute: spiffe.handshake.outcome
+        is: expired
+        about: spiffe.refused.id
+    explains: [partition, cut, drop, delay, routing-loop, missed-quorum, straggler]
+
+  - id: finding.svid-not-yet-valid
+    type: finding
+    stability: development
+    brief: A node presents a certificate that is not valid yet.
+    check: Compare the clocks of the identity service and the nodes.
+    sentence: >-
+      {subject}'s certificate is not valid yet.
+    evidence:
+      - span: spiffe.mtls_handshake
+        attribute: spiffe.handshake.outcome
+        is: not_yet_valid
+        about: spiffe.refused.id
+    explains: [partition, cut, drop, delay, routing-loop, missed-quorum, straggler]
+
+  - id: finding.untrusted-peer
+    type: finding
+    stability: development
+    brief: A node presents a certificate of an unknown authority.
+    check: Compare the trust bundles of the nodes.
+    sentence: >-
+      {subject}'s certificate is from an unknown authority.
+    evidence:
+      - span: spiffe.mtls_handshake
+        attribute: spiffe.handshake.outcome
+        is: untrusted
+        about: spiffe.refused.id
+    explains: [partition, cut, drop, delay, routing-loop, missed-quorum, straggler]
+
+  - id: finding.revoked-peer
+    type: finding
+    stability: development
+    brief: A node's identity is valid, but its peers do not authorize it.
+    check: Check the lists of allowed SPIFFE IDs.
+    sentence: >-
+      {subject}'s identity is not authorized.
+    evidence:
+      - span: spiffe.mtls_handshake
+        attribute: spiffe.handshake.outcome
+        is: unauthorized
+        about: spiffe.refused.id
+    explains: [partition, cut, drop, delay, routing-loop, missed-quorum, straggler]

@@ -46,7 +46,10 @@ final class EverySpan {
 
   private List<SpanDescription> expected() throws IOException, InterruptedException {
     Set<String> impossible = impossible();
-    return SpanCatalog.spans().stream().filter(span -> !impossible.contains(span.name())).toList();
+    return SpanCatalog.spans().stream()
+        .filter(span -> !impossible.contains(span.name()))
+        .filter(span -> !span.name().equals("mesh.node_stop")) // the demo is still running
+        .toList();
   }
 
   /** Operations that this machine does not support, without an EVM or eBPF. */

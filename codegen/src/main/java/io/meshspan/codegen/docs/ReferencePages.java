@@ -3,13 +3,16 @@ package io.meshspan.codegen.docs;
 import io.meshspan.codegen.GeneratedFile;
 import io.meshspan.codegen.registry.AttributeDefinition;
 import io.meshspan.codegen.registry.FamilyDefinition;
+import io.meshspan.codegen.registry.FindingDefinition;
 import io.meshspan.codegen.registry.Registry;
 import io.meshspan.codegen.registry.RenamedAttribute;
 import io.meshspan.codegen.registry.SpanDefinition;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Generates {@code docs/reference}: an index, a page per family, and one for shared attributes. */
+/**
+ * Generates {@code docs/reference}: an index, a page per family, shared attributes and findings.
+ */
 public final class ReferencePages {
   private ReferencePages() {}
 
@@ -23,6 +26,9 @@ public final class ReferencePages {
     if (!registry.shared().isEmpty()) {
       pages.add(shared(registry.shared()));
     }
+    if (!registry.findings().isEmpty()) {
+      pages.add(findings(registry.findings()));
+    }
     return pages;
   }
 
@@ -35,7 +41,8 @@ public final class ReferencePages {
             + " setters. Any span may have `mesh.node.id`.");
     page.paragraph(
         "Other reference pages: [metrics](metrics.md), [clients](clients.md), [Tempo's"
-            + " API](tempo-api.md), [faults](faults.md), [exported files](files.md).");
+            + " API](tempo-api.md), [faults](faults.md), [findings](findings.md), [exported"
+            + " files](files.md).");
     page.row("Family", "Span", "Java", "Description").row("---", "---", "---", "---");
     for (FamilyDefinition family : registry.families()) {
       String link = "[" + family.displayName() + "](" + family.id() + ".md)";
@@ -72,6 +79,21 @@ public final class ReferencePages {
   /** The anchor that GitHub derives from the span's heading. */
   static String anchor(SpanDefinition span) {
     return span.name().replace(".", "");
+  }
+
+  private static GeneratedFile findings(List<FindingDefinition> findings) {
+    Markdown page = new Markdown().origin(findings.get(0).at(), true);
+    page.heading(1, "Reference: findings");
+    page.paragraph("What the [diagnosis](../diagnosis.md) reports.");
+    page.row("Kind", "Meaning", "What to check", "May cause").row("---", "---", "---", "---");
+    for (FindingDefinition finding : findings) {
+      page.row(
+          "`" + finding.kind() + "`",
+          Markdown.cell(finding.brief()),
+          Markdown.cell(finding.check()),
+          String.join(", ", finding.explains().stream().map(kind -> "`" + kind + "`").toList()));
+    }
+    return page.finish("findings.md");
   }
 
   private static GeneratedFile shared(List<AttributeDefinition> attributes) {

@@ -6,10 +6,12 @@ import io.meshspan.codegen.registry.AttributeType.Enumeration;
 import io.meshspan.codegen.registry.AttributeUse;
 import io.meshspan.codegen.registry.EventDefinition;
 import io.meshspan.codegen.registry.FamilyDefinition;
+import io.meshspan.codegen.registry.FindingDefinition;
 import io.meshspan.codegen.registry.JavaWords;
 import io.meshspan.codegen.registry.Registry;
 import io.meshspan.codegen.registry.RenamedAttribute;
 import io.meshspan.codegen.registry.SpanDefinition;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -157,6 +159,7 @@ final class CatalogSource {
     file.line("    return Optional.ofNullable(name).map(Loaded.BY_NAME::get);").line("  }").blank();
     sensitive(file, registry);
     renamed(file, registry);
+    evidence(file, registry);
     file.line("  private static final class Loaded {");
     file.line("    static final List<SpanDescription> SPANS =");
     file.line("        Stream.of(");
@@ -187,6 +190,36 @@ final class CatalogSource {
     file.javadoc("  ", new Javadoc().text("Names of attributes that can identify a person."));
     file.line("  public static Set<String> sensitiveAttributes() {");
     file.call("    ", "return Set.of", all, ";").line("  }").blank();
+  }
+
+  /** Slow spans are left out: tail sampling has its own rule for them. */
+  private static void evidence(JavaFile file, Registry registry) {
+    List<String> rules =
+        registry.findings().stream()
+            .flatMap(finding -> finding.evidence().stream())
+            .filter(each -> each.slow().isEmpty())
+            .map(each -> JavaFile.quote(each.span() + condition(each)))
+            .distinct()
+            .toList();
+    file.javadoc(
+        "  ",
+        new Javadoc().text("Spans that are evidence of findings, as rules of tail sampling."));
+    file.line("  public static List<String> evidenceOfFindings() {");
+    file.call("    ", "return List.of", rules, ";").line("  }").blank();
+  }
+
+  private static String condition(FindingDefinition.Evidence evidence) {
+    if (evidence.attribute().isEmpty()) {
+      return "";
+    }
+    String value =
+        evidence.above().isPresent()
+            ? ">"
+                + BigDecimal.valueOf(evidence.above().getAsDouble())
+                    .stripTrailingZeros()
+                    .toPlainString()
+            : "=" + evidence.is();
+    return "[" + evidence.attribute() + value + "]";
   }
 
   private static void renamed(JavaFile file, Registry registry) {

@@ -8,6 +8,7 @@ import io.meshspan.codegen.registry.AttributeType.Enumeration;
 import io.meshspan.codegen.registry.Descriptions;
 import io.meshspan.codegen.registry.EventDefinition;
 import io.meshspan.codegen.registry.FamilyDefinition;
+import io.meshspan.codegen.registry.FindingDefinition;
 import io.meshspan.codegen.registry.MetricDefinition;
 import io.meshspan.codegen.registry.Registry;
 import io.meshspan.codegen.registry.RenamedAttribute;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * Generates {@code registry.json}: {@code families} as a list; {@code spans}, {@code attributes},
- * {@code events} and {@code metrics} by name. Empty texts are omitted.
+ * {@code events}, {@code metrics} and {@code findings} by name. Empty texts are omitted.
  */
 public final class RegistryJson {
   private static final String PATH = "io/meshspan/registry.json";
@@ -44,6 +45,8 @@ public final class RegistryJson {
             registry.families().stream().flatMap(family -> family.attributes().stream()))
         .forEach(attribute -> attributes.put(attribute.name(), attribute(attribute)));
     registry.renamed().forEach(old -> attributes.put(old.name(), renamed(old)));
+    Map<String, Object> findings = object();
+    registry.findings().forEach(finding -> findings.put(finding.kind(), finding(finding)));
     Map<String, Object> root =
         object(
             "families", registry.families().stream().map(RegistryJson::family).toList(),
@@ -51,6 +54,7 @@ public final class RegistryJson {
             "attributes", attributes,
             "events", events,
             "metrics", metrics,
+            "findings", findings,
             "openTelemetry", openTelemetry(SemanticConventions.load()));
     return List.of(new GeneratedFile(PATH, Json.write(root)));
   }
@@ -160,6 +164,27 @@ public final class RegistryJson {
     } else if (metric.feed() instanceof MetricDefinition.Recorded recorded) {
       json.put("labels", recorded.labels().stream().map(use -> use.attribute().name()).toList());
     }
+    return json;
+  }
+
+  private static Map<String, Object> finding(FindingDefinition finding) {
+    Map<String, Object> json = object("brief", finding.brief(), "check", finding.check());
+    put(json, "sentence", finding.sentence());
+    json.put("evidence", finding.evidence().stream().map(RegistryJson::evidence).toList());
+    json.put("explains", finding.explains());
+    json.put("lag", finding.lagSeconds());
+    return json;
+  }
+
+  private static Map<String, Object> evidence(FindingDefinition.Evidence evidence) {
+    Map<String, Object> json = object("span", evidence.span());
+    put(json, "spanKind", evidence.spanKind());
+    put(json, "attribute", evidence.attribute());
+    put(json, "is", evidence.is());
+    evidence.above().ifPresent(number -> json.put("above", number));
+    put(json, "event", evidence.event());
+    put(json, "slow", evidence.slow());
+    put(json, "about", evidence.about());
     return json;
   }
 

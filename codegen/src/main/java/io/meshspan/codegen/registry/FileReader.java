@@ -133,11 +133,14 @@ final class FileReader {
           YamlMap.of(problems, file, node, "a metric", MetricReader.KEYS)
               .flatMap(map -> new MetricReader(problems, file, this::uses).read(map))
               .ifPresent(into.metrics::add);
+      case "finding" ->
+          YamlMap.of(problems, file, node, "a finding", FindingReader.KEYS)
+              .ifPresent(into.findings::add);
       default ->
           problems.add(
               Problems.locate(file, node),
               "unsupported group type \"" + type + "\"",
-              "use span, event or metric; define attributes in the first group");
+              "use span, event, metric or finding; define attributes in the first group");
     }
   }
 

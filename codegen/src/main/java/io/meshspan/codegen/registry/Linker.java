@@ -47,7 +47,9 @@ final class Linker {
                     attribute.at(),
                     "unused attribute " + attribute.name(),
                     "reference it in a group, or remove it"));
-    return new Registry(families, shared, renamed(families));
+    List<YamlMap> findings = drafts.stream().flatMap(draft -> draft.findings.stream()).toList();
+    return new Registry(
+        families, shared, renamed(families), new FindingReader(problems, families).read(findings));
   }
 
   private List<RenamedAttribute> renamed(List<FamilyDefinition> families) {

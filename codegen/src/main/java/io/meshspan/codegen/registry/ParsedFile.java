@@ -15,6 +15,7 @@ final class ParsedFile {
   final List<SpanDraft> spans = new ArrayList<>();
   final List<EventDraft> events = new ArrayList<>();
   final List<MetricDraft> metrics = new ArrayList<>();
+  final List<YamlMap> findings = new ArrayList<>();
 
   ParsedFile(String id, String displayName, Descriptions text, Location at) {
     this.id = id;

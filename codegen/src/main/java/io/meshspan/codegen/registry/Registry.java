@@ -25,11 +25,13 @@ import java.util.stream.Stream;
  * @param families sorted by ID
  * @param shared attributes that several families use
  * @param renamed former names of attributes
+ * @param findings the kinds of findings of all families
  */
 public record Registry(
     List<FamilyDefinition> families,
     List<AttributeDefinition> shared,
-    List<RenamedAttribute> renamed) {
+    List<RenamedAttribute> renamed,
+    List<FindingDefinition> findings) {
   private static final String FOLDER = "io/meshspan/conventions/";
   private static final String REPOSITORY_FOLDER = "conventions/src/main/resources/" + FOLDER;
 
@@ -37,6 +39,7 @@ public record Registry(
     families = List.copyOf(families);
     shared = List.copyOf(shared);
     renamed = List.copyOf(renamed);
+    findings = List.copyOf(findings);
   }
 
   /**

@@ -14,7 +14,7 @@ class RegistryOfMeshspanTest {
   private final Registry registry = Registry.load();
 
   @Test
-  void hasTheElevenFamiliesWithThirtyEightSpans() {
+  void hasTheElevenFamiliesWithTheirSpans() {
     Map<String, Integer> spans =
         registry.families().stream()
             .collect(Collectors.toMap(FamilyDefinition::id, f -> f.spans().size()));
@@ -22,7 +22,7 @@ class RegistryOfMeshspanTest {
         .containsAllEntriesOf(
             Map.ofEntries(
                 Map.entry("mape_k", 6),
-                Map.entry("mesh", 3),
+                Map.entry("mesh", 6),
                 Map.entry("spiffe", 3),
                 Map.entry("ml", 3),
                 Map.entry("ledger", 4),

@@ -18,6 +18,15 @@ class RegistryProblemsTest {
   static Stream<Arguments> edits() {
     return Stream.of(
         arguments("unknown key", "sensitive: true", "secret: true", "unknown key \"secret\""),
+        arguments("kind of finding", "finding.rough-sea", "finding.Rough", "not kebab-case"),
+        arguments("evidence's value", "is: too_rough", "is: rough", "unknown value"),
+        arguments("evidence without value", ", is: too_rough", "", "either is or above"),
+        arguments("text above a number", "is: too_rough", "above: 1", "is not a number"),
+        arguments("evidence's span", "{span: tide.measure,", "{span: tide.guess,", "unknown span"),
+        arguments("evidence's event", "event: tide.alarm,", "event: tide.horn,", "no such event"),
+        arguments("subject", "about: mesh.node.id", "about: tide.node", "no attribute tide.node"),
+        arguments("placeholder", "{tide.station.id}", "{station}", "unknown placeholder {station}"),
+        arguments("consequence", "[rough-sea]", "[flood]", "unknown finding \"flood\""),
         arguments("missing brief", "brief: The sensors that took part.", "note: x", "no brief"),
         arguments(
             "empty brief",

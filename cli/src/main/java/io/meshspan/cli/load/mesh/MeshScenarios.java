@@ -1,5 +1,7 @@
 package io.meshspan.cli.load.mesh;
 
+import io.meshspan.api.mesh.LinkReason;
+import io.meshspan.api.mesh.LinkState;
 import io.meshspan.api.mesh.MeshSpans;
 import io.meshspan.api.mesh.MessageForwardingSpan;
 import io.meshspan.api.mesh.NodeDiscoverySpan;
@@ -64,6 +66,20 @@ final class MeshScenarios extends Scenarios {
     }
   }
 
+  /** A node stops and starts, and a neighbour sees the link go down and up. */
+  void restart() {
+    SimulatedNode node = context.anyNode();
+    SimulatedNode peer = context.peerOf(node);
+    MeshSpans neighbour = peer.meshspan().mesh();
+    node.meshspan().mesh().nodeStop(node.name()).run(span -> context.take(node, 50));
+    neighbour
+        .linkChange(node.name(), LinkState.DOWN)
+        .linkReason(LinkReason.CLOSED)
+        .run(span -> context.take(peer, 20));
+    node.meshspan().mesh().nodeStart(node.name()).run(span -> context.take(node, 20_000));
+    neighbour.linkChange(node.name(), LinkState.UP).run(span -> context.take(peer, 20));
+  }
+
   /** Sends a message to a neighbour, as part of the current trace. */
   void send(SimulatedNode from, SimulatedNode to, String type, Consumer<SimulatedNode> onArrival) {
     List<SimulatedNode> path = List.of(from, to);
@@ -96,6 +112,7 @@ final class MeshScenarios extends Scenarios {
       if (path.size() > 2 || random.happens(0.3)) {
         route(sender, path.subList(hop - 1, path.size()), message.destination());
       }
+      span.nextHopId(receiver.name());
       context.take(sender, 90);
       if (context.fails(span, SimulatedFailure.TIMED_OUT, receiver.name())) {
         return;
@@ -105,6 +122,7 @@ final class MeshScenarios extends Scenarios {
     context.travel();
     MeshSpans receiving = receiver.meshspan().mesh().continuing(received(sent));
     try (MessageForwardingSpan span = message.span(receiving.as(SpanKind.CONSUMER), hop)) {
+      span.previousHopId(sender.name());
       context.take(receiver, 70);
       if (context.fails(span, SimulatedFailure.OVERLOADED, receiver.name())) {
         return;

@@ -58,6 +58,7 @@ final class ScenarioMix {
     mix.add(Family.CONTRACT, 3, contract::rpc);
     mix.add(Family.CONTRACT, 0.2, contract::deployment);
     mix.add(Family.CONTRACT, 0.01, contract::payout);
+    mix.add(Family.MESH, 0.05, mesh::restart);
     mix.add(Family.CRDT, 10, crdt::gossip);
     mix.add(Family.SPIFFE, 3, spiffe::renewal);
     mix.add(Family.SPIFFE, 0.5, spiffe::fetch);

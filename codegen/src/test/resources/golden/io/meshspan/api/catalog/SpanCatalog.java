@@ -33,6 +33,14 @@ public final class SpanCatalog {
     return Map.ofEntries(Map.entry("tide.gauge", "tide.station.id"));
   }
 
+  /** Spans that are evidence of findings, as rules of tail sampling. */
+  public static List<String> evidenceOfFindings() {
+    return List.of(
+        "tide.measure[tide.measurement.outcome=too_rough]",
+        "tide.measure[tide.level>5.5]",
+        "tide.measure");
+  }
+
   private static final class Loaded {
     static final List<SpanDescription> SPANS =
         Stream.of(
