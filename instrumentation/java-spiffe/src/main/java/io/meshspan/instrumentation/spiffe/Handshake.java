@@ -120,15 +120,16 @@ final class Handshake {
 
   void recordFailure(SpiffeSpans spans, Exception failure) {
     MtlsHandshakeSpan span = span(spans);
-    reason(failure).ifPresent(span::outcome);
+    Optional<HandshakeOutcome> ofPeer =
+        check.outcome().filter(found -> found != HandshakeOutcome.ACCEPTED);
+    if (ofPeer.isPresent()) {
+      span.outcome(ofPeer.get());
+      check.claimed().ifPresent(peer -> span.refusedId(peer.toString()));
+    } else {
+      CertificateErrors.reasonFor(failure, own.getLeaf())
+          .ifPresent(reason -> span.outcome(reason).refusedId(own.getSpiffeId().toString()));
+    }
     span.failed(failure).close();
-  }
-
-  private Optional<HandshakeOutcome> reason(Exception failure) {
-    return check
-        .outcome()
-        .filter(found -> found != HandshakeOutcome.ACCEPTED)
-        .or(() -> CertificateErrors.reasonFor(failure, own.getLeaf()));
   }
 
   private MtlsHandshakeSpan span(SpiffeSpans spans) {

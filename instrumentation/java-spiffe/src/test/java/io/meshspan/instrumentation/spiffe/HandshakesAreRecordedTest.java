@@ -86,6 +86,8 @@ class HandshakesAreRecordedTest {
     client.rotate(authority.context(authority.svid(ONE, past(60), past(1))));
     assertThat(handshake(TWO, ONE)).isCompletedExceptionally();
     assertRefusedByServer(HandshakeOutcome.EXPIRED);
+    handshakeOf(SpanKind.SERVER).hasRefusedId(ONE);
+    handshakeOf(SpanKind.CLIENT).hasRefusedId(ONE);
     assertRefused(SpanKind.CLIENT, HandshakeOutcome.EXPIRED);
   }
 
@@ -121,6 +123,8 @@ class HandshakesAreRecordedTest {
     assertThat(handshake(TWO, ONE)).isCompletedExceptionally();
     assertRefused(SpanKind.CLIENT, HandshakeOutcome.EXPIRED);
     assertRefused(SpanKind.SERVER, HandshakeOutcome.EXPIRED);
+    handshakeOf(SpanKind.SERVER).hasRefusedId(TWO);
+    handshakeOf(SpanKind.CLIENT).hasRefusedId(TWO);
   }
 
   @Test

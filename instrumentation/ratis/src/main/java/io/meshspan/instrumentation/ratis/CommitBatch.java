@@ -6,6 +6,7 @@ import io.meshspan.api.raft.RaftRole;
 import io.meshspan.api.raft.RaftSpans;
 import java.time.Instant;
 import java.util.LinkedHashSet;
+import java.util.OptionalDouble;
 import java.util.Set;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 
@@ -70,7 +71,7 @@ final class CommitBatch {
     return startedAt.isBefore(time);
   }
 
-  void record(RaftSpans raft, String nodeId, String groupId) {
+  void record(RaftSpans raft, String nodeId, String groupId, OptionalDouble flushSeconds) {
     CommitEntriesSpan span =
         raft.root()
             .detached()
@@ -83,6 +84,7 @@ final class CommitBatch {
     if (role == RaftPeerRole.LEADER || role == RaftPeerRole.FOLLOWER) {
       span.role(role == RaftPeerRole.LEADER ? RaftRole.LEADER : RaftRole.FOLLOWER);
     }
+    flushSeconds.ifPresent(span::logFlushTime);
     if (replayed > 0) {
       span.entriesReplayed(replayed);
     }

@@ -21,13 +21,15 @@ final class CommitRecorder {
   private final Meshspan meshspan;
   private final String nodeId;
   private final String groupId;
+  private final FlushTimer flushes;
   private final List<CommitBatch> unfinished = new ArrayList<>(); // guarded by this
   private CommitBatch current; // guarded by this
 
-  CommitRecorder(Meshspan meshspan, String nodeId, String groupId) {
+  CommitRecorder(Meshspan meshspan, String nodeId, String groupId, FlushTimer flushes) {
     this.meshspan = meshspan;
     this.nodeId = nodeId;
     this.groupId = groupId;
+    this.flushes = flushes;
   }
 
   /** Starts an entry. Must be followed by {@link #ended}, on any thread. */
@@ -109,7 +111,7 @@ final class CommitRecorder {
   /** Without the lock, since an exporter may be slow. */
   private void record(List<CommitBatch> batches) {
     for (CommitBatch batch : batches) {
-      batch.record(meshspan.raft(), nodeId, groupId);
+      batch.record(meshspan.raft(), nodeId, groupId, flushes.take());
     }
   }
 }

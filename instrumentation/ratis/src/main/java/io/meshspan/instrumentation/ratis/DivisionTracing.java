@@ -8,6 +8,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 
 /** Traces one server's member of a Raft group. Thread-safe; never throws into Ratis or blocks. */
 final class DivisionTracing {
@@ -17,6 +18,7 @@ final class DivisionTracing {
   private final RaftServer server; // null before the state machine is initialized
   private final RaftGroupId groupId;
   private final ReplicationTracing replicationTracing;
+  private final FlushTimer flushes = new FlushTimer();
   private final CommitRecorder commits;
   private final ElectionRecorder elections;
   private final AtomicLong lastIndexAtStart = new AtomicLong(UNKNOWN);
@@ -33,7 +35,8 @@ final class DivisionTracing {
     this.server = server;
     this.groupId = groupId;
     this.replicationTracing = replicationTracing;
-    this.commits = new CommitRecorder(meshspan, nodeId, groupId == null ? "" : groupId.toString());
+    this.commits =
+        new CommitRecorder(meshspan, nodeId, groupId == null ? "" : groupId.toString(), flushes);
     this.elections = new ElectionRecorder(meshspan, nodeId);
   }
 
@@ -85,6 +88,24 @@ final class DivisionTracing {
     // Before new entries can arrive, all applied ones are old.
     boolean isOld = last == UNKNOWN ? replicationTracing == ReplicationTracing.ON : index <= last;
     return isOld ? CommitBatch.Replay.FROM_OWN_LOG : CommitBatch.Replay.UNKNOWN;
+  }
+
+  /** Returns whether the flush is measured, so that {@link #pollFlush} must be called. */
+  boolean flushStarted(long index) {
+    return server != null && flushes.start(index, System.nanoTime());
+  }
+
+  /** Returns whether the measured flush is still running. */
+  boolean pollFlush() {
+    if (flushes.isRunning()) {
+      try {
+        RaftLog log = division().orElseThrow().getRaftLog();
+        flushes.observe(log.getFlushIndex(), log.getNextIndex(), System.nanoTime());
+      } catch (IOException | RuntimeException e) { // the server is starting or closed
+        flushes.cancel();
+      }
+    }
+    return flushes.isRunning();
   }
 
   // --- elections

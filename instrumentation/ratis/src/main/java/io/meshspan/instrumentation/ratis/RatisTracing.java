@@ -48,7 +48,7 @@ public final class RatisTracing {
   private final Meshspan meshspan;
   private final String nodeId;
   private final SafeCallbacks callbacks = new SafeCallbacks();
-  private final ServerMonitor monitor = new ServerMonitor(this::sweep, this::settleElections);
+  private final ServerMonitor monitor = new ServerMonitor(this::sweep, this::poll);
   private final Map<RaftGroupId, DivisionTracing> divisions = new ConcurrentHashMap<>();
   private final Set<Replication> replications = ConcurrentHashMap.newKeySet();
   private final AtomicReference<RaftServer> server = new AtomicReference<>();
@@ -172,7 +172,7 @@ public final class RatisTracing {
                         elections.voteRequested(
                             request.getServerRequest().getRequestorId().toStringUtf8(),
                             request.getCandidateTerm());
-                        monitor.electionStarted();
+                        monitor.startPolling();
                       }
                     }));
   }
@@ -254,10 +254,17 @@ public final class RatisTracing {
     replications.forEach(Replication::sweep);
   }
 
-  private ServerMonitor.Next settleElections() {
+  void flushStarted(DivisionTracing division, long index) {
+    if (server.get() != null && division.flushStarted(index)) {
+      monitor.startPolling();
+    }
+  }
+
+  private ServerMonitor.Next poll() {
     boolean open = false;
     for (DivisionTracing division : divisions.values()) {
       division.settleElection();
+      open |= division.pollFlush();
       open |= division.elections().isOpen();
     }
     return open ? ServerMonitor.Next.AGAIN : ServerMonitor.Next.DONE;

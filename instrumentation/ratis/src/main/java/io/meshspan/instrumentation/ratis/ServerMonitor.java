@@ -8,7 +8,8 @@ import java.util.function.Supplier;
 
 /**
  * A daemon thread per server that sweeps for unfinished spans five times per second, and every few
- * milliseconds during an election: Ratis notifies a candidate if it won, but not if it lost.
+ * milliseconds during an election or a measured flush: Ratis reports neither a lost election nor
+ * the end of a flush.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the tasks handle their exceptions
 final class ServerMonitor {
@@ -40,8 +41,8 @@ final class ServerMonitor {
     }
   }
 
-  /** Polls frequently until the election ends. */
-  void electionStarted() {
+  /** Polls frequently until nothing is left to wait for. */
+  void startPolling() {
     if (isPolling.compareAndSet(false, true)) {
       schedule();
     }

@@ -3,6 +3,7 @@ package io.meshspan.instrumentation.ratis;
 import java.io.IOException;
 import java.nio.channels.WritableByteChannel;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -12,11 +13,14 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
  * The data interface of the application's state machine, which receives entries without envelopes.
+ * Ratis calls {@link #flush} just before it flushes its log.
  */
 final class TracedDataApi implements StateMachine.DataApi {
   private final StateMachine.DataApi application;
+  private final LongConsumer onFlush;
 
-  TracedDataApi(StateMachine.DataApi application) {
+  TracedDataApi(StateMachine.DataApi application, LongConsumer onFlush) {
+    this.onFlush = onFlush;
     this.application = application;
   }
 
@@ -57,6 +61,7 @@ final class TracedDataApi implements StateMachine.DataApi {
 
   @Override
   public CompletableFuture<Void> flush(long logIndex) {
+    onFlush.accept(logIndex);
     return application.flush(logIndex);
   }
 

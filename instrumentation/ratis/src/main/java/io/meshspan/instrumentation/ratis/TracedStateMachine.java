@@ -124,8 +124,7 @@ final class TracedStateMachine implements StateMachine {
 
   @Override
   public DataApi data() {
-    DataApi data = application.data();
-    return data == DataApi.DEFAULT ? data : new TracedDataApi(data);
+    return new TracedDataApi(application.data(), index -> tracing.flushStarted(division, index));
   }
 
   @Override
