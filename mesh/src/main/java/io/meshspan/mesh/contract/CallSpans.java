@@ -68,6 +68,7 @@ final class CallSpans {
       span.value(frame.value().toString());
     }
     if (!frame.error().isEmpty()) {
+      names.errorIn(frame.output()).ifPresent(error -> span.error(error.name()));
       span.failed(names.reasonOf(frame.error(), frame.output()));
     }
     frame.calls().forEach(this::recordInner);

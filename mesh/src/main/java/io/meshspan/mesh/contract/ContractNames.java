@@ -4,6 +4,7 @@ import io.meshspan.mesh.bytes.Bytes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,18 +47,20 @@ final class ContractNames {
    * @param output return data of the frame
    */
   String reasonOf(String error, Bytes output) {
-    if (output.size() >= SELECTOR_SIZE) {
-      ContractFunction named = errors.get(output.slice(0, SELECTOR_SIZE));
-      if (named != null) {
-        return error
-            + ": "
-            + named.name()
-            + named.argumentsOf(output).stream()
-                .map(Object::toString)
-                .collect(Collectors.joining(", ", "(", ")"));
-      }
-    }
-    return RevertedException.describe(error, output);
+    return errorIn(output)
+        .map(
+            named ->
+                named.argumentsOf(output).stream()
+                    .map(Object::toString)
+                    .collect(Collectors.joining(", ", error + ": " + named.name() + "(", ")")))
+        .orElseGet(() -> RevertedException.describe(error, output));
+  }
+
+  /** The custom error in the output of a reverted call, if it is a known one. */
+  Optional<ContractFunction> errorIn(Bytes output) {
+    return output.size() < SELECTOR_SIZE
+        ? Optional.empty()
+        : Optional.ofNullable(errors.get(output.slice(0, SELECTOR_SIZE)));
   }
 
   String contractOf(Bytes initCode) {

@@ -2,7 +2,6 @@ package io.meshspan.mesh.federation;
 
 import io.meshspan.api.Meshspan;
 import io.meshspan.api.fl.AggregationStrategy;
-import io.meshspan.api.fl.FlAttributes;
 import io.meshspan.api.fl.ModelAggregationSpan;
 import io.meshspan.api.fl.ModelDownloadSpan;
 import io.meshspan.api.fl.ModelUploadSpan;
@@ -10,7 +9,6 @@ import io.meshspan.api.propagation.TraceContext;
 import io.meshspan.mesh.learning.Learner;
 import io.meshspan.mesh.learning.Vector;
 import io.meshspan.mesh.topology.NodeId;
-import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.trace.SpanKind;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +22,6 @@ import org.slf4j.LoggerFactory;
 /** The aggregator's side of a round. Thread-safe; does not block. */
 final class Aggregator {
   private static final Logger LOG = LoggerFactory.getLogger(Aggregator.class);
-
-  /** Event for an update that is not merged, since it differs too much from the others. */
-  private static final String OUTLIER = "fl.outlier";
 
   private final CurrentModel held;
   private final Learner learner;
@@ -112,8 +107,9 @@ final class Aggregator {
             .linkedTo(uploads)
             .modelAggregation(round.number(), accepted.size())) {
       span.strategy(AggregationStrategy.FED_AVG).clientsFailed(round.invited() - accepted.size());
-      for (NodeId client : outliers) {
-        span.event(OUTLIER, Attributes.of(FlAttributes.FL_CLIENT_ID, client.toString()));
+      outliers.forEach(client -> span.outlier(client.toString()));
+      if (updates.size() < round.invited()) {
+        span.missingIds(round.missing());
       }
       if (2 * accepted.size() < round.invited() || accepted.isEmpty()) {
         span.failed("fewer than half of the clients sent a usable update");

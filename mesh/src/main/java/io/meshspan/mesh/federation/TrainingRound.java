@@ -2,6 +2,7 @@ package io.meshspan.mesh.federation;
 
 import io.meshspan.api.propagation.TraceContext;
 import io.meshspan.mesh.topology.NodeId;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -59,6 +60,11 @@ final class TrainingRound {
       received.put(client, new Received(update, upload));
     }
     return rejection;
+  }
+
+  /** The invited clients without an update. */
+  synchronized List<String> missing() {
+    return invited.stream().filter(id -> !received.containsKey(id)).map(NodeId::toString).toList();
   }
 
   synchronized boolean isComplete() {

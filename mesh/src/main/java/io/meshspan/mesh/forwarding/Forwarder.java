@@ -79,7 +79,7 @@ public final class Forwarder {
   /** Handles a message from a neighbour: delivers, forwards or drops it. */
   public void receive(NodeId neighbour, Frame.Message message) {
     try (MessageForwardingSpan span = span(SpanKind.CONSUMER, message, message.hop())) {
-      span.messageSize(FrameCodec.encode(message).length);
+      span.messageSize(FrameCodec.encode(message).length).previousHopId(neighbour.toString());
       if (!seen.add(message.id())) {
         drop(span, "the message was here before");
       } else if (message.destination().equals(self)) {
@@ -109,6 +109,7 @@ public final class Forwarder {
       if (route.isEmpty()) {
         return drop(span, "no route to the destination");
       }
+      span.nextHopId(route.get().nextHop().toString());
       SendOutcome outcome = links.apply(route.get().nextHop(), next);
       return outcome == SendOutcome.ACCEPTED || drop(span, "the link refused it: " + outcome);
     }

@@ -24,6 +24,7 @@ public final class LinkMonitor {
   private final LongSupplier nanoClock;
   private final long timeoutNanos;
   private final Map<NodeId, LinkEstimator> estimators = new TreeMap<>();
+  private final Map<NodeId, LinkClassifier> classifiers = new TreeMap<>();
   private final Map<Long, Sent> pending = new HashMap<>();
   private long lastNumber;
 
@@ -42,6 +43,7 @@ public final class LinkMonitor {
     this.nanoClock = nanoClock;
     this.timeoutNanos = timeout.toNanos();
     neighbours.forEach(neighbour -> estimators.put(neighbour, new LinkEstimator()));
+    neighbours.forEach(neighbour -> classifiers.put(neighbour, new LinkClassifier()));
   }
 
   /** Sends a probe over each link, and counts old ones as lost. */
@@ -55,14 +57,16 @@ public final class LinkMonitor {
     long number = ++lastNumber;
     pending.put(number, new Sent(neighbour, now));
     switch (sender.apply(neighbour, new Frame.Probe(number))) {
-      case ACCEPTED -> {}
+      case ACCEPTED -> classifiers.get(neighbour).connected();
       case QUEUE_FULL -> {
         pending.remove(number);
         link.unanswered();
+        classifiers.get(neighbour).unanswered();
       }
       case LINK_DOWN -> {
         pending.values().removeIf(sent -> sent.neighbour().equals(neighbour));
         link.down();
+        classifiers.get(neighbour).down();
       }
     }
   }
@@ -73,6 +77,7 @@ public final class LinkMonitor {
       if (sent.atNanos() - deadline < 0) {
         i.remove();
         estimators.get(sent.neighbour()).unanswered();
+        classifiers.get(sent.neighbour()).unanswered();
       }
     }
   }
@@ -90,6 +95,7 @@ public final class LinkMonitor {
     pending.remove(reply.number());
     double millis = (nanoClock.getAsLong() - sent.atNanos()) / 1e6;
     estimators.get(neighbour).answered(millis);
+    classifiers.get(neighbour).answered(millis);
     return OptionalDouble.of(millis);
   }
 
@@ -107,6 +113,18 @@ public final class LinkMonitor {
   public synchronized OptionalDouble loss(NodeId neighbour) {
     LinkEstimator estimator = estimators.get(neighbour);
     return estimator == null ? OptionalDouble.empty() : estimator.loss();
+  }
+
+  /** The status of all links that have had a connection, by neighbour. */
+  public synchronized SortedMap<NodeId, LinkStatus> statuses() {
+    SortedMap<NodeId, LinkStatus> all = new TreeMap<>();
+    classifiers.forEach(
+        (node, link) ->
+            link.state()
+                .ifPresent(
+                    state ->
+                        all.put(node, new LinkStatus(state, link.latestMillis(), link.loss()))));
+    return all;
   }
 
   /** The quality of all measured links, by neighbour. */

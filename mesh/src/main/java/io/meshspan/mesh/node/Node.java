@@ -15,6 +15,7 @@ import io.meshspan.mesh.gossip.Gossip;
 import io.meshspan.mesh.gossip.Membership;
 import io.meshspan.mesh.identity.NodeIdentity;
 import io.meshspan.mesh.identity.SpiffeIds;
+import io.meshspan.mesh.link.LinkChangeSpans;
 import io.meshspan.mesh.topology.NodeId;
 import io.meshspan.mesh.topology.Topology;
 import io.meshspan.mesh.transport.Frame;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
@@ -63,6 +65,7 @@ final class Node implements AutoCloseable {
   private final LedgerTasks ledgerTasks;
   private final FaultCommands faultCommands;
   private final SyncFlood syncFlood;
+  private final LinkChangeSpans linkChanges;
 
   private Node(
       NodeTracing tracing, Ebpf ebpf, NodeContext context, NodeLedger ledger, NodeOptions options) {
@@ -76,6 +79,7 @@ final class Node implements AutoCloseable {
     this.learning = new NodeLearning(context, options.learningDirectory(), tracing);
     this.faultCommands = new FaultCommands(context);
     this.syncFlood = new SyncFlood(options.data());
+    this.linkChanges = new LinkChangeSpans(tracing.meshspan(), context.transport()::whyDown);
   }
 
   /**
@@ -84,6 +88,7 @@ final class Node implements AutoCloseable {
    * @throws IOException if a port is in use or the data directory cannot be used
    */
   static Node start(NodeOptions options) throws IOException {
+    Instant began = Instant.now();
     PortCheck.checkFree(options);
     Ebpf ebpf = startEbpf(options); // before tracing, since no context may be current yet
     NodeFaults faults = new NodeFaults();
@@ -138,6 +143,7 @@ final class Node implements AutoCloseable {
     Node node = new Node(tracing, ebpf, context, ledger, options);
     transport.start(options.links(), node::onFrame);
     node.startTasks(options.workload());
+    tracing.meshspan().mesh().startedAt(began).nodeStart(self.toString()).close();
     LOG.info("{} has started", self);
     return node;
   }
@@ -211,6 +217,7 @@ final class Node implements AutoCloseable {
 
   private void probeLinks() {
     context.links().probeAll();
+    linkChanges.record(context.links().statuses());
     context.routes().updateCosts(context.costs().current());
   }
 
@@ -269,6 +276,7 @@ final class Node implements AutoCloseable {
   /** Closes all components; tracing last, so that their last spans are exported. */
   @Override
   public void close() {
+    tracing.meshspan().mesh().nodeStop(context.self().toString()).close();
     autonomicTasks.close();
     tasks.close();
     ledgerTasks.close();

@@ -1,15 +1,18 @@
 package io.meshspan.mesh.transport;
 
+import io.meshspan.api.mesh.LinkReason;
 import io.meshspan.mesh.topology.MeshLink;
 import io.meshspan.mesh.topology.NodeAddresses;
 import io.meshspan.mesh.topology.NodeId;
 import io.meshspan.mesh.topology.Topology;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,6 +23,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +56,7 @@ public final class Transport implements AutoCloseable {
   private final ServerSocket server;
   private final ConcurrentMap<NodeId, NeighbourConnection> connections = new ConcurrentHashMap<>();
   private final ConcurrentMap<NodeId, LinkFault> faults = new ConcurrentHashMap<>();
+  private final ConcurrentMap<NodeId, LinkReason> failures = new ConcurrentHashMap<>();
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile BiConsumer<NodeId, Frame> listener = (neighbour, frame) -> {};
 
@@ -135,6 +140,13 @@ public final class Transport implements AutoCloseable {
     if (fault.isCut()) {
       reconnect(neighbour);
     }
+  }
+
+  /**
+   * Why there is no connection to a neighbour. Only the side that dials learns more than CLOSED.
+   */
+  public LinkReason whyDown(NodeId neighbour) {
+    return failures.getOrDefault(neighbour, LinkReason.CLOSED);
   }
 
   /** The neighbours with an open connection. */
@@ -225,11 +237,25 @@ public final class Transport implements AutoCloseable {
       serve(made);
     } catch (SSLException | ProtocolException e) {
       LOG.warn("no link to {}: {}", neighbour, e.getMessage());
+      failures.put(neighbour, reasonOf(e));
       return REDIAL_AFTER_REJECTION;
     } catch (IOException e) {
       LOG.debug("cannot connect to {}: {}", neighbour, e.getMessage());
+      failures.put(neighbour, reasonOf(e));
     }
     return REDIAL_AFTER;
+  }
+
+  private static LinkReason reasonOf(IOException failure) {
+    if (failure instanceof ConnectException) {
+      return LinkReason.REFUSED;
+    }
+    if (failure instanceof SocketTimeoutException) {
+      return LinkReason.TIMED_OUT;
+    }
+    return failure instanceof SSLHandshakeException && !(failure.getCause() instanceof IOException)
+        ? LinkReason.IDENTITY
+        : LinkReason.CLOSED;
   }
 
   private static void prepare(Socket tcp) throws IOException {
@@ -275,6 +301,7 @@ public final class Transport implements AutoCloseable {
     if (previous != null) {
       previous.close(); // the neighbour has restarted, and its old connection has not timed out yet
     }
+    failures.remove(neighbour);
     LOG.info("link to {} is up", neighbour);
     try {
       if (isClosed()) {
