@@ -40,6 +40,15 @@ processors:
           error_mode: ignore
           span:
             - span.name == "raft.leader_election"
+            - span.name == "mesh.link_change"
+            - span.name == "mesh.node_stop"
+            - span.name == "fl.aggregation"
+            - span.attributes["ebpf.events.lost"] > 0
+            - span.attributes["mape_k.cycle.outcome"] == "failed"
+            - span.attributes["spiffe.handshake.outcome"] == "expired"
+            - span.attributes["spiffe.handshake.outcome"] == "not_yet_valid"
+            - span.attributes["spiffe.handshake.outcome"] == "untrusted"
+            - span.attributes["spiffe.handshake.outcome"] == "unauthorized"
             - span.attributes["dao.quorum.reached"] == false
             - span.attributes["contract.call.outcome"] == "reverted"
             - span.attributes["contract.call.outcome"] == "out_of_gas"

@@ -35,11 +35,11 @@ final class ScaleOutFilesTest {
 
   /** A condition in OTTL: the name of a span, or an attribute and its value. */
   private static final Pattern REASON =
-      Pattern.compile("span\\.(?:name|attributes\\[\"([^\"]+)\"]) == \"?([\\w.]+)\"?");
+      Pattern.compile("span\\.(?:name|attributes\\[\"([^\"]+)\"]) (?:==|>) \"?([\\w.]+)\"?");
 
   /** A condition in {@code MESHSPAN_TAIL_KEEP}: {@code name} or {@code name[attribute=value]}. */
   private static final Pattern KEPT =
-      Pattern.compile("(?:[\\w.]+\\[([\\w.]+)=)?([\\w.]+)]?(?:,|$)");
+      Pattern.compile("(?:[\\w.]+\\[([\\w.]+)[=>])?([\\w.]+)]?(?:,|$)");
 
   /** A misspelt condition would silently keep nothing. */
   @Test

@@ -13,6 +13,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.meshspan.api.catalog.NearestName;
+import io.meshspan.api.catalog.SpanCatalog;
 import io.meshspan.api.core.DirectTracer;
 import io.meshspan.sdk.otlp.DelegatingSpan;
 import io.meshspan.sdk.otlp.Flagged;
@@ -91,7 +92,8 @@ final class ArchitectureTest {
           .dependOnClassesThat(
               resideInAPackage("io.meshspan..")
                   .and(not(resideInAPackage("io.meshspan.sdk.settings")))
-                  .and(not(type(NearestName.class))));
+                  .and(not(type(NearestName.class)))
+                  .and(not(type(SpanCatalog.class))));
 
   @ArchTest
   static final ArchRule otlpDependsOnNoOtherPackage =

@@ -1,5 +1,6 @@
 package io.meshspan.sdk.settings;
 
+import io.meshspan.api.catalog.SpanCatalog;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -174,9 +175,9 @@ public final class Settings {
               SettingFormat.text("errors, slow or span names, separated by commas"))
           .describedAs("spans whose traces are always kept")
           .withDefault(
-              "errors,slow,raft.leader_election,dao.quorum_check[dao.quorum.reached=false],"
-                  + "contract.call[contract.call.outcome=reverted],"
-                  + "contract.call[contract.call.outcome=out_of_gas]")
+              // Link changes and stops end or prevent findings.
+              "errors,slow,mesh.link_change,mesh.node_stop,"
+                  + String.join(",", SpanCatalog.evidenceOfFindings()))
           .onlyWith(TAIL_SAMPLING, "on");
   public static final Setting<Double> TAIL_SHARE =
       Setting.of(

@@ -4,6 +4,7 @@ import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,14 +18,25 @@ import java.util.regex.Pattern;
  */
 record KeepRule(String pattern, boolean isExact, Optional<Value> attribute) {
   private static final Pattern FORM =
-      Pattern.compile("([^\\[\\]*=]+)(\\*?)(?:\\[([^\\[\\]=]+)=([^\\[\\]]*)])?");
+      Pattern.compile(
+          "([^\\[\\]*=]+)(\\*?)" + "(?:\\[([^\\[\\]=]+)(?:=([^\\[\\]]*)|>(-?\\d+(?:\\.\\d+)?))])?");
 
-  /** An attribute value of any type, as a string. */
-  record Value(String key, String text) {}
+  /** An attribute value of any type, as a string; or a lower bound for a number. */
+  record Value(String key, String text, OptionalDouble above) {
+    Value(String key, String text) {
+      this(key, text, OptionalDouble.empty());
+    }
+
+    boolean accepts(Object value) {
+      return above.isPresent()
+          ? value instanceof Number number && number.doubleValue() > above.getAsDouble()
+          : value.toString().equals(text);
+    }
+  }
 
   /**
    * Parses a rule: {@code raft.leader_election}, {@code contract.*}, {@code
-   * dao.quorum_check[dao.quorum.reached=false]}.
+   * dao.quorum_check[dao.quorum.reached=false]}, {@code ebpf.buffer_read[ebpf.events.lost>0]}.
    *
    * @throws IllegalArgumentException if it is invalid
    */
@@ -41,7 +53,14 @@ record KeepRule(String pattern, boolean isExact, Optional<Value> attribute) {
     return new KeepRule(
         matcher.group(1),
         matcher.group(2).isEmpty(),
-        Optional.ofNullable(matcher.group(3)).map(key -> new Value(key, matcher.group(4))));
+        Optional.ofNullable(matcher.group(3))
+            .map(key -> value(key, matcher.group(4), matcher.group(5))));
+  }
+
+  private static Value value(String key, String text, String above) {
+    return above == null
+        ? new Value(key, text)
+        : new Value(key, "", OptionalDouble.of(Double.parseDouble(above)));
   }
 
   boolean matches(SpanData span) {
@@ -52,7 +71,7 @@ record KeepRule(String pattern, boolean isExact, Optional<Value> attribute) {
   private static boolean has(SpanData span, Value value) {
     for (Map.Entry<AttributeKey<?>, Object> each : span.getAttributes().asMap().entrySet()) {
       if (each.getKey().getKey().equals(value.key())) {
-        return each.getValue().toString().equals(value.text());
+        return value.accepts(each.getValue());
       }
     }
     return false;

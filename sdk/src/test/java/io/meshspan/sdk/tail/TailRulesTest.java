@@ -26,8 +26,18 @@ final class TailRulesTest {
     assertThat(TailRules.parse("", 1)).isEqualTo(new TailRules(false, false, List.of(), 1));
   }
 
+  @Test
+  void aBoundKeepsOnlyGreaterNumbers() {
+    KeepRule.Value value = KeepRule.parse("ebpf.*[ebpf.events.lost>0]").attribute().orElseThrow();
+
+    assertThat(List.<Object>of(0L, 1L, 0.5, -1L, "1"))
+        .filteredOn(value::accepts)
+        .containsExactly(1L, 0.5);
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"a*b", "[x=1]", "raft.commit[term]", "raft.commit[a=1", "a=1", "*"})
+  @ValueSource(
+      strings = {"a*b", "[x=1]", "raft.commit[term]", "raft.commit[a=1", "a=1", "*", "a[b>c]"})
   void errorsNameTheInvalidPart(String text) {
     assertThatThrownBy(() -> TailRules.parse("errors," + text, 0))
         .hasMessageStartingWith("\"" + text + "\" is invalid; use errors, slow,");
