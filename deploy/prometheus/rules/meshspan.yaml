@@ -75,3 +75,11 @@ groups:
         annotations:
           summary: "Meshspan's backend refuses spans over {{ $labels.protocol }}: {{ $labels.reason }}"
           description: Malformed spans or a full disk; its log and page say more.
+  - name: diagnosis
+    rules:
+      - alert: MeshspanFinding
+        expr: sum by (kind) (meshspan_findings{confidence!="likely"}) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "The diagnosis reports {{ $labels.kind }}"
+          description: meshspan findings says where and since when.

@@ -5,12 +5,14 @@ import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.meshspan.backend.access.Access;
 import io.meshspan.backend.access.AccessException;
+import io.meshspan.backend.api.findings.FindingsApi;
 import io.meshspan.backend.api.health.HealthService;
 import io.meshspan.backend.api.jaeger.JaegerApi;
 import io.meshspan.backend.api.jaeger.v3.JaegerV3Api;
 import io.meshspan.backend.api.meshspan.MeshspanApi;
 import io.meshspan.backend.api.metrics.MetricsApi;
 import io.meshspan.backend.api.tempo.TempoApi;
+import io.meshspan.backend.diagnosis.LiveDiagnosis;
 import io.meshspan.backend.grpc.GrpcResponse;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.backend.metrics.BackendMetrics;
@@ -55,6 +57,8 @@ public final class Backend implements AutoCloseable {
   private final MemoryLimiter memoryLimiter;
   private final BackendMetrics metrics;
   private final ServerAddresses addresses = new ServerAddresses(MAX_ADDRESSES);
+  private final LiveDiagnosis diagnosis;
+  private final FindingsApi findings;
   private final Receivers receivers;
   private final long startedEpochNanos;
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -79,6 +83,13 @@ public final class Backend implements AutoCloseable {
             stores.limits(),
             () -> stores.health().map(StoreHealth::statistics),
             clock);
+    this.diagnosis =
+        LiveDiagnosis.start(
+            clock,
+            config.data().map(data -> data.path().resolve("findings.json")),
+            config.webhook());
+    this.findings = new FindingsApi(diagnosis);
+    metrics.addDiagnosis(diagnosis);
     this.receivers =
         new Receivers(
             stores.store(),
@@ -86,6 +97,7 @@ public final class Backend implements AutoCloseable {
             batch -> {
               metrics.record(batch);
               addresses.observe(batch);
+              diagnosis.observe(batch);
             });
     metrics.addReceivers(receivers::countsByProtocol);
     this.listeners = new Listeners(config.access());
@@ -168,6 +180,7 @@ public final class Backend implements AutoCloseable {
     health(JaegerV3Api.SERVICE).mount(server);
     mountHealth(server);
     new MeshspanApi(queries, this::statistics, clock).mount(server);
+    findings.mount(server);
     new JaegerV3Api(queries).mount(server);
     new JaegerApi(queries, receivers::decodeOtlpJson, clock).mount(server);
     server.serviceUnder("/", PageService.create());
@@ -257,6 +270,8 @@ public final class Backend implements AutoCloseable {
       if (receiverPorts != null) {
         receiverPorts.close();
       }
+      diagnosis.close();
+      findings.close();
       listeners.close();
       stores.store().close();
       stores.archive().close();

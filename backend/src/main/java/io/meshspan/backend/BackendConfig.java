@@ -6,6 +6,7 @@ import io.meshspan.backend.access.Access;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
 import io.meshspan.backend.sampling.SamplingStrategies;
 import io.meshspan.store.StoreLimits;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -14,6 +15,7 @@ import java.util.Optional;
  *
  * @param data where spans are stored; empty for a store in memory
  * @param sampling strategies for the remote samplers of Jaeger's tracers
+ * @param webhook receives the incidents of the diagnosis
  */
 public record BackendConfig(
     Ports ports,
@@ -21,7 +23,8 @@ public record BackendConfig(
     StoreLimits storeLimits,
     ReceiveLimits receiveLimits,
     SamplingStrategies sampling,
-    Access access) {
+    Access access,
+    Optional<URI> webhook) {
   public BackendConfig {
     requireNonNull(ports, "ports");
     requireNonNull(data, "data");
@@ -29,6 +32,7 @@ public record BackendConfig(
     requireNonNull(receiveLimits, "receiveLimits");
     requireNonNull(sampling, "sampling");
     requireNonNull(access, "access");
+    requireNonNull(webhook, "webhook");
   }
 
   /** The standard ports on loopback, a store in memory, and limits for this JVM. */
@@ -44,7 +48,8 @@ public record BackendConfig(
         StoreLimits.ofThisJvm(),
         ReceiveLimits.standard(),
         SamplingStrategies.everything(),
-        Access.onLoopback());
+        Access.onLoopback(),
+        Optional.empty());
   }
 
   /** Free ports; {@link Backend#ports} returns them. */
@@ -59,19 +64,19 @@ public record BackendConfig(
 
   public BackendConfig withData(DataDirectory directory) {
     return new BackendConfig(
-        ports, Optional.of(directory), storeLimits, receiveLimits, sampling, access);
+        ports, Optional.of(directory), storeLimits, receiveLimits, sampling, access, webhook);
   }
 
   public BackendConfig withAccess(Access newAccess) {
-    return new BackendConfig(ports, data, storeLimits, receiveLimits, sampling, newAccess);
+    return new BackendConfig(ports, data, storeLimits, receiveLimits, sampling, newAccess, webhook);
   }
 
   public BackendConfig withStoreLimits(StoreLimits limits) {
-    return new BackendConfig(ports, data, limits, receiveLimits, sampling, access);
+    return new BackendConfig(ports, data, limits, receiveLimits, sampling, access, webhook);
   }
 
   public BackendConfig withReceiveLimits(ReceiveLimits limits) {
-    return new BackendConfig(ports, data, storeLimits, limits, sampling, access);
+    return new BackendConfig(ports, data, storeLimits, limits, sampling, access, webhook);
   }
 
   public BackendConfig withMessageLimit(MessageLimit limit) {
@@ -79,6 +84,10 @@ public record BackendConfig(
   }
 
   public BackendConfig withSampling(SamplingStrategies strategies) {
-    return new BackendConfig(ports, data, storeLimits, receiveLimits, strategies, access);
+    return new BackendConfig(ports, data, storeLimits, receiveLimits, strategies, access, webhook);
+  }
+
+  public BackendConfig withWebhook(Optional<URI> url) {
+    return new BackendConfig(ports, data, storeLimits, receiveLimits, sampling, access, url);
   }
 }

@@ -9,6 +9,7 @@ import io.meshspan.cli.demo.DemoCommand;
 import io.meshspan.cli.demo.FaultCommand;
 import io.meshspan.cli.demo.IdentityCommand;
 import io.meshspan.cli.demo.NodeCommand;
+import io.meshspan.cli.findings.FindingsCommand;
 import io.meshspan.cli.load.LoadCommand;
 import io.meshspan.cli.transfer.ExportCommand;
 import io.meshspan.cli.transfer.ImportCommand;
@@ -34,6 +35,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       IdentityCommand.class,
       NodeCommand.class,
       FaultCommand.class,
+      FindingsCommand.class,
       CheckCommand.class,
       ConfigCommand.class,
       LoadCommand.class,
@@ -72,8 +74,8 @@ public final class MeshspanCli implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "missing command: demo, up, identity, node, fault, check, config, load, export, import or"
-            + " help");
+        "missing command: demo, up, identity, node, fault, findings, check, config, load,"
+            + " export, import or help");
   }
 
   private static int reportInvalid(ParameterException e, String[] arguments) {

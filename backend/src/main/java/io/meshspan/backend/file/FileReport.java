@@ -10,7 +10,7 @@ import java.util.Optional;
 public final class FileReport {
   private static final int MAX_CAUSES = 20;
 
-  private final Map<Kind, Map<String, Finding>> findings = new EnumMap<>(Kind.class);
+  private final Map<Kind, Map<String, Problem>> problems = new EnumMap<>(Kind.class);
   private Optional<String> error = Optional.empty();
 
   public enum Kind {
@@ -29,15 +29,15 @@ public final class FileReport {
    *
    * @param place of the first one
    */
-  public record Finding(String text, long count, String place) {}
+  public record Problem(String text, long count, String place) {}
 
   public void add(Kind kind, String text, long count, String place) {
-    Map<String, Finding> causes = findings.computeIfAbsent(kind, any -> new LinkedHashMap<>());
+    Map<String, Problem> causes = problems.computeIfAbsent(kind, any -> new LinkedHashMap<>());
     String cause = causes.size() < MAX_CAUSES || causes.containsKey(text) ? text : "other causes";
     causes.merge(
         cause,
-        new Finding(cause, count, place),
-        (first, any) -> new Finding(cause, first.count() + count, first.place()));
+        new Problem(cause, count, place),
+        (first, any) -> new Problem(cause, first.count() + count, first.place()));
   }
 
   void stop(String message) {
@@ -45,8 +45,8 @@ public final class FileReport {
   }
 
   /** In order of appearance. */
-  public List<Finding> findings(Kind kind) {
-    return List.copyOf(findings.getOrDefault(kind, Map.of()).values());
+  public List<Problem> problems(Kind kind) {
+    return List.copyOf(problems.getOrDefault(kind, Map.of()).values());
   }
 
   /** Why and where reading stopped early. */
@@ -57,7 +57,7 @@ public final class FileReport {
   /** Whether no span can have been lost. */
   public boolean isComplete() {
     return error.isEmpty()
-        && !findings.containsKey(Kind.REJECTED)
-        && !findings.containsKey(Kind.UNKNOWN);
+        && !problems.containsKey(Kind.REJECTED)
+        && !problems.containsKey(Kind.UNKNOWN);
   }
 }

@@ -1,12 +1,13 @@
 package io.meshspan.backend.file;
 
 import io.meshspan.backend.api.otlp.OtlpTraces;
+import io.meshspan.backend.diagnosis.Replay;
 import io.meshspan.backend.receive.ingest.JsonInput;
 import io.meshspan.backend.receive.ingest.JsonInput.Place;
 import io.meshspan.backend.receive.ingest.MalformedJsonException;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
-import io.meshspan.backend.receive.json.SpanRejection;
 import io.meshspan.backend.receive.json.SpanJsonReader;
+import io.meshspan.backend.receive.json.SpanRejection;
 import io.meshspan.backend.receive.json.SpanSink;
 import io.meshspan.backend.receive.otlp.OtlpDecoder;
 import io.meshspan.log.text.NotTextException;
@@ -15,6 +16,7 @@ import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.resource.v1.Resource;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Streams the spans of files in the JSON of OTLP, Jaeger or Tempo. */
@@ -47,6 +49,16 @@ public final class SpanFileReader {
    */
   public void read(InputStream file, Consumer<SpanInFile> spans, FileReport report)
       throws IOException {
+    readSpans(file, new OtlpConverter(spans), report);
+  }
+
+  /** Reads and closes a file, and adds its spans to a diagnosis. Throws like {@link #read}. */
+  public void replay(InputStream file, Replay replay, FileReport report) throws IOException {
+    readSpans(file, (span, place) -> replay.add(span), report);
+  }
+
+  private void readSpans(InputStream file, BiConsumer<Span, Place> spans, FileReport report)
+      throws IOException {
     try {
       JsonInput.readFile(file, in -> SpanJsonReader.read(in, new Sink(spans, report), options));
     } catch (MalformedJsonException | NotTextException e) {
@@ -54,16 +66,14 @@ public final class SpanFileReader {
     }
   }
 
-  private static final class Sink implements SpanSink {
+  private static final class OtlpConverter implements BiConsumer<Span, Place> {
     private final Consumer<SpanInFile> spans;
-    private final FileReport report;
     private Span previous; // null before the first
     private Resource resource;
     private InstrumentationScope scope;
 
-    Sink(Consumer<SpanInFile> spans, FileReport report) {
+    OtlpConverter(Consumer<SpanInFile> spans) {
       this.spans = spans;
-      this.report = report;
     }
 
     @Override
@@ -76,6 +86,13 @@ public final class SpanFileReader {
       }
       previous = span;
       spans.accept(new SpanInFile(resource, scope, OtlpTraces.span(span), place.toString()));
+    }
+  }
+
+  private record Sink(BiConsumer<Span, Place> spans, FileReport report) implements SpanSink {
+    @Override
+    public void accept(Span span, Place place) {
+      spans.accept(span, place);
     }
 
     @Override

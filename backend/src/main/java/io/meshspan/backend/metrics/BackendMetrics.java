@@ -1,6 +1,7 @@
 package io.meshspan.backend.metrics;
 
 import com.linecorp.armeria.server.logging.AccessLogWriter;
+import io.meshspan.backend.diagnosis.LiveDiagnosis;
 import io.meshspan.backend.query.DiskStatistics;
 import io.meshspan.backend.receive.Protocol;
 import io.meshspan.backend.receive.ingest.ProtocolCounts;
@@ -106,6 +107,11 @@ public final class BackendMetrics {
   /** Adds the metrics of receivers. To be called once. */
   public void addReceivers(Supplier<Map<Protocol, ProtocolCounts>> counts) {
     new ReceiverMetrics(counts, registry).register();
+  }
+
+  /** Adds the metrics of the diagnosis. To be called once. */
+  public void addDiagnosis(LiveDiagnosis diagnosis) {
+    DiagnosisMetrics.register(diagnosis, registry);
   }
 
   /** Counts stored spans. */

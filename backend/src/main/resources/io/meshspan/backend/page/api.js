@@ -49,6 +49,9 @@ export const trace = (id, signal) => get(`/api/meshspan/traces/${encodeURICompon
 /** Calls between processes. @param {Interval} interval @param {AbortSignal} [signal] */
 export const calls = ({start, end}, signal) => get(`/api/meshspan/calls?start=${start}&end=${end}`, signal);
 
+/** The findings of incidents that overlap an interval. @param {Interval} interval @param {AbortSignal} [signal] */
+export const findings = ({start, end}, signal) => get(`/api/meshspan/findings?start=${start}&end=${end}`, signal);
+
 /** @param {AbortSignal} [signal] */
 export const services = signal => get('/api/meshspan/services', signal);
 

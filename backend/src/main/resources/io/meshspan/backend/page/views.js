@@ -15,6 +15,7 @@
 /** In the order of the navigation. @type {readonly View[]} */
 export const VIEWS = Object.freeze([
   {path: '/', title: 'Traces', key: 'g', load: () => import('./traces/search-view.js')},
+  {path: '/diagnosis', title: 'Diagnosis', key: 'd', load: () => import('./diagnosis/diagnosis-view.js')},
   {path: '/services', title: 'Services', key: 's', load: () => import('./services/services-view.js')},
   {path: '/trace/:id', title: 'Trace', parent: '/', load: () => import('./traces/trace-view.js')},
 ]);

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.meshspan.backend.Client;
-import io.meshspan.backend.file.FileReport.Finding;
 import io.meshspan.backend.file.FileReport.Kind;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -80,14 +79,14 @@ final class SpanFileReaderTest {
     assertThat(read(many)).hasSize(20);
     assertThat(read(many.replace("\"scope\": {},", ""))).isEmpty();
     assertThat(report.error().orElseThrow()).contains("put that field first");
-    assertThat(report.findings(Kind.REJECTED)).hasSize(1);
+    assertThat(report.problems(Kind.REJECTED)).hasSize(1);
   }
 
   @Test
   void anUnknownDocumentIsReportedAndTheRestIsRead() throws IOException {
     assertThat(read("{\"error\": 1}\n" + FILE)).hasSize(1);
-    assertThat(report.findings(Kind.UNKNOWN))
-        .extracting(Finding::place)
+    assertThat(report.problems(Kind.UNKNOWN))
+        .extracting(FileReport.Problem::place)
         .containsExactly("line 1, column 1");
     assertThat(report.isComplete()).isFalse();
   }

@@ -78,6 +78,14 @@ final class DocumentationScreenshots {
     take("healed");
   }
 
+  /** Needs a demo with faults. */
+  @Test
+  void incidents() throws IOException {
+    person.opens("/diagnosis");
+    person.sees("What to check");
+    take("diagnosis");
+  }
+
   /** A trace that begins with that operation. */
   private void opensTheFirst(String operation, String more) {
     person.opens("/?range=1h&operation=" + operation + more);

@@ -90,7 +90,8 @@ class PageStatesTest {
         config.storeLimits(),
         config.receiveLimits(),
         config.sampling(),
-        config.access());
+        config.access(),
+        config.webhook());
   }
 
   @Test

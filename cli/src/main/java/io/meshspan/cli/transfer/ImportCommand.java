@@ -1,8 +1,8 @@
 package io.meshspan.cli.transfer;
 
 import io.meshspan.backend.file.FileReport;
-import io.meshspan.backend.file.FileReport.Finding;
 import io.meshspan.backend.file.FileReport.Kind;
+import io.meshspan.backend.file.FileReport.Problem;
 import io.meshspan.backend.file.SpanFileReader;
 import io.meshspan.cli.command.UserErrorException;
 import io.meshspan.cli.command.VersionProvider;
@@ -74,7 +74,7 @@ public final class ImportCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     // Released wording: scripts have no other way to read the count.
     out.printf("%s taken by %s.%n", count(sender.accepted(), "span"), endpoint);
-    for (Finding each : report.findings(Kind.OTHER_SIGNAL)) {
+    for (Problem each : report.problems(Kind.OTHER_SIGNAL)) {
       out.printf("%s with %s skipped.%n", count(each.count(), "document"), each.text());
     }
     out.flush();
@@ -82,13 +82,13 @@ public final class ImportCommand implements Callable<Integer> {
   }
 
   private void printProblems(FileReport report, long accepted) {
-    for (Finding each : report.findings(Kind.WARNING)) {
+    for (Problem each : report.problems(Kind.WARNING)) {
       print(count(each.count(), "warning"), each);
     }
-    for (Finding each : report.findings(Kind.UNKNOWN)) {
+    for (Problem each : report.problems(Kind.UNKNOWN)) {
       print(count(each.count(), "value") + " skipped", each);
     }
-    for (Finding each : report.findings(Kind.REJECTED)) {
+    for (Problem each : report.problems(Kind.REJECTED)) {
       print(count(each.count(), "span") + " rejected", each);
     }
     String rest = accepted > 0 ? " (the rest was not read)" : "";
@@ -98,9 +98,9 @@ public final class ImportCommand implements Callable<Integer> {
     }
   }
 
-  private void print(String summary, Finding finding) {
-    String place = (finding.count() > 1 ? "first at " : "") + finding.place();
-    print(summary + ": " + finding.text() + " (" + name() + ", " + place + ")");
+  private void print(String summary, Problem problem) {
+    String place = (problem.count() > 1 ? "first at " : "") + problem.place();
+    print(summary + ": " + problem.text() + " (" + name() + ", " + place + ")");
   }
 
   private void print(String problem) {

@@ -35,6 +35,8 @@ abstract class JsonTraceFile implements TraceFile {
             return false;
           }
           copy(parser);
+          // Closing a response before its end would close the connection.
+          var unused = response.transferTo(OutputStream.nullOutputStream());
           return true;
         }
       }

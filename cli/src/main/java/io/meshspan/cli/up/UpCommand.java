@@ -12,6 +12,7 @@ import io.meshspan.cli.command.UserErrorException;
 import io.meshspan.cli.command.VersionProvider;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code meshspan up}: the backend. */
@@ -57,6 +59,13 @@ public final class UpCommand implements Callable<Integer> {
               + " (default: sample everything). Changes apply at once.")
   private Path sampling;
 
+  @Option(
+      names = "--webhook",
+      paramLabel = "URL",
+      description =
+          "Posts incidents to this address when they begin and end, as Alertmanager does.")
+  private Optional<URI> webhook;
+
   @Mixin
   private final ReceiveOptions receiveOptions =
       new ReceiveOptions(Runtime.getRuntime().maxMemory());
@@ -70,6 +79,7 @@ public final class UpCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
+    checkWebhook();
     Access access = accessOptions.access();
     Optional<DataDirectory> data = storageOptions.data();
     HeapTrimmer.enable();
@@ -88,8 +98,23 @@ public final class UpCommand implements Callable<Integer> {
         BackendConfig.on(Ports.withOffset(portOffset.value()))
             .withAccess(access)
             .withMessageLimit(receiveOptions.limit())
-            .withSampling(strategies());
+            .withSampling(strategies())
+            .withWebhook(webhook);
     return Backend.start(data.map(config::withData).orElse(config));
+  }
+
+  private void checkWebhook() {
+    if (webhook
+        .filter(
+            url ->
+                url.getHost() == null
+                    || url.getUserInfo() != null
+                    || !String.valueOf(url.getScheme()).matches("https?"))
+        .isPresent()) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--webhook: specify an address like https://alerts.example/hook, without user and password");
+    }
   }
 
   private SamplingStrategies strategies() {

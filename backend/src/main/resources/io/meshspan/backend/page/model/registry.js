@@ -11,12 +11,13 @@
  * @typedef {Map<string, Described>} ByName
  * @typedef {object} Registry
  * @property {ByName} spans @property {ByName} attributes @property {ByName} events @property {ByName} families
+ * @property {Map<string, {brief?: string, check?: string}>} findings the kinds of findings
  * @property {ByName} openTelemetry attributes of OpenTelemetry's own conventions
  */
 
 /** An empty registry. @type {Readonly<Registry>} */
 export const NO_REGISTRY = Object.freeze({
-  spans: new Map(), attributes: new Map(), events: new Map(), families: new Map(), openTelemetry: new Map(),
+  spans: new Map(), attributes: new Map(), events: new Map(), families: new Map(), findings: new Map(), openTelemetry: new Map(),
 });
 
 /** @param {any} answer of /api/meshspan/registry @returns {Registry} */
@@ -26,6 +27,7 @@ export function readRegistry(answer) {
     attributes: byName(answer?.attributes),
     events: byName(answer?.events),
     families: byName(answer?.families),
+    findings: byName(answer?.findings),
     openTelemetry: byName(answer?.openTelemetry?.attributes),
   };
 }

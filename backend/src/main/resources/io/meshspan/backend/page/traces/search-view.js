@@ -11,6 +11,7 @@ import {interval, isFixed, isLive} from '../model/time-range.js';
 import {summaries} from '../model/summaries.js';
 import {parseTags} from '../model/tags.js';
 import {apiDuration, parseDuration} from '../model/time.js';
+import '../diagnosis/open-incidents.js';
 import './first-span.js';
 import './search-form.js';
 import './search-results.js';
@@ -101,6 +102,7 @@ class SearchView extends LitElement {
   render() {
     return html`<div class="body">
       <h1 class="unseen">Traces</h1>
+      <open-incidents></open-incidents>
       <section class="panel"><search-form .state=${this.state} .services=${this.search.value?.services ?? []} .isPaused=${this.search.isPaused}
         .problems=${this.problems} @state-change=${detail(change => this.write(change))} @switch-live=${this.switchLive}></search-form></section>
       ${invalidFilters(this.problems, change => this.write(change))

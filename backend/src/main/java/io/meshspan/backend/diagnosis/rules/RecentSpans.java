@@ -1,0 +1,94 @@
+package io.meshspan.backend.diagnosis.rules;
+
+import io.meshspan.store.TraceId;
+
+/**
+ * Node and start of recent spans, by id. A direct-mapped cache of 8 MB: a span may replace any
+ * other, so rules must draw no conclusion from a missing one. At 10,000 spans a second, four of
+ * five are still there after five seconds.
+ */
+final class RecentSpans {
+  static final int MISSING = -1;
+
+  private static final int BITS = 18;
+  private static final int ID = 0;
+  private static final int START = 1;
+  private static final int ARRIVAL = 2;
+  private static final int MARK = 3;
+  private static final int FIELDS = 4;
+  // The mark has the tag in its lower half, then this bit, then the number of the node.
+  private static final long HAS_REMOTE_CHILD = 1L << 32;
+  private static final int NODE_SHIFT = 33;
+
+  /** By number, modulo the length. A reference for each span would be a second cache miss. */
+  private final Node[] nodes = new Node[8 * Nodes.MAX_NODES];
+
+  private long[] fields; // allocated with the first span
+
+  /**
+   * Adds a span.
+   *
+   * @param tag lets a child recognise its parent
+   */
+  void put(long id, Node node, long start, int tag, long now) {
+    if (fields == null) {
+      fields = new long[FIELDS << BITS];
+    }
+    int slot = slotOf(id);
+    fields[slot * FIELDS + ID] = id;
+    fields[slot * FIELDS + START] = start;
+    fields[slot * FIELDS + ARRIVAL] = now;
+    fields[slot * FIELDS + MARK] = Integer.toUnsignedLong(tag) | (long) node.number << NODE_SHIFT;
+    if (!node.equals(nodes[node.number % nodes.length])) {
+      nodes[node.number % nodes.length] = node;
+    }
+  }
+
+  /** Returns a slot that is valid until the next {@link #put}, or {@link #MISSING}. */
+  int find(long id) {
+    int slot = slotOf(id);
+    if (fields == null || fields[slot * FIELDS + ID] != id) {
+      return MISSING;
+    }
+    Node node = node(slot);
+    return node != null && node.number == numberAt(slot) ? slot : MISSING;
+  }
+
+  private static int slotOf(long id) {
+    return (int) ((id * 0x9E3779B97F4A7C15L) >>> (Long.SIZE - BITS));
+  }
+
+  /** The id under which the root of a trace is added, too. */
+  static long rootOf(TraceId trace) {
+    return ~trace.low() ^ trace.high();
+  }
+
+  Node node(int slot) {
+    return nodes[numberAt(slot) % nodes.length];
+  }
+
+  private int numberAt(int slot) {
+    return (int) (fields[slot * FIELDS + MARK] >>> NODE_SHIFT);
+  }
+
+  /** By the node's clock. */
+  long start(int slot) {
+    return fields[slot * FIELDS + START];
+  }
+
+  long arrival(int slot) {
+    return fields[slot * FIELDS + ARRIVAL];
+  }
+
+  int tag(int slot) {
+    return (int) fields[slot * FIELDS + MARK];
+  }
+
+  void markRemoteChild(int slot) {
+    fields[slot * FIELDS + MARK] |= HAS_REMOTE_CHILD;
+  }
+
+  boolean hasRemoteChild(int slot) {
+    return (fields[slot * FIELDS + MARK] & HAS_REMOTE_CHILD) != 0;
+  }
+}

@@ -1,0 +1,59 @@
+// @ts-check
+// Findings of the diagnosis, grouped into incidents.
+import {clock, day} from './time.js';
+
+/**
+ * @typedef {object} Finding
+ * @property {number} id
+ * @property {string} kind
+ * @property {string} since in RFC 3339
+ * @property {string | null} until
+ * @property {string} confidence
+ * @property {string} sentence
+ * @property {string[]} traces
+ * @property {number} incident
+ * @property {number | null} cause
+ * @property {{at: string, sentence: string, trace: string}[]} changes
+ */
+
+/**
+ * @typedef {object} Incident
+ * @property {Finding} cause its latest finding that no other explains
+ * @property {Finding[]} earlier the same fault a short while before
+ * @property {Finding[]} consequences
+ * @property {boolean} isOpen
+ */
+
+/** Open incidents first, then the newest. @param {Finding[]} findings oldest first @returns {Incident[]} */
+export function incidents(findings) {
+  /** @type {Map<number, Finding[]>} */
+  const groups = new Map();
+  for (const finding of findings) groups.set(finding.incident, [...groups.get(finding.incident) ?? [], finding]);
+  return [...groups.values()].map(group => {
+    const causes = group.filter(each => each.cause === null);
+    const cause = causes.at(-1) ?? group[0];
+    return {
+      cause,
+      earlier: causes.slice(0, -1),
+      consequences: group.filter(each => each.cause !== null && each !== cause),
+      isOpen: group.some(each => each.until === null),
+    };
+  }).sort((a, b) => Number(b.isOpen) - Number(a.isOpen) || Date.parse(b.cause.since) - Date.parse(a.cause.since));
+}
+
+/** @param {number} millis */
+const nanos = millis => BigInt(millis) * 1000000n;
+
+/** The time of day, with the date unless it is today. @param {string} time in RFC 3339 @param {number} nowMillis */
+export function timeOf(time, nowMillis) {
+  const at = nanos(Date.parse(time));
+  return day(at) === day(nanos(nowMillis)) ? clock(at) : `${day(at)} ${clock(at)}`;
+}
+
+/** For example "Since 19:26:13" or "19:26:13, for 35 s". @param {Finding} finding @param {number} nowMillis */
+export function period({since, until}, nowMillis) {
+  if (until === null) return `Since ${timeOf(since, nowMillis)}`;
+  const seconds = Math.round((Date.parse(until) - Date.parse(since)) / 1000);
+  if (seconds === 0) return `At ${timeOf(since, nowMillis)}`;
+  return `${timeOf(since, nowMillis)}, for ${seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`}`;
+}

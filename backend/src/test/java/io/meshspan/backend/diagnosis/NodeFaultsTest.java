@@ -1,0 +1,221 @@
+package io.meshspan.backend.diagnosis;
+
+import static io.meshspan.backend.diagnosis.Scene.names;
+import static io.meshspan.backend.diagnosis.Scene.seconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.meshspan.backend.diagnosis.finding.Confidence;
+import io.meshspan.backend.diagnosis.finding.Finding;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class NodeFaultsTest {
+  private static final List<String> ALL = List.of("bern", "lima", "oslo", "riga");
+  private static final List<String> WITHOUT_OSLO = List.of("bern", "lima", "riga");
+
+  private final Scene scene = new Scene();
+
+  @Test
+  void aHealthyMeshHasNoFindings() {
+    scene.gossip(ALL, 0, 900);
+
+    assertThat(scene.findings()).isEmpty();
+  }
+
+  @Test
+  void aSilenceIsFoundWithinSecondsAndStaysOpenForMinutes() {
+    scene.gossip(ALL, 0, 60);
+    scene.gossip(WITHOUT_OSLO, 60, 400);
+
+    List<Finding> found = scene.findings();
+
+    assertThat(names(found)).containsExactly("silent oslo");
+    assertThat(seconds(found.get(0).report().since())).isBetween(59.0, 61.0);
+    assertThat(seconds(found.get(0).foundAt())).isLessThan(65);
+    assertThat(found.get(0).isOpen()).isTrue();
+    assertThat(found.get(0).report().confidence()).isEqualTo(Confidence.LIKELY);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, kill", "false, pause"})
+  void theReturnTellsAnEndedProcessFromAFrozenOne(boolean isNew, String kind) {
+    scene.gossip(ALL, 0, 60);
+    scene.gossip(WITHOUT_OSLO, 60, 80);
+    if (isNew) {
+      scene.restart("oslo");
+    }
+    scene.gossip(ALL, 80, 120);
+
+    List<Finding> found = scene.findings();
+
+    assertThat(names(found)).containsExactly(kind + " oslo");
+    assertThat(found.get(0).report().confidence()).isEqualTo(Confidence.CERTAIN);
+    assertThat(seconds(found.get(0).until().orElseThrow())).isBetween(80.0, 81.5);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"down, kill", "lossy, pause"})
+  void neighboursTellTheCauseBeforeTheReturnAndTheirLinksAreNotBlamed(String state, String kind) {
+    scene.gossip(ALL, 0, 60);
+    scene.gossip(WITHOUT_OSLO, 60, 100);
+    for (String neighbour : List.of("bern", "riga")) {
+      scene
+          .span(neighbour, "mesh.link_change", 61.5)
+          .with("mesh.peer.id", "oslo")
+          .with("mesh.link.state", state)
+          .add();
+    }
+
+    List<Finding> found = scene.findings();
+
+    assertThat(names(found)).containsExactly(kind + " oslo");
+    assertThat(found.get(0).report().sentence()).endsWith("bern and riga cannot reach it.");
+    assertThat(found.get(0).report().confidence()).isEqualTo(Confidence.VERY_LIKELY);
+  }
+
+  @Test
+  void anOrderlyRollingRestartIsNoFault() {
+    scene.gossip(ALL, 0, 60);
+    double time = 60;
+    for (String node : ALL) {
+      scene.span(node, "mesh.node_stop", time).add();
+      scene.gossip(ALL.stream().filter(each -> !each.equals(node)).toList(), time, time + 20);
+      scene.restart(node);
+      scene.gossip(ALL, time + 20, time + 40);
+      time += 40;
+    }
+
+    assertThat(scene.findings()).isEmpty();
+  }
+
+  @Test
+  void noNodeIsBlamedIfAllAreSilentAndReturnOneByOne() {
+    scene.gossip(ALL, 0, 60);
+    scene.gossip(WITHOUT_OSLO, 90, 91);
+    scene.gossip(ALL, 91, 120);
+
+    assertThat(scene.findings()).isEmpty();
+  }
+
+  @Test
+  void replicasWithoutTypedSpansAreNamedByInstance() {
+    for (double time = 0; time < 200; time += 0.4) {
+      for (String node : List.of("etcd n1", "etcd n2", "etcd n3")) {
+        if (time < 100 || time > 130 || !node.equals("etcd n1")) {
+          scene.span(node, "Range", time).add();
+        }
+      }
+    }
+
+    // With a configured instance id, a restart looks like a freeze.
+    assertThat(names(scene.findings())).containsExactly("silent etcd n1");
+  }
+
+  @Test
+  void aJobThatEndsAndAReplicaThatIsReplacedAreNoFaults() {
+    for (double time = 0; time < 200; time += 0.4) {
+      scene.span("shop a", "GET", time).add();
+      scene.span(time < 100 ? "shop b" : "shop c", "GET", time).add();
+      if (time < 50) {
+        scene.span("backup", "copy", time).add();
+      }
+    }
+
+    assertThat(scene.findings()).isEmpty();
+  }
+
+  @Test
+  void shortLivedProcessesDoNotCrowdOutAMesh() {
+    for (int i = 0; i < 1_100; i++) {
+      scene.span("job-" + i, "raft.commit", i / 100.0).add();
+    }
+    scene.gossip(ALL, 20, 120);
+    scene.gossip(WITHOUT_OSLO, 120, 140);
+
+    assertThat(names(scene.findings())).containsExactly("silent oslo");
+  }
+
+  @Test
+  void severalServicesOnOneNodeAreOneNodeAndNoRestart() {
+    scene.gossip(WITHOUT_OSLO, 0, 100);
+    for (double time = 0; time < 80; time += 0.3) {
+      scene
+          .span(time < 40 || time % 1 < 0.5 ? "ledger" : "gateway", "raft.commit", time)
+          .with("mesh.node.id", "oslo")
+          .add();
+    }
+
+    assertThat(names(scene.findings())).containsExactly("silent oslo");
+  }
+
+  @Test
+  void aSlowStartIsNoRestart() {
+    scene.gossip(WITHOUT_OSLO, 0, 80);
+    scene.span("oslo", "ebpf.compile", 40).add();
+    scene.span("oslo", "mesh.node_start", 39).lasting(40).add();
+    scene.gossip(ALL, 80, 120);
+
+    assertThat(scene.findings()).isEmpty();
+  }
+
+  @Test
+  void aPartitionIsOneIncidentWithItsConsequences() {
+    List<String> five = List.of("bern", "lima", "oslo", "riga", "rome");
+    scene.gossip(five, 0, 60);
+    scene.gossip(List.of("lima", "rome"), 60, 300);
+    scene.gossip(List.of("bern", "oslo", "riga"), 60, 300);
+    scene.gossip(five, 300, 330);
+    for (List<String> link : List.of(List.of("lima", "bern"), List.of("rome", "riga"))) {
+      for (int end = 0; end < 2; end++) {
+        for (String state : List.of("down", "up")) {
+          scene
+              .span(link.get(end), "mesh.link_change", state.equals("up") ? 301 : 61)
+              .with("mesh.peer.id", link.get(1 - end))
+              .with("mesh.link.state", state)
+              .add();
+        }
+      }
+    }
+    scene.span("bern", "dao.quorum_check", 320).with("dao.quorum.reached", false).add();
+
+    List<Finding> found = scene.findings();
+
+    assertThat(names(found)).containsExactly("partition lima,rome", "missed-quorum mesh");
+    assertThat(seconds(found.get(0).foundAt())).isLessThan(66);
+    assertThat(seconds(found.get(0).until().orElseThrow())).isBetween(300.0, 303.0);
+    assertThat(found.get(1).cause()).hasValue(found.get(0).id());
+    assertThat(found.get(1).incident()).isEqualTo(found.get(0).incident());
+  }
+
+  @Test
+  void twoUnrelatedFaultsAtOnceAreTwoIncidents() {
+    scene.gossip(ALL, 0, 60);
+    scene.gossip(WITHOUT_OSLO, 60, 90);
+    scene.span("lima", "mape_k.cycle", 70).with("mape_k.cycle.outcome", "failed").add();
+
+    List<Finding> found = scene.findings();
+
+    assertThat(names(found)).containsExactly("silent oslo", "stall lima");
+    assertThat(found).extracting(Finding::incident).doesNotHaveDuplicates();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-0.3, behind", "0.3, ahead of"})
+  void aWrongClockIsFoundByCausality(double error, String direction) {
+    for (double time = 0; time < 60; time += 0.25) {
+      for (String peer : WITHOUT_OSLO) {
+        double oslo = time < 40 ? time : time + error;
+        scene.span("oslo", "b", oslo + 0.004).below(scene.span(peer, "a", time).add()).add();
+        scene.span(peer, "b", time + 0.004).below(scene.span("oslo", "a", oslo).add()).add();
+      }
+    }
+
+    List<Finding> found = scene.findings();
+
+    assertThat(names(found)).containsExactly("clock-skew oslo");
+    assertThat(found.get(0).report().sentence())
+        .matches("oslo's clock is at least 29. ms " + direction + " bern, lima and riga.");
+  }
+}

@@ -1,0 +1,147 @@
+package io.meshspan.backend.diagnosis;
+
+import io.meshspan.backend.diagnosis.finding.Finding;
+import io.meshspan.store.Attribute;
+import io.meshspan.store.Event;
+import io.meshspan.store.Resource;
+import io.meshspan.store.Span;
+import io.meshspan.store.SpanId;
+import io.meshspan.store.SpanKind;
+import io.meshspan.store.TraceId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
+
+/**
+ * Simulated spans of nodes that differ from the reference mesh in names, size and pace. Times are
+ * seconds since the start.
+ */
+final class Scene {
+  static final long START = 1_790_000_000_000_000_000L;
+
+  final Random random = new Random(Long.getLong("test.seed", 20_261_127L));
+  private final List<Span> spans = new ArrayList<>();
+  private final Map<String, Resource> resources = new HashMap<>();
+
+  /** A span that is being described. */
+  final class Draft {
+    private final String node;
+    private final String name;
+    private final double start;
+    private final List<Attribute> attributes = new ArrayList<>();
+    private final List<Event> events = new ArrayList<>();
+    private double seconds = 0.002;
+    private SpanKind kind = SpanKind.INTERNAL;
+    private Optional<Span> parent = Optional.empty();
+
+    private Draft(String node, String name, double start) {
+      this.node = node;
+      this.name = name;
+      this.start = start;
+    }
+
+    Draft with(String key, Object value) {
+      attributes.add(
+          value instanceof Integer number
+              ? Attribute.of(key, number)
+              : Attribute.of(key, value.toString()));
+      return this;
+    }
+
+    Draft event(String event, String key, String value) {
+      events.add(new Event(event, nanos(start), List.of(Attribute.of(key, value)), 0));
+      return this;
+    }
+
+    Draft lasting(double length) {
+      seconds = length;
+      return this;
+    }
+
+    Draft as(SpanKind other) {
+      kind = other;
+      return this;
+    }
+
+    Draft below(Span other) {
+      parent = Optional.of(other);
+      return this;
+    }
+
+    Span add() {
+      TraceId trace = parent.map(Span::traceId).orElseGet(() -> new TraceId(1, random.nextLong()));
+      Span span =
+          Span.builder(trace, new SpanId(random.nextLong()), name)
+              .parent(parent.map(Span::spanId))
+              .kind(kind)
+              .lasting(nanos(start), nanos(start + seconds))
+              .attributes(attributes)
+              .events(events)
+              .resource(resources.computeIfAbsent(node, Scene.this::newProcess))
+              .build();
+      spans.add(span);
+      return span;
+    }
+  }
+
+  /** A node is a service, or a service and a configured instance id such as {@code etcd n2}. */
+  Draft span(String node, String name, double start) {
+    return new Draft(node, name, start);
+  }
+
+  private Resource newProcess(String node) {
+    String[] parts = node.split(" ", 2);
+    String id =
+        parts.length > 1 ? parts[1] : new UUID(random.nextLong(), random.nextLong()).toString();
+    return new Resource(
+        List.of(Attribute.of("service.name", parts[0]), Attribute.of("service.instance.id", id)));
+  }
+
+  /** Later spans of this node come from another process. */
+  void restart(String node) {
+    resources.remove(node);
+  }
+
+  /** Every node works and gossips with a random peer, about three times a second. */
+  void gossip(List<String> nodes, double from, double to) {
+    for (double time = from; time < to; time += 0.3) {
+      for (String node : nodes) {
+        double at = time + 0.2 * random.nextDouble();
+        Span sent = span(node, "crdt.broadcast", at).as(SpanKind.PRODUCER).add();
+        span(nodes.get(random.nextInt(nodes.size())), "crdt.merge", at + 0.005)
+            .as(SpanKind.CONSUMER)
+            .below(sent)
+            .add();
+      }
+    }
+  }
+
+  static long nanos(double seconds) {
+    return START + (long) (seconds * 1e9);
+  }
+
+  static double seconds(long nanos) {
+    return (nanos - START) / 1e9;
+  }
+
+  List<Span> spans() {
+    return spans;
+  }
+
+  List<Finding> findings() {
+    Replay replay = new Replay();
+    spans.forEach(replay::add);
+    return replay.run();
+  }
+
+  /** For example {@code kill oslo}. */
+  static List<String> names(List<Finding> findings) {
+    return findings.stream()
+        .map(each -> each.report().kind() + " " + String.join(",", each.report().subjects()))
+        .toList();
+  }
+}

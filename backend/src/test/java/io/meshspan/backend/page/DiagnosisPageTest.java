@@ -1,0 +1,41 @@
+package io.meshspan.backend.page;
+
+import io.meshspan.backend.diagnosis.FailedCycle;
+import java.time.Instant;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(OpenPage.class)
+@Tag("slow")
+class DiagnosisPageTest {
+  private final Chromium chromium;
+
+  DiagnosisPageTest(Person person, Chromium chromium) {
+    this.chromium = chromium;
+    person.sitsDown();
+  }
+
+  @Test
+  void aFindingAppearsInTheFirstViewAndLeadsToItsEvidence() throws Exception {
+    try (PageUnderTest page = PageUnderTest.ofNothing()) {
+      Person person = new Person(page::url, chromium);
+      person.opens("/diagnosis");
+      person.sees("No nodes to watch");
+      person.presses("g");
+      person.sees("No spans received yet");
+
+      FailedCycle.send(page.backend(), "<b>oslo", Instant.now());
+
+      person.sees("<b>oslo's autonomic loop failed in cycle 7.");
+      person.clicks("section.notice a");
+      person.sees("Open the trace to see which phase fails or times out.");
+      person.clicks("dd a");
+      person.seesAtAddress("/trace/" + FailedCycle.TRACE);
+      person.sees("mape_k.cycle");
+      person.hasNoComplaintFromTheBrowser();
+      person.opens("/diagnosis?range=soon");
+      person.seesNoMore("autonomic loop");
+    }
+  }
+}
