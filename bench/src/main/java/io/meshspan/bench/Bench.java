@@ -2,10 +2,12 @@ package io.meshspan.bench;
 
 import io.meshspan.bench.agent.AgentStart;
 import io.meshspan.bench.backend.BackendBench;
+import io.meshspan.bench.diagnosis.DiagnosisBench;
 import io.meshspan.bench.export.ExportBench;
 import io.meshspan.bench.requests.RequestBench;
 import io.meshspan.bench.sampling.SamplingBenchmarks;
 import io.meshspan.bench.spans.SpanBenchmarks;
+import io.meshspan.bench.store.DiagnosisCost;
 import io.meshspan.bench.store.StoreBench;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +32,7 @@ import picocli.CommandLine.Parameters;
 /** Runs the benchmark that {@code bench/run} names, and prints its results. */
 @Command(
     name = "bench/run",
-    subcommands = {BackendBench.class, StoreBench.class})
+    subcommands = {BackendBench.class, DiagnosisBench.class, DiagnosisCost.class, StoreBench.class})
 public final class Bench {
   private Bench() {}
 

@@ -1,0 +1,81 @@
+package io.meshspan.bench.store;
+
+import io.meshspan.backend.diagnosis.finding.FindingKinds;
+import io.meshspan.backend.diagnosis.finding.FindingLog;
+import io.meshspan.backend.diagnosis.rules.Rules;
+import io.meshspan.backend.query.names.ConventionRegistry;
+import io.meshspan.bench.process.TemporaryDirectory;
+import io.meshspan.store.Span;
+import io.meshspan.store.disk.DiskStore;
+import io.meshspan.store.disk.DiskStoreOptions;
+import io.meshspan.store.disk.Retention;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+
+/** What the diagnosis adds to decoding and storing 10,000 spans a second of simulated time. */
+@Command(name = "diagnosis-cost")
+public final class DiagnosisCost implements Callable<Integer> {
+  private static final long NANOS_PER_SPAN = 100_000;
+  private static final long WARM_UP_SPANS = 1_000_000;
+  private static final long MEASURED_SPANS = 1_000_000;
+
+  private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+  private FindingLog log;
+  private Rules rules;
+  private long evaluatedAt;
+  private long cpuNanos;
+
+  DiagnosisCost() {}
+
+  @Override
+  public Integer call() throws IOException {
+    FindingKinds kinds = FindingKinds.of(ConventionRegistry.read());
+    log = new FindingLog(kinds);
+    rules = new Rules(kinds, log);
+    DiskStoreOptions options =
+        DiskStoreOptions.standard().with(new Retention(Duration.ofDays(36_500), Long.MAX_VALUE));
+    try (TemporaryDirectory directory = TemporaryDirectory.create(Path.of("bench", "target"));
+        DiskStore store = DiskStore.open(directory.path(), options);
+        IngestRun run = new IngestRun(store, NANOS_PER_SPAN, this::diagnose)) {
+      var unused = run.fillTo(WARM_UP_SPANS);
+      long decodeBefore = run.decodeCpuNanos();
+      cpuNanos = 0;
+      IngestRun.Cost cost = run.fillTo(WARM_UP_SPANS + MEASURED_SPANS);
+      double ingest = cost.cpuSeconds() * 1e9 + (double) (run.decodeCpuNanos() - decodeBefore);
+      System.out.printf(
+          Locale.ROOT,
+          "decoding and storing: %.0f ns a span%ndiagnosis: %.0f ns a span, %.1f %% more%n",
+          ingest / cost.spans(),
+          (double) cpuNanos / cost.spans(),
+          100.0 * cpuNanos / ingest);
+    }
+    long with = usedHeap();
+    rules = null;
+    log = null;
+    System.out.printf(Locale.ROOT, "heap of the diagnosis: %.0f MB%n", (with - usedHeap()) / 1e6);
+    return 0;
+  }
+
+  private void diagnose(List<Span> batch, long now) {
+    long before = threads.getCurrentThreadCpuTime();
+    rules.observe(batch, now);
+    if (now - evaluatedAt >= Rules.INTERVAL.toNanos()) {
+      evaluatedAt = now;
+      rules.evaluate(now);
+      var unused = log.settle(now);
+    }
+    cpuNanos += threads.getCurrentThreadCpuTime() - before;
+  }
+
+  private static long usedHeap() {
+    System.gc();
+    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+  }
+}
