@@ -22,6 +22,11 @@ groups:
         brief: Kind of decision, as the community names it.
         examples: [setting_change, treasury_transfer, membership]
         stability: development
+      - id: dao.proposal.change
+        type: string
+        brief: What the proposal changes, such as its calls with their arguments.
+        examples: ["setRttLimitMicros(60000)"]
+        stability: development
       - id: dao.proposer
         type: string
         brief: Account that created the proposal.
@@ -211,6 +216,8 @@ groups:
     attributes:
       - ref: dao.proposal.id
         requirement_level: required
+      - ref: dao.proposal.change
+        requirement_level: recommended
       - ref: dao.proposal.outcome
         requirement_level: recommended
 

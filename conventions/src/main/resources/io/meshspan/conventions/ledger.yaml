@@ -23,6 +23,17 @@ groups:
         min: 0
         examples: [184]
         stability: development
+      - id: ledger.transaction.sender
+        type: string
+        brief: Account that signed the transaction.
+        examples: ["0x70997970C51812dc3A010C7d01b50e0d17dc79C8"]
+        sensitive: true
+        stability: development
+      - id: ledger.transaction.replayed
+        type: boolean
+        brief: Whether the node executes an old transaction, to catch up after a start.
+        examples: [true]
+        stability: development
       - id: ledger.transaction.outcome
         type:
           members:
@@ -142,6 +153,10 @@ groups:
       - ref: ledger.transaction.size
         requirement_level: recommended
       - ref: ledger.block.height
+        requirement_level: recommended
+      - ref: ledger.transaction.sender
+        requirement_level: recommended
+      - ref: ledger.transaction.replayed
         requirement_level: recommended
       - ref: ledger.transaction.outcome
         requirement_level: recommended

@@ -84,7 +84,7 @@ groups:
         stability: development
       - id: mesh.peer.id
         type: string
-        brief: ID of the node at the other end of the link.
+        brief: ID of the other node, such as the far end of a link.
         examples: [node-2]
         stability: development
       - id: mesh.link.state
@@ -163,6 +163,7 @@ groups:
         requirement_level: recommended
       - ref: mesh.nodes.lost
         requirement_level: recommended
+    events: [mesh.node.discovered, mesh.node.lost]
 
   - id: span.mesh.routing
     type: span
@@ -260,6 +261,24 @@ groups:
       - ref: mesh.node.id
         requirement_level: required
 
+  - id: event.mesh.node.discovered
+    type: event
+    name: mesh.node.discovered
+    stability: development
+    brief: A member that has joined, or is reachable again.
+    attributes:
+      - ref: mesh.peer.id
+        requirement_level: recommended
+
+  - id: event.mesh.node.lost
+    type: event
+    name: mesh.node.lost
+    stability: development
+    brief: A member that has left, or is unreachable.
+    attributes:
+      - ref: mesh.peer.id
+        requirement_level: recommended
+
   - id: metric.mesh.nodes
     type: metric
     metric_name: mesh.nodes
@@ -275,14 +294,16 @@ groups:
     stability: development
     brief: A node sends no spans, while its peers go on.
     check: Check its process, its host, and its connection to the backend.
-    explains: [split-vote, missed-quorum, straggler, slow-follower, stall, full-buffer, routing-loop]
+    explains:
+      [split-vote, missed-quorum, straggler, slow-follower, slow-replica, stall, full-buffer, routing-loop]
 
   - id: finding.kill
     type: finding
     stability: development
     brief: A node's process ended without announcing a stop.
     check: Read the end of its log, and look for the kernel's out-of-memory killer.
-    explains: [split-vote, missed-quorum, straggler, slow-follower, stall, full-buffer, routing-loop]
+    explains:
+      [split-vote, missed-quorum, straggler, slow-follower, slow-replica, stall, full-buffer, routing-loop]
 
   - id: finding.pause
     type: finding
@@ -291,14 +312,21 @@ groups:
       A node's process was frozen: its connections stayed open, but it did not answer.
     check: >-
       Look for long garbage collections, swapping, CPU throttling or a suspended virtual machine.
-    explains: [split-vote, missed-quorum, straggler, slow-follower, stall, full-buffer, routing-loop]
+    explains:
+      [split-vote, missed-quorum, straggler, slow-follower, slow-replica, stall, full-buffer, routing-loop]
+
+  - id: finding.slow-replica
+    type: finding
+    stability: development
+    brief: A replica serves an operation much more slowly than the others and than before.
+    check: Compare its traces with another replica's, and check its host.
 
   - id: finding.partition
     type: finding
     stability: development
     brief: Two groups of nodes go on, but do not hear each other in any protocol.
     check: Check firewalls and routes between the groups.
-    explains: [split-vote, missed-quorum, straggler, routing-loop, cut, drop]
+    explains: [split-vote, missed-quorum, straggler, slow-replica, routing-loop, cut, drop]
 
   - id: finding.cut
     type: finding

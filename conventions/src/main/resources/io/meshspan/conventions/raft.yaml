@@ -191,6 +191,8 @@ groups:
         requirement_level: recommended
       - ref: raft.election.outcome
         requirement_level: recommended
+      - ref: raft.group.id
+        requirement_level: recommended
     events: [raft.vote]
 
   - id: span.raft.commit
