@@ -1,9 +1,14 @@
 package io.meshspan.instrumentation.pekko;
 
 import io.meshspan.api.Meshspan;
+import io.meshspan.api.mesh.MeshAttributes;
 import io.meshspan.api.mesh.NodeDiscoverySpan;
+import io.opentelemetry.api.common.Attributes;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.actor.AbstractActorWithTimers;
 import org.apache.pekko.cluster.Cluster;
@@ -23,10 +28,13 @@ final class MembershipListener extends AbstractActorWithTimers {
   /** The maximum duration of a round, for clusters that never settle. */
   private static final Duration MAX_DURATION = Duration.ofSeconds(10);
 
+  private static final String ID_ROLE = "node-id-";
+
   private final Meshspan meshspan;
   private final String nodeId;
   private final MemberCount members;
   private final Cluster cluster = Cluster.get(getContext().getSystem());
+  private final Map<UniqueAddress, String> peerIds = new HashMap<>();
   private Set<UniqueAddress> known = Set.of();
   private MembershipRound<UniqueAddress> round; // null between rounds
 
@@ -76,6 +84,7 @@ final class MembershipListener extends AbstractActorWithTimers {
     MembershipRound<UniqueAddress> current = currentRound();
     if (!isSelf(member)) {
       current.found(member.uniqueAddress(), Instant.now());
+      idOf(member).ifPresent(id -> peerIds.put(member.uniqueAddress(), id));
     }
     updated();
   }
@@ -85,6 +94,24 @@ final class MembershipListener extends AbstractActorWithTimers {
       currentRound().lost(member.uniqueAddress(), Instant.now());
       updated();
     }
+  }
+
+  /** Only a role tells a configured id. Without one, ids are addresses, like this node's own. */
+  private Optional<String> idOf(Member member) {
+    return member.getRoles().stream()
+        .filter(role -> role.startsWith(ID_ROLE))
+        .map(role -> role.substring(ID_ROLE.length()))
+        .findFirst()
+        .or(
+            () ->
+                Optional.of(member.address().hostPort())
+                    .filter(any -> nodeId.equals(cluster.selfAddress().hostPort())));
+  }
+
+  private Attributes describe(UniqueAddress node) {
+    return NodeAddress.of(node.address()).toBuilder()
+        .put(MeshAttributes.MESH_PEER_ID, peerIds.get(node))
+        .build();
   }
 
   private boolean isSelf(Member member) {
@@ -121,10 +148,9 @@ final class MembershipListener extends AbstractActorWithTimers {
     NodeDiscoverySpan span =
         meshspan.mesh().root().detached().startedAt(ended.start()).nodeDiscovery(nodeId);
     span.nodeId(nodeId).nodesDiscovered(ended.discovered().size()).nodesLost(ended.lost().size());
-    ended
-        .discovered()
-        .forEach(node -> span.event("mesh.node.discovered", NodeAddress.of(node.address())));
-    ended.lost().forEach(node -> span.event("mesh.node.lost", NodeAddress.of(node.address())));
+    ended.discovered().forEach(node -> span.event("mesh.node.discovered", describe(node)));
+    ended.lost().forEach(node -> span.event("mesh.node.lost", describe(node)));
     span.closeAt(ended.end());
+    peerIds.keySet().retainAll(known);
   }
 }

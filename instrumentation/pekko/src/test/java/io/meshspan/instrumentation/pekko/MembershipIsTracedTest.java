@@ -3,6 +3,7 @@ package io.meshspan.instrumentation.pekko;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.meshspan.api.mesh.MeshAttributes;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.sdk.trace.data.EventData;
 import io.opentelemetry.sdk.trace.data.SpanData;
@@ -36,6 +37,10 @@ final class MembershipIsTracedTest {
       assertThat(round.getEvents())
           .singleElement()
           .satisfies(event -> assertThat(event.getName()).isEqualTo("mesh.node.lost"))
+          .satisfies(
+              event ->
+                  assertThat(event.getAttributes().get(MeshAttributes.MESH_PEER_ID))
+                      .isEqualTo("node-3"))
           .satisfies(event -> assertThat(portOf(event)).isEqualTo(port));
     }
   }

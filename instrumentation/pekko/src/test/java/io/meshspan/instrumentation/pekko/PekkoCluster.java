@@ -76,7 +76,10 @@ final class PekkoCluster implements AutoCloseable {
           ActorSystem.create(
               "traced",
               ActorSystemSetup.create(
-                  BootstrapSetup.create(config()), PekkoTracingSetup.of(meshspan, nodeId)));
+                  BootstrapSetup.create(
+                      ConfigFactory.parseString("pekko.cluster.roles = [node-id-" + nodeId + "]")
+                          .withFallback(config())),
+                  PekkoTracingSetup.of(meshspan, nodeId)));
     }
 
     private static Config config() {

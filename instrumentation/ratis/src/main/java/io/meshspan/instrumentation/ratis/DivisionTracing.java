@@ -35,9 +35,9 @@ final class DivisionTracing {
     this.server = server;
     this.groupId = groupId;
     this.replicationTracing = replicationTracing;
-    this.commits =
-        new CommitRecorder(meshspan, nodeId, groupId == null ? "" : groupId.toString(), flushes);
-    this.elections = new ElectionRecorder(meshspan, nodeId);
+    String group = groupId == null ? "" : groupId.toString();
+    this.commits = new CommitRecorder(meshspan, nodeId, group, flushes);
+    this.elections = new ElectionRecorder(meshspan, nodeId, group);
   }
 
   // --- applying

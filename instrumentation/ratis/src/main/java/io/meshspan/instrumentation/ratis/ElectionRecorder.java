@@ -17,14 +17,16 @@ import org.apache.ratis.server.DivisionInfo;
 final class ElectionRecorder {
   private final Meshspan meshspan;
   private final String nodeId;
+  private final String groupId;
   private final Set<String> granted = new HashSet<>(); // guarded by this
   private volatile LeaderElectionSpan span; // null if none is open; written under this
   private long term; // guarded by this
   private Instant steppedDownAt; // null while a candidate; guarded by this
 
-  ElectionRecorder(Meshspan meshspan, String nodeId) {
+  ElectionRecorder(Meshspan meshspan, String nodeId, String groupId) {
     this.meshspan = meshspan;
     this.nodeId = nodeId;
+    this.groupId = groupId;
   }
 
   boolean isOpen() {
@@ -39,7 +41,7 @@ final class ElectionRecorder {
     end(ElectionOutcome.TIMED_OUT); // a new term without a winner in the last one
     term = electionTerm;
     span = meshspan.raft().root().detached().leaderElection(electionTerm, candidate);
-    span.nodeId(nodeId);
+    span.nodeId(nodeId).groupId(groupId);
   }
 
   /** A pre-vote request: this server is still a candidate, so the election had no winner. */
