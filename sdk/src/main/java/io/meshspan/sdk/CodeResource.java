@@ -17,7 +17,7 @@ import java.util.UUID;
 record CodeResource(Map<String, String> attributes) {
   private static final AttributeKey<String> INSTANCE_ID =
       AttributeKey.stringKey("service.instance.id");
-  private static final AttributeKey<String> NODE_ID = AttributeKey.stringKey("mesh.node.id");
+  static final AttributeKey<String> NODE_ID = AttributeKey.stringKey("mesh.node.id");
   static final String SERVICE_NAME = "service.name";
 
   Resource addTo(Resource detected, ConfigProperties settings) {

@@ -18,6 +18,7 @@ import io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdkBuilder;
 import io.opentelemetry.sdk.autoconfigure.spi.AutoConfigurationCustomizer;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
+import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SpanProcessor;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.time.Duration;
@@ -45,6 +46,7 @@ final class Pipeline {
   private final Delivery delivery = new Delivery();
   private final OpenSpans openSpans = new OpenSpans();
   private final Exporters exporters;
+  private final AtomicReference<Resource> exported = new AtomicReference<>();
   private final AtomicReference<Redaction> redaction = new AtomicReference<>();
 
   /**
@@ -92,7 +94,8 @@ final class Pipeline {
                 Settings.WHOM_TO_ASK.given(settings);
               }
               redaction.set(Redaction.of(settings)); // the resource is built before any processor
-              return redaction.get().redacted(resolved);
+              exported.set(redaction.get().redacted(resolved));
+              return exported.get();
             })
         .addPropertiesCustomizer(
             settings -> {
@@ -101,8 +104,7 @@ final class Pipeline {
               return Map.of();
             })
         .addSpanProcessorCustomizer(
-            (processor, settings) ->
-                withTailSampling(exporters.replace(processor, settings), settings))
+            (processor, settings) -> beforeQueues(exporters.replace(processor, settings), settings))
         .addSpanProcessorCustomizer((next, settings) -> redaction.get().before(next))
         .addSpanProcessorCustomizer((next, settings) -> openSpans.before(next));
   }
@@ -124,8 +126,15 @@ final class Pipeline {
     }
   }
 
-  private SpanProcessor withTailSampling(SpanProcessor next, ConfigProperties settings) {
-    return next instanceof BatchExport && TailSampling.isWanted(settings)
+  private SpanProcessor beforeQueues(SpanProcessor queues, ConfigProperties settings) {
+    if (!(queues instanceof BatchExport)) {
+      return queues;
+    }
+    SpanProcessor next =
+        Settings.NODE_LIFECYCLE.of(settings).equals("on")
+            ? LifecycleSpans.before(queues, exported.get())
+            : queues;
+    return TailSampling.isWanted(settings)
         ? TailSampling.before(next, settings, delivery::notKept)
         : next;
   }

@@ -46,6 +46,10 @@ final class ReceivedTraces {
     return resource;
   }
 
+  List<String> spanNamesOf(String service) throws IOException, InterruptedException {
+    return get("/api/traces?service=" + service).findValuesAsText("operationName");
+  }
+
   /** A trace in Jaeger's format; empty while the backend does not know it. */
   Optional<JsonNode> trace(String id) throws IOException, InterruptedException {
     return Optional.of(get("/api/traces/" + id).path("data").path(0))

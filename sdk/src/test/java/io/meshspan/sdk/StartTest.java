@@ -65,6 +65,21 @@ final class StartTest {
   }
 
   @Test
+  void startAndStopAreRecordedOnRequestWhateverTheSamplerSays() throws Exception {
+    System.setProperty("meshspan.node.lifecycle", "on");
+    System.setProperty("otel.traces.sampler", "always_off");
+    try (MeshspanSdk sdk = builder("announcing").nodeId("node-8").start()) {
+      recordSpan(sdk.meshspan());
+    } finally {
+      System.clearProperty("meshspan.node.lifecycle");
+      System.clearProperty("otel.traces.sampler");
+    }
+
+    assertThat(new ReceivedTraces(backend).spanNamesOf("announcing"))
+        .containsExactlyInAnyOrder("mesh.node_start", "mesh.node_stop");
+  }
+
+  @Test
   void spansArriveWithTheResource() throws Exception {
     try (MeshspanSdk sdk = builder("one-line").nodeId("node-9").start()) {
       recordSpan(sdk.meshspan());

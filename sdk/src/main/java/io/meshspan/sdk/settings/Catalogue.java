@@ -27,6 +27,7 @@ public final class Catalogue {
                   Settings.DISABLED,
                   Settings.SERVICE_NAME,
                   Settings.NODE_ID,
+                  Settings.NODE_LIFECYCLE,
                   Settings.RESOURCE_ATTRIBUTES,
                   OpenTelemetrySettings.ENTITIES,
                   Settings.CONFIG_FILE)),

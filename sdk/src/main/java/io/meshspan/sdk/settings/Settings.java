@@ -36,6 +36,10 @@ public final class Settings {
       Setting.of("meshspan.node.id", SettingFormat.text("a name"))
           .describedAs("ID of the mesh node (`mesh.node.id`)")
           .describeDefault("set in code");
+  public static final Setting<String> NODE_LIFECYCLE =
+      Setting.of("meshspan.node.lifecycle", SettingFormat.oneOf("on", "off"))
+          .describedAs("records start and orderly stop, for the diagnosis")
+          .withDefault("off");
   public static final Setting<Map<String, String>> RESOURCE_ATTRIBUTES =
       Setting.of(
               "otel.resource.attributes",
