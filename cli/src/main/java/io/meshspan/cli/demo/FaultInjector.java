@@ -6,10 +6,20 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Starts and stops faults, by signals and commands to the processes of a demo. Thread-safe. */
 final class FaultInjector {
+  /** Faults without effect unless the node forwards, submits or trains meanwhile. */
+  private static final Set<FaultKind> NEED_AN_OPERATION =
+      Set.of(
+          FaultKind.ROUTING_LOOP,
+          FaultKind.REVERT,
+          FaultKind.OUT_OF_GAS,
+          FaultKind.STRAGGLER,
+          FaultKind.POISON);
+
   private final FaultTargets targets;
   private final MeshProcess identity;
   private final FaultLog log;
@@ -46,6 +56,7 @@ final class FaultInjector {
     checkNoConflict(fault);
     targets.check(fault);
     ActiveFault started = new ActiveFault(++lastNumber, fault, Instant.now().plus(fault.time()));
+    var unused = takeEffect(fault); // a late hit of an earlier fault
     active.put(started.number(), started);
     try {
       apply(fault, true);
@@ -69,8 +80,13 @@ final class FaultInjector {
               + "\".");
     }
     undo(fault);
-    log.ended(number, fault.fault(), Instant.now());
+    log.ended(number, fault.fault(), Instant.now(), takeEffect(fault.fault()));
     return fault;
+  }
+
+  private boolean takeEffect(Fault fault) {
+    return !NEED_AN_OPERATION.contains(fault.kind())
+        || targets.node(fault.target()).takeHit(fault.kind());
   }
 
   /** Ends all faults, even if the log is not writable. */

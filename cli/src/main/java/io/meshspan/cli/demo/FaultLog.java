@@ -12,7 +12,8 @@ import java.time.Instant;
 /**
  * Logs the start and end of each fault as a line of JSON: {@code
  * {"event":"end","fault":3,"kind":"pause","target":"node-2","at":"2026-11-26T01:02:03.456Z"}}. The
- * ground truth to compare a diagnosis with; nothing reads it.
+ * ground truth to compare a diagnosis with; nothing reads it. The end of a fault that met no
+ * operation has {@code "effect":false}.
  */
 final class FaultLog {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -24,14 +25,15 @@ final class FaultLog {
   }
 
   void started(int number, Fault fault, Instant at) {
-    write("begin", number, fault, at);
+    write(line("begin", number, fault, at));
   }
 
-  void ended(int number, Fault fault, Instant at) {
-    write("end", number, fault, at);
+  void ended(int number, Fault fault, Instant at, boolean hadEffect) {
+    ObjectNode line = line("end", number, fault, at);
+    write(hadEffect ? line : line.put("effect", false));
   }
 
-  private void write(String event, int number, Fault fault, Instant at) {
+  private static ObjectNode line(String event, int number, Fault fault, Instant at) {
     ObjectNode line = JSON.createObjectNode().put("event", event).put("fault", number);
     line.put("kind", fault.kind().text()).put("target", fault.target());
     switch (fault.kind().parameter()) {
@@ -39,7 +41,10 @@ final class FaultLog {
       case SHARE -> line.put("share", fault.share());
       case NONE -> {}
     }
-    line.put("at", at.toString());
+    return line.put("at", at.toString());
+  }
+
+  private void write(ObjectNode line) {
     try {
       Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IOException e) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -27,12 +28,14 @@ final class MeshProcess {
   private static final int MAX_FAILED_STARTS = 3;
   private static final String ENDPOINT = "ENDPOINT ";
   private static final String LINKS = "LINKS ";
+  private static final String HIT = "HIT ";
 
   private final String name;
   private final List<String> command;
   private final Path folder;
   private final Map<String, String> endpoints = new ConcurrentHashMap<>();
   private final Map<String, String> sent = new HashMap<>();
+  private final Set<String> hits = ConcurrentHashMap.newKeySet();
   private final CountDownLatch up = new CountDownLatch(1);
   private volatile Process process;
   private volatile NodeStatus status = NodeStatus.UNKNOWN;
@@ -84,7 +87,14 @@ final class MeshProcess {
       neighbours = List.of(line.substring(LINKS.length()).split(","));
     } else if (line.startsWith("STATUS ")) {
       status = NodeStatus.parse(line);
+    } else if (line.startsWith(HIT)) {
+      hits.add(line.substring(HIT.length()));
     }
+  }
+
+  /** Whether a fault has met an operation of the node since the last call. */
+  boolean takeHit(FaultKind kind) {
+    return hits.remove(kind.text());
   }
 
   /** Waits until it is ready for the first time. Throws if it ends or exceeds the timeout. */

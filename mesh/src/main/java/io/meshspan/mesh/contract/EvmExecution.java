@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Executes the ledger's transactions in an EVM with the rules of the Shanghai fork.
@@ -105,12 +106,18 @@ public final class EvmExecution implements TransactionExecutor {
 
     @Override
     public Receipt execute(Transaction transaction) {
+      return execute(transaction, sender -> {});
+    }
+
+    @Override
+    public Receipt execute(Transaction transaction, Consumer<String> sender) {
       SignedTransaction signed;
       try {
         signed = SignedTransaction.decode(transaction.payload());
       } catch (SignedTransaction.MalformedException e) {
         return Receipt.rejected(e.getMessage());
       }
+      sender.accept(signed.from().toString());
       if (signed.type() != transaction.type()) {
         return Receipt.rejected(
             "the payload is a "

@@ -224,6 +224,7 @@ public final class Dao {
         .root()
         .linkedTo(proposal.cause())
         .proposalExecution(proposal.id().toString())
+        .proposalChange(proposal.change().call())
         .callAsync(
             span -> {
               try {

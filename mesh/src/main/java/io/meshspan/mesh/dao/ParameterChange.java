@@ -5,4 +5,9 @@ package io.meshspan.mesh.dao;
  *
  * @param value in the parameter's unit, 0 or more
  */
-public record ParameterChange(Parameter parameter, long value) {}
+public record ParameterChange(Parameter parameter, long value) {
+  /** For example {@code setRttLimitMicros(60000)}. */
+  String call() {
+    return parameter.setter() + "(" + value + ")";
+  }
+}

@@ -109,6 +109,8 @@ public final class Gossip implements AutoCloseable {
             addresses.portOf(self),
             "pekko.remote.artery.bind.hostname",
             addresses.listenOn(),
+            "pekko.cluster.roles",
+            List.of("node-id-" + self),
             "pekko.cluster.seed-nodes",
             nodes.stream()
                 .map(node -> "pekko://" + SYSTEM + "@" + addresses.addressOf(node))

@@ -6,6 +6,7 @@ import io.meshspan.api.ledger.TransactionCommitSpan;
 import io.meshspan.api.propagation.TraceContext;
 import io.meshspan.mesh.bytes.Digest;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,6 +23,7 @@ import java.util.function.Predicate;
 final class BlockMaker {
   private final Replica replica;
   private final Meshspan meshspan;
+  private final Instant startedAt = Instant.now().truncatedTo(ChronoUnit.MILLIS);
 
   BlockMaker(Replica replica, Meshspan meshspan) {
     this.replica = replica;
@@ -58,7 +60,7 @@ final class BlockMaker {
                       current,
                       isDuplicate
                           ? Receipt.rejected("the transaction is already in a block")
-                          : run.execute(transaction)));
+                          : run.execute(transaction, current::transactionSender)));
       receipts.putIfAbsent(id, receipt);
       if (!receipt.isRejected()) {
         included.add(transaction);
@@ -85,6 +87,7 @@ final class BlockMaker {
         .continuing(transaction.trace())
         .transactionCommit(transaction.id().toString(), transaction.type().wireName())
         .transactionSize(BlockCodec.encode(transaction).size())
+        .transactionReplayed(transaction.submittedAt().isBefore(startedAt))
         .blockHeight(context.height());
   }
 

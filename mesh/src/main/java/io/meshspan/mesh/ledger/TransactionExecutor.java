@@ -2,6 +2,7 @@ package io.meshspan.mesh.ledger;
 
 import io.meshspan.api.Meshspan;
 import io.meshspan.mesh.bytes.Digest;
+import java.util.function.Consumer;
 
 /**
  * Executes transactions. Must be deterministic: the same transactions in the same block lead from
@@ -29,6 +30,11 @@ public interface TransactionExecutor extends AutoCloseable {
   interface Run {
     /** Executes the next transaction. A rejected one does not change the state. */
     Receipt execute(Transaction transaction);
+
+    /** Also names the sender, if transactions have one. */
+    default Receipt execute(Transaction transaction, Consumer<String> sender) {
+      return execute(transaction);
+    }
 
     /** Stores the resulting state and returns its root. */
     Digest seal();

@@ -20,7 +20,7 @@ record FaultyLearner(Learner learner, NodeFaults faults) implements Learner {
   public Optional<TrainedModel> train(Vector weights, long round) {
     Optional<TrainedModel> trained = learner.train(weights, round);
     faults.block(NodeFault.STRAGGLER, DELAY);
-    return faults.isOn(NodeFault.POISON) ? trained.map(FaultyLearner::poisoned) : trained;
+    return trained.map(model -> faults.hits(NodeFault.POISON) ? poisoned(model) : model);
   }
 
   private static TrainedModel poisoned(TrainedModel model) {

@@ -56,7 +56,7 @@ final class LedgerWorkload {
       NodeLedger.Member member, NodeId neighbour, LinkQuality quality) {
     MeshLink link = MeshLink.between(context.self(), neighbour);
     LinkReportContract reports = member.reports();
-    if (context.faults().isOn(NodeFault.REVERT)) {
+    if (context.faults().hits(NodeFault.REVERT)) {
       return traced("report", () -> reports.report(link, falsified(quality)));
     }
     int choice = random.nextInt(6);

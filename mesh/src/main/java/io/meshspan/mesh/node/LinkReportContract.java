@@ -128,7 +128,7 @@ final class LinkReportContract {
   }
 
   private long gasLimit(long gas) {
-    return faults.isOn(NodeFault.OUT_OF_GAS) ? Math.min(gas, TOO_LITTLE_GAS) : gas;
+    return faults.hits(NodeFault.OUT_OF_GAS) ? Math.min(gas, TOO_LITTLE_GAS) : gas;
   }
 
   private synchronized Receipt recordFailure(String name, Receipt receipt) {

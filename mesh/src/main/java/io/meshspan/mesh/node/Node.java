@@ -253,6 +253,10 @@ final class Node implements AutoCloseable {
     return context.gossip().joined();
   }
 
+  NodeFaults faults() {
+    return context.faults();
+  }
+
   /** The status line that the parent process parses. */
   String status() {
     RaftState raft = context.settings().state();

@@ -8,6 +8,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,6 +17,8 @@ final class NodeFaults {
   private static final Logger LOG = LoggerFactory.getLogger(NodeFaults.class);
 
   private final Map<NodeFault, Active> active = new ConcurrentHashMap<>();
+
+  private volatile Consumer<NodeFault> hitListener = fault -> {};
 
   private record Active(Duration delay, Instant since, CountDownLatch end) {}
 
@@ -35,6 +38,19 @@ final class NodeFaults {
     return active.containsKey(fault);
   }
 
+  /** Whether the fault is active, for an operation that it then affects. */
+  boolean hits(NodeFault fault) {
+    boolean isOn = isOn(fault);
+    if (isOn) {
+      hitListener.accept(fault);
+    }
+    return isOn;
+  }
+
+  void onHit(Consumer<NodeFault> listener) {
+    hitListener = listener;
+  }
+
   /** The delay that the fault causes; zero if it is not active. */
   Duration delayOf(NodeFault fault) {
     return Optional.ofNullable(active.get(fault)).map(Active::delay).orElse(Duration.ZERO);
@@ -52,7 +68,7 @@ final class NodeFaults {
    */
   void block(NodeFault fault, Duration atMost) {
     Active current = active.get(fault);
-    if (current == null) {
+    if (current == null || !hits(fault)) {
       return;
     }
     try {

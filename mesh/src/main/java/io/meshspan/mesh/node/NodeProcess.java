@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 
-/** Runs a node as a process: options in, READY and STATUS lines out. */
+/** Runs a node as a process: options in, READY, STATUS and HIT lines out. */
 public final class NodeProcess {
   /** The exit code for invalid options. */
   public static final int BAD_USAGE = 2;
@@ -55,6 +55,7 @@ public final class NodeProcess {
       err.println("meshspan-mesh: " + options.self() + " cannot start: " + e.getMessage());
       return CANNOT_START;
     }
+    node.faults().onHit(fault -> out.println("HIT " + fault.text()));
     // Runs after SIGTERM and after main.
     Runtime.getRuntime().addShutdownHook(new Thread(node::close, "shutdown"));
     try (PeriodicTasks status = new PeriodicTasks(1)) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 record RoutingLoopFault(NodeId self, Routes routes, NodeFaults faults) implements Routes {
   @Override
   public Optional<Route> to(NodeId destination, Optional<NodeId> from) {
-    return from.isPresent() && faults.isOn(NodeFault.ROUTING_LOOP)
+    return from.isPresent() && faults.hits(NodeFault.ROUTING_LOOP)
         ? from.map(neighbour -> new Route(List.of(self, neighbour), 0))
         : routes.to(destination, from);
   }
