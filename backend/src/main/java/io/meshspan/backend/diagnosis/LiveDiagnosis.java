@@ -129,6 +129,11 @@ public final class LiveDiagnosis implements AutoCloseable {
     return rules.nodes();
   }
 
+  /** Whether the mesh is starting, so that the absence of findings says little. */
+  public synchronized boolean isForming() {
+    return rules.isForming(now());
+  }
+
   public synchronized Skipped skipped() {
     return new Skipped(rules.ignoredSpans(), log.dropped(), failures);
   }

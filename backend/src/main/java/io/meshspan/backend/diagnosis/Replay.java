@@ -45,11 +45,18 @@ public final class Replay {
 
   /** Runs the diagnosis, once. Findings that last to the end of the recording stay open. */
   public List<Finding> run() {
+    return runAfter(List.of());
+  }
+
+  /** Runs like a backend that starts with stored findings. */
+  List<Finding> runAfter(List<Finding> stored) {
     spans.sort(
         Comparator.comparingLong(Span::endEpochNanos)
             .thenComparingLong(span -> span.spanId().bits()));
     long step = Rules.INTERVAL.toNanos();
-    long now = 0;
+    long now = spans.isEmpty() ? 0 : Math.min(spans.get(0).endEpochNanos(), Long.MAX_VALUE / 2);
+    log.restore(stored, now, now);
+    rules.restore(log.open(), now);
     Span previous = null;
     for (Span span : spans) {
       if (previous != null

@@ -109,6 +109,18 @@ final class LinkFaultsTest {
   }
 
   @Test
+  void messagesThatTheReceiversSamplerDropsAreNotLost() {
+    for (double time = 0; time < 200; time += 0.25) {
+      if (time == 80) {
+        scene.sample("rome", "c");
+      }
+      receive(send("bern", "rome", "m", time).add(), "rome", "m", time + 0.01);
+    }
+
+    assertThat(scene.findings()).isEmpty();
+  }
+
+  @Test
   void aLinkThatAlwaysLosesSomeMessagesIsUsual() {
     for (int i = 0; i < 400; i++) {
       Span sent = send("bern", "oslo", "m", i / 2.0).add();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.backend.diagnosis.finding.Confidence;
 import io.meshspan.backend.diagnosis.finding.Finding;
+import io.meshspan.store.SpanKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -187,6 +188,90 @@ final class NodeFaultsTest {
     assertThat(seconds(found.get(0).until().orElseThrow())).isBetween(300.0, 303.0);
     assertThat(found.get(1).cause()).hasValue(found.get(0).id());
     assertThat(found.get(1).incident()).isEqualTo(found.get(0).incident());
+  }
+
+  @Test
+  void aPartitionLastsAcrossARestartOfTheBackendUntilItHeals() {
+    scene.gossip(ALL, 0, 60);
+    scene.gossip(WITHOUT_OSLO, 60, 300);
+    scene.gossip(List.of("oslo"), 60, 300);
+    scene.gossip(ALL, 300, 330);
+
+    List<Finding> found = scene.findingsWithRestartAt(100);
+
+    assertThat(names(found)).containsExactly("partition oslo");
+    assertThat(seconds(found.get(0).until().orElseThrow())).isBetween(300.0, 303.0);
+  }
+
+  @Test
+  void aSecondPartitionIsFoundWhileTheFirstLasts() {
+    scene.gossip(ALL, 0, 60);
+    scene.gossip(List.of("oslo"), 60, 130);
+    scene.gossip(WITHOUT_OSLO, 60, 100);
+    scene.gossip(List.of("bern"), 100, 130);
+    scene.gossip(List.of("lima", "riga"), 100, 130);
+
+    assertThat(names(scene.findings())).containsExactly("partition oslo", "partition bern");
+  }
+
+  @Test
+  void aSamplerThatKeepsLessIsNoSilenceButALaterSilenceIsFound() {
+    scene.gossip(ALL, 0, 60);
+    ALL.forEach(node -> scene.sample(node, "fc")); // one trace of 64
+    scene.gossip(ALL, 60, 900);
+    scene.gossip(WITHOUT_OSLO, 900, 1_200);
+
+    List<Finding> found = scene.findings();
+
+    assertThat(names(found)).containsExactly("silent oslo");
+    assertThat(seconds(found.get(0).foundAt())).isGreaterThan(900);
+  }
+
+  @Test
+  void aProcessWhoseTypedSpansNameANodeIsThatNode() {
+    scene.gossip(WITHOUT_OSLO, 0, 100);
+    for (double time = 0; time < 100; time += 0.3) {
+      scene.span("ledger", "GET", time).add();
+      if (time < 60) {
+        scene.span("ledger", "raft.commit", time).with("mesh.node.id", "oslo").add();
+      }
+    }
+
+    assertThat(scene.findings()).isEmpty();
+  }
+
+  @Test
+  void aMemberThatPeersHaveLostIsVeryLikelySilent() {
+    scene.gossip(ALL, 0, 60);
+    scene.gossip(WITHOUT_OSLO, 60, 80);
+    scene
+        .span("bern", "mesh.node_discovery", 70)
+        .event("mesh.node.lost", "mesh.peer.id", "oslo")
+        .add();
+
+    assertThat(scene.findings())
+        .extracting(each -> each.report().sentence())
+        .containsExactly("oslo sends no spans, while its peers go on. bern cannot reach it.");
+  }
+
+  @Test
+  void aReplicaThatBecomesSlowIsNamedWithTheOperation() {
+    for (double time = 0; time < 120; time += 0.4) {
+      for (String node : List.of("shop a", "shop b", "shop c")) {
+        boolean isSlow = (time > 80 && node.equals("shop b")) || time % 10 < 1;
+        scene
+            .span(node, "GET /items/{id}", time)
+            .as(SpanKind.SERVER)
+            .lasting(isSlow ? 0.3005 : 0.0205)
+            .add();
+      }
+    }
+
+    List<Finding> found = scene.findings();
+
+    assertThat(names(found)).containsExactly("slow-replica shop b");
+    assertThat(found.get(0).report().sentence())
+        .startsWith("shop b serves GET /items/{id} slowly: 300 ms, the other replicas ");
   }
 
   @Test

@@ -51,6 +51,16 @@ final class ProtocolFaultsTest {
   }
 
   @Test
+  void aSlowServerStaysNamedAcrossARestartOfTheBackend() {
+    replicate("oslo"::equals, 30);
+
+    List<Finding> found = scene.findingsWithRestartAt(45);
+
+    assertThat(names(found)).containsExactly("slow-follower oslo");
+    assertThat(seconds(found.get(0).until().orElseThrow())).isBetween(119.0, 121.0);
+  }
+
+  @Test
   void noServerIsNamedIfAllBecomeSlow() {
     replicate(node -> true, 80);
 
@@ -103,6 +113,29 @@ final class ProtocolFaultsTest {
     assertThat(seconds(found.get(0).until().orElseThrow())).isBetween(70.0, 71.0);
   }
 
+  @Test
+  void commitsOfOneGroupDoNotHideThatAnotherHasNoLeader() {
+    for (int time = 0; time < 90; time++) {
+      scene
+          .span("bern", "raft.commit", time)
+          .with("raft.group.id", time < 50 && time % 2 == 0 ? "orders" : "users")
+          .add();
+    }
+    for (int term = 2; term < 8; term++) {
+      scene
+          .span("oslo", "raft.leader_election", 50 + 4 * term)
+          .with("raft.group.id", "orders")
+          .with("raft.term", term)
+          .with("raft.election.outcome", "timed_out")
+          .add();
+    }
+
+    assertThat(scene.findings())
+        .extracting(each -> each.report().sentence())
+        .containsExactly(
+            "The Raft group orders has no leader: 6 candidacies failed in the terms 2 to 7.");
+  }
+
   /** Every node executes the transaction. */
   private Span submit(String sender, String outcome, int gasLimit, double at) {
     Span root = scene.span(sender, "submit", at).lasting(1).add();
@@ -130,6 +163,7 @@ final class ProtocolFaultsTest {
   @Test
   void revertsNameTheirSenderAndCountOnce() {
     usualTransactions();
+    submit("riga", "reverted", 200_000, 85);
     Span root = submit("riga", "reverted", 200_000, 90);
     execute("bern", root, "reverted", 200_000, 170); // as a node does that catches up
 
@@ -143,6 +177,7 @@ final class ProtocolFaultsTest {
         scene
             .span("bern", "dao.proposal_execute", 82)
             .with("dao.proposal.outcome", "executed")
+            .with("dao.proposal.change", "setLimit(60)")
             .add();
     for (int time = 85; time < 100; time++) {
       submit(ALL.get(time % 4), "reverted", 200_000, time);
@@ -153,7 +188,44 @@ final class ProtocolFaultsTest {
 
     assertThat(names(List.of(last))).containsExactly("revert pay()");
     assertThat(last.changes()).extracting(Change::trace).containsExactly(vote.traceId());
+    assertThat(last.changes().get(0).sentence())
+        .isEqualTo("A proposal was executed: setLimit(60).");
     assertThat(found).extracting(Finding::incident).containsOnly(last.incident());
+  }
+
+  @Test
+  void singleRevertsOfSeveralSendersAreUsual() {
+    usualTransactions();
+    ALL.forEach(sender -> submit(sender, "reverted", 200_000, 85));
+    ALL.forEach(sender -> submit(sender, "success", 200_000, 90));
+
+    assertThat(scene.findings()).isEmpty();
+  }
+
+  /** A transaction from outside the mesh: each node starts a trace of its own. */
+  private void commit(String account, String outcome, boolean isReplayed, int at) {
+    for (String node : ALL) {
+      Span commit =
+          scene
+              .span(node, "ledger.transaction_commit", at)
+              .with("ledger.transaction.id", "tx-" + at)
+              .with("ledger.transaction.sender", account)
+              .with("ledger.transaction.replayed", isReplayed)
+              .lasting(0.01)
+              .add();
+      execute(node, commit, outcome, 200_000, at);
+    }
+  }
+
+  @Test
+  void withoutItsTraceTheSenderIsItsAccountAndReplaysDoNotCount() {
+    usualTransactions();
+    for (int time = 85; time < 100; time += 5) {
+      commit("0xA1", "reverted", false, time);
+      commit("0xB2", "reverted", true, time + 1);
+    }
+
+    assertThat(names(scene.findings())).containsExactly("revert 0xA1");
   }
 
   @Test

@@ -27,6 +27,8 @@ final class Scene {
   private final List<Span> spans = new ArrayList<>();
   private final Map<String, Resource> resources = new HashMap<>();
 
+  private final Map<String, String> traceStates = new HashMap<>();
+
   /** A span that is being described. */
   final class Draft {
     private final String node;
@@ -81,9 +83,13 @@ final class Scene {
               .lasting(nanos(start), nanos(start + seconds))
               .attributes(attributes)
               .events(events)
+              .traceState(traceStates.getOrDefault(node, ""))
               .resource(resources.computeIfAbsent(node, Scene.this::newProcess))
               .build();
-      spans.add(span);
+      String threshold = span.traceState().replace("ot=th:", "");
+      if (Long.toHexString(trace.low() | 1L << 63).substring(2).compareTo(threshold) >= 0) {
+        spans.add(span);
+      }
       return span;
     }
   }
@@ -104,6 +110,11 @@ final class Scene {
   /** Later spans of this node come from another process. */
   void restart(String node) {
     resources.remove(node);
+  }
+
+  /** From now on the node keeps traces by a threshold: {@code c} keeps a quarter. */
+  void sample(String node, String threshold) {
+    traceStates.put(node, "ot=th:" + threshold);
   }
 
   /** Every node works and gossips with a random peer, about three times a second. */
@@ -136,6 +147,14 @@ final class Scene {
     Replay replay = new Replay();
     spans.forEach(replay::add);
     return replay.run();
+  }
+
+  /** The findings of a backend that restarts at this time. */
+  List<Finding> findingsWithRestartAt(double time) {
+    Replay before = new Replay();
+    Replay after = new Replay();
+    spans.forEach(span -> (span.endEpochNanos() < nanos(time) ? before : after).add(span));
+    return after.runAfter(before.run());
   }
 
   /** For example {@code kill oslo}. */

@@ -1,5 +1,6 @@
 package io.meshspan.cli.findings;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.meshspan.backend.diagnosis.Replay;
 import io.meshspan.backend.diagnosis.finding.Finding;
@@ -105,7 +106,13 @@ public final class FindingsCommand implements Callable<Integer> {
 
   private List<Finding> ofBackend() {
     try (InputStream body = get(PATH)) {
-      return JSON.readTree(body).required("findings").valueStream().map(FindingJson::read).toList();
+      JsonNode json = JSON.readTree(body);
+      if (json.path("forming").asBoolean() && !isJson) {
+        spec.commandLine()
+            .getOut()
+            .printf("The mesh is forming; nodes heard so far: %d.%n", json.path("nodes").asInt());
+      }
+      return json.required("findings").valueStream().map(FindingJson::read).toList();
     } catch (IOException | IllegalArgumentException e) {
       throw noFindings();
     }

@@ -63,7 +63,11 @@ public final class FindingsApi implements AutoCloseable {
                     each.report().since() <= end && each.until().orElse(Long.MAX_VALUE) >= start)
             .map(Finding::incident)
             .collect(Collectors.toSet());
-    ObjectNode json = JsonNodeFactory.instance.objectNode().put("nodes", diagnosis.nodes());
+    ObjectNode json =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("nodes", diagnosis.nodes())
+            .put("forming", diagnosis.isForming());
     json.set(
         "findings",
         FindingJson.write(

@@ -11,15 +11,19 @@ final class Attributes {
 
   /** Returns "" if there is none. */
   static String text(List<Attribute> attributes, String key) {
+    AttributeValue value = find(attributes, key);
+    return value instanceof AttributeValue.Text text
+        ? text.value()
+        : value == null ? "" : value.text();
+  }
+
+  private static AttributeValue find(List<Attribute> attributes, String key) {
     for (int i = 0; i < attributes.size(); i++) {
-      Attribute each = attributes.get(i);
-      if (each.key().equals(key)) {
-        return each.value() instanceof AttributeValue.Text text
-            ? text.value()
-            : each.value().text();
+      if (attributes.get(i).key().equals(key)) {
+        return attributes.get(i).value();
       }
     }
-    return "";
+    return null;
   }
 
   static String text(Span span, String key) {
@@ -28,7 +32,14 @@ final class Attributes {
 
   /** Returns NaN if there is none. Zipkin has numbers as text. */
   static double number(Span span, String key) {
-    String text = text(span, key);
+    AttributeValue value = find(span.attributes(), key);
+    if (value instanceof AttributeValue.Whole whole) {
+      return (double) whole.value();
+    }
+    if (value instanceof AttributeValue.Real real) {
+      return real.value();
+    }
+    String text = value == null ? "" : value.text();
     try {
       return text.isEmpty() ? Double.NaN : Double.parseDouble(text);
     } catch (NumberFormatException e) {

@@ -6,6 +6,7 @@ import static io.meshspan.backend.diagnosis.rules.Times.SECOND;
 import io.meshspan.backend.diagnosis.finding.Confidence;
 import io.meshspan.backend.diagnosis.finding.FindingLog;
 import io.meshspan.backend.diagnosis.finding.Report;
+import io.meshspan.store.TraceId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -117,6 +118,13 @@ final class ClockRule implements Rule {
     return -contacts.stream().mapToLong(Contact::offset).min().orElseThrow();
   }
 
+  /** Prefers traces that have both spans, and so show the skew. */
+  private static List<TraceId> evidence(List<Contact> contacts) {
+    List<TraceId> whole =
+        contacts.stream().filter(each -> !each.isLinked()).map(Contact::trace).toList();
+    return whole.isEmpty() ? List.of(contacts.get(0).trace()) : whole;
+  }
+
   private void report(Suspect suspect, List<Contact> contacts, long now) {
     Set<Node> peers = contacts.stream().map(suspect::peerIn).collect(Collectors.toSet());
     long since = contacts.stream().mapToLong(Contact::at).min().orElseThrow();
@@ -136,7 +144,7 @@ final class ClockRule implements Rule {
               since,
               peers.size() > 1 ? Confidence.CERTAIN : Confidence.LIKELY,
               sentence,
-              contacts.stream().map(Contact::trace).toList()),
+              evidence(contacts)),
           now);
     }
   }

@@ -9,8 +9,10 @@ import io.meshspan.store.TraceId;
  *     end seconds later.
  * @param offset the child's start minus the parent's, each by the clock of its node
  * @param isHop whether the child is a message that crossed one link
+ * @param isLinked whether the parent is in another trace
  */
-record Contact(Node from, Node to, long at, long offset, boolean isHop, TraceId trace) {
+record Contact(
+    Node from, Node to, long at, long offset, boolean isHop, boolean isLinked, TraceId trace) {
   /** About when the parent started. The nodes may have lost contact right afterwards. */
   long earliest() {
     return at - Math.min(Math.max(0, offset), at);

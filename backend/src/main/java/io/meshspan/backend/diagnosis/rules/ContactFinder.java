@@ -29,7 +29,14 @@ final class ContactFinder {
   private int size;
   private long overflowedAt = NEVER;
 
-  private record Child(long parent, Node node, long start, long at, boolean isHop, TraceId trace) {}
+  private record Child(
+      long parent,
+      Node node,
+      long start,
+      long at,
+      boolean isHop,
+      boolean isLinked,
+      TraceId trace) {}
 
   ContactFinder(RecentSpans recent, Consumer<Contact> listener) {
     this.recent = recent;
@@ -52,7 +59,15 @@ final class ContactFinder {
     }
 
     long at = now - Math.min(span.durationNanos(), now);
-    arrived.add(new Child(parent, node, span.startEpochNanos(), at, isHop, span.traceId()));
+    arrived.add(
+        new Child(
+            parent,
+            node,
+            span.startEpochNanos(),
+            at,
+            isHop,
+            span.parent().isEmpty(),
+            span.traceId()));
   }
 
   /** Looks for the parents of a batch, which are mostly in it, and so in the processor's cache. */
@@ -89,7 +104,14 @@ final class ContactFinder {
       recent.markRemoteChild(slot);
       long offset = child.start() - recent.start(slot);
       listener.accept(
-          new Contact(from, child.node(), child.at(), offset, child.isHop(), child.trace()));
+          new Contact(
+              from,
+              child.node(),
+              child.at(),
+              offset,
+              child.isHop(),
+              child.isLinked(),
+              child.trace()));
     }
     return true;
   }

@@ -7,28 +7,33 @@ import io.meshspan.backend.diagnosis.finding.Confidence;
 import io.meshspan.backend.diagnosis.finding.FindingLog;
 import io.meshspan.backend.diagnosis.finding.Report;
 import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
 import io.meshspan.store.TraceId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
- * Finds calls of a contract that revert unusually often, or get far too little gas. Every node
- * executes a transaction, and a node that catches up does so again; it counts once. Its sender is
- * the node that started its trace.
+ * Finds a sender that a contract keeps rejecting, or that gives a call far too little gas. Single
+ * reverts are usual. Every node executes a transaction, and a node that catches up does so again;
+ * it counts once. Its sender is the node that started its trace, else its account.
  */
 final class ContractRule implements Rule {
   static final String SPAN = "contract.call";
 
+  private static final String REVERT = "revert";
   private static final int MAX_PENDING = 4_096;
   private static final int MAX_FUNCTIONS = 500;
+  private static final int MAX_SENDERS = 1_000;
+  private static final int MAX_TEXT = 200;
   private static final long WINDOW = 30 * SECOND;
+
+  /** With many calls, a few reverts in a row are bound to happen. */
+  private static final long MIN_STREAK = 2 * SECOND;
 
   /** The sender's span ends once it has the receipt. */
   private static final long ROOT_TIMEOUT = 15 * SECOND;
@@ -37,34 +42,50 @@ final class ContractRule implements Rule {
   private final RecentSpans recent;
   private final List<Call> pending = new ArrayList<>();
   private final Set<Transaction> seen = new LinkedHashSet<>();
+
+  /** Commits that are replayed, or that lack the trace of their sender, by span id. */
+  private final Map<Long, Commit> commits = new LinkedHashMap<>();
+
   private final Map<String, History> functions = new HashMap<>();
 
-  private record Transaction(TraceId trace, String function) {}
+  /** The id is that of the trace, or of the transaction. */
+  private record Transaction(Object id, String function) {}
+
+  private record Commit(String id, String account, boolean isReplayed) {}
 
   private record Call(
-      Transaction transaction,
+      TraceId trace,
+      String function,
       long parent,
       long at,
       String outcome,
       double gasUsed,
       double gasLimit,
       String error) {
-    boolean isReverted() {
-      return outcome.equals("reverted");
+    /** Tells errors apart, with their arguments; never 0. */
+    int errorCode() {
+      return error.hashCode() | 1;
     }
   }
 
   /** The calls of a function. */
   private static final class History {
-    final Samples usualReverts = new Samples(256);
+    /** The codes of their errors; 0 for none. */
+    final Samples usualErrors = new Samples(256);
+
     final Samples gasUsed = new Samples(64);
     final Samples sufficientLimits = new Samples(64);
-
-    /** The calls of each sender since its last one that did not revert. */
-    final Map<Node, Streak> senders = new HashMap<>();
+    final Map<String, Streak> senders = new HashMap<>();
   }
 
-  private record Streak(int reverts, long since, long lastAt) {}
+  /** The reverted calls of a sender since its last other one. */
+  private static final class Streak {
+    final List<Call> reverts = new ArrayList<>();
+    long lastAt;
+
+    /** The number of the last calls that have the same error. */
+    int repeats;
+  }
 
   ContractRule(FindingLog log, RecentSpans recent) {
     this.log = log;
@@ -74,78 +95,113 @@ final class ContractRule implements Rule {
   @Override
   public void subscribe(Subscriptions spans) {
     spans.add(SPAN, this::onCall);
+    spans.add("ledger.transaction_commit", this::onCommit);
     spans.add(
         "dao.proposal_execute",
         (span, node, now) -> {
           if (Attributes.text(span, "dao.proposal.outcome").equals("executed")) {
-            log.changed(
-                new Change(
-                    span.endEpochNanos(), Report.MESH, "A proposal was executed.", span.traceId()));
+            String change = shortened(Attributes.text(span, "dao.proposal.change"));
+            String sentence =
+                "A proposal was executed" + (change.isEmpty() ? "." : ": " + change + ".");
+            log.changed(new Change(span.endEpochNanos(), Report.MESH, sentence, span.traceId()));
           }
         });
   }
 
-  private void onCall(Span span, Node node, long now) {
-    Transaction transaction =
-        new Transaction(span.traceId(), Attributes.text(span, "contract.function"));
-    if (pending.size() >= MAX_PENDING
-        || transaction.function().length() > 200
-        || !seen.add(transaction)) {
-      return;
+  private static String shortened(String text) {
+    return text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) : text;
+  }
+
+  private void onCommit(Span span, Node node, long now) {
+    boolean isReplayed = Attributes.text(span, "ledger.transaction.replayed").equals("true");
+    if (isReplayed || span.parent().isEmpty()) {
+      commits.put(
+          span.spanId().bits(),
+          new Commit(
+              shortened(Attributes.text(span, "ledger.transaction.id")),
+              shortened(Attributes.text(span, "ledger.transaction.sender")),
+              isReplayed));
+      if (commits.size() > MAX_PENDING) {
+        commits.remove(commits.keySet().iterator().next());
+      }
     }
+  }
+
+  private boolean isFirst(Transaction transaction) {
     if (seen.size() > MAX_PENDING) {
       seen.remove(seen.iterator().next());
     }
-    String outcome = Attributes.text(span, "contract.call.outcome");
-    String error = span.status().message();
-    long parent = span.parent().map(SpanId::bits).orElse(0L);
-    pending.add(
-        new Call(
-            transaction,
-            parent,
-            now,
-            outcome,
-            Attributes.number(span, "contract.gas.used"),
-            Attributes.number(span, "contract.gas.limit"),
-            error.length() > 200 ? error.substring(0, 200) : error));
+    return seen.add(transaction);
+  }
+
+  private void onCall(Span span, Node node, long now) {
+    String function = shortened(Attributes.text(span, "contract.function"));
+    if (pending.size() < MAX_PENDING && isFirst(new Transaction(span.traceId(), function))) {
+      pending.add(
+          new Call(
+              span.traceId(),
+              function,
+              span.parent().isPresent() ? span.parent().get().bits() : 0,
+              now,
+              Attributes.text(span, "contract.call.outcome"),
+              Attributes.number(span, "contract.gas.used"),
+              Attributes.number(span, "contract.gas.limit"),
+              shortened(span.status().message())));
+    }
   }
 
   @Override
   public void evaluate(long now) {
-    pending.removeIf(call -> judge(call, now) || now - call.at() > ROOT_TIMEOUT);
+    pending.removeIf(call -> findSender(call, now) || now - call.at() > ROOT_TIMEOUT);
   }
 
   /** Returns false while the sender is unknown. */
-  private boolean judge(Call call, long now) {
-    int root = recent.find(RecentSpans.rootOf(call.transaction().trace()));
+  private boolean findSender(Call call, long now) {
+    Commit commit = commits.get(call.parent());
+    if (commit != null) {
+      if (!commit.isReplayed()
+          && !commit.account().isEmpty()
+          && isFirst(new Transaction(commit.id(), call.function()))) {
+        judge(call, commit.account(), now);
+      }
+      return true;
+    }
+    int root = recent.find(RecentSpans.rootOf(call.trace()));
     if (root == RecentSpans.MISSING) {
       return false;
     }
     int parent = recent.find(call.parent());
     boolean isNested = parent != RecentSpans.MISSING && recent.tag(parent) == SPAN.hashCode();
-    String function = call.transaction().function();
-    if (isNested
-        || call.at() - recent.arrival(root) > WINDOW
-        || (functions.size() >= MAX_FUNCTIONS && !functions.containsKey(function))) {
-      return true;
+    if (!isNested && call.at() - recent.arrival(root) <= WINDOW) {
+      judge(call, recent.node(root).name, now);
     }
-    History history = functions.computeIfAbsent(function, any -> new History());
-    Node sender = recent.node(root);
-    if (call.isReverted()) {
-      reverted(call, sender, history, now);
-      return true;
+    return true;
+  }
+
+  private void judge(Call call, String sender, long now) {
+    if (functions.size() >= MAX_FUNCTIONS && !functions.containsKey(call.function())) {
+      return;
     }
-    Streak ended = history.senders.put(sender, new Streak(0, now, now));
-    if (ended != null && ended.reverts() > 0) {
-      boolean wasReported = log.isOpen("revert", List.of(sender.name));
-      log.end("revert", List.of(sender.name), now);
-      // Reverts that recur become usual, but a sender that was rejected throughout does not count.
-      if (ended.reverts() == 1 || !wasReported) {
-        IntStream.range(0, Math.min(ended.reverts(), 8))
-            .forEach(any -> history.usualReverts.add(1));
+    History history = functions.computeIfAbsent(call.function(), any -> new History());
+    if (history.senders.size() >= MAX_SENDERS) {
+      history.senders.clear();
+    }
+    Streak streak = history.senders.computeIfAbsent(sender, any -> new Streak());
+    boolean isReverted = call.outcome().equals("reverted");
+    if (!streak.reverts.isEmpty() && (!isReverted || now - streak.lastAt > 2 * WINDOW)) {
+      // Reverts that recur become usual, unless they were a fault.
+      if (!log.isOpen(REVERT, List.of(sender))) {
+        streak.reverts.stream().limit(8).forEach(each -> history.usualErrors.add(each.errorCode()));
       }
+      log.end(REVERT, List.of(sender), now);
+      streak.reverts.clear();
     }
-    history.usualReverts.add(0);
+    streak.lastAt = now;
+    if (isReverted) {
+      reverted(call, sender, streak, history, now);
+      return;
+    }
+    history.usualErrors.add(0);
     if (call.outcome().equals("success") && call.gasUsed() >= 0) {
       history.gasUsed.add((long) call.gasUsed());
       if (call.gasLimit() >= 0) {
@@ -154,50 +210,59 @@ final class ContractRule implements Rule {
     } else if (call.outcome().equals("out_of_gas")) {
       outOfGas(call, sender, history, now);
     }
-    return true;
   }
 
-  private void reverted(Call call, Node sender, History history, long now) {
-    history
-        .senders
-        .entrySet()
-        .removeIf(each -> each.getKey().isRetired || now - each.getValue().lastAt() > 2 * WINDOW);
-    Streak before = history.senders.get(sender);
-    Streak streak =
-        before == null || before.reverts() == 0
-            ? new Streak(1, call.at(), now)
-            : new Streak(before.reverts() + 1, before.since(), now);
-    history.senders.put(sender, streak);
-    int inARow = Math.min(streak.reverts(), 64);
-    if (history.usualReverts.size() < 10 || history.usualReverts.chanceOf(inARow, inARow) > 0.01) {
+  private void reverted(Call call, String sender, Streak streak, History history, long now) {
+    List<Call> reverts = streak.reverts;
+    boolean isRepeated =
+        !reverts.isEmpty() && reverts.get(reverts.size() - 1).errorCode() == call.errorCode();
+    streak.repeats = isRepeated ? Math.min(streak.repeats + 1, 64) : 1;
+    reverts.add(call);
+    if (reverts.size() > 64) {
+      reverts.remove(1);
+    }
+    long since = reverts.get(0).at();
+    if (call.at() - since < MIN_STREAK) {
       return;
     }
-    List<Node> rejected =
+    history.senders.values().removeIf(each -> now - each.lastAt > 2 * WINDOW);
+    List<String> rejected =
         history.senders.entrySet().stream()
-            .filter(each -> each.getValue().reverts() > 0)
+            .filter(each -> each.getValue().reverts.size() > 1)
             .map(Map.Entry::getKey)
             .toList();
     boolean isEveryone = rejected.size() > 2 && 2 * rejected.size() > history.senders.size();
     String function = nameOf(call);
-    String sentence =
-        "The contract rejects %s from %s%s."
-            .formatted(
-                function,
-                isEveryone ? Node.names(rejected) : sender.name,
-                call.error().isEmpty() ? "" : ": " + call.error());
-    log.report(
-        new Report(
-            "revert",
-            List.of(isEveryone ? function : sender.name),
-            streak.since(),
-            streak.reverts() > 1 || isEveryone ? Confidence.VERY_LIKELY : Confidence.LIKELY,
-            sentence,
-            List.of(call.transaction().trace())),
-        now);
+    List<String> subjects = List.of(isEveryone ? function : sender);
+    int inARow = isEveryone ? Math.min(2 * rejected.size(), 64) : reverts.size();
+    Samples usual = history.usualErrors;
+    boolean isUnusual =
+        (streak.repeats > 1
+                && usual.chanceOf(
+                        error -> error == call.errorCode(), streak.repeats, streak.repeats)
+                    < 0.01)
+            || (inARow > 3 && usual.chanceOf(error -> error != 0, inARow, inARow) < 1e-4);
+    if (isUnusual || log.isOpen(REVERT, subjects)) {
+      String sentence =
+          "The contract rejects %s from %s%s."
+              .formatted(
+                  function,
+                  isEveryone ? Node.listed(rejected) : sender,
+                  call.error().isEmpty() ? "" : ": " + call.error());
+      log.report(
+          new Report(
+              REVERT,
+              subjects,
+              since,
+              Confidence.VERY_LIKELY,
+              sentence,
+              reverts.stream().map(Call::trace).toList()),
+          now);
+    }
   }
 
   /** A call whose cost has outgrown a limit that used to suffice is not reported. */
-  private void outOfGas(Call call, Node sender, History history, long now) {
+  private void outOfGas(Call call, String sender, History history, long now) {
     long usual = history.gasUsed.quantile(0.5);
     if (history.gasUsed.size() >= 3
         && call.gasLimit() < 0.75 * usual
@@ -207,23 +272,23 @@ final class ContractRule implements Rule {
           String.format(
               Locale.ROOT,
               "%s gives %s %,.0f gas; it usually takes %,d.",
-              sender.name,
+              sender,
               nameOf(call),
               call.gasLimit(),
               usual);
       log.report(
           new Report(
               "out-of-gas",
-              List.of(sender.name),
+              List.of(sender),
               call.at(),
               Confidence.VERY_LIKELY,
               sentence,
-              List.of(call.transaction().trace())),
+              List.of(call.trace())),
           now);
     }
   }
 
   private static String nameOf(Call call) {
-    return call.transaction().function().replaceFirst("\\(.*", "") + "()";
+    return call.function().replaceFirst("\\(.*", "") + "()";
   }
 }

@@ -10,7 +10,9 @@ import io.meshspan.backend.diagnosis.finding.Report;
 import io.meshspan.store.Attribute;
 import io.meshspan.store.Event;
 import io.meshspan.store.Span;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,12 +21,17 @@ import java.util.stream.Stream;
 /** Reports spans that the registry declares as a fault, by a value or an event. */
 final class DeclaredRule implements Rule {
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}]*)}");
+  private static final Pattern WHOLE = Pattern.compile("^(-?\\d+)\\.0$");
   private static final int MAX_SUBJECT = 200;
+  private static final int MAX_REPORTS = 1_000;
 
   private final Nodes nodes;
   private final FindingLog log;
   private final FindingKind kind;
   private final Evidence evidence;
+
+  /** The subjects since the last evaluation; one report of each is enough. */
+  private final Set<String> reported = new HashSet<>();
 
   DeclaredRule(Nodes nodes, FindingLog log, FindingKind kind, Evidence evidence) {
     this.nodes = nodes;
@@ -57,10 +64,15 @@ final class DeclaredRule implements Rule {
 
   private void report(Span span, List<Attribute> ofEvent, Node node, long now) {
     List<Attribute> attributes =
-        Stream.concat(ofEvent.stream(), span.attributes().stream()).toList();
+        ofEvent.isEmpty()
+            ? span.attributes()
+            : Stream.concat(ofEvent.stream(), span.attributes().stream()).toList();
     String subject = subject(attributes, node);
     if (subject.isEmpty() || subject.length() > MAX_SUBJECT) {
       return; // a guess could accuse a healthy node
+    }
+    if (reported.size() >= MAX_REPORTS || !reported.add(subject)) {
+      return;
     }
     String sentence =
         fill(kind.sentence(), key -> key.equals("subject") ? subject : value(attributes, key));
@@ -76,6 +88,11 @@ final class DeclaredRule implements Rule {
         now);
   }
 
+  @Override
+  public void evaluate(long now) {
+    reported.clear();
+  }
+
   private String subject(List<Attribute> attributes, Node reporter) {
     if (evidence.about().isEmpty() || evidence.about().equals(Report.MESH)) {
       return evidence.about().isEmpty() ? reporter.name : Report.MESH;
@@ -86,7 +103,7 @@ final class DeclaredRule implements Rule {
 
   private static String value(List<Attribute> attributes, String key) {
     String text = Attributes.text(attributes, key);
-    return text.isEmpty() ? "?" : text.replaceFirst("^(-?\\d+)\\.0$", "$1");
+    return text.isEmpty() ? "?" : WHOLE.matcher(text).replaceFirst("$1");
   }
 
   /** Replaces the placeholders of a declared sentence. */

@@ -30,6 +30,9 @@ final class LinkStateRule implements Rule {
   /** The time that a link needs to recover after the fault of a node. */
   private static final long RECOVERY = 10 * SECOND;
 
+  /** How long a report counts if a sampler may have dropped the next one. */
+  private static final long SAMPLED_REPORT = 15 * SECOND;
+
   private final Nodes nodes;
   private final FindingLog log;
   private final LinkSuspects suspects;
@@ -110,7 +113,13 @@ final class LinkStateRule implements Rule {
   }
 
   private void evaluate(Pair pair, LinkState link, long now) {
-    link.faults.values().removeIf(end -> end.node().startedAt > end.since());
+    link.faults
+        .values()
+        .removeIf(
+            end ->
+                end.node().startedAt > end.since()
+                    || (!end.node().sampling.keepsAll()
+                        && end.node().lastEnd - end.lastEnd() > SAMPLED_REPORT));
     if (!link.reported.isEmpty()
         && link.faults.values().stream().noneMatch(end -> end.kind().equals(link.reported))) {
       log.end(link.reported, pair.subjects(), now);

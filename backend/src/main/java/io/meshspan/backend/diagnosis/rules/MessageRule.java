@@ -97,7 +97,7 @@ final class MessageRule implements Rule {
       return;
     }
     Node next = nodes.named(Attributes.text(span, "mesh.next_hop.id"), false, now);
-    if (next != null && !next.equals(node)) {
+    if (next != null && !next.equals(node) && next.sampling.keeps(span.traceId())) {
       long parent = span.parent().map(SpanId::bits).orElse(0L);
       Sent sent =
           new Sent(span.spanId().bits(), parent, tag(span), node, next, now, span.traceId());
@@ -188,6 +188,7 @@ final class MessageRule implements Rule {
     long from = since - TRANSIT;
     return pair.low().steadySince() < from
         && pair.high().steadySince() < from
+        && Math.max(pair.low().thinnedAt, pair.high().thinnedAt) < from
         && !reported.wasFaultyAfter(pair, from);
   }
 
@@ -210,7 +211,7 @@ final class MessageRule implements Rule {
     List<Outcome> lost = link.outcomes.stream().filter(Outcome::isLost).toList();
     if (lost.size() >= MIN_EVENTS
         && lost.size() * 5 >= link.outcomes.size()
-        && link.usualLosses.chanceOf(lost.size(), link.outcomes.size()) < 1e-4) {
+        && link.usualLosses.chanceOf(each -> each == 1, lost.size(), link.outcomes.size()) < 1e-4) {
       String sentence =
           "%s loses messages: %d of the last %d did not arrive."
               .formatted(pair.link(), lost.size(), link.outcomes.size());

@@ -32,11 +32,15 @@ final class Node {
   /** The calls to this node that got no answer, by caller. */
   final Map<Node, Witness> witnesses = new LinkedHashMap<>();
 
+  final Sampling sampling = new Sampling();
   private final Samples gaps = new Samples(256);
   String name;
 
   /** Whether it has sent typed spans, so that it is part of a mesh. */
   boolean isMember;
+
+  /** Whether its service has had other instances at the same time. */
+  boolean hasReplicas;
 
   /** The ids of its current processes, by service: several services may run on one node. */
   final Map<String, String> processes = new HashMap<>();
@@ -49,6 +53,9 @@ final class Node {
 
   /** When its latest unusual gap ended. */
   long resumedAt = NEVER;
+
+  /** When its sampler, or a peer's, last began to keep much less. */
+  long thinnedAt = NEVER;
 
   boolean isSilent;
   boolean hasStopped;
@@ -97,6 +104,13 @@ final class Node {
     }
   }
 
+  /** Forgets its usual gaps, since fewer spans are kept from now on. */
+  void thinned(long now) {
+    gaps.clear();
+    countedAt = heardAt;
+    thinnedAt = now;
+  }
+
   boolean hasBaseline() {
     return gaps.size() >= MIN_GAPS;
   }
@@ -137,7 +151,11 @@ final class Node {
 
   /** For example {@code node-1, node-2 and node-5}. */
   static String names(Collection<Node> nodes) {
-    List<String> names = nodes.stream().map(node -> node.name).sorted().toList();
+    return listed(nodes.stream().map(node -> node.name).toList());
+  }
+
+  static String listed(Collection<String> unsorted) {
+    List<String> names = unsorted.stream().sorted().toList();
     int shown = names.size() > 6 ? 5 : names.size() - 1;
     if (shown <= 0) {
       return String.join("", names);

@@ -30,8 +30,13 @@ final class Nodes {
   private final List<Node> all = new ArrayList<>();
   private final Map<String, Node> byName = new HashMap<>();
   private final Map<ServiceInstance, Node> byInstance = new HashMap<>();
+
+  /** Processes whose resource names no node, and the only node that their spans name, if any. */
+  private final Map<ServiceInstance, Optional<Node>> hosted = new HashMap<>();
+
   private final Set<String> endedProcesses = new LinkedHashSet<>();
   private final Map<String, Node> aliases = new HashMap<>();
+  private final Map<List<String>, Sender> senders = new HashMap<>();
   private int lastNumber;
   private long ignored;
 
@@ -40,6 +45,8 @@ final class Nodes {
   private ServiceInstance instance;
   private String process;
   private Node ofResource;
+
+  private record Sender(Resource resource, ServiceInstance instance, String process) {}
 
   static boolean isCurrent(Span span, long now) {
     return span.endEpochNanos() > now - MAX_AGE && span.endEpochNanos() < now + MAX_AGE;
@@ -50,8 +57,9 @@ final class Nodes {
   Node of(Span span, boolean isTyped, long now) {
     if (span.resource() != resource) {
       resource = span.resource();
-      instance = ServiceInstance.of(resource);
-      process = instance.id() + resource.text("process.pid").map(pid -> "/" + pid).orElse("");
+      Sender sender = senderOf(resource);
+      instance = sender.instance();
+      process = sender.process();
       ofResource = null;
     }
     String id = isTyped ? Attributes.text(span, NODE_ID) : "";
@@ -59,20 +67,63 @@ final class Nodes {
     Node node;
     if (!id.isEmpty() && !id.equals(instance.node()) && !id.equals(instance.service())) {
       node = inThisProcess(named(id, isCurrent, now), isCurrent, now);
+      if (node != null && !node.equals(ofResource) && instance.node().isEmpty()) {
+        host(node);
+      }
     } else {
       if (ofResource == null || ofResource.isRetired) {
         Node found =
             instance.node().isEmpty()
-                ? replica(isCurrent, now)
+                ? hosted
+                    .getOrDefault(instance, Optional.empty())
+                    .orElseGet(() -> replica(isCurrent, now))
                 : named(instance.node(), isCurrent, now);
         ofResource = inThisProcess(found, isCurrent, now);
       }
       node = ofResource;
     }
-    if (node != null) {
-      node.isMember |= isTyped;
+    // Any service may announce its start and stop.
+    if (node != null && isTyped && !node.isMember) {
+      node.isMember =
+          !span.name().equals("mesh.node_start") && !span.name().equals("mesh.node_stop");
     }
     return node;
+  }
+
+  /** Cached, since reading an instance takes as long as diagnosing dozens of spans. */
+  private Sender senderOf(Resource sent) {
+    if (senders.size() > MAX_NODES) {
+      senders.clear();
+    }
+    String id = Attributes.text(sent.attributes(), "service.instance.id");
+    Sender known = senders.get(List.of(sent.service(), id));
+    if (known == null || !known.resource().equals(sent)) {
+      known =
+          new Sender(
+              sent,
+              ServiceInstance.of(sent),
+              id + sent.text("process.pid").map(pid -> "/" + pid).orElse(""));
+      senders.put(List.of(sent.service(), id), known);
+    }
+    return known;
+  }
+
+  /** The other spans of a process with one node are that node's, too. */
+  private void host(Node node) {
+    Optional<Node> known = hosted.get(instance);
+    if (known == null) {
+      hosted.values().remove(Optional.of(node));
+      if (hosted.size() < MAX_NODES) {
+        hosted.put(instance, Optional.of(node));
+        Optional.ofNullable(byInstance.get(instance))
+            .filter(replica -> !replica.equals(node))
+            .ifPresent(this::retire);
+        ofResource = null;
+      }
+    } else if (known.isPresent() && !known.get().equals(node)) {
+      hosted.put(instance, Optional.empty());
+      ofResource = null;
+    }
   }
 
   /** Notices a new process of a node. Returns null for late spans of an earlier one. */
@@ -126,6 +177,8 @@ final class Nodes {
     if (node != null) {
       byInstance.values().remove(node);
       byInstance.put(instance, node);
+      node.hasReplicas = !siblings.isEmpty();
+      siblings.forEach(each -> each.hasReplicas = true);
     }
     return node;
   }
@@ -176,6 +229,7 @@ final class Nodes {
     all.forEach(each -> each.witnesses.remove(node));
     byName.values().remove(node);
     byInstance.values().remove(node);
+    hosted.values().remove(Optional.of(node));
     aliases.values().removeIf(node::equals);
   }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,7 +38,8 @@ final class PartitionRule implements Rule {
   private final Nodes nodes;
   private final FindingLog log;
   private final Map<Pair, History> contacts = new HashMap<>();
-  private Split current; // null while the mesh is whole
+  private final List<Split> splits = new ArrayList<>();
+  private final List<Report> restored = new ArrayList<>();
 
   /** The contacts of two nodes. */
   private static final class History {
@@ -94,42 +96,66 @@ final class PartitionRule implements Rule {
     }
   }
 
+  @Override
+  public void restore(Report open, long now) {
+    if (open.kind().equals(KIND) && !open.traces().isEmpty()) {
+      restored.add(open);
+    }
+  }
+
   /** Whether a known partition is between these nodes. */
   boolean separates(Pair pair) {
-    return current != null && current.separates(pair);
+    return splits.stream().anyMatch(split -> split.separates(pair));
   }
 
   @Override
   public void evaluate(long now) {
     contacts.keySet().removeIf(Pair::isRetired);
-    if (current == null) {
-      current = weakestSplit(now).filter(split -> isUnusual(split, now)).orElse(null);
+    restored.removeIf(open -> resume(open, now) || !log.isOpen(KIND, open.subjects()));
+    weakestSplit(now).filter(split -> isUnusual(split, now)).ifPresent(splits::add);
+    for (Split split : List.copyOf(splits)) {
+      long last = across(split).stream().mapToLong(each -> each.last).max().orElse(NEVER);
+      if (last > split.since() + MIN_WITNESSED
+          || split.group().stream().allMatch(node -> node.isRetired || node.hasStopped)) {
+        log.end(KIND, split.subjects(), now);
+        splits.remove(split);
+      } else {
+        report(split, now);
+      }
     }
-    if (current == null) {
-      return;
-    }
-    long last = across(current).stream().mapToLong(each -> each.last).max().orElse(NEVER);
-    if (last > current.since() + MIN_WITNESSED
-        || current.group().stream().allMatch(node -> node.isRetired || node.hasStopped)) {
-      log.end(KIND, current.subjects(), now);
-      current = null;
-      return;
-    }
-    List<Node.Witness> witnesses = witnesses(current);
+  }
+
+  /** Returns false until both sides have been heard for a while. */
+  private boolean resume(Report open, long now) {
+    Map<Boolean, Set<Node>> sides =
+        nodes.all().stream()
+            .filter(node -> node.isMember && node.isRunning())
+            .collect(
+                Collectors.partitioningBy(
+                    node -> open.subjects().contains(node.name), Collectors.toSet()));
+    Set<Node> group = sides.get(true);
+    return group.size() == open.subjects().size()
+        && group.stream().allMatch(node -> node.isSettled(now))
+        && !sides.get(false).isEmpty()
+        && splits.add(new Split(group, sides.get(false), open.since(), open.traces().get(0)));
+  }
+
+  private void report(Split split, long now) {
+    List<Node.Witness> witnesses = witnesses(split);
     String sentence =
         "%s %s cut off from %s: both sides go on, but do not hear each other."
             .formatted(
-                Node.names(current.group()),
-                current.group().size() == 1 ? "is" : "are",
-                Node.names(current.others()));
+                Node.names(split.group()),
+                split.group().size() == 1 ? "is" : "are",
+                Node.names(split.others()));
     log.report(
         new Report(
             KIND,
-            current.subjects(),
-            current.since(),
+            split.subjects(),
+            split.since(),
             witnesses.isEmpty() ? Confidence.LIKELY : Confidence.VERY_LIKELY,
             sentence,
-            Stream.concat(Stream.of(current.trace()), witnesses.stream().map(Node.Witness::trace))
+            Stream.concat(Stream.of(split.trace()), witnesses.stream().map(Node.Witness::trace))
                 .toList()),
         now);
   }
@@ -141,7 +167,10 @@ final class PartitionRule implements Rule {
   private Optional<Split> weakestSplit(long now) {
     Map<Node, Set<Node>> groups = new HashMap<>();
     for (Node node : nodes.all()) {
-      if (node.isMember && node.isSettled(now) && now - node.heardAt <= node.silenceLimit(true)) {
+      if (node.isMember
+          && hasJoined(node, now)
+          && now - node.heardAt <= node.silenceLimit(true)
+          && splits.stream().noneMatch(split -> split.group().contains(node))) {
         groups.put(node, new HashSet<>(Set.of(node)));
       }
     }
@@ -165,12 +194,26 @@ final class PartitionRule implements Rule {
     return Optional.ofNullable(weakest);
   }
 
+  /** A node that has restarted has joined once it has been in contact for a moment. */
+  private boolean hasJoined(Node node, long now) {
+    return node.isSettled(now)
+        || (node.isRunning()
+            && contacts.entrySet().stream()
+                .anyMatch(
+                    each ->
+                        each.getKey().has(node)
+                            && each.getValue().last > node.startedAt + MIN_UNWITNESSED));
+  }
+
   private boolean isUnusual(Split split, long now) {
     List<History> across = across(split);
+    long thinnedAt = split.group().stream().mapToLong(node -> node.thinnedAt).max().orElseThrow();
     int steps = 0;
     long gap = 0;
     long longestGap = 0;
-    for (long step = split.since() / STEP - STEPS + 1; step <= split.since() / STEP; step++) {
+    for (long step = Math.max(split.since() / STEP - STEPS + 1, thinnedAt / STEP);
+        step <= split.since() / STEP;
+        step++) {
       long each = step;
       gap += STEP;
       if (across.stream().anyMatch(history -> history.has(each))) {

@@ -1,6 +1,8 @@
 package io.meshspan.backend.diagnosis.rules;
 
+import io.meshspan.store.Span;
 import io.meshspan.store.TraceId;
+import java.util.List;
 
 /**
  * Node and start of recent spans, by id. A direct-mapped cache of 8 MB: a span may replace any
@@ -24,16 +26,14 @@ final class RecentSpans {
   private final Node[] nodes = new Node[8 * Nodes.MAX_NODES];
 
   private long[] fields; // allocated with the first span
+  private int[] slots = new int[2];
 
   /**
-   * Adds a span.
+   * Adds a span of a batch that was prefetched.
    *
    * @param tag lets a child recognise its parent
    */
   void put(long id, Node node, long start, int tag, long now) {
-    if (fields == null) {
-      fields = new long[FIELDS << BITS];
-    }
     int slot = slotOf(id);
     fields[slot * FIELDS + ID] = id;
     fields[slot * FIELDS + START] = start;
@@ -42,6 +42,30 @@ final class RecentSpans {
     if (!node.equals(nodes[node.number % nodes.length])) {
       nodes[node.number % nodes.length] = node;
     }
+  }
+
+  /**
+   * Loads the slots of a batch into the processor's cache. Loads in a tight loop overlap; between
+   * other work, each would wait for memory by itself.
+   */
+  void prefetch(List<Span> batch) {
+    if (fields == null) {
+      fields = new long[FIELDS << BITS];
+    }
+    if (slots.length < 2 * batch.size()) {
+      slots = new int[2 * batch.size()];
+    }
+    int count = 0;
+    for (Span span : batch) {
+      slots[count++] = slotOf(span.spanId().bits());
+      slots[count++] =
+          slotOf(span.parent().isPresent() ? span.parent().get().bits() : rootOf(span.traceId()));
+    }
+    long sum = 0;
+    for (int i = 0; i < count; i++) {
+      sum += fields[slots[i] * FIELDS + ID] + fields[slots[i] * FIELDS + MARK];
+    }
+    slots[0] = (int) sum; // keeps the compiler from removing the loads
   }
 
   /** Returns a slot that is valid until the next {@link #put}, or {@link #MISSING}. */

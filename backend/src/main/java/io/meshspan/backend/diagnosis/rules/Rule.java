@@ -1,5 +1,6 @@
 package io.meshspan.backend.diagnosis.rules;
 
+import io.meshspan.backend.diagnosis.finding.Report;
 import io.meshspan.store.Span;
 
 /** Finds one kind of fault, or a few related ones. */
@@ -15,6 +16,9 @@ interface Rule {
   }
 
   default void subscribe(Subscriptions spans) {}
+
+  /** Takes a finding that was open in an earlier run of the backend. */
+  default void restore(Report open, long now) {}
 
   default void onContact(Contact contact) {}
 

@@ -28,8 +28,10 @@ public final class Rules {
   private final ContactFinder contacts = new ContactFinder(recent, this::onContact);
   private final List<Rule> rules = new ArrayList<>();
   private final Map<String, List<Rule.Handler>> handlers = new HashMap<>();
-  private final Set<String> events = new HashSet<>();
+  private final Set<String> events = new HashSet<>(Set.of(SilenceRule.LOST));
   private final SilenceRule silence;
+  private final ElectionRule elections;
+  private final SlowReplicaRule replicas;
 
   public Rules(FindingKinds kinds, FindingLog log) {
     silence = new SilenceRule(nodes, log);
@@ -42,14 +44,17 @@ public final class Rules {
     rules.add(linkStates);
     rules.add(new MessageRule(nodes, log, recent, contacts, suspects, linkStates));
     rules.add(new ClockRule(log));
-    rules.add(new ElectionRule(log));
+    elections = new ElectionRule(log);
+    rules.add(elections);
+    replicas = new SlowReplicaRule(log);
+    rules.add(replicas);
     rules.add(new ContractRule(log, recent));
     for (FindingKind kind : kinds.byName().values()) {
       for (Evidence each : kind.sentence().isEmpty() ? List.<Evidence>of() : kind.evidence()) {
         rules.add(
             each.slow().isEmpty()
                 ? new DeclaredRule(nodes, log, kind, each)
-                : new SlowNodeRule(log, kind, each));
+                : new SlowNodeRule(log, kind, each, SlowNodeRule.Patience.SHORT));
         events.add(each.event());
       }
     }
@@ -68,12 +73,12 @@ public final class Rules {
 
   /** Continues the open findings of an earlier run of the backend. */
   public void restore(Stream<Report> open, long now) {
-    open.filter(each -> Report.SILENCE.contains(each.kind()) && each.subjects().size() == 1)
-        .forEach(each -> silence.restore(each, now));
+    open.forEach(each -> rules.forEach(rule -> rule.restore(each, now)));
   }
 
   /** Takes spans that arrive now. */
   public void observe(List<Span> batch, long now) {
+    recent.prefetch(batch);
     for (Span span : batch) {
       observe(span, now);
     }
@@ -88,6 +93,7 @@ public final class Rules {
     }
     node.heardAt = now;
     node.lastTrace = span.traceId();
+    node.sampling.add(span.traceState(), now);
     if (node.isSilent) {
       silence.onReturn(span, node);
     }
@@ -104,6 +110,8 @@ public final class Rules {
       for (int i = 0; i < subscribed.size(); i++) {
         subscribed.get(i).on(span, node, now);
       }
+    } else if (span.kind() == SpanKind.SERVER && Nodes.isCurrent(span, now)) {
+      replicas.onRequest(span, node, now);
     }
   }
 
@@ -127,6 +135,7 @@ public final class Rules {
         .kind(span.kind())
         .lasting(span.startEpochNanos(), span.endEpochNanos())
         .status(span.status())
+        .traceState(span.traceState())
         .attributes(
             span.attributes().stream()
                 .filter(each -> isRead || each.key().equals("mesh.node.id"))
@@ -135,6 +144,11 @@ public final class Rules {
         .links(span.links().stream().limit(1).toList())
         .resource(resource)
         .build();
+  }
+
+  /** Whether the mesh is starting, so that the absence of findings says little. */
+  public boolean isForming(long now) {
+    return silence.isForming(now) || elections.isForming(now);
   }
 
   /** The number of nodes that are watched. */

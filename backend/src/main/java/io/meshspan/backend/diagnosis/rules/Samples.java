@@ -1,6 +1,7 @@
 package io.meshspan.backend.diagnosis.rules;
 
 import java.util.Arrays;
+import java.util.function.LongPredicate;
 
 /** The latest values of a measure. */
 final class Samples {
@@ -18,6 +19,11 @@ final class Samples {
     size = Math.min(size + 1, values.length);
   }
 
+  void clear() {
+    size = 0;
+    next = 0;
+  }
+
   int size() {
     return size;
   }
@@ -33,16 +39,12 @@ final class Samples {
     return Arrays.stream(values, 0, size).max().orElse(0);
   }
 
-  long sum() {
-    return Arrays.stream(values, 0, size).sum();
-  }
-
   /**
-   * The probability of at least so many failures, if these values are earlier outcomes with 1 for a
-   * failure: the tail of a binomial distribution.
+   * The probability of at least so many failures, if these values are earlier outcomes: the tail of
+   * a binomial distribution.
    */
-  double chanceOf(int failures, int trials) {
-    double rate = (sum() + 0.5) / (size + 1);
+  double chanceOf(LongPredicate isFailure, int failures, int trials) {
+    double rate = (Arrays.stream(values, 0, size).filter(isFailure).count() + 0.5) / (size + 1);
     double logTerm = trials * Math.log1p(-rate);
     double tail = 0;
     for (int i = 0; i <= trials; i++) {

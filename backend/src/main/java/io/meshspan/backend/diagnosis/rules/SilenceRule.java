@@ -22,6 +22,8 @@ import java.util.stream.Stream;
  * {@code pause} once the cause is known.
  */
 final class SilenceRule implements Rule {
+  static final String LOST = "mesh.node.lost";
+
   /** Replicas come and go with scaling; a member of a mesh is missed for longer. */
   private static final long REPLICA_RETIRES = 15 * 60 * SECOND;
 
@@ -33,6 +35,7 @@ final class SilenceRule implements Rule {
   private final Nodes nodes;
   private final FindingLog log;
   private final Map<Node, State> states = new HashMap<>();
+  private long announcedAt = NEVER;
 
   /** A node at the previous evaluation, or at the start of its silence. */
   private static final class State {
@@ -66,9 +69,23 @@ final class SilenceRule implements Rule {
             node.restarts++;
           }
           node.startedAt = now;
+          announcedAt = now;
           log.changed(
               new Change(span.endEpochNanos(), node.name, node.name + " started.", span.traceId()));
         });
+    spans.add(
+        "mesh.node_discovery",
+        (span, node, now) ->
+            span.events().stream()
+                .filter(event -> event.name().equals(LOST))
+                .flatMap(
+                    event ->
+                        nodes.find(Attributes.text(event.attributes(), "mesh.peer.id")).stream())
+                .forEach(
+                    peer ->
+                        peer.missedBy(
+                            node,
+                            new Node.Witness(now - span.durationNanos(), "", span.traceId()))));
     spans.add(
         "raft.log_replicate",
         (span, node, now) -> {
@@ -94,9 +111,17 @@ final class SilenceRule implements Rule {
     return state;
   }
 
-  /** Continues a silence of an earlier run of the backend. */
-  void restore(Report report, long now) {
-    Node node = nodes.named(report.subjects().get(0), true, now);
+  /** Whether nodes have announced their start, and most are too young to be judged. */
+  boolean isForming(long now) {
+    List<Node> running = nodes.all().stream().filter(Node::isRunning).toList();
+    return now - announcedAt < Node.SETTLING
+        && 2 * running.stream().filter(node -> node.isSettled(now)).count() < running.size();
+  }
+
+  @Override
+  public void restore(Report report, long now) {
+    boolean isSilence = Report.SILENCE.contains(report.kind()) && report.subjects().size() == 1;
+    Node node = isSilence ? nodes.named(report.subjects().get(0), true, now) : null;
     if (node != null) {
       node.isSilent = true;
       node.heardAt = report.since();
@@ -118,7 +143,15 @@ final class SilenceRule implements Rule {
 
   @Override
   public void evaluate(long now) {
+    for (Node node : nodes.all()) {
+      if (node.sampling.takeDecrease()) {
+        // Peers mostly get the same setting, and their next span may be far away.
+        Stream.concat(Stream.of(node), nodes.peersOf(node).stream())
+            .forEach(each -> each.thinned(now));
+      }
+    }
     nodes.all().forEach(Node::countGap);
+    states.keySet().removeIf(node -> node.isRetired);
     for (Node node : nodes.all()) {
       State state = stateOf(node);
       if (nodes.isFull() && !node.isSilent && now - node.heardAt > STARTING) {
@@ -161,7 +194,6 @@ final class SilenceRule implements Rule {
   private void retire(Node node, long now) {
     log.end("silent", List.of(node.name), now);
     nodes.retire(node);
-    states.remove(node);
   }
 
   private void heard(Node node, State state, long now) {
@@ -173,6 +205,9 @@ final class SilenceRule implements Rule {
       end(node, state, "kill", sentence.formatted(node.name, length), now);
     } else if (node.isSilent && state.lastTrace == null) {
       log.end("silent", List.of(node.name), now); // restored: nothing more is known
+    } else if (node.isSilent && node.thinnedAt == now) {
+      String sentence = "%s sent no spans for %s; its sampler now keeps fewer traces.";
+      end(node, state, "silent", sentence.formatted(node.name, length), now);
     } else if (node.isSilent && state.hasSpanInGap) {
       String sentence = "%s kept running, but its spans did not reach the backend for %s.";
       end(node, state, "silent", sentence.formatted(node.name, length), now);

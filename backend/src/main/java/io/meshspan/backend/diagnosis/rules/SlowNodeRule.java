@@ -27,12 +27,27 @@ final class SlowNodeRule implements Rule {
   private static final long MIN_EXCESS_OF_ONE = 2 * SECOND;
 
   private static final long RARE = 5 * SECOND;
-  private static final int STREAK = 4;
+  private static final int MAX_TRACES = 4;
 
   private final FindingLog log;
   private final FindingKind kind;
   private final Evidence evidence;
+  private final Patience patience;
   private final Map<Node, Timings> byNode = new HashMap<>();
+
+  /** How much evidence a finding needs. */
+  enum Patience {
+    /** The operation always does about the same work. */
+    SHORT(4),
+    /** Nothing is known about the operation. */
+    LONG(8);
+
+    final int streak;
+
+    Patience(int streak) {
+      this.streak = streak;
+    }
+  }
 
   private static final class Timings {
     final Samples usual = new Samples(128);
@@ -51,9 +66,13 @@ final class SlowNodeRule implements Rule {
     long firstStart;
     long lastStart;
     boolean hasNew;
+
+    /** Slow in an earlier run of the backend, so that only the others tell what is usual. */
+    boolean isSuspect;
   }
 
-  SlowNodeRule(FindingLog log, FindingKind kind, Evidence evidence) {
+  SlowNodeRule(FindingLog log, FindingKind kind, Evidence evidence, Patience patience) {
+    this.patience = patience;
     this.log = log;
     this.kind = kind;
     this.evidence = evidence;
@@ -64,7 +83,7 @@ final class SlowNodeRule implements Rule {
     spans.add(evidence.span(), this::onSpan);
   }
 
-  private void onSpan(Span span, Node node, long now) {
+  void onSpan(Span span, Node node, long now) {
     double value =
         evidence.slow().equals("duration")
             ? span.durationNanos()
@@ -75,11 +94,19 @@ final class SlowNodeRule implements Rule {
       return;
     }
     long nanos = (long) value;
-    Timings own = byNode.computeIfAbsent(node, any -> new Timings());
+    Timings own = byNode.get(node);
+    if (own == null) {
+      own = new Timings();
+      own.isSuspect = log.isOpen(kind.name(), List.of(node.name));
+      byNode.put(node, own);
+    }
     own.interval = now - own.lastAt;
     own.lastAt = now;
     own.hasNew = true;
     own.latest.add(nanos);
+    if (own.isSuspect && own.slowAbove == Long.MAX_VALUE) {
+      return;
+    }
     if (nanos <= own.slowAbove) {
       own.usual.add(nanos);
       own.streak = 0;
@@ -93,7 +120,7 @@ final class SlowNodeRule implements Rule {
     }
     own.lastStart = span.startEpochNanos();
     own.fastestSlow = Math.min(own.fastestSlow, nanos);
-    if (own.traces.size() < STREAK) {
+    if (own.traces.size() < MAX_TRACES) {
       own.traces.add(span.traceId());
     }
   }
@@ -106,6 +133,12 @@ final class SlowNodeRule implements Rule {
         each.median = each.latest.quantile(0.5);
         if (each.usual.size() >= 2) {
           each.slowAbove = 2 * each.usual.quantile(0.75) + MIN_EXCESS;
+        } else if (each.isSuspect) {
+          byNode.values().stream()
+              .filter(other -> !other.isSuspect)
+              .mapToLong(other -> other.slowAbove)
+              .min()
+              .ifPresent(limit -> each.slowAbove = limit);
         }
       }
     }
@@ -116,6 +149,11 @@ final class SlowNodeRule implements Rule {
           }
           own.hasNew = false;
         });
+  }
+
+  /** Whether no node has performed the operation for minutes. */
+  boolean isIdle(long now) {
+    return byNode.values().stream().allMatch(each -> now - each.lastAt > 300 * SECOND);
   }
 
   private void judge(Node node, Timings own, long now) {
@@ -135,8 +173,11 @@ final class SlowNodeRule implements Rule {
     }
     long peers = others[others.length / 2];
     long excess = own.fastestSlow - 2 * peers;
-    boolean isStreak = own.streak >= STREAK && own.lastStart - own.firstStart > 1_500 * MILLI;
-    if (isStreak ? excess > MIN_EXCESS : own.interval > RARE && excess > MIN_EXCESS_OF_ONE) {
+    boolean isStreak =
+        own.streak >= patience.streak && own.lastStart - own.firstStart > 1_500 * MILLI;
+    if (isStreak
+        ? excess > MIN_EXCESS
+        : patience == Patience.SHORT && own.interval > RARE && excess > MIN_EXCESS_OF_ONE) {
       Map<String, String> values =
           Map.of(
               "subject",
@@ -151,7 +192,7 @@ final class SlowNodeRule implements Rule {
               List.of(node.name),
               own.since,
               isStreak ? Confidence.VERY_LIKELY : Confidence.LIKELY,
-              DeclaredRule.fill(kind.sentence(), values::get),
+              DeclaredRule.fill(kind.sentence(), key -> values.getOrDefault(key, "{" + key + "}")),
               own.traces),
           now);
     }
