@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -190,11 +191,16 @@ final class MemoryStore implements SpanStore {
 
   @Override
   public List<SpanRollup> rollups(TimeRange range) {
+    return rollupsByName(range, name -> true);
+  }
+
+  @Override
+  public List<SpanRollup> rollupsByName(TimeRange range, Predicate<String> names) {
     SpanRollups sums = new SpanRollups();
     for (StoredTrace stored : byId.values()) {
       if (stored.mayHaveSpanIn(range)) {
         for (Span span : stored.trace().spans()) {
-          if (range.contains(span.startEpochNanos())) {
+          if (range.contains(span.startEpochNanos()) && names.test(span.name())) {
             sums.add(span);
           }
         }

@@ -10,7 +10,21 @@ import java.util.TreeMap;
 /** Sums spans by minute and series. Not thread-safe. */
 public final class SpanRollups {
   private final TreeMap<Long, Map<Key, Sum>> byMinute = new TreeMap<>();
+  private final Map<Key, Key> merged = new HashMap<>();
+  private boolean isByName;
   private int size;
+
+  /** Sums up services and kinds. */
+  public static SpanRollups byName() {
+    SpanRollups sums = new SpanRollups();
+    sums.isByName = true;
+    return sums;
+  }
+
+  public void add(SpanRollup other) {
+    sumOf(new Key(other.service(), other.name(), other.kind(), other.status()), other.epochMinute())
+        .add(other);
+  }
 
   public void add(Span span) {
     add(
@@ -20,7 +34,15 @@ public final class SpanRollups {
   }
 
   public void add(Key key, long startEpochNanos, long durationNanos) {
-    long minute = SpanRollup.minuteOf(startEpochNanos);
+    sumOf(key, SpanRollup.minuteOf(startEpochNanos)).add(durationNanos);
+  }
+
+  private Sum sumOf(Key given, long minute) {
+    Key key =
+        isByName
+            ? merged.computeIfAbsent(
+                given, any -> new Key("", given.name(), SpanKind.UNSPECIFIED, given.status()))
+            : given;
     Map<Key, Sum> ofMinute = byMinute.computeIfAbsent(minute, any -> new HashMap<>());
     Sum sum = ofMinute.get(key);
     if (sum == null) {
@@ -28,7 +50,7 @@ public final class SpanRollups {
       ofMinute.put(key, sum);
       size++;
     }
-    sum.add(durationNanos);
+    return sum;
   }
 
   public int size() {
@@ -55,6 +77,14 @@ public final class SpanRollups {
       durations[SpanRollup.bucket(durationNanos)]++;
       spans++;
       nanos += durationNanos;
+    }
+
+    void add(SpanRollup other) {
+      for (int i = 0; i < other.durations().size(); i++) {
+        durations[i] += other.durations().get(i);
+      }
+      spans += other.spans();
+      nanos += other.durationNanos();
     }
 
     SpanRollup toRollup(long minute, Key key) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Stores spans and finds them.
@@ -116,9 +117,17 @@ public interface SpanStore extends AutoCloseable {
   /** The sums of spans that started in the range. A minute and series may occur several times. */
   List<SpanRollup> rollups(TimeRange range);
 
+  /**
+   * The sums of the spans with some names, much faster for long ranges. Services and kinds may be
+   * summed up, so those fields say nothing.
+   */
+  default List<SpanRollup> rollupsByName(TimeRange range, Predicate<String> names) {
+    return rollups(range).stream().filter(each -> names.test(each.name())).toList();
+  }
+
   /** The span counts of each name in the range, sorted by name. */
   default List<NameCount> countByName(TimeRange range) {
-    return NameCount.of(rollups(range));
+    return NameCount.of(rollupsByName(range, name -> true));
   }
 
   StoreCounts counts();

@@ -93,7 +93,14 @@ public abstract class SpanStoreContract {
     assertThat(store.keys(range)).containsAll(model.keys(range));
     assertThat(model.keys(TimeRange.ALWAYS)).containsAll(store.keys(range));
     assertThat(summed(store.rollups(range))).isEqualTo(summed(model.rollups(range)));
+    assertThat(summed(byName(store, range))).isEqualTo(summed(byName(model, range)));
     assertThat(store.counts().spans()).isEqualTo(model.counts().spans());
+  }
+
+  private static List<SpanRollup> byName(SpanStore of, TimeRange range) {
+    SpanRollups sums = SpanRollups.byName();
+    of.rollupsByName(range, name -> name.hashCode() % 3 != 0).forEach(sums::add);
+    return sums.toList();
   }
 
   private static Map<List<Object>, List<Long>> summed(List<SpanRollup> tallies) {

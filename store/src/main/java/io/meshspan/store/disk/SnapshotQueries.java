@@ -19,12 +19,16 @@ import io.meshspan.store.segment.Segment;
 import io.meshspan.store.segment.Segment.ServiceOperation;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /** Answers queries from a store's current snapshot. */
@@ -133,6 +137,19 @@ abstract class SnapshotQueries implements SpanStore {
 
   @Override
   public List<SpanRollup> rollups(TimeRange range) {
+    return rollups(range, Segment::rollups);
+  }
+
+  @Override
+  public List<SpanRollup> rollupsByName(TimeRange range, Predicate<String> names) {
+    List<SpanRollup> all = rollups(range, Segment::rollupsByName);
+    Map<String, Boolean> isAccepted = new HashMap<>();
+    all.removeIf(each -> !isAccepted.computeIfAbsent(each.name(), names::test));
+    return all;
+  }
+
+  private List<SpanRollup> rollups(
+      TimeRange range, Function<Segment, Optional<List<SpanRollup>>> stored) {
     Snapshot now = snapshot();
     List<SpanRollup> all = new ArrayList<>();
     for (MemTable memTable : now.memTables()) {
@@ -141,14 +158,18 @@ abstract class SnapshotQueries implements SpanStore {
       all.addAll(sums.toList());
     }
     for (Segment segment : now.segments()) {
-      segment.starts().ifPresent(starts -> addRollups(segment, starts, range, all));
+      segment.starts().ifPresent(starts -> addRollups(segment, stored, starts, range, all));
     }
     return all;
   }
 
   /** Uses a segment's roll-ups for complete minutes, and its spans for the ends of the range. */
   private static void addRollups(
-      Segment segment, TimeRange starts, TimeRange range, List<SpanRollup> to) {
+      Segment segment,
+      Function<Segment, Optional<List<SpanRollup>>> stored,
+      TimeRange starts,
+      TimeRange range,
+      List<SpanRollup> to) {
     if (starts.endEpochNanos() < range.startEpochNanos()
         || starts.startEpochNanos() > range.endEpochNanos()) {
       return;
@@ -160,7 +181,7 @@ abstract class SnapshotQueries implements SpanStore {
     long firstMinute = coversStart ? SpanRollup.minuteOf(from) : SpanRollup.minuteOf(from - 1) + 1;
     long lastMinute = coversEnd ? SpanRollup.minuteOf(last) : SpanRollup.minuteOf(last + 1) - 1;
     Optional<List<SpanRollup>> minutes =
-        firstMinute <= lastMinute ? segment.rollups() : Optional.empty();
+        firstMinute <= lastMinute ? stored.apply(segment) : Optional.empty();
     if (minutes.isEmpty()) {
       addBySpans(segment, new TimeRange(from, last), to);
       return;

@@ -51,6 +51,7 @@ public final class Segment implements TraceSource {
   private final ByteBuffer[] sections;
   private final BlockIndex index;
   private final TracePartIndex parts;
+  private final NameRollups nameRollups = new NameRollups();
   private final CorruptionDetector guard = new CorruptionDetector(this);
   private final Deflation deflation = new Deflation();
   private final BitSet verified = new BitSet();
@@ -403,6 +404,11 @@ public final class Segment implements TraceSource {
                     index.spans(),
                     tables().strings(),
                     deflation));
+  }
+
+  /** Like {@link #rollups}, but summed over services and kinds, and cached. */
+  public Optional<List<SpanRollup>> rollupsByName() {
+    return hidden.count() > 0 ? Optional.empty() : Optional.of(nameRollups.of(this));
   }
 
   /** Sums the spans that start in the range, by reading their blocks. */

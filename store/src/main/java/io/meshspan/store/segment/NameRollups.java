@@ -1,0 +1,31 @@
+package io.meshspan.store.segment;
+
+import io.meshspan.store.SpanRollup;
+import io.meshspan.store.SpanRollups;
+import io.meshspan.store.TimeRange;
+import java.lang.ref.SoftReference;
+import java.util.List;
+
+/**
+ * A segment's sums by minute, name and status. They are far fewer than its sums by service, and are
+ * kept while the heap has room. Thread-safe.
+ */
+final class NameRollups {
+  private SoftReference<List<SpanRollup>> cached = new SoftReference<>(null);
+
+  /** Concurrent queries wait for the first, which may have to read all blocks. */
+  synchronized List<SpanRollup> of(Segment segment) {
+    List<SpanRollup> sums = cached.get();
+    if (sums == null) {
+      SpanRollups byName = SpanRollups.byName();
+      segment
+          .rollups()
+          .ifPresentOrElse(
+              stored -> stored.forEach(byName::add),
+              () -> segment.rollUp(TimeRange.ALWAYS, byName));
+      sums = byName.toList();
+      cached = new SoftReference<>(sums);
+    }
+    return sums;
+  }
+}
