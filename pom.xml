@@ -54,6 +54,9 @@
     <!-- Makes every jar reproducible: entries carry this time, not the clock's. -->
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
 
+    <mcp.version>2.2.0</mcp.version>
+    <reactor.version>3.9.0</reactor.version>
+    <axe.version>4.11.1</axe.version>
     <re2j.version>1.8</re2j.version>
     <thrift.version>0.23.0</thrift.version>
     <jaeger-client.version>1.8.1</jaeger-client.version>
@@ -156,6 +159,9 @@
       </dependency>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId><version>${aircompressor.version}</version></dependency>
+      <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-core</artifactId><version>${mcp.version}</version></dependency>
+      <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-json-jackson2</artifactId><version>${mcp.version}</version></dependency>
+      <dependency><groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><version>${axe.version}</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
       <dependency>
         <groupId>org.apache.thrift</groupId><artifactId>libthrift</artifactId><version>${thrift.version}</version>

@@ -92,6 +92,11 @@
                   <includes><include>org/locationtech/jts/geom/**</include><include>org/locationtech/jts/io/**</include></includes>
                 </filter>
                 <filter>
+                  <!-- The page loads only the minified modules. -->
+                  <artifact>org.webjars.npm:*</artifact>
+                  <excludes><exclude>**/*.map</exclude><exclude>**/*.ts</exclude><exclude>**/*.md</exclude><exclude>**/development/**</exclude><exclude>**/node/**</exclude></excludes>
+                </filter>
+                <filter>
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>META-INF/MANIFEST.MF</exclude>

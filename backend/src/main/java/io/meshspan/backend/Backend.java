@@ -9,6 +9,7 @@ import io.meshspan.backend.api.findings.FindingsApi;
 import io.meshspan.backend.api.health.HealthService;
 import io.meshspan.backend.api.jaeger.JaegerApi;
 import io.meshspan.backend.api.jaeger.v3.JaegerV3Api;
+import io.meshspan.backend.api.mcp.McpApi;
 import io.meshspan.backend.api.meshspan.MeshspanApi;
 import io.meshspan.backend.api.metrics.MetricsApi;
 import io.meshspan.backend.api.tempo.TempoApi;
@@ -25,6 +26,7 @@ import io.meshspan.backend.query.TraceArchive;
 import io.meshspan.backend.receive.Receivers;
 import io.meshspan.backend.receive.ingest.ReceiveCounts;
 import io.meshspan.backend.sampling.SamplingApi;
+import io.meshspan.store.disk.Retention;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -60,6 +62,8 @@ public final class Backend implements AutoCloseable {
   private final LiveDiagnosis diagnosis;
   private final FindingsApi findings;
   private final Receivers receivers;
+  private final Optional<Retention> retention;
+  private final long limitBytes;
   private final long startedEpochNanos;
   private final AtomicBoolean closed = new AtomicBoolean();
   private final Listeners listeners;
@@ -72,6 +76,8 @@ public final class Backend implements AutoCloseable {
 
   private Backend(BackendConfig config, Clock clock) {
     this.clock = clock;
+    this.retention = config.data().map(data -> data.options().retention());
+    this.limitBytes = config.storeLimits().bytes();
     this.stores = Stores.open(config);
     this.archive = new TraceArchive(stores.archive(), stores.archivedSpans());
     // Traces in memory are shared by their readers; traces on disk are loaded for each query.
@@ -181,6 +187,7 @@ public final class Backend implements AutoCloseable {
     mountHealth(server);
     new MeshspanApi(queries, this::statistics, clock).mount(server);
     findings.mount(server);
+    new McpApi(queries, diagnosis::findings, clock, version()).mount(server);
     new JaegerV3Api(queries).mount(server);
     new JaegerApi(queries, receivers::decodeOtlpJson, clock).mount(server);
     server.serviceUnder("/", PageService.create());
@@ -212,7 +219,19 @@ public final class Backend implements AutoCloseable {
         otlpHttpPort(),
         counts.received(),
         counts.rejected(),
-        stores.health().map(StoreHealth::statistics));
+        stores.health().map(StoreHealth::statistics),
+        retention.map(Retention::bytes).orElse(limitBytes),
+        retention.map(Retention::age),
+        receivers.countsByProtocol().entrySet().stream()
+            .map(
+                each ->
+                    new BackendStatistics.Intake(
+                        each.getKey().label(),
+                        each.getValue().spans(),
+                        each.getValue().bytes(),
+                        each.getValue().rejectedMessages()))
+            .toList(),
+        metrics.queryTimes());
   }
 
   /** The spans that the data directory had at the start; empty for a backend in memory. */

@@ -11,6 +11,7 @@ import io.meshspan.cli.demo.IdentityCommand;
 import io.meshspan.cli.demo.NodeCommand;
 import io.meshspan.cli.findings.FindingsCommand;
 import io.meshspan.cli.load.LoadCommand;
+import io.meshspan.cli.mcp.McpCommand;
 import io.meshspan.cli.transfer.ExportCommand;
 import io.meshspan.cli.transfer.ImportCommand;
 import io.meshspan.cli.up.UpCommand;
@@ -36,6 +37,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       NodeCommand.class,
       FaultCommand.class,
       FindingsCommand.class,
+      McpCommand.class,
       CheckCommand.class,
       ConfigCommand.class,
       LoadCommand.class,

@@ -166,8 +166,8 @@ final class UpIT {
   }
 
   @Test
-  void jarIsSmallerThanFortyMegabytes() throws Exception {
-    assertThat(Files.size(Path.of("target", "meshspan.jar"))).isLessThan(40_000_000);
+  void jarIsSmallerThanFortyFourMegabytes() throws Exception {
+    assertThat(Files.size(Path.of("target", "meshspan.jar"))).isLessThan(44_000_000);
   }
 
   @Test

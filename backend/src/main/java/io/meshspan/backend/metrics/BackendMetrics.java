@@ -2,6 +2,7 @@ package io.meshspan.backend.metrics;
 
 import com.linecorp.armeria.server.logging.AccessLogWriter;
 import io.meshspan.backend.diagnosis.LiveDiagnosis;
+import io.meshspan.backend.query.BackendStatistics;
 import io.meshspan.backend.query.DiskStatistics;
 import io.meshspan.backend.receive.Protocol;
 import io.meshspan.backend.receive.ingest.ProtocolCounts;
@@ -124,6 +125,20 @@ public final class BackendMetrics {
   /** Measures the queries of a port, which has this name in the metrics. */
   public AccessLogWriter queryLatency(String port) {
     return new QueryLatency(queries, port);
+  }
+
+  /** The queries since the start, by route and outcome. */
+  public List<BackendStatistics.QueryTime> queryTimes() {
+    return queries.collect().getDataPoints().stream()
+        .filter(each -> each.getCount() > 0)
+        .map(
+            each ->
+                new BackendStatistics.QueryTime(
+                    each.getLabels().get("path"),
+                    each.getLabels().get("outcome"),
+                    each.getCount(),
+                    (long) (each.getSum() * 1e9 / (double) each.getCount())))
+        .toList();
   }
 
   public MetricSnapshots snapshots() {

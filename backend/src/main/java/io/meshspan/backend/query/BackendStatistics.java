@@ -2,6 +2,8 @@ package io.meshspan.backend.query;
 
 import static java.util.Objects.requireNonNull;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -10,6 +12,7 @@ import java.util.Optional;
  *
  * @param spansRefused by reason
  * @param disk empty if spans are kept in memory
+ * @param limitBytes on disk, or in memory
  */
 public record BackendStatistics(
     String version,
@@ -18,7 +21,18 @@ public record BackendStatistics(
     int otlpHttpPort,
     long spansReceived,
     Map<String, Long> spansRefused,
-    Optional<DiskStatistics> disk) {
+    Optional<DiskStatistics> disk,
+    long limitBytes,
+    Optional<Duration> retention,
+    List<Intake> protocols,
+    List<QueryTime> queries) {
+  /** What has arrived over a protocol, and the numbers of refused messages by reason. */
+  public record Intake(
+      String protocol, long spans, long bytes, Map<String, Long> messagesRefused) {}
+
+  /** The queries of a route with one outcome. */
+  public record QueryTime(String path, String outcome, long count, long meanNanos) {}
+
   public BackendStatistics {
     spansRefused = Map.copyOf(spansRefused);
     requireNonNull(disk, "disk");

@@ -30,7 +30,7 @@ public final class FamilyClassifier {
   }
 
   /** Returns the registry's family for a span name. */
-  static Optional<String> ofName(String spanName) {
+  public static Optional<String> ofName(String spanName) {
     int dot = spanName.indexOf('.');
     String prefix = dot < 0 ? spanName : spanName.substring(0, dot);
     return BY_NAME.contains(prefix) ? Optional.of(prefix) : Optional.empty();

@@ -28,6 +28,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -232,6 +233,16 @@ public final class QueryService implements SpanAccess {
   @Override
   public List<SpanRollup> rollups(TimeRange range) {
     return store.rollups(range);
+  }
+
+  /** The sums of the spans with some names, without their services and kinds. */
+  public List<SpanRollup> rollupsByName(TimeRange range, Predicate<String> names) {
+    return store.rollupsByName(range, names);
+  }
+
+  /** The earliest start of a stored span, in nanoseconds since 1970. */
+  public OptionalLong earliestStart() {
+    return store.earliestStart();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.meshspan.backend.query;
 
+import io.meshspan.backend.query.traceql.TraceQl;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
@@ -11,11 +12,23 @@ import java.util.function.Predicate;
  *
  * @param required what every matching span passes, so that the store can skip traces
  */
-public record SpanFilter(SpanPredicate required, Predicate<Span> matches) {
+public record SpanFilter(
+    SpanPredicate required, Predicate<Span> matches, Predicate<Trace> matchesTrace) {
   public static final SpanFilter NONE = new SpanFilter(SpanPredicate.anything(), span -> true);
 
+  public SpanFilter(SpanPredicate required, Predicate<Span> matches) {
+    this(required, matches, trace -> true);
+  }
+
+  /** The traces that match a query. */
+  public static SpanFilter of(TraceQl query) {
+    return new SpanFilter(
+        query.requiredPredicate(), span -> true, trace -> query.match(trace).isPresent());
+  }
+
   boolean matchesSpanOf(Trace trace, TimeRange range) {
-    return trace.spans().stream()
-        .anyMatch(span -> range.contains(span.startEpochNanos()) && matches.test(span));
+    return matchesTrace.test(trace)
+        && trace.spans().stream()
+            .anyMatch(span -> range.contains(span.startEpochNanos()) && matches.test(span));
   }
 }

@@ -69,7 +69,18 @@ final class TimeLimitTest {
     QueryService queries = QueryService.of(store).withScanTime(Duration.ofNanos(1));
     Clock clock = Clock.fixed(NOW, ZoneOffset.UTC);
     BackendStatistics figures =
-        new BackendStatistics("test", 0, 0, 0, 0, Map.of(), Optional.empty());
+        new BackendStatistics(
+            "test",
+            0,
+            0,
+            0,
+            0,
+            Map.of(),
+            Optional.empty(),
+            0,
+            Optional.empty(),
+            List.of(),
+            List.of());
     ServerBuilder ofPage = Server.builder().http(0);
     new MeshspanApi(queries, () -> figures, clock).mount(ofPage);
     new JaegerV3Api(queries).mount(ofPage);

@@ -46,9 +46,14 @@ public final class RemoteBackend {
 
   /** Posts protobuf. Throws the same exceptions as {@link #get}. */
   public HttpResponse<InputStream> post(String path, byte[] message) {
+    return post(path, "application/x-protobuf", message);
+  }
+
+  /** Posts a body of any type. */
+  public HttpResponse<InputStream> post(String path, String type, byte[] message) {
     return send(
         HttpRequest.newBuilder(at(path))
-            .header("Content-Type", "application/x-protobuf")
+            .header("Content-Type", type)
             .POST(BodyPublishers.ofByteArray(message)));
   }
 

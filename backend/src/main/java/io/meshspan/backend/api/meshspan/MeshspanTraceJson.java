@@ -72,6 +72,7 @@ final class MeshspanTraceJson {
       json.writeEndObject();
     }
     json.writeEndArray();
+    AnalysisJson.writeCriticalPath(trace, json);
     SearchResultJson.writeServices(ServiceCount.of(trace), json);
     json.writeEndObject();
   }

@@ -6,6 +6,7 @@ import io.meshspan.backend.query.FamilyClassifier;
 import io.meshspan.backend.query.NodeCount;
 import io.meshspan.backend.query.QueryService;
 import io.meshspan.backend.query.ServiceCount;
+import io.meshspan.backend.query.SpanFilter;
 import io.meshspan.backend.query.TraceLimit;
 import io.meshspan.backend.query.TraceSummary;
 import io.meshspan.store.ServiceInstance;
@@ -22,12 +23,17 @@ import java.util.Optional;
 final class SearchResultJson {
   private SearchResultJson() {}
 
-  static void write(QueryService queries, TraceQuery query, TraceLimit limit, JsonGenerator json)
+  static void write(
+      QueryService queries,
+      TraceQuery query,
+      SpanFilter filter,
+      TraceLimit limit,
+      JsonGenerator json)
       throws IOException {
     json.writeStartObject();
     json.writeArrayFieldStart("traces");
     Completeness completeness =
-        queries.search(query, limit, trace -> write(TraceSummary.of(trace), queries, json));
+        queries.search(query, filter, limit, trace -> write(TraceSummary.of(trace), queries, json));
     json.writeEndArray();
     json.writeBooleanField("partial", completeness != Completeness.COMPLETE);
     json.writeEndObject();

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -101,8 +102,9 @@ final class StatisticsJson {
   }
 
   static void writeStatus(
-      BackendStatistics statistics, int queryPort, StoreCounts store, JsonGenerator json)
+      BackendStatistics statistics, int queryPort, QueryService queries, JsonGenerator json)
       throws IOException {
+    StoreCounts store = queries.counts();
     json.writeStartObject();
     json.writeStringField("version", statistics.version());
     json.writeStringField("startedUnixNano", Long.toString(statistics.startedEpochNanos()));
@@ -120,6 +122,15 @@ final class StatisticsJson {
     json.writeNumberField("spansHeld", store.spans());
     json.writeNumberField("tracesHeld", store.traces());
     json.writeNumberField("spansDropped", store.spansDropped());
+    OptionalLong oldest = queries.earliestStart();
+    if (oldest.isPresent()) {
+      ProtocolJson.writeNanos("oldestUnixNano", oldest.getAsLong(), json);
+    }
+    json.writeNumberField("limitBytes", statistics.limitBytes());
+    if (statistics.retention().isPresent()) {
+      json.writeNumberField("retentionSeconds", statistics.retention().get().toSeconds());
+    }
+    writeActivity(statistics, json);
     if (statistics.disk().isPresent()) {
       DiskStatistics disk = statistics.disk().get();
       json.writeObjectFieldStart("disk");
@@ -130,5 +141,35 @@ final class StatisticsJson {
       json.writeEndObject();
     }
     json.writeEndObject();
+  }
+
+  private static void writeActivity(BackendStatistics statistics, JsonGenerator json)
+      throws IOException {
+    json.writeArrayFieldStart("protocols");
+    for (BackendStatistics.Intake each : statistics.protocols()) {
+      json.writeStartObject();
+      json.writeStringField("name", each.protocol());
+      json.writeNumberField("spanCount", each.spans());
+      json.writeNumberField("bytes", each.bytes());
+      json.writeObjectFieldStart("messagesRefused");
+      for (Map.Entry<String, Long> reason : new TreeMap<>(each.messagesRefused()).entrySet()) {
+        if (reason.getValue() > 0) {
+          json.writeNumberField(reason.getKey(), reason.getValue());
+        }
+      }
+      json.writeEndObject();
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+    json.writeArrayFieldStart("queries");
+    for (BackendStatistics.QueryTime each : statistics.queries()) {
+      json.writeStartObject();
+      json.writeStringField("path", each.path());
+      json.writeStringField("outcome", each.outcome());
+      json.writeNumberField("count", each.count());
+      ProtocolJson.writeNanos("meanNano", each.meanNanos(), json);
+      json.writeEndObject();
+    }
+    json.writeEndArray();
   }
 }

@@ -1,5 +1,6 @@
 /**
- * The JSON API of the page, below {@code /api/meshspan}.
+ * The JSON API of the page, below {@code /api/meshspan}. The routes of the overview and of
+ * protocols, and the fields for the critical path and for health, are in docs/reference/api.md.
  *
  * <p>Ids are lower-case hex: 32 digits for traces, 16 for spans. Times and durations are
  * nanoseconds as decimal <em>strings</em>, since they exceed the exact range of JavaScript numbers.
@@ -13,11 +14,12 @@
  *
  * GET /api/meshspan/services     {"services":[{"name":"node-1","operations":[{"name":"raft.commit","kinds":["INTERNAL"]}]}]}
  *
- * GET /api/meshspan/search?service=&operation=&tags=&minDuration=&maxDuration=&start=&end=&limit=&grouped=
+ * GET /api/meshspan/search?service=&operation=&tags=&minDuration=&maxDuration=&start=&end=&limit=&grouped=&q=
  *   Every parameter is optional. tags: a JSON object of strings, including the virtual tags of Jaeger's API.
  *   minDuration, maxDuration: Go durations ("1.5ms", "200us", "1500000ns"). start, end: epoch nanoseconds
  *   (default: the last 15 minutes), both inclusive. limit: 1 to 1500 (default 100).
  *   service: a service.name, service.instance.id or mesh.node.id, or a service and an instance label such as "etcd n2".
+ *   q: TraceQL, which the trace must match too.
  *   grouped=true: the limit applies to each group (see below), so that heartbeats do not displace requests. The search
  *   ends with enough requests, or after ten times as many traces.
  *   A trace matches when one of its spans meets all conditions. Newest traces are first.

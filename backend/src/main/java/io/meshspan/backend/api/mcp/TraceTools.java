@@ -1,0 +1,184 @@
+package io.meshspan.backend.api.mcp;
+
+import io.meshspan.backend.api.endpoint.NotFoundException;
+import io.meshspan.backend.query.analysis.CriticalPath;
+import io.meshspan.backend.query.analysis.TraceComparison;
+import io.meshspan.backend.query.protocols.NodeNames;
+import io.meshspan.backend.query.traceql.evaluate.TraceTree;
+import io.meshspan.store.Span;
+import io.meshspan.store.SpanId;
+import io.meshspan.store.Trace;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The tools about single traces, from their outline to one span. */
+final class TraceTools {
+  private static final Tool.Parameter TRACE = Tool.Parameter.required("trace_id", "In hex.");
+  private static final int MAX_INDENT = 30;
+  private static final int MAX_ON_PATH = 20;
+
+  private TraceTools() {}
+
+  static List<Tool> tools() {
+    return List.of(
+        new Tool(
+            "trace_topology",
+            "The tree of a trace: each span with its id, node, start, duration and error, without attributes.",
+            List.of(
+                TRACE,
+                Tool.Parameter.optional(
+                    "span_id", "string", "Shows only the spans below this one."),
+                Tool.Parameter.optional("depth", "integer", "The number of levels. Default: all.")),
+            (call, answer) -> call.trace(TRACE.name(), trace -> topology(trace, call, answer))),
+        new Tool(
+            "critical_path",
+            "What a trace waited for: the spans that determined its duration, longest first. A Raft write waits for its majority, not for its slowest follower.",
+            List.of(TRACE),
+            (call, answer) -> call.trace(TRACE.name(), trace -> criticalPath(trace, answer))),
+        new Tool(
+            "span_details",
+            "All attributes, events and links of one span.",
+            List.of(TRACE, Tool.Parameter.required("span_id", "In hex.")),
+            (call, answer) ->
+                call.trace(
+                    TRACE.name(), trace -> details(trace, call.required("span_id"), answer))),
+        new Tool(
+            "compare_traces",
+            "How two traces differ in structure and timing, operation by operation. Compare a slow or failed trace with a usual one.",
+            List.of(
+                Tool.Parameter.required("first", "A trace id."),
+                Tool.Parameter.required("second", "A trace id.")),
+            (call, answer) ->
+                call.trace(
+                    "first",
+                    first ->
+                        new Call(call.arguments(), call.queries().whileReading(first), call.now())
+                            .trace("second", second -> compare(first, second, answer)))));
+  }
+
+  private static Span find(Trace trace, String id) {
+    return trace.spans().stream()
+        .filter(span -> span.spanId().hex().equalsIgnoreCase(id))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new NotFoundException(
+                    "Trace "
+                        + trace.id()
+                        + " has no span "
+                        + id
+                        + ". trace_topology lists its spans."));
+  }
+
+  private static void topology(Trace trace, Call call, Answer answer) {
+    TraceTree tree = new TraceTree(trace);
+    Function<Span, String> nodeOf = NodeNames.of(trace.spans());
+    Optional<SpanId> top = call.text("span_id").map(id -> find(trace, id).spanId());
+    int levels = call.number("depth", Integer.MAX_VALUE, Integer.MAX_VALUE);
+    long start = trace.startEpochNanos();
+    answer.line(
+        "Trace %s: %d spans from %s", trace.id().hex(), trace.spans().size(), Answer.time(start));
+    int[] level = new int[tree.size()]; // 0 outside of the subtree
+    for (int i : tree.preOrder()) {
+      Span span = tree.span(i);
+      boolean isRoot = tree.parent(i) == TraceTree.NONE;
+      boolean isTop = top.map(span.spanId()::equals).orElse(isRoot);
+      level[i] = isTop ? 1 : isRoot || level[tree.parent(i)] == 0 ? 0 : level[tree.parent(i)] + 1;
+      answer.cutIf(level[i] > levels, "there are deeper spans. Raise depth, or give a span_id.");
+      if (level[i] > 0 && level[i] <= levels) {
+        answer.line(
+            "%s%s +%s %s%s",
+            " ".repeat(Math.min(level[i] - 1, MAX_INDENT)),
+            span.spanId().hex(),
+            Answer.duration(span.startEpochNanos() - start),
+            Answer.span(span, nodeOf),
+            isRoot && span.parent().isPresent() ? " (its parent is missing)" : "");
+      }
+    }
+  }
+
+  private static void criticalPath(Trace trace, Answer answer) {
+    CriticalPath path = CriticalPath.of(trace);
+    Function<Span, String> nodeOf = NodeNames.of(trace.spans());
+    IdentityHashMap<Span, Long> nanos = new IdentityHashMap<>();
+    path.sections().forEach(each -> nanos.merge(each.span(), each.end() - each.start(), Long::sum));
+    long total = nanos.values().stream().mapToLong(Long::longValue).sum();
+    answer.line(
+        "The critical path takes %s. Time in each span itself, for a producer until its message arrives:",
+        Answer.duration(total));
+    nanos.keySet().stream()
+        .sorted(Comparator.comparing(span -> -nanos.get(span)))
+        .limit(MAX_ON_PATH)
+        .forEach(
+            span ->
+                answer.line(
+                    "- %s (%.0f %%) in %s [%s]",
+                    Answer.duration(nanos.get(span)),
+                    100.0 * nanos.get(span) / (double) total,
+                    Answer.span(span, nodeOf),
+                    span.spanId().hex()));
+    answer.cutIf(
+        nanos.size() > MAX_ON_PATH,
+        (nanos.size() - MAX_ON_PATH) + " shorter spans are on the path, too.");
+    path.beyondQuorum()
+        .forEach(
+            span ->
+                answer.line(
+                    "Not waited for, since a majority had answered: %s %s",
+                    Answer.span(span, nodeOf), Answer.attributes(span.attributes())));
+  }
+
+  private static void details(Trace trace, String id, Answer answer) {
+    Span span = find(trace, id);
+    answer.line(
+        "%s, from %s",
+        Answer.span(span, NodeNames.of(trace.spans())), Answer.time(span.startEpochNanos()));
+    span.parent().ifPresent(parent -> answer.line("parent: %s", parent.hex()));
+    span.attributes().forEach(each -> answer.line("%s = %s", each.key(), each.value().text()));
+    answer.line("resource: %s", Answer.attributes(span.resource().attributes()));
+    span.events()
+        .forEach(
+            event ->
+                answer.line("event %s: %s", event.name(), Answer.attributes(event.attributes())));
+    span.links()
+        .forEach(
+            link ->
+                answer.line("link: trace %s, span %s", link.traceId().hex(), link.spanId().hex()));
+  }
+
+  private static void compare(Trace first, Trace second, Answer answer) {
+    TraceComparison comparison = TraceComparison.of(first, second);
+    Function<Span, String> nodeOf =
+        NodeNames.of(Stream.concat(first.spans().stream(), second.spans().stream()).toList());
+    answer.line("operation: first trace | second trace (spans, failed ones, and the slowest)");
+    for (TraceComparison.Row row : comparison.rows()) {
+      answer.line(
+          "%s%s (%s): %s | %s",
+          " ".repeat(Math.min(row.depth(), MAX_INDENT)),
+          row.name(),
+          row.kind().name().toLowerCase(Locale.ROOT),
+          side(row.first(), nodeOf),
+          side(row.second(), nodeOf));
+    }
+    answer.cutIf(comparison.isPartial(), "the traces have more operations.");
+  }
+
+  private static String side(List<Span> spans, Function<Span, String> nodeOf) {
+    long failed = spans.stream().filter(Span::failed).count();
+    return TraceComparison.slowest(spans)
+        .map(
+            span ->
+                spans.size()
+                    + "x, "
+                    + (failed > 0 ? failed + " failed, " : "")
+                    + Answer.duration(span.durationNanos())
+                    + " on "
+                    + nodeOf.apply(span))
+        .orElse("absent");
+  }
+}

@@ -1,0 +1,177 @@
+package io.meshspan.backend.api.meshspan;
+
+import com.linecorp.armeria.server.ServerBuilder;
+import io.meshspan.backend.api.endpoint.ApiRequest;
+import io.meshspan.backend.api.endpoint.Endpoint;
+import io.meshspan.backend.api.endpoint.JsonResponse;
+import io.meshspan.backend.api.endpoint.ResponseBody;
+import io.meshspan.backend.api.parameters.InvalidParameterException;
+import io.meshspan.backend.api.parameters.QueryParameters;
+import io.meshspan.backend.http.PlainText;
+import io.meshspan.backend.query.QueryService;
+import io.meshspan.backend.query.protocols.Completion;
+import io.meshspan.backend.query.protocols.NodeRoles;
+import io.meshspan.backend.query.protocols.Rates;
+import io.meshspan.backend.query.protocols.SpanSearch;
+import io.meshspan.backend.query.protocols.SpanSums;
+import io.meshspan.backend.query.protocols.SumsQuery;
+import io.meshspan.backend.query.traceql.TraceQl;
+import io.meshspan.backend.query.traceql.parse.TraceQlException;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.TraceId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The public routes behind the overview and the views of protocols; see docs/reference/api.md. */
+final class ProtocolApi {
+  private static final int MAX_ATTRIBUTES = 8;
+  private static final int MAX_FOUND_SPANS = 1_000;
+
+  private final QueryService queries;
+  private final Function<ApiRequest, TimeRange> ranges;
+
+  ProtocolApi(QueryService queries, Function<ApiRequest, TimeRange> ranges) {
+    this.queries = queries;
+    this.ranges = ranges;
+  }
+
+  void mount(ServerBuilder server) {
+    Map.<String, Endpoint.Handler>of(
+            "sums",
+            this::sums,
+            "rates",
+            this::rates,
+            "nodes",
+            this::nodes,
+            "spans",
+            this::spans,
+            "compare",
+            this::compare,
+            "completion",
+            this::completion)
+        .forEach(
+            (path, handler) ->
+                server.service("/api/meshspan/" + path, Endpoint.get(PlainText::of, handler)));
+  }
+
+  private ResponseBody sums(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    SumsQuery query =
+        new SumsQuery(
+            ranges.apply(request),
+            Set.copyOf(parameters.all("name")),
+            attributes(parameters, "by"),
+            attributes(parameters, "value"),
+            number(parameters, "steps", 1, SumsQuery.MAX_STEPS),
+            number(parameters, "spans", SumsQuery.MAX_SPANS, SumsQuery.MAX_SPANS));
+    return JsonResponse.of(
+        json -> ProtocolJson.write(SpanSums.of(queries.askedBy(request), query), query, json));
+  }
+
+  private static List<String> attributes(QueryParameters parameters, String name) {
+    List<String> keys = parameters.all(name).stream().distinct().toList();
+    if (keys.size() > MAX_ATTRIBUTES) {
+      throw new InvalidParameterException(
+          "param '"
+              + name
+              + "' is given "
+              + keys.size()
+              + " times; at most "
+              + MAX_ATTRIBUTES
+              + " are allowed");
+    }
+    return keys;
+  }
+
+  private static int number(QueryParameters parameters, String name, int standard, int most) {
+    long number = parameters.integer(name).orElse(standard);
+    if (number < 1 || number > most) {
+      throw new InvalidParameterException(
+          "param '" + name + "' must be 1 to " + most + ", not " + number);
+    }
+    return (int) number;
+  }
+
+  private ResponseBody rates(ApiRequest request) {
+    String by = request.parameters().text("by").orElse("family");
+    if (!List.of("family", "service").contains(by)) {
+      throw new InvalidParameterException("param 'by' must be family or service, not " + by);
+    }
+    Rates rates =
+        Rates.of(
+            queries,
+            ranges.apply(request),
+            Rates.By.valueOf(by.toUpperCase(Locale.ROOT)),
+            request.parameters().text("family"));
+    return JsonResponse.of(json -> ProtocolJson.write(rates, json));
+  }
+
+  private ResponseBody nodes(ApiRequest request) {
+    List<NodeRoles> nodes = NodeRoles.of(queries.askedBy(request), ranges.apply(request));
+    return JsonResponse.of(json -> ProtocolJson.write(nodes, json));
+  }
+
+  private ResponseBody spans(ApiRequest request) {
+    TraceQl query = traceQl(request.parameters().required("q"));
+    int limit = number(request.parameters(), "limit", 100, MAX_FOUND_SPANS);
+    return JsonResponse.of(
+        json ->
+            ProtocolJson.write(
+                SpanSearch.of(queries.askedBy(request), query, ranges.apply(request), limit),
+                json));
+  }
+
+  static TraceQl traceQl(String text) {
+    try {
+      return TraceQl.parse(text);
+    } catch (TraceQlException e) {
+      throw new InvalidParameterException("invalid TraceQL query: " + e.getMessage());
+    }
+  }
+
+  private ResponseBody completion(ApiRequest request) {
+    Optional<String> name = request.parameters().text("name");
+    TimeRange range = ranges.apply(request);
+    try {
+      List<String> found =
+          name.isPresent()
+              ? Completion.values(queries.askedBy(request), range, name.get())
+              : Completion.names(queries, range, "");
+      return JsonResponse.of(
+          json -> {
+            json.writeStartObject();
+            ProtocolJson.writeTexts("completions", found, json);
+            json.writeEndObject();
+          });
+    } catch (TraceQlException e) {
+      throw new InvalidParameterException(
+          "param 'name' is neither an attribute nor an intrinsic: " + e.getMessage());
+    }
+  }
+
+  private ResponseBody compare(ApiRequest request) {
+    TraceId firstId = traceId(request, "first");
+    TraceId secondId = traceId(request, "second");
+    QueryService cancellable = queries.askedBy(request);
+    return JsonResponse.of(
+        json ->
+            MeshspanApi.read(
+                cancellable,
+                firstId,
+                first ->
+                    MeshspanApi.read(
+                        cancellable.whileReading(first),
+                        secondId,
+                        second -> AnalysisJson.writeComparison(first, second, json))));
+  }
+
+  private static TraceId traceId(ApiRequest request, String name) {
+    String text = request.parameters().required(name);
+    return TraceId.ofHex(text)
+        .orElseThrow(() -> new InvalidParameterException(MeshspanApi.NO_TRACE_ID.formatted(text)));
+  }
+}

@@ -1,0 +1,172 @@
+package io.meshspan.backend.api.meshspan;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.meshspan.backend.query.protocols.Cell;
+import io.meshspan.backend.query.protocols.NodeNames;
+import io.meshspan.backend.query.protocols.NodeRoles;
+import io.meshspan.backend.query.protocols.Rates;
+import io.meshspan.backend.query.protocols.SpanSearch;
+import io.meshspan.backend.query.protocols.SpanSums;
+import io.meshspan.backend.query.protocols.SumsQuery;
+import io.meshspan.store.Event;
+import io.meshspan.store.Span;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Writes sums, rates, nodes and found spans. */
+final class ProtocolJson {
+  private ProtocolJson() {}
+
+  static void write(SpanSums sums, SumsQuery query, JsonGenerator json) throws IOException {
+    json.writeStartObject();
+    writeNanos("startUnixNano", sums.start(), json);
+    writeNanos("stepNano", sums.stepNanos(), json);
+    if (sums.readFrom() > query.range().startEpochNanos()) {
+      writeNanos("readFromUnixNano", sums.readFrom(), json);
+    }
+    json.writeArrayFieldStart("series");
+    for (SpanSums.Series series : sums.series()) {
+      json.writeStartObject();
+      json.writeStringField("node", series.node());
+      json.writeStringField("name", series.name());
+      json.writeStringField("kind", series.kind().name());
+      json.writeObjectFieldStart("by");
+      for (int i = 0; i < query.by().size(); i++) {
+        if (!series.by().get(i).isEmpty()) {
+          json.writeStringField(query.by().get(i), series.by().get(i));
+        }
+      }
+      json.writeEndObject();
+      json.writeArrayFieldStart("cells");
+      for (Map.Entry<Integer, Cell> cell : series.cells().entrySet()) {
+        write(cell.getKey(), cell.getValue(), query.values(), json);
+      }
+      json.writeEndArray();
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+    json.writeBooleanField("partial", sums.isPartial());
+    json.writeEndObject();
+  }
+
+  private static void write(int step, Cell cell, List<String> values, JsonGenerator json)
+      throws IOException {
+    json.writeStartObject();
+    json.writeNumberField("step", step);
+    json.writeNumberField("spanCount", cell.count());
+    json.writeNumberField("errorCount", cell.errors());
+    writeNanos("meanNano", cell.meanNanos(), json);
+    writeNanos("maxNano", cell.maxNanos(), json);
+    writeNanos("lastUnixNano", cell.last(), json);
+    json.writeStringField("traceId", cell.trace().hex());
+    json.writeObjectFieldStart("values");
+    for (int i = 0; i < values.size(); i++) {
+      Optional<Cell.Value> value = cell.value(i);
+      if (value.isPresent()) {
+        json.writeObjectFieldStart(values.get(i));
+        json.writeNumberField("count", value.get().count());
+        json.writeNumberField("min", value.get().min());
+        json.writeNumberField("max", value.get().max());
+        json.writeNumberField("sum", value.get().sum());
+        json.writeNumberField("last", value.get().last());
+        json.writeEndObject();
+      }
+    }
+    json.writeEndObject();
+    json.writeEndObject();
+  }
+
+  static void write(Rates rates, JsonGenerator json) throws IOException {
+    json.writeStartObject();
+    writeNanos("startUnixNano", rates.start(), json);
+    writeNanos("stepNano", rates.stepNanos(), json);
+    json.writeArrayFieldStart("groups");
+    for (Map.Entry<String, Rates.Step[]> group : rates.groups().entrySet()) {
+      json.writeStartObject();
+      json.writeStringField("name", group.getKey());
+      json.writeArrayFieldStart("cells");
+      for (int i = 0; i < group.getValue().length; i++) {
+        Rates.Step step = group.getValue()[i];
+        if (step != null) {
+          json.writeStartObject();
+          json.writeNumberField("step", i);
+          json.writeNumberField("spanCount", step.spans());
+          json.writeNumberField("errorCount", step.errors());
+          writeNanos("p95Nano", step.p95Nanos(), json);
+          json.writeEndObject();
+        }
+      }
+      json.writeEndArray();
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+    json.writeEndObject();
+  }
+
+  static void write(List<NodeRoles> nodes, JsonGenerator json) throws IOException {
+    json.writeStartObject();
+    json.writeArrayFieldStart("nodes");
+    for (NodeRoles node : nodes) {
+      json.writeStartObject();
+      json.writeStringField("name", node.name());
+      writeNanos("lastHeardUnixNano", node.lastHeard(), json);
+      json.writeBooleanField("stopped", node.hasStopped());
+      json.writeBooleanField("leader", node.isLeader());
+      writeTexts("roles", node.roles(), json);
+      writeTexts("families", node.families(), json);
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+    json.writeEndObject();
+  }
+
+  static void write(SpanSearch found, JsonGenerator json) throws IOException {
+    Function<Span, String> nodeOf = NodeNames.of(found.spans());
+    json.writeStartObject();
+    json.writeArrayFieldStart("spans");
+    for (Span span : found.spans()) {
+      json.writeStartObject();
+      json.writeStringField("traceId", span.traceId().hex());
+      json.writeStringField("spanId", span.spanId().hex());
+      json.writeStringField("name", span.name());
+      json.writeStringField("kind", span.kind().name());
+      json.writeStringField("node", nodeOf.apply(span));
+      writeNanos("startUnixNano", span.startEpochNanos(), json);
+      writeNanos("durationNano", span.durationNanos(), json);
+      if (span.failed()) {
+        json.writeStringField(
+            "error", span.status().message().isEmpty() ? "failed" : span.status().message());
+      }
+      ValueJson.writeAttributes(span.attributes(), json);
+      json.writeArrayFieldStart("events");
+      for (Event event : span.events()) {
+        json.writeStartObject();
+        json.writeStringField("name", event.name());
+        ValueJson.writeAttributes(event.attributes(), json);
+        json.writeEndObject();
+      }
+      json.writeEndArray();
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+    json.writeBooleanField("partial", found.isPartial());
+    json.writeEndObject();
+  }
+
+  static void writeNanos(String name, long nanos, JsonGenerator json) throws IOException {
+    json.writeStringField(name, Long.toString(nanos));
+  }
+
+  static void writeTexts(String name, Collection<String> texts, JsonGenerator json)
+      throws IOException {
+    json.writeArrayFieldStart(name);
+    for (String text : texts) {
+      json.writeString(text);
+    }
+    json.writeEndArray();
+  }
+}

@@ -1,0 +1,180 @@
+package io.meshspan.backend.query.analysis;
+
+import io.meshspan.backend.query.traceql.evaluate.TraceTree;
+import io.meshspan.store.Span;
+import io.meshspan.store.SpanKind;
+import io.meshspan.store.Trace;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The work that determined how long a trace took. From the end of a span backwards, it follows the
+ * child that ended last.
+ *
+ * <ul>
+ *   <li>A span does not wait for children that outlast it, unless it is a message: those are
+ *       followed to their last receiver.
+ *   <li>A Raft leader waits for the acknowledgement that completes its majority, not for slower
+ *       followers. The size of the group is taken from the followers in the trace.
+ * </ul>
+ *
+ * @param sections in order of time, without gaps
+ * @param beyondQuorum replications that were not waited for
+ */
+public record CriticalPath(List<Section> sections, List<Span> beyondQuorum) {
+  /** A time in which the trace waited for this span itself, or for its message to arrive. */
+  public record Section(Span span, long start, long end) {}
+
+  /** Spans must have distinct ids. */
+  public static CriticalPath of(Trace trace) {
+    return new Walk(new TraceTree(trace)).run();
+  }
+
+  /** Without recursion: a trace may be 50,000 spans deep. */
+  private static final class Walk {
+    private final TraceTree tree;
+    private final Map<Integer, List<Integer>> children = new HashMap<>();
+
+    /** The end of each span, or for a message that of its last receiver. */
+    private final long[] reach;
+
+    private final List<Section> sections = new ArrayList<>();
+    private final List<Span> beyondQuorum = new ArrayList<>();
+    private final Deque<Wait> waits = new ArrayDeque<>();
+
+    private record Wait(int span, long from, long to) {}
+
+    Walk(TraceTree tree) {
+      this.tree = tree;
+      int[] order = tree.preOrder();
+      reach = new long[tree.size()];
+      for (int at = order.length - 1; at >= 0; at--) {
+        int i = order[at];
+        int parent = tree.parent(i);
+        reach[i] = Math.max(reach[i], end(i));
+        children.computeIfAbsent(parent, any -> new ArrayList<>()).add(i);
+        if (parent != TraceTree.NONE && isMessage(tree.span(parent))) {
+          reach[parent] = Math.max(reach[parent], reach[i]);
+        }
+      }
+    }
+
+    private long end(int i) {
+      return Math.max(tree.span(i).startEpochNanos(), tree.span(i).endEpochNanos());
+    }
+
+    private static boolean isMessage(Span span) {
+      return span.kind() == SpanKind.PRODUCER || span.kind() == SpanKind.CONSUMER;
+    }
+
+    CriticalPath run() {
+      int root =
+          Collections.max(
+              children.get(TraceTree.NONE),
+              Comparator.<Integer, Boolean>comparing(i -> tree.span(i).parent().isEmpty())
+                  .thenComparingLong(i -> reach[i] - tree.span(i).startEpochNanos()));
+      waits.push(new Wait(root, tree.span(root).startEpochNanos(), reach[root]));
+      while (!waits.isEmpty()) {
+        explain(waits.pop());
+      }
+      sections.sort(Comparator.comparingLong(Section::start));
+      return new CriticalPath(sections, beyondQuorum);
+    }
+
+    private void explain(Wait wait) {
+      Span span = tree.span(wait.span());
+      Map<Integer, Long> ends = new LinkedHashMap<>();
+      for (int child : awaited(wait.span())) {
+        // A server may seem to end after its client, since their clocks differ.
+        boolean isAnswer =
+            span.kind() == SpanKind.CLIENT && tree.span(child).kind() == SpanKind.SERVER;
+        ends.put(
+            child,
+            reach[child] <= wait.to()
+                ? reach[child]
+                : isAnswer ? Math.min(end(child), wait.to()) : end(child));
+      }
+      long cursor = wait.to();
+      for (int child :
+          ends.keySet().stream()
+              .sorted(Comparator.comparingLong(each -> -ends.get(each)))
+              .toList()) {
+        long from = Math.max(wait.from(), tree.span(child).startEpochNanos());
+        long to = ends.get(child);
+        // Receivers do not wait for each other.
+        boolean isBlocking = cursor == wait.to() || tree.span(child).kind() != SpanKind.CONSUMER;
+        if (to <= cursor && from < to && isBlocking) {
+          add(span, to, cursor);
+          waits.push(new Wait(child, from, to));
+          cursor = from;
+        }
+      }
+      add(span, wait.from(), cursor);
+    }
+
+    private void add(Span span, long start, long end) {
+      if (start < end) {
+        sections.add(new Section(span, start, end));
+      }
+    }
+
+    /** The children, without replications that end after the majority has acknowledged. */
+    private List<Integer> awaited(int parent) {
+      List<Integer> all = children.getOrDefault(parent, List.of());
+      Map<String, List<Integer>> rounds =
+          all.stream()
+              .filter(
+                  i ->
+                      tree.span(i).name().equals("raft.log_replicate")
+                          && tree.span(i).kind() == SpanKind.CLIENT)
+              .collect(Collectors.groupingBy(i -> text(i, "raft.follower.id")));
+      // A span that writes several times waits for each write: it needs the followers' last
+      // answers.
+      long[] acknowledged =
+          rounds.values().stream()
+              .flatMapToLong(
+                  ofFollower ->
+                      ofFollower.stream()
+                          .filter(i -> isAcknowledged(i) && end(i) <= reach[parent])
+                          .mapToLong(this::end)
+                          .max()
+                          .stream())
+              .sorted()
+              .toArray();
+      int needed = (rounds.size() + 1) / 2;
+      if (needed == 0 || acknowledged.length < needed) {
+        return all;
+      }
+      Set<Integer> late =
+          rounds.values().stream()
+              .flatMap(List::stream)
+              .filter(i -> end(i) > acknowledged[needed - 1])
+              .collect(Collectors.toCollection(TreeSet::new));
+      late.forEach(i -> beyondQuorum.add(tree.span(i)));
+      return all.stream().filter(i -> !late.contains(i)).toList();
+    }
+
+    private boolean isAcknowledged(int i) {
+      String outcome = text(i, "raft.replication.outcome");
+      return outcome.equals("matched") || (outcome.isEmpty() && !tree.span(i).failed());
+    }
+
+    private String text(int i, String key) {
+      return tree.span(i).attributes().stream()
+          .filter(each -> each.key().equals(key))
+          .map(each -> each.value().text())
+          .findFirst()
+          .orElse("");
+    }
+  }
+}

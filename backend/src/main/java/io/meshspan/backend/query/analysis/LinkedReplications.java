@@ -1,0 +1,94 @@
+package io.meshspan.backend.query.analysis;
+
+import io.meshspan.backend.query.QueryService;
+import io.meshspan.store.Attribute;
+import io.meshspan.store.IncomingLink;
+import io.meshspan.store.Link;
+import io.meshspan.store.Span;
+import io.meshspan.store.SpanId;
+import io.meshspan.store.SpanKind;
+import io.meshspan.store.Trace;
+import io.meshspan.store.TraceId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Adds to a trace the Raft replications that link to it. A replication carries the entries of many
+ * requests, so it is recorded as a trace of its own; but a request waits for it.
+ */
+public final class LinkedReplications {
+  /** On an added span, the id of the trace that it is stored in. */
+  private static final String ORIGIN = "meshspan.linked_trace";
+
+  private static final int MAX_SPANS = 64;
+
+  private LinkedReplications() {}
+
+  /** The leader's spans become children of the linked span, and the followers' spans theirs. */
+  public static Trace addTo(Trace trace, QueryService queries) throws IOException {
+    List<IncomingLink> links =
+        queries.linksTo(trace.id()).stream()
+            .filter(
+                link ->
+                    link.name().equals("raft.log_replicate") && !link.traceId().equals(trace.id()))
+            .toList();
+    if (links.isEmpty() || links.size() > MAX_SPANS) {
+      return trace; // a part would give a wrong majority
+    }
+    Set<SpanId> own = trace.spans().stream().map(Span::spanId).collect(Collectors.toSet());
+    Map<SpanId, Span> added = new LinkedHashMap<>();
+    for (IncomingLink link : links) {
+      if (own.contains(link.target()) && !own.contains(link.spanId())) {
+        queries
+            .whileReading(trace)
+            .trace(
+                link.traceId(),
+                other ->
+                    other.spans().stream()
+                        .filter(span -> span.spanId().equals(link.spanId()))
+                        .forEach(span -> added.putIfAbsent(span.spanId(), span)));
+      }
+    }
+    List<Span> spans = new ArrayList<>(trace.spans());
+    for (IncomingLink link : links) {
+      Span span = added.get(link.spanId());
+      if (span != null && own.add(span.spanId())) {
+        Optional<SpanId> caller =
+            Stream.concat(span.parent().stream(), span.links().stream().map(Link::spanId))
+                .filter(id -> added.containsKey(id) && added.get(id).kind() == SpanKind.CLIENT)
+                .findFirst();
+        spans.add(
+            moved(
+                span,
+                trace.id(),
+                caller.filter(any -> span.kind() == SpanKind.SERVER).orElse(link.target())));
+      }
+    }
+    spans.sort(Trace.BY_START);
+    return new Trace(trace.id(), spans);
+  }
+
+  private static Span moved(Span span, TraceId into, SpanId parent) {
+    return Span.builder(into, span.spanId(), span.name())
+        .parent(Optional.of(parent))
+        .kind(span.kind())
+        .lasting(span.startEpochNanos(), span.endEpochNanos())
+        .status(span.status())
+        .attributes(
+            Stream.concat(
+                    span.attributes().stream(),
+                    Stream.of(Attribute.of(ORIGIN, span.traceId().hex())))
+                .toList())
+        .events(span.events())
+        .scope(span.scope())
+        .resource(span.resource())
+        .build();
+  }
+}

@@ -1,0 +1,69 @@
+package io.meshspan.backend.query.protocols;
+
+import io.meshspan.store.Resource;
+import io.meshspan.store.ServiceInstance;
+import io.meshspan.store.Span;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * Names the processes of one result. A generated instance id is part of a name only if replicas run
+ * at the same time, so that a node keeps its name across restarts.
+ */
+public final class NodeNames {
+  static final String NODE_ID = "mesh.node.id";
+
+  private static final int GENERATED_LENGTH = 24;
+
+  private final Map<ServiceInstance, LongSummaryStatistics> times = new HashMap<>();
+  private final Map<ServiceInstance, String> names = new HashMap<>();
+
+  /** The names of the processes of these spans. */
+  public static Function<Span, String> of(Collection<Span> spans) {
+    NodeNames names = new NodeNames();
+    IdentityHashMap<Resource, ServiceInstance> instances = new IdentityHashMap<>();
+    Function<Span, ServiceInstance> instanceOf =
+        span -> instances.computeIfAbsent(span.resource(), ServiceInstance::of);
+    spans.forEach(span -> names.add(instanceOf.apply(span), span.startEpochNanos()));
+    return span ->
+        span.attributes().stream()
+            .filter(each -> each.key().equals(NODE_ID))
+            .map(each -> each.value().text())
+            .findFirst()
+            .orElseGet(() -> names.name(instanceOf.apply(span)));
+  }
+
+  /** Notes that a process ran at this time. All calls come before the first name. */
+  void add(ServiceInstance instance, long time) {
+    times.computeIfAbsent(instance, any -> new LongSummaryStatistics()).accept(time);
+  }
+
+  String name(ServiceInstance instance) {
+    return names.computeIfAbsent(instance, this::choose);
+  }
+
+  private String choose(ServiceInstance instance) {
+    if (!instance.node().isEmpty()) {
+      return instance.node();
+    }
+    boolean isNeeded = instance.id().length() < GENERATED_LENGTH || hasReplica(instance);
+    return isNeeded && !instance.label().isEmpty() && !instance.label().equals(instance.service())
+        ? instance.service() + " " + instance.label()
+        : instance.service();
+  }
+
+  private boolean hasReplica(ServiceInstance instance) {
+    LongSummaryStatistics own = times.get(instance);
+    return times.entrySet().stream()
+        .anyMatch(
+            other ->
+                other.getKey().service().equals(instance.service())
+                    && !other.getKey().equals(instance)
+                    && other.getValue().getMin() <= own.getMax()
+                    && own.getMin() <= other.getValue().getMax());
+  }
+}

@@ -1,0 +1,70 @@
+package io.meshspan.backend.query.protocols;
+
+import static io.meshspan.store.SpanRollup.MINUTE_NANOS;
+
+import io.meshspan.backend.query.QueryService;
+import io.meshspan.store.SpanRollup;
+import io.meshspan.store.TimeRange;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** How far back a query can read within its budget of spans, by the store's sums. */
+final class ScanBudget {
+  /** Spans of other names are in the same blocks, so rare spans are not free either. */
+  private static final long MAX_PASSED = 1_500_000;
+
+  private ScanBudget() {}
+
+  private record Minute(long wanted, long all) {
+    Minute plus(Minute other) {
+      return new Minute(wanted + other.wanted, all + other.all);
+    }
+  }
+
+  /** Counts back in growing windows, until the budget is spent or the range ends. */
+  static long readFrom(QueryService queries, SumsQuery query) {
+    long start = query.range().startEpochNanos();
+    long end = query.range().endEpochNanos();
+    Minute spent = new Minute(0, 0);
+    for (long width = 4 * MINUTE_NANOS;
+        end >= start;
+        width = Math.min(width, Long.MAX_VALUE / 16) * 16) {
+      long from =
+          Math.max(start, SpanRollup.minuteOf(end - Math.min(width, end)) * MINUTE_NANOS + 1);
+      for (Map.Entry<Long, Minute> each :
+          newestFirst(queries, query, new TimeRange(from, end)).entrySet()) {
+        Minute minute = each.getValue();
+        double share =
+            Math.min(
+                (double) (query.spans() - spent.wanted()) / (double) minute.wanted(),
+                (double) (MAX_PASSED - spent.all()) / (double) minute.all());
+        if (share < 1) {
+          long first = Math.max(start, each.getKey() * MINUTE_NANOS);
+          long last = first + Math.min(end - first, MINUTE_NANOS - first % MINUTE_NANOS);
+          // If its spans came in a burst, a part of the only minute might have none.
+          return spent.wanted() == 0 && share >= 0.25
+              ? first
+              : last - (long) ((double) (last - first) * share);
+        }
+        spent = spent.plus(minute);
+      }
+      end = from - 1;
+    }
+    return start;
+  }
+
+  /** The minutes that have wanted spans. */
+  private static Map<Long, Minute> newestFirst(
+      QueryService queries, SumsQuery query, TimeRange range) {
+    Map<Long, Minute> minutes = new TreeMap<>(Comparator.reverseOrder());
+    for (SpanRollup each : queries.rollupsByName(range, name -> true)) {
+      minutes.merge(
+          each.epochMinute(),
+          new Minute(query.accepts(each.name()) ? each.spans() : 0, each.spans()),
+          Minute::plus);
+    }
+    minutes.values().removeIf(minute -> minute.wanted() == 0);
+    return minutes;
+  }
+}

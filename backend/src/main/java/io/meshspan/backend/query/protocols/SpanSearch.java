@@ -1,0 +1,39 @@
+package io.meshspan.backend.query.protocols;
+
+import io.meshspan.backend.query.Completeness;
+import io.meshspan.backend.query.QueryService;
+import io.meshspan.backend.query.SpanFilter;
+import io.meshspan.backend.query.TraceLimit;
+import io.meshspan.backend.query.traceql.TraceQl;
+import io.meshspan.store.Span;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.TraceQuery;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The spans that match a query in the newest traces, newest first.
+ *
+ * @param isPartial whether there are more, or the time limit was reached
+ */
+public record SpanSearch(List<Span> spans, boolean isPartial) {
+  public static SpanSearch of(QueryService queries, TraceQl query, TimeRange range, int limit)
+      throws IOException {
+    List<Span> found = new ArrayList<>();
+    Completeness completeness =
+        queries.search(
+            TraceQuery.newest(limit, range),
+            SpanFilter.of(query),
+            trace -> found.size() < limit ? TraceLimit.Choice.SHOW : TraceLimit.Choice.STOP,
+            trace ->
+                query.spans(trace).stream()
+                    .filter(span -> range.contains(span.startEpochNanos()))
+                    .forEach(found::add));
+    found.sort(Comparator.comparingLong(Span::startEpochNanos).reversed());
+    return new SpanSearch(
+        found.stream().limit(limit).toList(),
+        completeness != Completeness.COMPLETE || found.size() > limit);
+  }
+}

@@ -1,0 +1,193 @@
+package io.meshspan.backend.api.meshspan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.meshspan.backend.Backend;
+import io.meshspan.backend.BackendConfig;
+import io.meshspan.backend.Client;
+import io.meshspan.backend.page.RecordedFaults;
+import java.net.URLEncoder;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class ProtocolApiTest {
+  private final Backend backend = Backend.start(BackendConfig.onFreePorts());
+  private final Client client = new Client(backend);
+  private final RecordedFaults recording = RecordedFaults.sendTo(backend);
+
+  @AfterAll
+  void stop() {
+    backend.close();
+  }
+
+  private JsonNode get(String route, int from, int to) {
+    return client.json(
+        "/api/meshspan/" + route + "&start=" + nanos(from) + "&end=" + (nanos(to) - 1));
+  }
+
+  private long nanos(int second) {
+    return ChronoUnit.NANOS.between(Instant.EPOCH, recording.at(second));
+  }
+
+  private static long total(JsonNode answer, String field) {
+    return answer.findValues(field).stream().mapToLong(JsonNode::asLong).sum();
+  }
+
+  private static String encoded(String query) {
+    return URLEncoder.encode(query, StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void sumsHaveCountsValuesAndATraceForEachNodeAndAttribute() {
+    JsonNode series =
+        get("sums?name=raft.commit&by=raft.role&value=raft.commit.index", 110, 135).path("series");
+
+    assertThat(series.findValuesAsText("node")).containsExactly("bern", "lima");
+    assertThat(series.at("/0/by/raft.role").asText()).isEqualTo("leader");
+    assertThat(series.at("/0/cells/0/spanCount").asInt()).isEqualTo(20);
+    assertThat(series.at("/0/cells/0/values/raft.commit.index").toString())
+        .isEqualTo("{\"count\":20,\"min\":220.0,\"max\":239.0,\"sum\":4590.0,\"last\":239.0}");
+    assertThat(
+            client.get("/api/meshspan/traces/" + series.at("/1/cells/0/traceId").asText()).body())
+        .contains("\"service\":\"lima\"");
+  }
+
+  @Test
+  void stepsDivideTheSameSpans() {
+    JsonNode sums = get("sums?name=raft.commit&steps=10", 10, 110);
+
+    assertThat(sums.at("/series/0/cells")).hasSizeBetween(10, 11);
+    assertThat(total(sums, "spanCount")).isEqualTo(200);
+    assertThat(sums.has("readFromUnixNano")).isFalse();
+  }
+
+  @Test
+  void ofTooManySpansTheNewestAreReadAndTheAnswerSaysSinceWhen() {
+    JsonNode sums = get("sums?name=crdt.broadcast&spans=200", 0, 240);
+
+    assertThat(sums.path("readFromUnixNano").asLong()).isBetween(nanos(138), nanos(142));
+    assertThat(total(sums, "spanCount")).isBetween(196L, 204L);
+  }
+
+  @Test
+  void ratesCountWhatSumsCount() {
+    JsonNode rates = get("rates?family=raft&by=service", 0, 241);
+
+    assertThat(rates.findValuesAsText("name")).containsExactly("bern", "lima", "oslo", "riga");
+    assertThat(total(rates, "errorCount")).isEqualTo(50);
+    assertThat(total(rates, "spanCount"))
+        .isEqualTo(
+            total(
+                get(
+                    "sums?name=raft.commit&name=raft.log_replicate&name=raft.leader_election",
+                    0,
+                    241),
+                "spanCount"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, bern, 3", "123, bern, 3", "230, lima, 5"})
+  void theLeaderIsThatOfTheHighestTermUntilThen(int second, String leader, int term) {
+    assertThat(
+            get("nodes?", 0, second)
+                .path("nodes")
+                .valueStream()
+                .filter(node -> node.path("leader").asBoolean()))
+        .singleElement()
+        .extracting(node -> node.path("name").asText() + ": " + node.at("/roles/0").asText())
+        .isEqualTo(leader + ": Raft leader, term " + term);
+  }
+
+  @Test
+  void spansAreFoundNewestFirstWithTheirEvents() {
+    JsonNode found =
+        get("spans?limit=2&q=" + encoded("{ name = \"raft.leader_election\" }"), 0, 240);
+
+    assertThat(found.findValuesAsText("node")).containsExactly("lima", "oslo");
+    assertThat(found.at("/spans/0/events/0/name").asText()).isEqualTo("raft.vote");
+    assertThat(found.path("partial").asBoolean()).isTrue();
+  }
+
+  @Test
+  void aSearchTakesTraceQl() {
+    JsonNode found =
+        get(
+            "search?q="
+                + encoded(
+                    "{ name = \"PUT /orders\" && duration > 100ms } >> { resource.service.name = \"oslo\" }"),
+            0,
+            240);
+
+    assertThat(found.path("traces")).hasSize(20);
+  }
+
+  @Test
+  void aComparisonAlignsOperationsWhicheverNodeLeads() {
+    JsonNode rows =
+        client
+            .json(
+                "/api/meshspan/compare?first="
+                    + RecordedFaults.write(30)
+                    + "&second="
+                    + RecordedFaults.write(135))
+            .path("rows");
+
+    assertThat(
+            rows.valueStream()
+                .map(
+                    row ->
+                        row.path("name").asText()
+                            + " "
+                            + row.at("/first/spanCount")
+                            + " "
+                            + row.at("/second/spanCount")))
+        .containsExactlyInAnyOrder(
+            "PUT /orders 1 1",
+            "raft.commit 1 1",
+            "raft.log_replicate 3 3",
+            "raft.log_replicate 3 2");
+  }
+
+  @Test
+  void completionHasStoredNamesAndValues() {
+    assertThat(get("completion?", 0, 240).toString())
+        .contains("\"span.raft.term\"", "\"resource.service.name\"", "\"duration\"");
+    assertThat(
+            get("completion?name=span.raft.election.outcome", 0, 240)
+                .path("completions")
+                .valueStream()
+                .map(JsonNode::asText))
+        .containsExactly("\"timed_out\"", "\"won\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "sums?steps=0, 400, 1 to 500",
+    "rates?by=node, 400, family or service",
+    "spans, 400, is required",
+    "spans?q=%7B, 400, invalid TraceQL",
+    "search?q=x, 400, invalid TraceQL",
+    "completion?name=%7B, 400, neither",
+    "compare?first=zz&second=1, 400, not a trace id",
+    "compare?first=1&second=2, 404, There is no trace",
+    "sums?start=0&end=9223372036854775807, 200, raft.commit",
+    "nodes?start=0&end=9223372036854775807, 200, lima",
+    "rates?start=0&end=9223372036854775807, 200, raft",
+    "sums?start=5&end=5&steps=500, 200, []"
+  })
+  void anyParametersGetAnAnswerOrAReason(String route, int status, String text) {
+    HttpResponse<String> response = client.get("/api/meshspan/" + route);
+
+    assertThat(response.body()).contains(text);
+    assertThat(response.statusCode()).isEqualTo(status);
+  }
+}

@@ -1,0 +1,151 @@
+package io.meshspan.backend.query.analysis;
+
+import static io.meshspan.store.SpanKind.CLIENT;
+import static io.meshspan.store.SpanKind.CONSUMER;
+import static io.meshspan.store.SpanKind.INTERNAL;
+import static io.meshspan.store.SpanKind.PRODUCER;
+import static io.meshspan.store.SpanKind.SERVER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.meshspan.store.Attribute;
+import io.meshspan.store.Span;
+import io.meshspan.store.SpanId;
+import io.meshspan.store.SpanKind;
+import io.meshspan.store.Trace;
+import io.meshspan.store.TraceId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+final class CriticalPathTest {
+  private static final TraceId TRACE = new TraceId(1, 2);
+  private static final long START = 1_790_000_000_000_000_000L;
+
+  private final List<Span> spans = new ArrayList<>();
+
+  private Span add(
+      Span parent, String name, SpanKind kind, long start, long end, Attribute... attributes) {
+    Span span =
+        Span.builder(TRACE, new SpanId(spans.size() + 1L), name)
+            .parent(Optional.ofNullable(parent).map(Span::spanId))
+            .kind(kind)
+            .lasting(START + start, START + end)
+            .attributes(List.of(attributes))
+            .build();
+    spans.add(span);
+    return span;
+  }
+
+  private Span replicate(Span parent, String follower, long end, String outcome) {
+    return add(
+        parent,
+        "raft.log_replicate",
+        CLIENT,
+        0,
+        end,
+        Attribute.of("raft.follower.id", follower),
+        Attribute.of("raft.replication.outcome", outcome));
+  }
+
+  private CriticalPath path() {
+    return CriticalPath.of(new Trace(TRACE, spans));
+  }
+
+  private List<String> sections() {
+    return path().sections().stream()
+        .map(each -> each.span().name() + " " + (each.start() - START) + "-" + (each.end() - START))
+        .toList();
+  }
+
+  @Test
+  void ofParallelChildrenTheLastCountsAndOneThatOutlastsItsParentDoesNot() {
+    Span root = add(null, "root", SERVER, 0, 100);
+    add(root, "first", INTERNAL, 5, 20);
+    add(root, "fast", INTERNAL, 30, 50);
+    add(root, "slow", INTERNAL, 25, 90);
+    add(root, "background", INTERNAL, 95, 500);
+
+    assertThat(sections())
+        .containsExactly("root 0-5", "first 5-20", "root 20-25", "slow 25-90", "root 90-100");
+  }
+
+  @Test
+  void aLeaderWaitsForTheAcknowledgementThatCompletesItsMajority() {
+    Span write = add(null, "write", SERVER, 0, 100);
+    Span rejected = replicate(write, "a", 5, "rejected");
+    replicate(write, "b", 10, "matched");
+    Span second = replicate(write, "c", 40, "matched");
+    Span slowest = replicate(write, "d", 95, "matched");
+
+    assertThat(path().sections())
+        .extracting(CriticalPath.Section::span)
+        .containsExactly(second, write)
+        .doesNotContain(rejected);
+    assertThat(path().beyondQuorum()).containsExactly(slowest);
+  }
+
+  @Test
+  void withoutAMajorityItWaitsForTheTimeout() {
+    Span write = add(null, "write", SERVER, 0, 100);
+    replicate(write, "a", 10, "matched");
+    replicate(write, "b", 98, "unreachable");
+    replicate(write, "c", 99, "unreachable");
+
+    assertThat(sections()).containsExactly("raft.log_replicate 0-99", "write 99-100");
+  }
+
+  @Test
+  void aMessageIsFollowedToItsLastReceiver() {
+    Span sent = add(null, "send", PRODUCER, 0, 2);
+    add(sent, "near", CONSUMER, 10, 12);
+    add(sent, "far", CONSUMER, 40, 45);
+
+    assertThat(sections()).containsExactly("send 0-40", "far 40-45");
+  }
+
+  @Test
+  void aServerWhoseClockIsAheadStillCounts() {
+    add(add(null, "call", CLIENT, 0, 50), "serve", SERVER, 20, 60);
+
+    assertThat(sections()).containsExactly("call 0-20", "serve 20-50");
+  }
+
+  @Test
+  void aVeryDeepTraceNeedsNoStack() {
+    Span parent = null;
+    for (int i = 0; i < 50_000; i++) {
+      parent = add(parent, "level", INTERNAL, i, 100_000 - i);
+    }
+
+    assertThat(path().sections()).hasSize(99_999);
+  }
+
+  @Test
+  void thePathOfAnyTraceHasNeitherGapsNorOverlaps() {
+    Random random = new Random(Long.getLong("test.seed", 20_261_225L));
+    List<SpanKind> kinds = List.of(SpanKind.values());
+    for (int round = 0; round < 500; round++) {
+      spans.clear();
+      add(null, "root", SERVER, 0, 100);
+      for (int i = 0; i < 20; i++) {
+        long start = random.nextInt(120) - 10L;
+        add(
+            spans.get(random.nextInt(spans.size())),
+            "raft.log_replicate",
+            kinds.get(random.nextInt(kinds.size())),
+            start,
+            start + random.nextInt(60) - 5,
+            Attribute.of("raft.follower.id", random.nextInt(4)));
+      }
+
+      long reached = START;
+      for (CriticalPath.Section section : path().sections()) {
+        assertThat(section.start()).isEqualTo(reached).isLessThan(section.end());
+        reached = section.end();
+      }
+      assertThat(reached).isEqualTo(START + 100);
+    }
+  }
+}
