@@ -35,7 +35,7 @@ async function get(path, signal) {
   throw new ApiError('The backend rejected the request', text || `HTTP ${response.status}`, 'rejected');
 }
 
-const FILTERS = ['service', 'operation', 'tags', 'minDuration', 'maxDuration', 'limit', 'grouped'];
+const FILTERS = ['service', 'operation', 'tags', 'minDuration', 'maxDuration', 'limit', 'grouped', 'q'];
 
 /** @param {Record<string, string>} filter any of FILTERS @param {Interval} interval @param {AbortSignal} [signal] */
 export function search(filter, {start, end}, signal) {
@@ -44,7 +44,19 @@ export function search(filter, {start, end}, signal) {
 }
 
 /** @param {string} id @param {AbortSignal} [signal] */
-export const trace = (id, signal) => get(`/api/meshspan/traces/${encodeURIComponent(id)}`, signal);
+export const trace = (id, signal) => get(`/api/meshspan/traces/${encodeURIComponent(id)}?replications=true`, signal);
+
+/**
+ * One of the routes behind the overview and the protocols. A parameter with a list is repeated.
+ * @param {'sums' | 'spans' | 'rates' | 'nodes' | 'completion'} route @param {object} parameters @param {Interval} interval @param {AbortSignal} [signal]
+ */
+export function within(route, parameters, {start, end}, signal) {
+  const pairs = Object.entries({...parameters, start, end}).flatMap(([key, value]) => [value].flat().map(each => [key, String(each)]));
+  return get(`/api/meshspan/${route}?${new URLSearchParams(pairs)}`, signal);
+}
+
+/** @param {string} first @param {string} second trace IDs @param {AbortSignal} [signal] */
+export const compare = (first, second, signal) => get(`/api/meshspan/compare?${new URLSearchParams({first, second})}`, signal);
 
 /** Calls between processes. @param {Interval} interval @param {AbortSignal} [signal] */
 export const calls = ({start, end}, signal) => get(`/api/meshspan/calls?start=${start}&end=${end}`, signal);

@@ -34,7 +34,7 @@ class MeshspanApp extends LitElement {
     .zone { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
     .tools { display: flex; gap: var(--s1); }
     @media (max-width: 640px) { header { padding: var(--s2) var(--s3); gap: var(--s3); } .name span, .zone span { display: none; } .zone { max-width: 16vw; } }
-    @media (max-width: 480px) { header { flex-wrap: wrap; row-gap: 0; } .name { flex: 1; } nav { order: 1; flex-basis: 100%; } }
+    @media (max-width: 480px) { header { flex-wrap: wrap; row-gap: 0; } .name { flex: 1; } nav { order: 1; flex-basis: 100%; flex-wrap: wrap; gap: 0 var(--s3); } }
   `];
 
   constructor() {
@@ -132,7 +132,7 @@ class MeshspanApp extends LitElement {
         </div>
       </header>
       <main>${this.view ? this.modules.render('Loading', () => this.content)
-        : html`<page-state heading="Page not found" .text=${this.url.pathname}><a href="/">Back to traces</a></page-state>`}</main>
+        : html`<page-state heading="Page not found" .text=${this.url.pathname}><a href="/traces">Back to traces</a></page-state>`}</main>
       <shortcut-help></shortcut-help>`;
   }
 

@@ -14,10 +14,14 @@
 
 /** In the order of the navigation. @type {readonly View[]} */
 export const VIEWS = Object.freeze([
-  {path: '/', title: 'Traces', key: 'g', load: () => import('./traces/search-view.js')},
+  {path: '/', title: 'Overview', key: 'o', load: () => import('./overview/overview-view.js')},
+  {path: '/traces', title: 'Traces', key: 'g', load: () => import('./traces/search-view.js')},
+  {path: '/protocols/:id', title: 'Protocols', key: 'p', load: () => import('./protocols/protocol-view.js')},
   {path: '/diagnosis', title: 'Diagnosis', key: 'd', load: () => import('./diagnosis/diagnosis-view.js')},
   {path: '/services', title: 'Services', key: 's', load: () => import('./services/services-view.js')},
-  {path: '/trace/:id', title: 'Trace', parent: '/', load: () => import('./traces/trace-view.js')},
+  {path: '/health', title: 'Health', load: () => import('./health/health-view.js')},
+  {path: '/trace/:id', title: 'Trace', parent: '/traces', load: () => import('./traces/trace-view.js')},
+  {path: '/compare', title: 'Compare', parent: '/traces', load: () => import('./traces/compare-view.js')},
 ]);
 
 /** @param {string} path @returns {View | undefined} */

@@ -131,7 +131,7 @@ class ColoursTest {
   private Map<String, double[]> resolved(Chromium.Scheme scheme) {
     person.sitsDown();
     chromium.prefers(scheme);
-    person.opens("/");
+    person.opens("/traces");
     @SuppressWarnings("unchecked")
     Map<String, String> given = (Map<String, String>) paletteOf(chromium);
     return given.entrySet().stream()

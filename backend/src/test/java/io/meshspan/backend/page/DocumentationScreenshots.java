@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,7 @@ final class DocumentationScreenshots {
 
   @Test
   void whatAMeshDoes() throws IOException {
-    person.opens("/");
+    person.opens("/traces");
     person.sees("Requests 200");
     take("traces");
   }
@@ -86,9 +87,42 @@ final class DocumentationScreenshots {
     take("diagnosis");
   }
 
+  @Test
+  void theOverviewAndRaft() throws IOException {
+    chromium.resize(1280, 860);
+    person.opens("/");
+    person.sees("Newest requests");
+    take("overview");
+    person.opens("/protocols/raft?range=5m");
+    person.sees("Roles and terms");
+    take("raft");
+  }
+
+  /**
+   * Two clicks from the first view to the newest fault of each kind, into {@code target/faults}.
+   */
+  @Test
+  void faults() throws IOException {
+    Path folder = Files.createDirectories(Path.of("target", "faults"));
+    chromium.resize(1280, 1100);
+    person.opens("/diagnosis?range=24h&live=off");
+    person.sees("What to check");
+    for (Object kind :
+        (List<?>)
+            person.ask("[...new Set(all(document, '.kind').map(each => each.textContent))]")) {
+      person.opens("/?range=24h&live=off");
+      person.clicks(".incidents a[href='/diagnosis']");
+      person.clicks("a[aria-label='Picture of " + kind + "']");
+      person.waits("all(document, 'mark-chart, trace-waterfall').length > 0");
+      Files.write(
+          folder.resolve(kind + ".png"),
+          FewColours.of(chromium.driver().getScreenshotAs(OutputType.BYTES)));
+    }
+  }
+
   /** A trace that begins with that operation. */
   private void opensTheFirst(String operation, String more) {
-    person.opens("/?range=1h&operation=" + operation + more);
+    person.opens("/traces?range=1h&operation=" + operation + more);
     String first = "all(document, 'a.root').find(a => a.textContent.includes('" + operation + "'))";
     person.waits(first + " !== undefined");
     person.does(first + ".click()");

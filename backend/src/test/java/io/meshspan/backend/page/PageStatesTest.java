@@ -39,7 +39,7 @@ class PageStatesTest {
     }
     try (PageUnderTest empty = PageUnderTest.ofNothing()) {
       Person first = new Person(empty::url, chromium);
-      first.opens("/");
+      first.opens("/traces");
       first.sees("No spans received yet");
       int port = empty.backend().otlpHttpPort();
       assertThat(first.text())
@@ -67,7 +67,7 @@ class PageStatesTest {
     BackendConfig config = BackendConfig.onFreePorts();
     try (PageUnderTest before = PageUnderTest.on(config).withAMesh()) {
       Person watcher = new Person(before::url, chromium);
-      watcher.opens("/");
+      watcher.opens("/traces");
       watcher.sees("96 traces");
       BackendConfig samePorts = samePorts(before.backend(), config);
       before.goesAway();
@@ -103,7 +103,7 @@ class PageStatesTest {
 
   @Test
   void aSlowAnswerShowsThatItLoadsAndKeepsWhatWasFoundBefore() {
-    person.opens("/?live=off");
+    person.opens("/traces?live=off");
     person.sees("96 traces");
     chromium.delays(3_000);
     try {
@@ -145,7 +145,7 @@ class PageStatesTest {
     try (PageUnderTest live = PageUnderTest.ofNothing()) {
       Person watcher = new Person(live::url, chromium);
       live.sends(MeshTraces.message(MeshTraces.MESSAGE, System.currentTimeMillis() - 9_000));
-      watcher.opens("/");
+      watcher.opens("/traces");
       watcher.sees("1 trace ");
       live.sends(MeshTraces.election(MeshTraces.ELECTION, System.currentTimeMillis() - 9_000));
       watcher.sees("2 traces");

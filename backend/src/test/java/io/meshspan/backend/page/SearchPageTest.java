@@ -23,7 +23,7 @@ class SearchPageTest {
   @BeforeEach
   void sitDown() {
     person.sitsDown();
-    person.opens("/");
+    person.opens("/traces");
   }
 
   @Test
@@ -51,7 +51,7 @@ class SearchPageTest {
     person.hasAskedFor("service=node-4");
     person.types("input[name=minDuration]", "1.5ms");
     person.seesAtAddress("minDuration=1.5ms");
-    person.opens("/?service=node-4&tags=raft.term%3D8&minDuration=2us");
+    person.opens("/traces?service=node-4&tags=raft.term%3D8&minDuration=2us");
     person.waits("all(document, 'input[name=service]')[0]?.value === 'node-4'");
     person.hasAskedFor(
         "service=node-4", "minDuration=2000ns", "tags=%7B%22raft.term%22%3A%228%22%7D");
@@ -85,7 +85,7 @@ class SearchPageTest {
   @Test
   void theListSortsByWhatIsAskedAndTheOrderIsInTheUrl() {
     person.sees("96 traces");
-    person.opens("/?sort=longest");
+    person.opens("/traces?sort=longest");
     person.waits("all(document, 'th[aria-sort=descending]').length === 1");
     assertThat((String) person.ask("all(document, 'a.root')[0].textContent"))
         .contains("raft.leader_election");
@@ -129,7 +129,7 @@ class SearchPageTest {
 
   @Test
   void aSearchThatFindsNothingSaysSoAndOffersAWayOut() {
-    person.opens("/?service=node-99");
+    person.opens("/traces?service=node-99");
     person.sees("No traces found");
     person.clicks("button.clear");
     person.sees("96 traces");
@@ -137,17 +137,17 @@ class SearchPageTest {
 
   @Test
   void anElectionsOutcomeIsSeenInTheList() {
-    person.opens("/?operation=raft.leader_election");
+    person.opens("/traces?operation=raft.leader_election");
     person.sees("raft.leader_election");
     person.sees("won");
   }
 
   @Test
   void anAnswerThatReachedItsLimitSaysThatThereIsMore() {
-    person.opens("/?limit=5&group=off");
+    person.opens("/traces?limit=5&group=off");
     person.sees("5 traces");
     person.sees("Limited to the newest 5.");
-    person.opens("/?limit=96");
+    person.opens("/traces?limit=96");
     person.sees("96 traces");
     assertThat(person.text()).doesNotContain("Limited to the newest");
   }
@@ -165,7 +165,7 @@ class SearchPageTest {
         live.sends(beat);
       }
       Person reader = new Person(live::url, chromium);
-      reader.opens("/");
+      reader.opens("/traces");
       reader.sees("4 traces");
       reader.sees("Requests 1 Hide GET /orders shop");
       reader.clicks("[aria-label='Hide single spans']");
@@ -193,7 +193,7 @@ class SearchPageTest {
         live.sends(trace);
       }
       Person reader = new Person(live::url, chromium);
-      reader.opens("/");
+      reader.opens("/traces");
       reader.sees("etcd n1 1");
       reader.sees("etcd n2 1");
       reader.types("input[name=service]", "etcd n2");

@@ -45,7 +45,7 @@ class ServicesPageTest {
       reader.does(
           "all(document, 'svg a[href*=n1]')[0].dispatchEvent("
               + "new MouseEvent('click', {bubbles: true, cancelable: true, composed: true}))");
-      reader.seesAtAddress("/?service=etcd+n1");
+      reader.seesAtAddress("/traces?service=etcd+n1");
       reader.sees("1 trace ");
     }
   }

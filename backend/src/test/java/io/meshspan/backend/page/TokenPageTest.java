@@ -43,7 +43,7 @@ class TokenPageTest {
     try (PageUnderTest page = PageUnderTest.on(BackendConfig.onFreePorts().withAccess(access))) {
       Person person = new Person(page::url, chromium);
       person.sitsDown();
-      person.opens("/?service=node-4");
+      person.opens("/traces?service=node-4");
       person.sees("This backend asks for its token.");
       person.types("input[name=token]", "a guess");
       person.sees("Wrong token.");
@@ -52,7 +52,7 @@ class TokenPageTest {
       assertThat(person.address()).contains("service=node-4").doesNotContain(TOKEN);
       assertThat(person.ask("document.cookie")).as("what a script can read").isEqualTo("");
       person.forgetsComplaints();
-      person.opens("/");
+      person.opens("/traces");
       person.sees("No spans received yet");
       person.hasNoComplaintFromTheBrowser();
     }

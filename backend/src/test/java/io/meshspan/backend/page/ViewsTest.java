@@ -33,7 +33,7 @@ class ViewsTest {
     person.sees("From To Calls");
     person.waits("document.title === 'Services · Meshspan'");
     person.waits("all(document, 'nav a[aria-current=page]')[0].textContent === 'Services'");
-    person.clicks("nav a[href='/']");
+    person.clicks("nav a[href='/traces']");
     person.sees("96 traces");
     person.waits("document.title === 'Traces · Meshspan'");
     person.opens("/trace/" + MeshTraces.HEALING);
@@ -57,7 +57,7 @@ class ViewsTest {
 
   @Test
   void aModuleThatFailsToLoadIsAnErrorThatCanBeRetried() {
-    person.opens("/");
+    person.opens("/traces");
     person.sees("96 traces");
     chromium.blocks("*/page/services/*");
     try {
@@ -73,7 +73,7 @@ class ViewsTest {
 
   @Test
   void aModuleIsLoadedOnceTheBackendIsBack() {
-    person.opens("/");
+    person.opens("/traces");
     person.sees("96 traces");
     chromium.blocks("*/page/services/*", "*/api/meshspan/*");
     try {
@@ -87,13 +87,13 @@ class ViewsTest {
 
   @Test
   void theTimeRangeStaysFromViewToView() {
-    person.opens("/?range=1h&family=raft");
+    person.opens("/traces?range=1h&family=raft");
     person.sees("traces");
     person.presses("s");
     person.seesAtAddress("/services?range=1h");
     person.waits("all(document, 'select')[0]?.value === '1h'");
     person.presses("g");
-    person.seesAtAddress("/?range=1h");
+    person.seesAtAddress("/traces?range=1h");
     assertThat(person.address()).doesNotContain("family");
   }
 
@@ -112,7 +112,7 @@ class ViewsTest {
   @Test
   void aLinkOfAnEarlierVersionShowsItsTimeRange() {
     long now = System.currentTimeMillis();
-    person.opens("/?start=" + (now - 3_600_000) + "000000&end=" + now + "000000");
+    person.opens("/traces?start=" + (now - 3_600_000) + "000000&end=" + now + "000000");
     person.sees("Clear selection");
     person.hasAskedFor("start=" + (now - 3_600_000) + "000000", "end=" + now + "000000");
     person.opens("/trace/" + MeshTraces.HEALING + "?from=0&to=1000");
@@ -121,7 +121,7 @@ class ViewsTest {
 
   @Test
   void noTwoShortcutsOfAViewHaveTheSameKey() {
-    for (String path : new String[] {"/", "/services", "/trace/" + MeshTraces.HEALING}) {
+    for (String path : new String[] {"/traces", "/services", "/trace/" + MeshTraces.HEALING}) {
       person.opens(path);
       person.waits("all(document, 'trace-list, trace-waterfall, [aria-label=Calls]').length === 1");
       Object keys =

@@ -27,7 +27,7 @@ class WholePageTest {
 
   @Test
   void aHostileNameIsTextEverywhere() {
-    person.opens("/");
+    person.opens("/traces");
     person.sees(MeshTraces.HOSTILE);
     person.opens("/trace/" + MeshTraces.HOSTILE_ID + "?span=0000000000000001");
     person.sees("Error " + MeshTraces.HOSTILE + " on <b>node</b>: " + MeshTraces.HOSTILE);
@@ -39,7 +39,7 @@ class WholePageTest {
 
   @Test
   void everythingGoesByKeyboard() {
-    person.opens("/");
+    person.opens("/traces");
     person.sees("96 traces");
     person.presses("j");
     person.presses("j");
@@ -85,7 +85,7 @@ class WholePageTest {
     chromium.resize(390, 844);
     for (String path :
         new String[] {
-          "/",
+          "/traces",
           "/services",
           "/trace/" + MeshTraces.HEALING,
           "/trace/" + MeshTraces.HOSTILE_ID + "?span=0000000000000001",
@@ -99,18 +99,18 @@ class WholePageTest {
 
   @Test
   void lightAndDarkFollowTheSystemAndTheSwitch() {
-    person.opens("/");
+    person.opens("/traces");
     person.sees("96 traces");
     Object light = person.ask("getComputedStyle(document.documentElement).backgroundColor");
     person.presses("t");
     person.waits("document.documentElement.dataset.theme === 'dark'");
     Object dark = person.ask("getComputedStyle(document.documentElement).backgroundColor");
     assertThat(dark).isNotEqualTo(light);
-    person.opens("/");
+    person.opens("/traces");
     person.waits("document.documentElement.dataset.theme === 'dark'");
     person.sitsDown();
     chromium.prefers(Chromium.Scheme.DARK);
-    person.opens("/");
+    person.opens("/traces");
     person.sees("96 traces");
     assertThat(person.ask("getComputedStyle(document.documentElement).backgroundColor"))
         .isEqualTo(dark);

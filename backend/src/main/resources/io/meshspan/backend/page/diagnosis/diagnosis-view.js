@@ -6,6 +6,7 @@ import {invalidFilters} from '../parts/invalid-filters.js';
 import {Loader} from '../parts/loader.js';
 import '../parts/time-range.js';
 import {incidents, period, timeOf} from '../model/incidents.js';
+import {pictureOf} from '../model/protocols.js';
 import {pathTo, readState, tracePath} from '../model/route.js';
 import {interval, isLive, timeProblems} from '../model/time-range.js';
 
@@ -29,7 +30,7 @@ class DiagnosisView extends LitElement {
     .state { font-weight: 600; } .open .state { color: var(--error); }
     .kind { background: var(--raised); border-radius: 4px; padding: 0 6px; }
     dl { display: grid; grid-template-columns: 7.5em 1fr; gap: var(--s1) var(--s3); } dt { color: var(--muted); }
-    dd a { text-decoration: underline; white-space: nowrap; margin-right: var(--s2); }
+    .facts a, dd a { text-decoration: underline; white-space: nowrap; margin-right: var(--s2); }
     @media (max-width: 640px) { dl { grid-template-columns: 1fr; } }
   `];
 
@@ -39,7 +40,7 @@ class DiagnosisView extends LitElement {
     this.state = {};
     this.findings = new Loader(this, async signal => {
       const [answer, registry] = await Promise.all([api.findings(interval(this.state, Date.now()), signal), api.registry()]);
-      return {all: incidents(answer.findings), nodes: answer.nodes, kinds: registry.findings};
+      return {all: incidents(answer.findings), nodes: answer.nodes, isForming: answer.forming, registry};
     }, () => this.isValid && isLive(this.state));
   }
 
@@ -60,22 +61,24 @@ class DiagnosisView extends LitElement {
       <div class="top"><h1>Diagnosis</h1>
         <time-range .time=${this.state} @state-change=${detail(change => this.write(change))}></time-range></div>
       ${invalidFilters(timeProblems(this.state), change => this.write(change))
-        ?? this.findings.render('Loading findings', ({all, nodes, kinds}) => (all.length === 0 ? nothing(nodes) : html`
-          ${all.slice(0, MAX_SHOWN).map(each => incident(each, kinds.get(each.cause.kind)))}
+        ?? this.findings.render('Loading findings', ({all, nodes, isForming, registry}) => (all.length === 0 ? nothing(nodes, isForming) : html`
+          ${all.slice(0, MAX_SHOWN).map(each => incident(each, registry))}
           ${all.length > MAX_SHOWN ? html`<p class="notice">${all.length - MAX_SHOWN} older incidents are not shown; choose a shorter time range.</p>` : ''}`))}
     </div>`;
   }
 }
 
-/** @param {number} nodes */
-function nothing(nodes) {
+/** @param {number} nodes @param {boolean} isForming */
+function nothing(nodes, isForming) {
+  if (isForming) return html`<page-state heading="The mesh is forming" .text=${`Nodes heard so far: ${nodes}.`}></page-state>`;
   return nodes === 0
     ? html`<page-state heading="No nodes to watch" text="The diagnosis reads spans as they arrive. For recorded spans, run: meshspan findings FILE"></page-state>`
     : html`<page-state heading="No findings in this time range" .text=${`Watching ${nodes} ${nodes === 1 ? 'node' : 'nodes'}.`}></page-state>`;
 }
 
-/** @param {import('../model/incidents.js').Incident} incident @param {{brief?: string, check?: string}} [kind] */
-function incident({cause, earlier, consequences, isOpen}, kind) {
+/** @param {import('../model/incidents.js').Incident} incident @param {import('../model/registry.js').Registry} registry */
+function incident({cause, earlier, consequences, isOpen}, registry) {
+  const kind = registry.findings.get(cause.kind);
   const now = Date.now();
   /** @param {string} name @param {unknown[]} items */
   const row = (name, items) => (items.length === 0 ? '' : html`<dt>${name}</dt><dd><ul>${items.map(item => html`<li>${item}</li>`)}</ul></dd>`);
@@ -83,7 +86,8 @@ function incident({cause, earlier, consequences, isOpen}, kind) {
   const brief = finding => html`${finding.sentence} <span class="muted">${period(finding, now)}</span> ${links(finding.traces.slice(0, 1))}`;
   return html`<article class="panel ${isOpen ? 'open' : ''}">
     <p class="facts"><span class="state">${isOpen ? 'Open' : 'Over'}</span> <span>${period(cause, now)}</span>
-      <code class="kind">${cause.kind}</code> <span class="muted">${cause.confidence}</span></p>
+      <code class="kind">${cause.kind}</code> <span class="muted">${cause.confidence}</span>
+      <a href=${pictureOf(cause, registry)} aria-label="Picture of ${cause.kind}">Picture</a></p>
     <h2>${cause.sentence}</h2>
     <dl>
       ${row('Evidence', cause.traces.length === 0 ? [] : [links(cause.traces)])}

@@ -2,7 +2,7 @@
 // What canvases are drawn with: the colours of tokens.css, resolved, and text that fits.
 import {FAMILIES, SERVICE_COLOURS} from '../model/families.js';
 
-const NAMES = ['surface', 'panel', 'raised', 'line', 'ink', 'muted', 'accent', 'chosen', 'hover', 'error', 'error-wash',
+const NAMES = ['surface', 'panel', 'raised', 'line', 'ink', 'muted', 'accent', 'chosen', 'hover', 'error', 'error-wash', 'notice-line',
   ...[...FAMILIES, 'other'].map(family => `family-${family}`),
   ...Array.from({length: SERVICE_COLOURS}, (_, number) => `service-${number}`),
   ...[0, 1, 2, 3, 4, 5].map(shade => `shade-${shade}`)];

@@ -17,6 +17,7 @@ import {drawGrid, xOf} from './time-axis.js';
  * @property {import('../model/waterfall.js').View} view
  * @property {Record<string, string>} colours
  * @property {Set<number>} closed rows whose descendants are hidden
+ * @property {boolean} showsPath whether to draw the critical path
  * @property {number} selected row, or -1
  * @property {number} hover row, or -1
  * @property {Set<number> | null} matches rows that a search found; the others are dimmed
@@ -69,6 +70,7 @@ function drawRow(context, box, scene, shape) {
   drawLabel(context, box, scene, shape);
   if (box.inZoom) {
     drawBar(context, box, scene);
+    if (scene.showsPath) drawCriticalPath(context, box, scene, shape);
     drawEvents(context, box, scene, shape);
     if (!shape.narrow) drawBesideBar(context, box, scene, shape);
   }
@@ -139,6 +141,15 @@ function drawBar(context, {row, barX, barY, barWidth, barHeight}, {trace, colour
   context.beginPath();
   context.roundRect(barX - 1.5, barY - 1.5, barWidth + 3, barHeight + 3, 4);
   context.stroke();
+}
+
+/** A line in the bar, or behind it while its message is on the way. @param {Context} context @param {Box} box @param {Scene} scene @param {Shape} shape */
+function drawCriticalPath(context, {row, barY, barHeight}, {trace, view, colours}, shape) {
+  context.fillStyle = colours.ink;
+  for (const [start, end] of trace.critical.get(row) ?? []) {
+    const [left, right] = [xOf(Math.max(start, view.from), view, shape), xOf(Math.min(end, view.to), view, shape)];
+    if (right > left) context.fillRect(left, barY + barHeight - 3, Math.max(1, right - left), 3);
+  }
 }
 
 /** @param {Context} context @param {Box} box @param {Scene} scene @param {Shape} shape */

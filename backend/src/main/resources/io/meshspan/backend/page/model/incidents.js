@@ -6,6 +6,7 @@ import {clock, day} from './time.js';
  * @typedef {object} Finding
  * @property {number} id
  * @property {string} kind
+ * @property {string[]} subjects
  * @property {string} since in RFC 3339
  * @property {string | null} until
  * @property {string} confidence

@@ -15,7 +15,7 @@ export function fromJaeger(url) {
   move('uiFind', 'find');
   move('tags', 'tags', logfmt);
   if (url.pathname !== '/search') return;
-  url.pathname = query.has('traceID') && !query.has('service') ? `/trace/${query.getAll('traceID')}` : '/';
+  url.pathname = query.has('traceID') && !query.has('service') ? `/trace/${query.getAll('traceID')}` : '/traces';
   query.delete('traceID');
   move('service', 'service', name => (name === '__all_services__' ? '' : name));
   move('operation', 'operation', name => (['all', '__all_operations__'].includes(name) ? '' : name));

@@ -5,6 +5,8 @@ import {TIME_DEFAULTS} from './time-range.js';
 
 /** @typedef {Record<string, string>} Parameters */
 
+const SEARCH = ['service', 'operation', 'tags', 'minDuration', 'maxDuration', 'family', 'shortest', 'longest', 'sort', 'limit', 'group', 'hide', 'q'];
+
 /**
  * The parameters of a view, the time range included. The values of a repeated one are joined, so that none is lost.
  * @template {Parameters} T
@@ -41,12 +43,14 @@ export function lastSegment({pathname}) {
 
 /**
  * Corrects a URL. Earlier versions wrote the time range as `start` and `end`, and the zoom of a trace as `from` and `to`,
- * in nanoseconds since its start. Addresses of Jaeger UI lead to the same traces.
+ * in nanoseconds since its start. Their search was at `/`. Addresses of Jaeger UI lead to the same traces.
  * @param {URL} url
  */
 export function normalize(url) {
   if (url.pathname !== '/trace/') url.pathname = url.pathname.replace(/\/+$/, '');
   fromJaeger(url);
+  if (url.pathname === '/protocols') url.pathname = '/protocols/raft';
+  if (url.pathname === '/' && SEARCH.some(key => url.searchParams.has(key))) url.pathname = '/traces';
   const {pathname, searchParams} = url;
   /** @param {string} key */
   const take = key => {

@@ -56,6 +56,12 @@ export function interval(time, nowMillis) {
   return {start: end - BigInt(Math.round(parseDuration(time.range) ?? 0)), end};
 }
 
+/** Without the time before the oldest span. @param {{start: bigint, end: bigint}} time @param {{oldestUnixNano?: string}} status of the backend */
+export function stored({start, end}, {oldestUnixNano = '0'}) {
+  const oldest = BigInt(oldestUnixNano);
+  return {start: oldest > start && oldest < end ? oldest : start, end};
+}
+
 /** Takes the time range along to another view, unless the link has its own. @param {URL} link @param {URL} current */
 export function keepTimeRange(link, current) {
   if (KEYS.some(key => link.searchParams.has(key))) return;

@@ -29,6 +29,8 @@ import {arrange, subtreeEnds, sumBelow} from './span-tree.js';
  * @property {Array<{parentId: string, rows: number[]}>} waiting rows whose parent has not been received
  * @property {number[]} errors rows with an error, ascending
  * @property {any[]} resources
+ * @property {Map<number, number[][]>} critical the start and end of the sections of each row on the critical path
+ * @property {number[]} beyondQuorum rows of replications that were not waited for
  */
 
 /**
@@ -62,9 +64,27 @@ export function readTrace(answer, registry = NO_REGISTRY) {
     shadeOf: placesOf(place),
     errors: [...failed.keys()].filter(row => failed[row]),
     resources: answer.resources,
+    critical: sections(answer.criticalPath ?? [], rowOf, from),
+    beyondQuorum: (answer.beyondQuorum ?? []).map((/** @type {string} */ id) => rowOf.get(id)),
     titleRow: rowOf.get(answer.firstSpanId) ?? 0,
   };
 }
+
+/** @param {any[]} path @param {Map<string, number>} rowOf @param {Float64Array} from */
+function sections(path, rowOf, from) {
+  /** @type {Map<number, number[][]>} */
+  const byRow = new Map();
+  for (const {spanId, offsetNano, durationNano} of path) {
+    const row = rowOf.get(spanId) ?? 0;
+    const start = from[row] + Number(offsetNano);
+    if (!byRow.has(row)) byRow.set(row, []);
+    byRow.get(row)?.push([start, start + Number(durationNano)]);
+  }
+  return byRow;
+}
+
+/** The rows on the critical path with their time on it, longest first. @param {Trace} trace */
+export const criticalRows = ({critical}) => [...critical].map(([row, some]) => ({row, nanos: some.reduce((sum, [start, end]) => sum + end - start, 0)})).sort((a, b) => b.nanos - a.nanos);
 
 /** What a node does in a span. @type {Readonly<Record<string, string>>} */
 const PARTS = Object.freeze({PRODUCER: 'sends', CONSUMER: 'receives', CLIENT: 'calls', SERVER: 'serves'});

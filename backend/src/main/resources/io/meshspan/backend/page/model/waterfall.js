@@ -30,6 +30,22 @@ export function visibleRows(trace, closed) {
 }
 
 /**
+ * The rows that are collapsed by a rule: "depth:2" leaves two levels, "node:node-1" hides what is below that node's spans.
+ * @param {import('./trace.js').Trace} trace @param {string} [fold]
+ */
+export function foldedRows({depth, place, subtreeEnd}, fold = '') {
+  const isFolded = (/** @type {number} */ row) => subtreeEnd[row] > row + 1 && (fold === `depth:${depth[row] + 1}` || fold === `node:${place[row]}`);
+  return new Set(fold ? [...depth.keys()].filter(isFolded) : []);
+}
+
+/** The rows that are in exactly one of both. @param {Set<number>} some @param {number[]} others */
+export function flipped(some, others) {
+  const result = new Set(some);
+  for (const row of new Set(others)) if (!result.delete(row)) result.add(row);
+  return result;
+}
+
+/**
  * @typedef {object} Box
  * @property {number} row in the trace
  * @property {number} line among the visible rows

@@ -28,7 +28,7 @@ export const base = css`
   :focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
   .plain { background: none; border-color: transparent; }
   .mark { display: inline-block; width: 10px; height: 10px; border-radius: 3px; flex: none; background: var(--mark, var(--family-other)); }
-  .body { display: grid; gap: var(--s3); padding: var(--s4) var(--s5) var(--s6); margin: 0 auto; }
+  .body { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--s3); padding: var(--s4) var(--s5) var(--s6); margin: 0 auto; }
   .panel { background: var(--panel); border: 1px solid var(--line); border-radius: var(--round); padding: var(--s3) var(--s4); }
   .notice { background: var(--notice-wash); border-left: 3px solid var(--notice-line); padding: var(--s2) var(--s3); border-radius: 4px; overflow-wrap: anywhere; }
   .notice.failure { background: var(--error-wash); border-left-color: var(--error); }

@@ -79,7 +79,7 @@ class ServicesView extends LitElement {
 /** @param {import('../model/calls.js').Call[]} calls @param {Map<string, any>} places */
 function graph(calls, places) {
   const most = calls[0].count;
-  return html`<svg viewBox="0 0 ${SIZE.width} ${SIZE.height}" role="img" aria-label="Graph of the calls in the table below">
+  return html`<svg viewBox="0 0 ${SIZE.width} ${SIZE.height}" role="group" aria-label="Graph of the calls in the table below">
     <defs><marker id="head" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="8" markerHeight="8" markerUnits="userSpaceOnUse" orient="auto">
       <path d="M 0 0 L 8 4 L 0 8 z"></path></marker></defs>
     ${calls.map(call => svg`<path d=${curve(places.get(call.from), places.get(call.to))} marker-end="url(#head)"
@@ -90,7 +90,7 @@ function graph(calls, places) {
 }
 
 /** @param {string} service */
-const tracesOf = service => pathTo('/', {service});
+const tracesOf = service => pathTo('/traces', {service});
 
 /** @param {string} service */
 const link = service => html`<a href=${tracesOf(service)}>${service}</a>`;

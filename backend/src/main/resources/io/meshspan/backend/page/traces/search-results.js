@@ -15,7 +15,7 @@ import './trace-scatter.js';
 class SearchResults extends LitElement {
   static properties = {found: {}, state: {}};
   static styles = [base, css`
-    :host { display: grid; gap: var(--s3); min-width: 0; }
+    :host { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--s3); min-width: 0; }
     .plot { padding: var(--s2) 0 0; }
     .summary { display: flex; flex-wrap: wrap; gap: var(--s2) var(--s4); align-items: center; min-height: 24px; font-size: var(--small); color: var(--muted); }
     .summary strong { color: var(--ink); font-weight: 600; }

@@ -5,6 +5,7 @@ import {base, detail, go} from '../parts/base.js';
 import {invalidFilters} from '../parts/invalid-filters.js';
 import {Loader} from '../parts/loader.js';
 import {Shortcuts} from '../parts/shortcuts.js';
+import {pathOfQuery, queryOf} from '../model/completion.js';
 import {searchProblems} from '../model/filters.js';
 import {pathTo, readState} from '../model/route.js';
 import {interval, isFixed, isLive} from '../model/time-range.js';
@@ -12,14 +13,18 @@ import {summaries} from '../model/summaries.js';
 import {parseTags} from '../model/tags.js';
 import {apiDuration, parseDuration} from '../model/time.js';
 import '../diagnosis/open-incidents.js';
+import '../parts/query-line.js';
 import './first-span.js';
 import './search-form.js';
 import './search-results.js';
 
 const DEFAULTS = Object.freeze({
-  service: '', operation: '', tags: '', minDuration: '', maxDuration: '', family: '', shortest: '', longest: '',
+  q: '', service: '', operation: '', tags: '', minDuration: '', maxDuration: '', family: '', shortest: '', longest: '',
   sort: 'newest', limit: '200', group: 'on', hide: '',
 });
+
+/** The fields of the form. They write the query line; a query that is entered there replaces them. */
+const FIELDS = ['service', 'operation', 'tags', 'minDuration', 'maxDuration'];
 
 /** Parameters that change how results are shown: no steps to go back to. */
 const DISPLAY = ['sort', 'live', 'group', 'hide'];
@@ -30,7 +35,7 @@ export const view = url => html`<search-view .state=${readState(url, DEFAULTS)}>
 /** Searches traces. When live, it repeats the search every few seconds until the reader touches the results. */
 class SearchView extends LitElement {
   static properties = {state: {}};
-  static styles = [base, css`.body { max-width: 1480px; }`];
+  static styles = [base, css`.body { max-width: 1480px; } query-line { margin-top: var(--s2); }`];
 
   constructor() {
     super();
@@ -79,7 +84,7 @@ class SearchView extends LitElement {
   /** @param {Record<string, string>} change */
   write(change) {
     this.search.isPaused = false;
-    go(this, pathTo('/', {...this.state, ...change}, DEFAULTS), Object.keys(change).every(key => DISPLAY.includes(key)) ? 'replace' : 'push');
+    go(this, pathTo('/traces', {...this.state, ...change}, DEFAULTS), Object.keys(change).every(key => DISPLAY.includes(key)) ? 'replace' : 'push');
   }
 
   switchLive() {
@@ -104,7 +109,8 @@ class SearchView extends LitElement {
       <h1 class="unseen">Traces</h1>
       <open-incidents></open-incidents>
       <section class="panel"><search-form .state=${this.state} .services=${this.search.value?.services ?? []} .isPaused=${this.search.isPaused}
-        .problems=${this.problems} @state-change=${detail(change => this.write(change))} @switch-live=${this.switchLive}></search-form></section>
+        .problems=${this.problems} @state-change=${detail(change => this.write(FIELDS.some(key => key in change) ? {...change, q: ''} : change))} @switch-live=${this.switchLive}></search-form>
+        <query-line .query=${this.state.q || (this.isValid ? queryOf(this.state) : '')} .time=${this.state} @query=${detail(text => go(this, pathOfQuery(text, this.state)))}></query-line></section>
       ${invalidFilters(this.problems, change => this.write(change))
         ?? this.search.render('Searching traces', found => (found.traces.length === 0 ? this.empty(found) : html`
         <search-results .found=${found} .state=${this.state} @interact=${() => this.search.pause()}
@@ -114,13 +120,13 @@ class SearchView extends LitElement {
 
   /** @param {{status: any, services: string[]}} found */
   empty({status, services}) {
-    const isFiltered = ['service', 'operation', 'tags', 'minDuration', 'maxDuration'].some(key => this.state[key]) || isFixed(this.state);
+    const isFiltered = ['q', ...FIELDS].some(key => this.state[key]) || isFixed(this.state);
     if (!isFiltered && !status?.spansReceived && services.length === 0) {
       return html`<first-span .port=${status?.ports?.otlpHttp ?? 4318}></first-span>`;
     }
     return isFiltered
       ? html`<page-state heading="No traces found" text="No trace in this time range matches all filters.">
-          <button class="clear" @click=${() => go(this, '/')}>Clear all filters</button></page-state>`
+          <button class="clear" @click=${() => go(this, '/traces')}>Clear all filters</button></page-state>`
       : html`<page-state heading="No traces found" text="Spans have been received, but none in this time range.">
           <button @click=${() => this.write({range: '24h'})}>Search the last 24 hours</button></page-state>`;
   }

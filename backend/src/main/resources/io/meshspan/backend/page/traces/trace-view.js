@@ -4,7 +4,8 @@ import * as api from '../api.js';
 import {base, detail, go, value} from '../parts/base.js';
 import {Loader} from '../parts/loader.js';
 import {Shortcuts} from '../parts/shortcuts.js';
-import {lastSegment, readState, tracePath} from '../model/route.js';
+import {clockShifts, shifted} from '../model/clock-skew.js';
+import {lastSegment, pathTo, readState, tracePath} from '../model/route.js';
 import {crossings, find, readTrace} from '../model/trace.js';
 import './span-detail.js';
 import './trace-header.js';
@@ -12,7 +13,7 @@ import './trace-waterfall.js';
 
 /** @typedef {import('../model/trace.js').Trace} Trace */
 
-const DEFAULTS = Object.freeze({span: '', zoom: '', closed: '', find: '', view: 'bars'});
+const DEFAULTS = Object.freeze({span: '', zoom: '', closed: '', fold: '', find: '', view: 'bars', path: 'on', clocks: ''});
 
 /** @param {URL} url */
 export const view = url => html`<trace-view .traceId=${lastSegment(url)} .state=${readState(url, DEFAULTS)}></trace-view>`;
@@ -23,7 +24,8 @@ class TraceView extends LitElement {
   static styles = [base, css`
     .head { padding: var(--s4) var(--s5) var(--s3); background: var(--panel); border-bottom: 1px solid var(--line); display: grid; gap: var(--s2); }
     .tools { display: flex; flex-wrap: wrap; gap: var(--s2); align-items: center; }
-    .tools input { width: 220px; }
+    .tools input { width: 220px; } .tools select { max-width: 200px; }
+    .lanes { padding: var(--s4) var(--s3); min-width: 0; }
     .split { background: var(--panel); display: grid; grid-template-columns: minmax(0, 1fr); }
     .split.chosen { grid-template-columns: minmax(0, 1fr) minmax(320px, 400px); }
     .split.chosen trace-waterfall { border-right: 1px solid var(--line); }
@@ -45,6 +47,7 @@ class TraceView extends LitElement {
     /** @type {number[]} */
     this.found = [];
     this.loader = new Loader(this, signal => this.load(signal));
+    this.lanes = new Loader(this, () => import('./space-time.js'));
     new Shortcuts(this, 'Trace', [
       ['Next, previous error', {e: () => this.cycle(this.trace?.errors, 1), E: () => this.cycle(this.trace?.errors, -1)}],
       ['Next, previous hop to another node', {h: () => this.cycle(this.loader.value?.hops, 1), H: () => this.cycle(this.loader.value?.hops, -1)}],
@@ -52,16 +55,19 @@ class TraceView extends LitElement {
       ['Next, previous match', {n: () => this.cycle(this.found, 1), N: () => this.cycle(this.found, -1)}],
       ['Zoom to the selected span', {z: () => this.zoomToSpan()}],
       ['Zoom out', {0: () => this.write({zoom: ''})}],
-      ['Switch between waterfall and table', {v: () => this.switchTable()}],
+      ['Switch between waterfall and table', {v: () => this.switchTo('table')}],
+      ['Switch between waterfall and lanes of nodes', {x: () => this.switchTo('nodes')}],
+      ['Show or hide the critical path', {c: () => this.switchPath()}],
       ['Close the span, then zoom out, then clear the search', {Escape: () => this.back()}],
     ]);
   }
 
-  get trace() { return this.loader.value?.trace; }
+  get trace() { return (this.state.clocks === 'corrected' && this.loader.value?.corrected) || this.loader.value?.trace; }
 
   /** @param {Map<string, unknown>} changed */
   willUpdate(changed) {
     if (changed.has('traceId')) this.loader.restart();
+    if (changed.has('state') && this.state.view === 'nodes' && !this.lanes.value) this.lanes.run();
     this.selected = this.trace?.rowOf.get(this.state.span) ?? -1;
     this.found = this.trace ? find(this.trace, this.state.find) : [];
   }
@@ -79,7 +85,8 @@ class TraceView extends LitElement {
     document.title = `${trace.spans[trace.titleRow].name} · Meshspan`;
     // The waterfall of a single span is of no use; its details are.
     if (trace.spans.length === 1 && !this.state.span) this.write({span: trace.spans[0].spanId});
-    return {trace, registry, hops: crossings(trace)};
+    const shifts = clockShifts(trace);
+    return {trace, registry, shifts, hops: crossings(trace), corrected: shifts.size > 0 ? readTrace(shifted(answer, trace, shifts), registry) : null};
   }
 
   /** @param {Record<string, string>} change @param {'push' | 'replace'} [how] */
@@ -95,7 +102,10 @@ class TraceView extends LitElement {
     this.choose(next ?? rows.at(step > 0 ? 0 : -1) ?? -1);
   }
 
-  switchTable() { this.write({view: this.state.view === 'bars' ? 'table' : 'bars'}); }
+  /** @param {string} shape */
+  switchTo(shape) { this.write({view: this.state.view === shape ? 'bars' : shape}); }
+
+  switchPath() { this.write({path: this.state.path === 'on' ? 'off' : 'on'}); }
 
   back() {
     if (this.state.span) this.write({span: ''});
@@ -111,38 +121,54 @@ class TraceView extends LitElement {
   }
 
   render() {
-    return this.loader.render('Loading the trace', found => (found ? this.content(found) : html`
+    return this.loader.render('Loading the trace', found => (found ? this.content({...found, trace: this.trace ?? found.trace}) : html`
       <page-state heading="Trace not found" .text=${`${this.traceId}\nIts spans have not arrived yet, or were dropped to make room for newer traces.`}>
-        <p><button @click=${() => this.loader.run()}>Refresh</button></p><p><a href="/">Back to traces</a></p></page-state>`));
+        <p><button @click=${() => this.loader.run()}>Refresh</button></p><p><a href="/traces">Back to traces</a></p></page-state>`));
   }
 
-  /** @param {{trace: Trace, registry: import('../model/registry.js').Registry, hops: number[]}} found */
-  content({trace, registry, hops}) {
+  /** @param {{trace: Trace, registry: import('../model/registry.js').Registry, hops: number[], shifts: Map<string, number>}} found */
+  content({trace, registry, hops, shifts}) {
     const orphans = trace.waiting.flatMap(group => group.rows).sort((a, b) => a - b);
     return html`
       <header class="head">
-        <trace-header .trace=${trace} .hops=${hops.length} @choose-row=${detail(row => this.choose(row, 'push'))}
+        <trace-header .trace=${trace} .hops=${hops.length} .shifts=${shifts} .state=${this.state} @state-change=${detail(change => this.write(change))}
+          @choose-row=${detail(row => this.choose(row, 'push'))}
           @next-error=${() => this.cycle(trace.errors, 1)} @next-orphan=${() => this.cycle(orphans, 1)} @refresh=${() => this.loader.run()}></trace-header>
         ${this.tools(trace)}
       </header>
       <div class="split ${this.selected >= 0 ? 'chosen' : ''}">
-        <trace-waterfall .trace=${trace} .state=${this.state} .selected=${this.selected} .foundRows=${this.found}
+        ${this.state.view === 'nodes' ? this.spaceTime(trace) : html`<trace-waterfall .trace=${trace} .state=${this.state} .selected=${this.selected} .foundRows=${this.found}
           @choose-row=${detail(row => this.choose(row, 'push'))} @step-row=${detail(row => this.choose(row))}
-          @state-change=${detail(change => this.write(change))}></trace-waterfall>
+          @state-change=${detail(change => this.write(change))}></trace-waterfall>`}
         ${this.selected < 0 ? '' : html`
           <span-detail .trace=${trace} .row=${this.selected} .registry=${registry} @close=${() => this.write({span: ''})}></span-detail>`}
       </div>`;
   }
 
   /** @param {Trace} trace */
+  spaceTime(trace) {
+    const pathOf = (/** @type {number} */ row) => tracePath(this.traceId, {...this.state, span: trace.spans[row].spanId}, DEFAULTS);
+    return html`<div class="lanes" @select-time=${detail(([from, to]) => this.write({zoom: `${Math.floor(from)}-${Math.ceil(to)}`}, 'push'))}>
+      ${this.lanes.render('Loading', module => module.spaceTime(trace, this.state.zoom, pathOf))}</div>`;
+  }
+
+  /** @param {Trace} trace */
   tools(trace) {
-    const {find: text, view: shape, zoom} = this.state;
+    const deepest = trace.depth.reduce((most, depth) => Math.max(most, depth), 0);
+    const folds = [['', 'Collapse nothing'], ...[1, 2, 3, 4].filter(depth => depth <= deepest).map(depth => [`depth:${depth}`, `Collapse to level ${depth}`]),
+      ...[...trace.shadeOf.keys()].slice(0, 50).map(node => [`node:${node}`, `Collapse ${node}`])];
+    const {find: text, view: shape, zoom, fold, path} = this.state;
     return html`<div class="tools">
       <input type="search" aria-label="Find in this trace" placeholder="Find in this trace" .value=${text}
         @input=${value(find => this.write({find}))}
         @keydown=${(/** @type {KeyboardEvent} */ event) => { if (event.key === 'Enter') this.cycle(this.found, 1); }}>
       ${text ? html`<span class="muted small" role="status">${this.found.length} of ${trace.spans.length} spans</span>` : ''}
-      <button aria-pressed=${shape === 'table'} title="Switch between waterfall and table (v)" @click=${this.switchTable}>Table</button>
+      <button aria-pressed=${shape === 'table'} title="Switch between waterfall and table (v)" @click=${() => this.switchTo('table')}>Table</button>
+      <button aria-pressed=${shape === 'nodes'} title="A lane for each node, with messages as arrows (x)" @click=${() => this.switchTo('nodes')}>Space-time</button>
+      <button aria-pressed=${path === 'on'} title="Underline what the trace waited for (c)" @click=${this.switchPath}>Critical path</button>
+      ${deepest === 0 || shape === 'nodes' ? '' : html`<select aria-label="Collapse spans" @change=${value(chosen => this.write({fold: chosen, closed: '', span: ''}))}>
+        ${folds.map(([rule, title]) => html`<option value=${rule} .selected=${rule === fold}>${title}</option>`)}</select>`}
+      <button @click=${() => go(this, pathTo('/compare', {first: trace.id}))}>Compare</button>
       ${zoom ? html`<button title="Zoom out (0)" @click=${() => this.write({zoom: ''})}>Zoom out</button>` : ''}
     </div>`;
   }

@@ -3,7 +3,7 @@ import {LitElement, html, css, nothing} from 'lit';
 import {base, detail, marks, send} from '../parts/base.js';
 import {Drawing} from '../parts/drawing.js';
 import {Shortcuts} from '../parts/shortcuts.js';
-import {boxes, hit, hops, lineOf, scrollFor, shapeFor, visibleRows, zoomOf} from '../model/waterfall.js';
+import {boxes, flipped, foldedRows, hit, hops, lineOf, scrollFor, shapeFor, visibleRows, zoomOf} from '../model/waterfall.js';
 import {duration, offset} from '../model/time.js';
 import {whoOf} from '../model/trace.js';
 import {fit} from '../draw/palette.js';
@@ -44,6 +44,8 @@ class TraceWaterfall extends LitElement {
     this.foundRows = [];
     /** @type {Set<number>} rows whose descendants are hidden */
     this.closed = new Set();
+    /** @type {Set<number>} those that are hidden by depth or node; the URL lists the exceptions */
+    this.folded = new Set();
     /** @type {Int32Array} rows that are not hidden */
     this.visible = new Int32Array();
     /** @type {import('../model/waterfall.js').Box[]} */
@@ -64,10 +66,11 @@ class TraceWaterfall extends LitElement {
 
   /** @param {Map<string, unknown>} changed */
   willUpdate(changed) {
-    if (changed.has('trace') || this.closedText !== this.state.closed) {
-      this.closedText = this.state.closed;
-      const ids = this.state.closed ? this.state.closed.split('.') : [];
-      this.closed = new Set(ids.map(id => this.trace.rowOf.get(id)).filter(row => row !== undefined));
+    const {closed, fold} = this.state;
+    if (changed.has('trace') || this.closedText !== `${closed} ${fold}`) {
+      this.closedText = `${closed} ${fold}`;
+      this.folded = foldedRows(this.trace, fold);
+      this.closed = flipped(this.folded, (closed ? closed.split('.') : []).map(id => this.trace.rowOf.get(id)).filter(row => row !== undefined));
       this.visible = visibleRows(this.trace, this.closed);
     }
     this.boxes = boxes(this.trace, this.visible, this.view());
@@ -116,7 +119,7 @@ class TraceWaterfall extends LitElement {
     drawScale(fit(canvas('.scale'), view.width, SCALE), {...view, height: SCALE}, shapeFor(view.width), colours.muted);
     this.painted = drawWaterfall(fit(canvas('.bars'), view.width, view.height), {
       trace, boxes: this.boxes, hops: hops(trace, visible, this.boxes, view), view, colours, closed, selected, hover,
-      matches: this.state.find ? new Set(this.foundRows) : null,
+      showsPath: this.state.path === 'on', matches: this.state.find ? new Set(this.foundRows) : null,
     });
   }
 
@@ -137,7 +140,7 @@ class TraceWaterfall extends LitElement {
   toggle(row) { this.writeClosed(this.closed.has(row) ? [...this.closed].filter(other => other !== row) : [...this.closed, row]); }
 
   /** @param {number[]} rows */
-  writeClosed(rows) { send(this, 'state-change', {closed: rows.map(row => this.trace.spans[row].spanId).join('.')}); }
+  writeClosed(rows) { send(this, 'state-change', {closed: [...flipped(this.folded, rows)].map(row => this.trace.spans[row].spanId).join('.')}); }
 
   /** @param {number} by lines */
   step(by) {
@@ -159,7 +162,7 @@ class TraceWaterfall extends LitElement {
       <trace-minimap .trace=${this.trace} .zoom=${this.state.zoom} @state-change=${detail(change => send(this, 'state-change', change))}></trace-minimap>
       <canvas class="scale" aria-hidden="true" ?hidden=${!asBars}></canvas>
       <div class="scroll ${asBars ? 'asBars' : ''}" tabindex="0" role="treegrid" aria-label="Spans" aria-rowcount=${this.visible.length}
-        aria-activedescendant=${this.selected >= 0 ? `row-${this.selected}` : ''} @scroll=${() => { this.top = this.scrollBox.scrollTop; }}>
+        aria-activedescendant=${this.boxes.some(box => box.row === this.selected) ? `row-${this.selected}` : nothing} @scroll=${() => { this.top = this.scrollBox.scrollTop; }}>
         <canvas class="bars" aria-hidden="true" ?hidden=${!asBars} @click=${this.press}
           @pointermove=${(/** @type {PointerEvent} */ event) => { this.hover = this.at(event)?.box.row ?? -1; }}
           @pointerleave=${() => { this.hover = -1; }}></canvas>

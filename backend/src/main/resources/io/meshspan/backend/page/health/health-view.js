@@ -1,0 +1,71 @@
+// @ts-check
+import {LitElement, html} from 'lit';
+import * as api from '../api.js';
+import {panels} from '../charts/styles.js';
+import {table, toned} from '../charts/tables.js';
+import {base} from '../parts/base.js';
+import {Loader} from '../parts/loader.js';
+import {pathTo} from '../model/route.js';
+import {figure, sum} from '../model/sums.js';
+import {TIME_DEFAULTS, interval} from '../model/time-range.js';
+import {ago, duration} from '../model/time.js';
+
+export const view = () => html`<health-view></health-view>`;
+
+/** The backend itself: what arrives and what is refused, the store, and the times of queries. */
+class HealthView extends LitElement {
+  static styles = [base, panels];
+
+  constructor() {
+    super();
+    this.loader = new Loader(this, signal => Promise.all([api.status(signal), api.within('rates', {by: 'service'}, interval(TIME_DEFAULTS, Date.now()), signal)]), () => true);
+  }
+
+  connectedCallback() {
+    super.connectedCallback();
+    this.loader.run();
+  }
+
+  render() {
+    return html`<div class="body"><h1>Health of the backend</h1>${this.loader.render('Loading the status', ([status, rates]) => html`
+      ${status.disk?.trouble ? html`<p class="notice failure" role="alert"><strong>The store cannot write.</strong> ${status.disk.trouble}</p>` : ''}
+      <div class="halves">
+        ${panel('Store', ['What', 'Now'], store(status))}
+        ${panel('Received since the start', ['Protocol', '#Spans', '#Size'], status.protocols.map((/** @type {any} */ each) => [each.name, figure(each.spanCount), size(each.bytes)]))}
+        ${panel('Refused since the start', ['Why', '#Number'], refusals(status), 'Nothing was refused.')}
+        ${panel('Senders in the last 15 minutes', ['Service', '#Spans', '#Errors'], senders(rates), 'No spans have arrived.')}
+        ${panel('Queries since the start, slowest first', ['Route', '#Number', '#Mean time'], status.queries.toSorted((/** @type {any} */ a, /** @type {any} */ b) => b.meanNano - a.meanNano)
+          .map((/** @type {any} */ each) => [html`<code>${each.path}</code> ${each.outcome === 'ok' ? '' : toned('warning', each.outcome)}`, figure(each.count), duration(Number(each.meanNano))]), 'None yet.')}
+      </div>`)}</div>`;
+  }
+}
+
+/** @param {string} title @param {string[]} heads @param {unknown[][]} rows @param {string} [empty] */
+const panel = (title, heads, rows, empty) => html`<section class="panel"><h2>${title}</h2>${table(title, heads, rows, 'They are in the metrics.') ?? html`<p class="muted">${empty}</p>`}</section>`;
+
+/** @param {number} bytes */
+function size(bytes) {
+  const power = Math.min(4, Math.floor(Math.log10(Math.max(1, bytes)) / 3));
+  return `${figure(bytes / 1000 ** power)} ${['bytes', 'kB', 'MB', 'GB', 'TB'][power]}`;
+}
+
+/** @param {any} status */
+const store = ({version, startedUnixNano, disk, limitBytes, retentionSeconds, spansHeld, tracesHeld, oldestUnixNano, spansDropped}) => [
+  ['Backend', `Version ${version}, started ${ago(BigInt(startedUnixNano), Date.now())}`],
+  ['Size', disk ? `${size(disk.bytes)} on disk, of at most ${size(limitBytes)}` : `In memory, at most ${size(limitBytes)}; start with --data to keep spans`],
+  ['Content', `${figure(spansHeld)} spans in ${figure(tracesHeld)} traces`],
+  ['Oldest span', oldestUnixNano ? ago(BigInt(oldestUnixNano), Date.now()) : 'None'],
+  ['Retention', retentionSeconds ? `${figure(retentionSeconds / 3600)} hours` : 'Until the memory is full'],
+  ['Dropped for room or age', `${figure(spansDropped)} spans`],
+];
+
+/** @param {any} status */
+const refusals = ({spansRefused, protocols}) => [
+  ...Object.entries(spansRefused).map(([why, number]) => [toned('warning', `Spans: ${why}`), figure(number)]),
+  ...protocols.flatMap((/** @type {any} */ {name, messagesRefused}) =>
+    Object.entries(messagesRefused).map(([why, number]) => [toned('warning', `Messages over ${name}: ${why}`.replaceAll('_', ' ')), figure(number)]))];
+
+/** @param {{groups: Array<{name: string, cells: any[]}>}} rates */
+const senders = ({groups}) => groups.map(({name, cells}) => ({name, spans: sum(cells, cell => cell.spanCount), errors: sum(cells, cell => cell.errorCount)}))
+    .sort((a, b) => b.spans - a.spans).map(({name, spans, errors}) => [html`<a href=${pathTo('/traces', {service: name})}>${name}</a>`, figure(spans), figure(errors)]);
+customElements.define('health-view', HealthView);

@@ -1,0 +1,47 @@
+// @ts-check
+// What can follow the part of a TraceQL query before the cursor, and the query that a search form stands for.
+import {pathTo, tracePath} from './route.js';
+import {parseTags} from './tags.js';
+import {apiDuration, parseDuration} from './time.js';
+
+const VALUE = /([\w.:/-]+)\s*(?:=~|!~|!=|=)\s*("(?:[^"\\]|\\.)*|[\w.-]*)$/;
+const NAME = /(?:^|[{(]|&&|\|\|)\s*([\w.:/-]*)$/;
+const MOST_OPTIONS = 10;
+
+/** @param {string} typed @returns {{name: string, start: string} | null} the name whose value has this start; '' where a name starts */
+export function contextOf(typed) {
+  const [value, name] = [VALUE.exec(typed), NAME.exec(typed)];
+  if (value) return {name: value[1], start: value[2]};
+  return name && typed ? {name: '', start: name[1]} : null;
+}
+
+/** Those that begin with the start come first. @param {string[]} options @param {string} start */
+export function matching(options, start) {
+  const part = start.replace(/^"/, '').toLowerCase();
+  const place = (/** @type {string} */ option) => option.toLowerCase().indexOf(part);
+  return options.filter(option => place(option) >= 0).sort((a, b) => Number(place(a) > 1) - Number(place(b) > 1)).slice(0, MOST_OPTIONS);
+}
+
+/** @param {string} typed @param {string} option */
+export function completed(typed, option) {
+  const context = contextOf(typed);
+  const before = typed.slice(0, typed.length - (context?.start.length ?? 0));
+  return `${before.includes('{') ? '' : '{ '}${before}${option}${context?.name ? ' ' : ' = '}`;
+}
+
+/** Where a line leads: a trace ID to its trace, all else to a search. @param {string} text @param {import('./time-range.js').TimeRange} time */
+export const pathOfQuery = (text, {range, from, to, live}) => (/^[\da-f]{16,32}$/i.test(text) ? tracePath(text) : pathTo('/traces', {q: text, range, from, to, live}));
+
+/** @param {Record<string, string>} filters of the search form, all valid */
+export function queryOf({service, operation, tags, minDuration, maxDuration}) {
+  const literal = (/** @type {string} */ text) => (/^(-?\d+(\.\d+)?|true|false)$/.test(text) ? text : JSON.stringify(text));
+  const limit = (/** @type {string} */ text) => (/^[\d.]+(ns|us|ms|s|m|h)$/.test(text) ? text : apiDuration(parseDuration(text) ?? 0));
+  const conditions = [
+    service && `(resource.service.name = ${JSON.stringify(service)} || .mesh.node.id = ${JSON.stringify(service)})`,
+    operation && `name = ${JSON.stringify(operation)}`,
+    ...Object.entries(parseTags(tags)).map(([key, value]) => (key === 'error' ? `status ${value === 'true' ? '=' : '!='} error` : `.${key} = ${literal(value)}`)),
+    minDuration && `duration >= ${limit(minDuration)}`,
+    maxDuration && `duration <= ${limit(maxDuration)}`,
+  ].filter(Boolean);
+  return conditions.length > 0 ? `{ ${conditions.join(' && ')} }` : '';
+}

@@ -1,0 +1,129 @@
+package io.meshspan.backend.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.meshspan.backend.diagnosis.FailedCycle;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Every view by the rules of WCAG 2.2 AA, as axe-core checks them: names, roles and contrast. */
+@ExtendWith(OpenPage.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
+class AccessibilityTest {
+  private final PageUnderTest page = PageUnderTest.ofNothing();
+  private final Chromium chromium;
+  private final Person person;
+
+  AccessibilityTest(Chromium chromium) {
+    this.chromium = chromium;
+    this.person = new Person(page::url, chromium);
+    var unused = RecordedFaults.sendTo(page.backend());
+  }
+
+  @BeforeEach
+  void sitDown() {
+    person.sitsDown();
+  }
+
+  @AfterAll
+  void stop() {
+    person.opens("/health/live"); // a live view would keep asking
+    page.close();
+  }
+
+  Stream<Arguments> views() {
+    String trace = "/trace/" + RecordedFaults.write(135);
+    return Stream.concat(
+        Stream.of(
+            arguments("/", "Newest requests"),
+            arguments("/traces", "Requests first"),
+            arguments("/diagnosis", "What to check"),
+            arguments("/services", "From To Calls"),
+            arguments("/health", "Oldest span"),
+            arguments(trace + "?span=0000000000000002", "raft.commit.index"),
+            arguments(trace + "?view=nodes", "Critical path"),
+            arguments(
+                "/compare?first="
+                    + RecordedFaults.write(30)
+                    + "&second="
+                    + RecordedFaults.write(135),
+                "In the second")),
+        Stream.of(
+                "raft",
+                "mesh",
+                "mape_k",
+                "crdt",
+                "ledger",
+                "contract",
+                "dao",
+                "spiffe",
+                "fl",
+                "ml",
+                "ebpf")
+            .map(family -> arguments("/protocols/" + family, "A mark opens its trace")));
+  }
+
+  @BeforeAll
+  void openAnIncident() throws Exception {
+    FailedCycle.send(page.backend(), "oslo", Instant.now());
+  }
+
+  @ParameterizedTest
+  @MethodSource("views")
+  void aViewPassesInLightAndAt390PixelsInDark(String path, String text) throws IOException {
+    person.opens(path + (path.contains("?") ? "&" : "?") + "live=off");
+    person.sees(text);
+    assertThat(violations()).isEmpty();
+
+    chromium.prefers(Chromium.Scheme.DARK);
+    chromium.resize(390, 844);
+    person.waits("document.scrollingElement.scrollWidth === 390");
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
+  void theCheckSeesPoorContrastInsideOfComponents() throws IOException {
+    person.opens("/health");
+    person.sees("Oldest span");
+    person.does("all(document, 'h1')[0].style.color = '#ddd'");
+
+    assertThat(violations()).singleElement().asString().startsWith("color-contrast");
+  }
+
+  private List<?> violations() throws IOException {
+    if (person.ask("typeof axe").equals("undefined")) {
+      try (InputStream axe = getClass().getResourceAsStream("/axe.min.js")) {
+        chromium
+            .driver()
+            .executeCdpCommand(
+                "Runtime.evaluate",
+                Map.of("expression", new String(axe.readAllBytes(), StandardCharsets.UTF_8)));
+      }
+    }
+    return (List<?>)
+        chromium
+            .driver()
+            .executeAsyncScript(
+                """
+        axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'], resultTypes: ['violations']})
+          .then(({violations}) => arguments[0](violations.map(({id, nodes}) => `${id}: ${nodes[0].html} ${nodes[0].failureSummary}`)));
+        """);
+  }
+}

@@ -1,0 +1,238 @@
+package io.meshspan.backend.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.meshspan.backend.Client;
+import io.meshspan.backend.diagnosis.FailedCycle;
+import java.time.Instant;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.openqa.selenium.Keys;
+
+/** The overview, the views of protocols, and the analysis of traces. */
+@ExtendWith(OpenPage.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
+class ProtocolPagesTest {
+  private final PageUnderTest page = PageUnderTest.ofNothing();
+
+  private final Person person;
+
+  ProtocolPagesTest(Chromium chromium) {
+
+    this.person = new Person(page::url, chromium);
+    var unused = RecordedFaults.sendTo(page.backend());
+  }
+
+  @BeforeEach
+  void sitDown() {
+    person.sitsDown();
+  }
+
+  @AfterAll
+  void stop() {
+    person.opens("/health/live"); // a live view would keep asking
+    page.close();
+  }
+
+  @Test
+  void theOverviewSaysWhoLeadsAndLeadsFromAFindingToItsPicture() throws Exception {
+    person.opens("/");
+    person.sees("lima Raft leader, term 5");
+    person.sees("PUT /orders");
+
+    FailedCycle.send(page.backend(), "oslo", Instant.now());
+    person.clicks(".incidents li a");
+
+    person.seesAtAddress("/protocols/mape_k?range=");
+    person.sees("oslo's autonomic loop failed in cycle 7.");
+    person.waits(hasMark("oslo", "failed"));
+    person.hasNoComplaintFromTheBrowser();
+  }
+
+  private static String hasMark(String lane, String text) {
+    return "all(document, 'mark-chart').some(chart => chart.scene.marks.some(mark => mark.label.startsWith('%s,') && mark.label.includes('%s')))"
+        .formatted(lane, text);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "raft | 4 oslo × timed out | lima | leader. term 5",
+        "raft | 5 lima won – riga | bern | unreachable",
+        "raft | Time to store an entry | riga | 300",
+        "mesh | 7 of 8 60 ms | oslo--riga | down",
+        "mape_k | The cycle failed: the monitor timed out 5 s | riga | healthy",
+        "crdt | lima 20 ms · oslo 30 ms · riga 40 ms | bern | 40",
+        "ledger | bern lima 8 to 11 | Transactions | Block 11",
+        "contract | pay() × reverted NoFunds(7) 31 000 | pay() | reverted",
+        "dao | raise_fee 30 0 0 30 of 50 × no quorum | p-42 | riga: for",
+        "spiffe | oslo × 1 expired | oslo | refused: expired",
+        "fl | riga × outlier | Model | 0.31",
+        "ml | Accuracy | oslo | 0.87. 400 examples",
+        "ebpf | events lost | lima | 90 read, 12 lost"
+      })
+  void aViewShowsWhatHappenedInItsOwnTerms(String family, String text, String lane, String mark) {
+    person.opens("/protocols/" + family);
+
+    person.sees(text);
+    person.waits(hasMark(lane, mark));
+    person.hasNoComplaintFromTheBrowser();
+  }
+
+  @Test
+  void aMarkOpensItsTraceByKeyboardAndByPointer() {
+    person.opens("/protocols/raft?live=off");
+    person.waits(hasMark("bern", "leader"));
+    person.does("all(document, '[role=application]')[0].focus()");
+    person.presses(Keys.ARROW_RIGHT, Keys.ARROW_DOWN);
+    person.waits("all(document, '.tip')[0]?.textContent.startsWith('lima, ') === true");
+    person.presses(Keys.ENTER);
+    person.sees("Critical path");
+
+    person.goesBack();
+    person.waits(hasMark("bern", "leader"));
+    person.pointsAt("mark-chart", 200, 22);
+    person.seesAtAddress("/trace/");
+  }
+
+  @Test
+  void draggingSelectsATimeThatOtherViewsKeep() {
+    person.opens("/protocols/raft");
+    person.waits(hasMark("bern", "leader"));
+
+    person.drags("mark-chart", 150, 10, 250, 10);
+
+    person.seesAtAddress("from=");
+    person.seesNoMore("timed out");
+    person.clicks("nav a[href='/protocols/dao']");
+    person.sees("No dao spans in this time range");
+    person.sees("dao.vote_cast");
+  }
+
+  @Test
+  void theQueryLineCompletesNamesAndValuesAndSearches() {
+    person.opens("/");
+    person.sees("Newest requests");
+    person.presses("/", "election.out");
+    person.waits("all(document, '[role=option]').length === 1");
+    person.pointsAt("[role=option]", 20, 10);
+    person.presses("tim");
+    person.waits(
+        "all(document, '[role=option]').map(each => each.textContent).join() === '\"timed_out\"'");
+    person.presses(Keys.ARROW_DOWN, Keys.ENTER, Keys.ENTER);
+
+    person.seesAtAddress("/traces?q=");
+    person.sees("1 trace");
+    person.types("[role=combobox]", "{ name = }");
+    person.sees("invalid TraceQL query");
+  }
+
+  @Test
+  void theFormWritesAQueryThatFindsTheSameTraces() {
+    person.opens("/?service=lima&minDuration=400ms&operation=PUT+/orders");
+    person.sees("20 traces");
+    person.does("all(document, '[role=combobox]')[0].focus()");
+    person.presses(Keys.ENTER);
+
+    person.seesAtAddress("/traces?q=");
+    person.hasAskedFor("q=");
+    person.sees("20 traces");
+  }
+
+  @Test
+  void aWriteShowsItsQuorumItsMessagesAndHowItDiffersFromAnother() {
+    person.opens("/trace/" + RecordedFaults.write(135));
+    person.sees("Critical path, 404 ms: 99 % raft.log_replicate on oslo");
+    person.sees("1 replication beyond the quorum");
+    person.presses("x");
+    person.waits(
+        "all(document, 'mark-chart')[0]?.scene.lines.filter(line => line.hasArrow).length === 4");
+
+    person.opens("/compare?first=" + RecordedFaults.write(30));
+    person.sees("Compare PUT /orders (10 ms, 8 spans) with");
+    person.types("input[name=second]", RecordedFaults.write(135));
+    person.sees("400 ms oslo, slowest of 2 +392 ms, −1 span");
+    person.hasNoComplaintFromTheBrowser();
+  }
+
+  @Test
+  void replicationsThatLinkToARequestAreOnItsCriticalPath() {
+    long start = System.currentTimeMillis() - 7_200_000;
+    TraceScript request = new TraceScript("%032x".formatted(0xd0), start);
+    request.span(-1, "bern", "submit", "INTERNAL", 0, 100_000);
+    page.sends(request);
+    for (int i = 1; i <= 2; i++) {
+      TraceScript batch = new TraceScript("%032x".formatted(0xd0 + i), start);
+      for (int filler = 0;
+          filler < i;
+          filler++) { // rows are ids, which must differ between the traces
+        batch.span(-1, "bern", "other", "INTERNAL", 0, 1);
+      }
+      batch
+          .span(-1, "bern", "raft.log_replicate", "CLIENT", 0, i == 1 ? 80_000 : 95_000)
+          .with("raft.follower.id", "follower-" + i)
+          .linkedTo(request.id(), 0);
+      page.sends(batch);
+    }
+
+    person.opens("/trace/" + request.id());
+
+    person.sees("Spans 1 Replications 2");
+    person.sees(
+        "80 % raft.log_replicate on bern 20 % submit on bern 1 replication beyond the quorum");
+  }
+
+  @Test
+  void spansAreCollapsedByDepthAndOneCanBeExpandedAgain() {
+    person.opens("/trace/" + RecordedFaults.write(30) + "?fold=depth:2");
+    person.waits("all(document, '[role=row]').length === 5");
+    person.presses("j", "j", Keys.ARROW_RIGHT);
+    person.waits("all(document, '[role=row]').length === 6");
+  }
+
+  @Test
+  void aWrongClockIsShownAndCorrectedOnRequest() {
+    TraceScript trace =
+        new TraceScript("%032x".formatted(0xc1), System.currentTimeMillis() - 7_200_000);
+    trace.span(-1, "bern", "call", "CLIENT", 200_000, 10_000);
+    trace.span(0, "oslo", "serve", "SERVER", 0, 5_000);
+    page.sends(trace);
+
+    person.opens("/trace/" + trace.id());
+    person.sees("oslo is at least 200 ms behind");
+    person.sees("Duration 210 ms");
+    person.clicks(".notice button");
+    person.sees("Duration 10 ms");
+  }
+
+  @Test
+  void healthSaysWhatArrivedAndWhatWasRefused() {
+    assertThat(new Client(page.backend()).postJson("{").statusCode()).isEqualTo(400);
+
+    person.opens("/health");
+
+    person.sees("Messages over otlp http");
+    person.sees("In memory, at most");
+    person.sees("Service Spans Errors lima");
+  }
+
+  @Test
+  void theFirstViewNeedsLessThan150KilobytesOfJavaScript() {
+    person.opens("/");
+    person.sees("Newest requests");
+
+    assertThat(
+            (Long)
+                person.ask(
+                    "performance.getEntriesByType('resource').filter(e => e.name.endsWith('.js')).reduce((sum, e) => sum + e.decodedBodySize, 0)"))
+        .isBetween(10_000L, 150_000L);
+  }
+}
