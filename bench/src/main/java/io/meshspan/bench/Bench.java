@@ -7,6 +7,7 @@ import io.meshspan.bench.export.ExportBench;
 import io.meshspan.bench.requests.RequestBench;
 import io.meshspan.bench.sampling.SamplingBenchmarks;
 import io.meshspan.bench.spans.SpanBenchmarks;
+import io.meshspan.bench.store.DayOfSpans;
 import io.meshspan.bench.store.DiagnosisCost;
 import io.meshspan.bench.store.StoreBench;
 import java.io.IOException;
@@ -32,7 +33,13 @@ import picocli.CommandLine.Parameters;
 /** Runs the benchmark that {@code bench/run} names, and prints its results. */
 @Command(
     name = "bench/run",
-    subcommands = {BackendBench.class, DiagnosisBench.class, DiagnosisCost.class, StoreBench.class})
+    subcommands = {
+      BackendBench.class,
+      DayOfSpans.class,
+      DiagnosisBench.class,
+      DiagnosisCost.class,
+      StoreBench.class
+    })
 public final class Bench {
   private Bench() {}
 

@@ -38,6 +38,12 @@ public final class DiagnosisBench implements Callable<Integer> {
   @Option(names = "--into", paramLabel = "DIR")
   private Path into;
 
+  @Option(names = "--rolling-restart")
+  private boolean isRestarting;
+
+  @Option(names = "--no-spans")
+  private boolean skipsSpans;
+
   @Option(names = "--replay")
   private boolean isReplay;
 
@@ -108,7 +114,11 @@ public final class DiagnosisBench implements Callable<Integer> {
             .start();
     Runtime.getRuntime().addShutdownHook(new Thread(demo::destroy));
     try {
-      if (demo.waitFor(minutes, TimeUnit.MINUTES)) {
+      Instant end = Instant.now().plus(Duration.ofMinutes(minutes));
+      if (isRestarting) {
+        restartNodes(demo);
+      }
+      if (demo.waitFor(Duration.between(Instant.now(), end).toSeconds(), TimeUnit.SECONDS)) {
         throw new IOException("the demo ended early; see " + log);
       }
       ObjectNode run =
@@ -118,14 +128,36 @@ public final class DiagnosisBench implements Callable<Integer> {
               .put("end", Instant.now().toString());
       run.set("findings", JSON.readTree(meshspan("findings", "--json", "--endpoint", page)));
       Files.writeString(directory.resolve(RUN), run.toPrettyString());
-      var unused =
-          meshspan(
-              "export", "--endpoint", page, "--since", "24h", directory.resolve(SPANS).toString());
+      if (!skipsSpans) {
+        var unused =
+            meshspan(
+                "export",
+                "--endpoint",
+                page,
+                "--since",
+                "24h",
+                directory.resolve(SPANS).toString());
+      }
     } finally {
       demo.destroy();
       demo.waitFor();
     }
     return directory;
+  }
+
+  /** Asks one node after the other to stop, evenly over the run. The demo starts each again. */
+  private void restartNodes(Process demo) throws InterruptedException {
+    for (int number = 1;
+        number <= nodes && !demo.waitFor(60L * minutes / (nodes + 1), TimeUnit.SECONDS);
+        number++) {
+      String name = "node-" + number;
+      demo.children()
+          .filter(child -> List.of(child.info().arguments().orElse(new String[0])).contains(name))
+          .findFirst()
+          .orElseThrow(() -> new IllegalStateException("cannot find the process of " + name))
+          .destroy();
+      System.out.println("Stopped " + name + " at " + Instant.now());
+    }
   }
 
   private static byte[] meshspan(String... arguments) throws IOException, InterruptedException {

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A fault of the demo's {@code faults.jsonl}, which the backend never reads. */
-record InjectedFault(String kind, String target, Instant begin, Instant end) {
+record InjectedFault(String kind, String target, Instant begin, Instant end, boolean hadEffect) {
   /** How long after its end a fault may be found: votes and rounds have to end first. */
   private static final Map<String, Integer> GRACE_SECONDS =
       Map.of("missed-quorum", 60, "straggler", 20, "poison", 20);
@@ -30,7 +30,12 @@ record InjectedFault(String kind, String target, Instant begin, Instant end) {
       Instant begin = begins.putIfAbsent(json.path("fault").asInt(), at);
       if (begin != null) {
         faults.add(
-            new InjectedFault(json.path("kind").asText(), json.path("target").asText(), begin, at));
+            new InjectedFault(
+                json.path("kind").asText(),
+                json.path("target").asText(),
+                begin,
+                at,
+                json.path("effect").asBoolean(true)));
       }
     }
     return faults;

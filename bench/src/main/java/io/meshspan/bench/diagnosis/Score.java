@@ -18,6 +18,7 @@ import java.util.TreeMap;
 final class Score {
   private final Map<String, List<OptionalDouble>> delays = new TreeMap<>();
   private final List<String> remarks = new ArrayList<>();
+  private int withoutEffect;
   private int findings;
   private int wrong;
   private int wrongWhileHealthy;
@@ -29,6 +30,10 @@ final class Score {
     for (InjectedFault fault : faults) {
       List<JsonNode> naming = found.stream().filter(each -> fault.isNamedBy(each, nodes)).toList();
       naming.forEach(each -> right.add(each.path("id").asLong()));
+      if (!fault.hadEffect() && naming.isEmpty()) {
+        withoutEffect++;
+        continue;
+      }
       OptionalDouble delay =
           naming.stream()
               .map(each -> Instant.parse(each.path("foundAt").asText()))
@@ -88,6 +93,9 @@ final class Score {
     lines.add(
         "%d of %d findings name an injected fault or its consequence."
             .formatted(findings - wrong, findings));
+    if (withoutEffect > 0) {
+      lines.add("%d more faults met no operation, and had no effect.".formatted(withoutEffect));
+    }
     if (!healthy.isZero()) {
       lines.add(
           "%d findings in %d minutes without faults."

@@ -22,7 +22,7 @@ final class ScoreTest {
 
   private static String score(JsonNode... findings) {
     Score score = new Score();
-    InjectedFault fault = new InjectedFault("kill", "node-2", BEGIN, BEGIN.plusSeconds(10));
+    InjectedFault fault = new InjectedFault("kill", "node-2", BEGIN, BEGIN.plusSeconds(10), true);
     score.add("run", List.of(fault), List.of(findings), 3, Duration.ofMinutes(1));
     return score.table();
   }
