@@ -6,67 +6,28 @@ import io.meshspan.backend.diagnosis.finding.Change;
 import io.meshspan.backend.diagnosis.finding.Confidence;
 import io.meshspan.backend.diagnosis.finding.FindingLog;
 import io.meshspan.backend.diagnosis.finding.Report;
-import io.meshspan.store.Span;
-import io.meshspan.store.TraceId;
+import io.meshspan.backend.diagnosis.rules.ContractCalls.Call;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Finds a sender that a contract keeps rejecting, or that gives a call far too little gas. Single
- * reverts are usual. Every node executes a transaction, and a node that catches up does so again;
- * it counts once. Its sender is the node that started its trace, else its account.
+ * reverts are usual.
  */
 final class ContractRule implements Rule {
-  static final String SPAN = "contract.call";
-
   private static final String REVERT = "revert";
-  private static final int MAX_PENDING = 4_096;
   private static final int MAX_FUNCTIONS = 500;
   private static final int MAX_SENDERS = 1_000;
-  private static final int MAX_TEXT = 200;
   private static final long WINDOW = 30 * SECOND;
 
   /** With many calls, a few reverts in a row are bound to happen. */
   private static final long MIN_STREAK = 2 * SECOND;
 
-  /** The sender's span ends once it has the receipt. */
-  private static final long ROOT_TIMEOUT = 15 * SECOND;
-
   private final FindingLog log;
-  private final RecentSpans recent;
-  private final List<Call> pending = new ArrayList<>();
-  private final Set<Transaction> seen = new LinkedHashSet<>();
-
-  /** Commits that are replayed, or that lack the trace of their sender, by span id. */
-  private final Map<Long, Commit> commits = new LinkedHashMap<>();
-
   private final Map<String, History> functions = new HashMap<>();
-
-  /** The id is that of the trace, or of the transaction. */
-  private record Transaction(Object id, String function) {}
-
-  private record Commit(String id, String account, boolean isReplayed) {}
-
-  private record Call(
-      TraceId trace,
-      String function,
-      long parent,
-      long at,
-      String outcome,
-      double gasUsed,
-      double gasLimit,
-      String error) {
-    /** Tells errors apart, with their arguments; never 0. */
-    int errorCode() {
-      return error.hashCode() | 1;
-    }
-  }
 
   /** The calls of a function. */
   private static final class History {
@@ -87,20 +48,17 @@ final class ContractRule implements Rule {
     int repeats;
   }
 
-  ContractRule(FindingLog log, RecentSpans recent) {
+  ContractRule(FindingLog log) {
     this.log = log;
-    this.recent = recent;
   }
 
   @Override
   public void subscribe(Subscriptions spans) {
-    spans.add(SPAN, this::onCall);
-    spans.add("ledger.transaction_commit", this::onCommit);
     spans.add(
         "dao.proposal_execute",
         (span, node, now) -> {
           if (Attributes.text(span, "dao.proposal.outcome").equals("executed")) {
-            String change = shortened(Attributes.text(span, "dao.proposal.change"));
+            String change = ContractCalls.shortened(Attributes.text(span, "dao.proposal.change"));
             String sentence =
                 "A proposal was executed" + (change.isEmpty() ? "." : ": " + change + ".");
             log.changed(new Change(span.endEpochNanos(), Report.MESH, sentence, span.traceId()));
@@ -108,77 +66,7 @@ final class ContractRule implements Rule {
         });
   }
 
-  private static String shortened(String text) {
-    return text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) : text;
-  }
-
-  private void onCommit(Span span, Node node, long now) {
-    boolean isReplayed = Attributes.text(span, "ledger.transaction.replayed").equals("true");
-    if (isReplayed || span.parent().isEmpty()) {
-      commits.put(
-          span.spanId().bits(),
-          new Commit(
-              shortened(Attributes.text(span, "ledger.transaction.id")),
-              shortened(Attributes.text(span, "ledger.transaction.sender")),
-              isReplayed));
-      if (commits.size() > MAX_PENDING) {
-        commits.remove(commits.keySet().iterator().next());
-      }
-    }
-  }
-
-  private boolean isFirst(Transaction transaction) {
-    if (seen.size() > MAX_PENDING) {
-      seen.remove(seen.iterator().next());
-    }
-    return seen.add(transaction);
-  }
-
-  private void onCall(Span span, Node node, long now) {
-    String function = shortened(Attributes.text(span, "contract.function"));
-    if (pending.size() < MAX_PENDING && isFirst(new Transaction(span.traceId(), function))) {
-      pending.add(
-          new Call(
-              span.traceId(),
-              function,
-              span.parent().isPresent() ? span.parent().get().bits() : 0,
-              now,
-              Attributes.text(span, "contract.call.outcome"),
-              Attributes.number(span, "contract.gas.used"),
-              Attributes.number(span, "contract.gas.limit"),
-              shortened(span.status().message())));
-    }
-  }
-
-  @Override
-  public void evaluate(long now) {
-    pending.removeIf(call -> findSender(call, now) || now - call.at() > ROOT_TIMEOUT);
-  }
-
-  /** Returns false while the sender is unknown. */
-  private boolean findSender(Call call, long now) {
-    Commit commit = commits.get(call.parent());
-    if (commit != null) {
-      if (!commit.isReplayed()
-          && !commit.account().isEmpty()
-          && isFirst(new Transaction(commit.id(), call.function()))) {
-        judge(call, commit.account(), now);
-      }
-      return true;
-    }
-    int root = recent.find(RecentSpans.rootOf(call.trace()));
-    if (root == RecentSpans.MISSING) {
-      return false;
-    }
-    int parent = recent.find(call.parent());
-    boolean isNested = parent != RecentSpans.MISSING && recent.tag(parent) == SPAN.hashCode();
-    if (!isNested && call.at() - recent.arrival(root) <= WINDOW) {
-      judge(call, recent.node(root).name, now);
-    }
-    return true;
-  }
-
-  private void judge(Call call, String sender, long now) {
+  void judge(Call call, String sender, long now) {
     if (functions.size() >= MAX_FUNCTIONS && !functions.containsKey(call.function())) {
       return;
     }

@@ -113,13 +113,14 @@ final class Nodes {
     Optional<Node> known = hosted.get(instance);
     if (known == null) {
       hosted.values().remove(Optional.of(node));
-      if (hosted.size() < MAX_NODES) {
-        hosted.put(instance, Optional.of(node));
-        Optional.ofNullable(byInstance.get(instance))
-            .filter(replica -> !replica.equals(node))
-            .ifPresent(this::retire);
-        ofResource = null;
+      if (hosted.size() >= 2 * MAX_NODES) {
+        hosted.values().removeIf(Optional::isEmpty); // the others have one node each
       }
+      hosted.put(instance, Optional.of(node));
+      Optional.ofNullable(byInstance.get(instance))
+          .filter(replica -> !replica.equals(node))
+          .ifPresent(this::retire);
+      ofResource = null;
     } else if (known.isPresent() && !known.get().equals(node)) {
       hosted.put(instance, Optional.empty());
       ofResource = null;

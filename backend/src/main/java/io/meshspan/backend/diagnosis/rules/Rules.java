@@ -48,7 +48,9 @@ public final class Rules {
     rules.add(elections);
     replicas = new SlowReplicaRule(log);
     rules.add(replicas);
-    rules.add(new ContractRule(log, recent));
+    ContractRule contracts = new ContractRule(log);
+    rules.add(new ContractCalls(recent, contracts));
+    rules.add(contracts);
     for (FindingKind kind : kinds.byName().values()) {
       for (Evidence each : kind.sentence().isEmpty() ? List.<Evidence>of() : kind.evidence()) {
         rules.add(

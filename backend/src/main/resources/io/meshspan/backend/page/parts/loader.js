@@ -5,6 +5,9 @@ import './page-state.js';
 
 const RETRY_MILLIS = 3000;
 
+/** A live view rests three times as long as it loaded, so that an open tab does not keep the backend busy. */
+const MAX_REST_MILLIS = 12_000;
+
 /**
  * Reactive controller that loads what an element shows. A new load aborts the one before it, and so does leaving the
  * page. A value stays while a newer one loads, and while the backend is unavailable; then it loads again every few
@@ -22,6 +25,7 @@ export class Loader {
   /** @type {AbortController | null} */
   #request = null;
   #timer = 0;
+  #restsUntil = 0;
 
   /**
    * @param {import('lit').ReactiveControllerHost} host
@@ -46,7 +50,7 @@ export class Loader {
   }
 
   #tick() {
-    const isDue = (this.isLive() && !this.isPaused) || this.error?.kind === 'unavailable';
+    const isDue = (this.isLive() && !this.isPaused && performance.now() >= this.#restsUntil) || this.error?.kind === 'unavailable';
     if (isDue && !this.#request && !document.hidden) this.#start(); // a slow answer is waited for
   }
 
@@ -79,10 +83,12 @@ export class Loader {
   async #start() {
     this.#request?.abort();
     const request = this.#request = new AbortController();
+    const startedAt = performance.now();
     this.host.requestUpdate();
     try {
       const value = await this.load(request.signal);
       if (request.signal.aborted) return;
+      this.#restsUntil = performance.now() + Math.min(MAX_REST_MILLIS, 3 * (performance.now() - startedAt));
       this.value = value;
       this.error = null;
     } catch (error) {

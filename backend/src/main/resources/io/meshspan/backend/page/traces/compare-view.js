@@ -21,6 +21,7 @@ class CompareView extends LitElement {
   static styles = [base, panels, css`
     label { display: grid; gap: 2px; font-size: var(--small); color: var(--muted); flex: 1 1 260px; } input { color: var(--ink); font: 13px var(--mono); width: 100%; }
     .bar { height: 5px; min-width: 2px; border-radius: 2px; background: var(--family-other); } td { min-width: 90px; }
+    td a { text-decoration: underline; }
     .differs { background: var(--notice-wash); }
   `];
 

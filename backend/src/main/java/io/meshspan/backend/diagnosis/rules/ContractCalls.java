@@ -1,0 +1,138 @@
+package io.meshspan.backend.diagnosis.rules;
+
+import static io.meshspan.backend.diagnosis.rules.Times.SECOND;
+
+import io.meshspan.store.Span;
+import io.meshspan.store.TraceId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Passes each outermost call of a contract on once, with its sender: the node that started its
+ * trace, else its account. Every node executes a transaction, and a node that catches up does so
+ * again.
+ */
+final class ContractCalls implements Rule {
+  private static final String SPAN = "contract.call";
+  private static final int MAX_PENDING = 4_096;
+  private static final int MAX_TEXT = 200;
+
+  /** A call that is so much younger than its root is executed again. */
+  private static final long MAX_DELAY = 30 * SECOND;
+
+  /** The sender's span ends once it has the receipt. */
+  private static final long ROOT_TIMEOUT = 15 * SECOND;
+
+  private final ContractRule rule;
+  private final RecentSpans recent;
+  private final List<Call> pending = new ArrayList<>();
+  private final Set<Transaction> seen = new LinkedHashSet<>();
+
+  /** Commits that are replayed, or that lack the trace of their sender, by span id. */
+  private final Map<Long, Commit> commits = new LinkedHashMap<>();
+
+  /** The id is that of the trace, or of the transaction. */
+  private record Transaction(Object id, String function) {}
+
+  private record Commit(String id, String account, boolean isReplayed) {}
+
+  record Call(
+      TraceId trace,
+      String function,
+      long parent,
+      long at,
+      String outcome,
+      double gasUsed,
+      double gasLimit,
+      String error) {
+    /** Tells errors apart, with their arguments; never 0. */
+    int errorCode() {
+      return error.hashCode() | 1;
+    }
+  }
+
+  ContractCalls(RecentSpans recent, ContractRule rule) {
+    this.recent = recent;
+    this.rule = rule;
+  }
+
+  @Override
+  public void subscribe(Subscriptions spans) {
+    spans.add(SPAN, this::onCall);
+    spans.add("ledger.transaction_commit", this::onCommit);
+  }
+
+  static String shortened(String text) {
+    return text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) : text;
+  }
+
+  private void onCommit(Span span, Node node, long now) {
+    boolean isReplayed = Attributes.text(span, "ledger.transaction.replayed").equals("true");
+    if (isReplayed || span.parent().isEmpty()) {
+      commits.put(
+          span.spanId().bits(),
+          new Commit(
+              shortened(Attributes.text(span, "ledger.transaction.id")),
+              shortened(Attributes.text(span, "ledger.transaction.sender")),
+              isReplayed));
+      if (commits.size() > MAX_PENDING) {
+        commits.remove(commits.keySet().iterator().next());
+      }
+    }
+  }
+
+  private boolean isFirst(Transaction transaction) {
+    if (seen.size() > MAX_PENDING) {
+      seen.remove(seen.iterator().next());
+    }
+    return seen.add(transaction);
+  }
+
+  private void onCall(Span span, Node node, long now) {
+    String function = shortened(Attributes.text(span, "contract.function"));
+    if (pending.size() < MAX_PENDING && isFirst(new Transaction(span.traceId(), function))) {
+      pending.add(
+          new Call(
+              span.traceId(),
+              function,
+              span.parent().isPresent() ? span.parent().get().bits() : 0,
+              now,
+              Attributes.text(span, "contract.call.outcome"),
+              Attributes.number(span, "contract.gas.used"),
+              Attributes.number(span, "contract.gas.limit"),
+              shortened(span.status().message())));
+    }
+  }
+
+  @Override
+  public void evaluate(long now) {
+    pending.removeIf(call -> findSender(call, now) || now - call.at() > ROOT_TIMEOUT);
+  }
+
+  /** Returns false while the sender is unknown. */
+  private boolean findSender(Call call, long now) {
+    Commit commit = commits.get(call.parent());
+    if (commit != null) {
+      if (!commit.isReplayed()
+          && !commit.account().isEmpty()
+          && isFirst(new Transaction(commit.id(), call.function()))) {
+        rule.judge(call, commit.account(), now);
+      }
+      return true;
+    }
+    int root = recent.find(RecentSpans.rootOf(call.trace()));
+    if (root == RecentSpans.MISSING) {
+      return false;
+    }
+    int parent = recent.find(call.parent());
+    boolean isNested = parent != RecentSpans.MISSING && recent.tag(parent) == SPAN.hashCode();
+    if (!isNested && call.at() - recent.arrival(root) <= MAX_DELAY) {
+      rule.judge(call, recent.node(root).name, now);
+    }
+    return true;
+  }
+}
