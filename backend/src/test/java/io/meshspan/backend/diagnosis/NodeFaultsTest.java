@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.backend.diagnosis.finding.Confidence;
 import io.meshspan.backend.diagnosis.finding.Finding;
+import io.meshspan.backend.diagnosis.finding.FindingKinds;
+import io.meshspan.backend.diagnosis.finding.FindingLog;
+import io.meshspan.backend.diagnosis.rules.Rules;
+import io.meshspan.backend.query.names.ConventionRegistry;
 import io.meshspan.store.SpanKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -149,6 +153,19 @@ final class NodeFaultsTest {
     }
 
     assertThat(names(scene.findings())).containsExactly("silent oslo");
+  }
+
+  @Test
+  void aMeshIsFormingUntilMostNodesThatAnnouncedTheirStartHaveSettled() {
+    ALL.forEach(node -> scene.span(node, "mesh.node_start", 0).add());
+    FindingKinds kinds = FindingKinds.of(ConventionRegistry.read());
+    Rules rules = new Rules(kinds, new FindingLog(kinds));
+    assertThat(rules.isForming(Scene.nanos(0))).isFalse();
+
+    rules.observe(scene.spans(), Scene.nanos(1));
+
+    assertThat(rules.isForming(Scene.nanos(10))).isTrue();
+    assertThat(rules.isForming(Scene.nanos(20))).isFalse();
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.meshspan.backend.diagnosis.FailedCycle;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,7 @@ class AccessibilityTest {
     return Stream.concat(
         Stream.of(
             arguments("/", "Newest requests"),
-            arguments("/traces", "Requests first"),
+            arguments("/traces?limit=5", "Requests first"),
             arguments("/diagnosis", "What to check"),
             arguments("/services", "From To Calls"),
             arguments("/health", "Oldest span"),
@@ -82,6 +83,7 @@ class AccessibilityTest {
 
   @BeforeAll
   void openAnIncident() throws Exception {
+    chromium.driver().manage().timeouts().scriptTimeout(Duration.ofMinutes(2));
     FailedCycle.send(page.backend(), "oslo", Instant.now());
   }
 

@@ -218,11 +218,13 @@ class ModelTest {
         + " /trace/abc?from=1798014093078533101&to=1798014406667383275",
     "/?from=5&to=9, /?from=5&to=9",
     "/trace/abc/?uiFind=x, /trace/abc?find=x",
+    "/?service=a, /traces?service=a",
+    "/protocols/, /protocols/raft",
     "/dependencies, /services",
     "/search?traceID=abc, /trace/abc",
-    "/search?service=a&operation=all&lookback=2d, /?service=a&range=2d",
-    "/search?start=5&end=9&lookback=custom, /?from=5000&to=9000",
-    "/search?tags={%22a%22:%22b+c%22}&tag=d:e:f, /?tags=a%3D%22b+c%22&tags=d%3De%3Af"
+    "/search?service=a&operation=all&lookback=2d, /traces?service=a&range=2d",
+    "/search?start=5&end=9&lookback=custom, /traces?from=5000&to=9000",
+    "/search?tags={%22a%22:%22b+c%22}&tag=d:e:f, /traces?tags=a%3D%22b+c%22&tags=d%3De%3Af"
   })
   void aUrlOfAnEarlierVersionOrOfJaegerIsCorrected(String old, String current) {
     assertThat(

@@ -174,6 +174,11 @@ final class Person {
     List<LogEntry> severe =
         driver.manage().logs().get(LogType.BROWSER).getAll().stream()
             .filter(entry -> entry.getLevel().intValue() >= Level.SEVERE.intValue())
+            // The page of an earlier test may have asked its backend, which is gone.
+            .filter(
+                entry ->
+                    !entry.getMessage().contains("ERR_CONNECTION_REFUSED")
+                        || entry.getMessage().contains(address.apply("")))
             .toList();
     assertThat(severe).isEmpty();
   }

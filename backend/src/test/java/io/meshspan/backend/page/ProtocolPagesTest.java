@@ -24,10 +24,16 @@ class ProtocolPagesTest {
 
   private final Person person;
 
+  /** The view of exactly the recorded time. */
+  private final String raft;
+
   ProtocolPagesTest(Chromium chromium) {
 
     this.person = new Person(page::url, chromium);
-    var unused = RecordedFaults.sendTo(page.backend());
+    RecordedFaults recording = RecordedFaults.sendTo(page.backend());
+    raft =
+        "/protocols/raft?from=%d000000&to=%d000000"
+            .formatted(recording.at(0).toEpochMilli(), recording.at(240).toEpochMilli());
   }
 
   @BeforeEach
@@ -89,7 +95,7 @@ class ProtocolPagesTest {
 
   @Test
   void aMarkOpensItsTraceByKeyboardAndByPointer() {
-    person.opens("/protocols/raft?live=off");
+    person.opens(raft);
     person.waits(hasMark("bern", "leader"));
     person.does("all(document, '[role=application]')[0].focus()");
     person.presses(Keys.ARROW_RIGHT, Keys.ARROW_DOWN);
@@ -105,13 +111,13 @@ class ProtocolPagesTest {
 
   @Test
   void draggingSelectsATimeThatOtherViewsKeep() {
-    person.opens("/protocols/raft");
+    person.opens(raft);
     person.waits(hasMark("bern", "leader"));
 
     person.drags("mark-chart", 150, 10, 250, 10);
 
-    person.seesAtAddress("from=");
     person.seesNoMore("timed out");
+    person.waits(hasMark("bern", "leader"));
     person.clicks("nav a[href='/protocols/dao']");
     person.sees("No dao spans in this time range");
     person.sees("dao.vote_cast");

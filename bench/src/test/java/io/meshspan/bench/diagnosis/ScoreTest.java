@@ -34,6 +34,16 @@ final class ScoreTest {
   }
 
   @Test
+  void aFaultWithoutEffectIsCountedApart() {
+    Score score = new Score();
+    InjectedFault fault =
+        new InjectedFault("poison", "node-2", BEGIN, BEGIN.plusSeconds(10), false);
+    score.add("run", List.of(fault), List.of(), 3, Duration.ofMinutes(1));
+
+    assertThat(score.table()).contains("| all | 0 of 0 |", "1 more faults met no operation");
+  }
+
+  @Test
   void anotherKindSubjectOrTimeIsAMissAndAWrongFinding() {
     assertThat(
             score(

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class ReferencePagesTest {
   private static final String[] OTHER_PAGES = {
-    "clients.md", "commands.md", "faults.md", "files.md", "metrics.md", "tempo-api.md"
+    "api.md", "clients.md", "commands.md", "faults.md", "files.md", "metrics.md", "tempo-api.md"
   };
 
   private final Registry registry = Registry.load();
@@ -44,6 +44,6 @@ class ReferencePagesTest {
             .orElseThrow();
     assertThat(new JavaExample(registry.family("raft").orElseThrow(), election).lines())
         .startsWith("meshspan.raft().leaderElection(1, \"node-2\").run(span -> {")
-        .contains("  span.votesReceived(3).outcome(ElectionOutcome.WON);");
+        .contains("  span.votesReceived(3).outcome(ElectionOutcome.WON).groupId(\"ledger\");");
   }
 }

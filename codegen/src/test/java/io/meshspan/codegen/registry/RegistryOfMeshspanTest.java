@@ -60,7 +60,8 @@ class RegistryOfMeshspanTest {
             .filter(AttributeDefinition::isSensitive)
             .map(AttributeDefinition::name)
             .toList();
-    assertThat(sensitive).containsExactlyInAnyOrder("dao.proposer", "dao.voter");
+    assertThat(sensitive)
+        .containsExactlyInAnyOrder("dao.proposer", "dao.voter", "ledger.transaction.sender");
   }
 
   @Test

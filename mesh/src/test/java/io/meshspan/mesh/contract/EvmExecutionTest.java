@@ -133,6 +133,7 @@ class EvmExecutionTest {
         .isEqualTo("execution reverted: NotTheOwner(" + BOB.address() + ")");
     SpanData commit = last("ledger.transaction_commit");
     assertThat(text(commit, "ledger.transaction.outcome")).isEqualTo("reverted");
+    assertThat(text(commit, "ledger.transaction.sender")).matches("0x\\p{XDigit}{40}");
   }
 
   @Test

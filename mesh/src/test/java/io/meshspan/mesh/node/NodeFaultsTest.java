@@ -14,6 +14,8 @@ import io.meshspan.mesh.learning.TrainedModel;
 import io.meshspan.mesh.learning.Vector;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +41,19 @@ class NodeFaultsTest {
     assertThat(held).as("whose time is not up").isNotDone();
     order("FAULT stall end");
     await().until(held::isDone);
+  }
+
+  @Test
+  void onlyAnOperationThatMeetsAnActiveFaultIsReportedAsAHit() {
+    List<NodeFault> hits = new ArrayList<>();
+    faults.onHit(hits::add);
+    order("FAULT poison begin");
+    order("FAULT revert begin");
+
+    assertThat(faults.isOn(NodeFault.REVERT)).isTrue();
+    assertThat(faults.hits(NodeFault.OUT_OF_GAS)).isFalse();
+    assertThat(faults.hits(NodeFault.POISON)).isTrue();
+    assertThat(hits).containsExactly(NodeFault.POISON);
   }
 
   @Test

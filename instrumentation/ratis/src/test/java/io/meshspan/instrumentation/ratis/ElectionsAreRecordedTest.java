@@ -36,6 +36,8 @@ final class ElectionsAreRecordedTest {
       assertThat(Recorded.number(won, "raft.term"))
           .isEqualTo(leader.division().getInfo().getCurrentTerm());
       assertThat(Recorded.value(won, "raft.candidate.id")).isEqualTo(leader.id());
+      assertThat(Recorded.value(won, "raft.group.id"))
+          .isEqualTo(leader.division().getGroup().getGroupId().toString());
       assertThat(Recorded.value(won, "mesh.node.id")).isEqualTo("node-" + leader.id());
       assertThat(Recorded.number(won, "raft.votes.received")).isBetween(2L, 3L);
       assertThat(won.getKind()).isEqualTo(SpanKind.INTERNAL);
