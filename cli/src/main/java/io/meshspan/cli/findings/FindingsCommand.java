@@ -9,13 +9,12 @@ import io.meshspan.backend.file.FileReport;
 import io.meshspan.backend.file.SpanFileReader;
 import io.meshspan.cli.command.UserErrorException;
 import io.meshspan.cli.command.VersionProvider;
-import io.meshspan.cli.remote.RemoteOptions;
+import io.meshspan.cli.remote.QueryOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
-import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,14 +56,7 @@ public final class FindingsCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(
-      names = "--endpoint",
-      paramLabel = "URL",
-      defaultValue = "http://localhost:16686",
-      description = {"Address of the backend's page", "(default: http://localhost:16686)."})
-  private URI endpoint;
-
-  @Mixin private RemoteOptions remoteOptions;
+  @Mixin private QueryOptions query;
 
   @Option(
       names = "--watch",
@@ -93,7 +85,7 @@ public final class FindingsCommand implements Callable<Integer> {
     FindingText text =
         new FindingText(
             Clock.system(ZoneId.systemDefault()),
-            files.isEmpty() ? Optional.of(endpoint) : Optional.empty());
+            files.isEmpty() ? Optional.of(query.endpoint()) : Optional.empty());
     if (isWatching) {
       watch(text, out);
     } else {
@@ -122,7 +114,7 @@ public final class FindingsCommand implements Callable<Integer> {
     try (BufferedReader lines =
         new BufferedReader(new InputStreamReader(get(PATH + "/stream"), StandardCharsets.UTF_8))) {
       if (!isJson) {
-        out.println("Watching " + endpoint + ". Press Ctrl-C to stop.");
+        out.println("Watching " + query.endpoint() + ". Press Ctrl-C to stop.");
         out.flush();
       }
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -138,11 +130,12 @@ public final class FindingsCommand implements Callable<Integer> {
       // reported like an orderly end
     }
     throw new UserErrorException(
-        endpoint + " has ended the connection; start the command again once the backend runs");
+        query.endpoint()
+            + " has ended the connection; start the command again once the backend runs");
   }
 
   private InputStream get(String path) throws IOException {
-    HttpResponse<InputStream> response = remoteOptions.connect(endpoint).get(path);
+    HttpResponse<InputStream> response = query.connect().get(path);
     if (response.statusCode() != 200) {
       response.body().close();
       throw noFindings();
@@ -152,7 +145,7 @@ public final class FindingsCommand implements Callable<Integer> {
 
   private UserErrorException noFindings() {
     return new UserErrorException(
-        endpoint
+        query.endpoint()
             + " does not return findings: specify the address of the backend's page with --endpoint, such as http://localhost:16686");
   }
 

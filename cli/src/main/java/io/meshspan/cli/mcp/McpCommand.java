@@ -6,20 +6,18 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.cli.command.UserErrorException;
 import io.meshspan.cli.command.VersionProvider;
+import io.meshspan.cli.remote.QueryOptions;
 import io.meshspan.cli.remote.RemoteBackend;
-import io.meshspan.cli.remote.RemoteOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /**
  * {@code meshspan mcp}: passes an assistant's messages to a backend's {@code /mcp}, and its answers
@@ -38,20 +36,13 @@ public final class McpCommand implements Callable<Integer> {
   private static final int PARSE_ERROR = -32_700;
   private static final int INTERNAL_ERROR = -32_603;
 
-  @Option(
-      names = "--endpoint",
-      paramLabel = "URL",
-      defaultValue = "http://localhost:16686",
-      description = {"Address of the backend's page", "(default: http://localhost:16686)."})
-  private URI endpoint;
-
-  @Mixin private RemoteOptions remoteOptions;
+  @Mixin private QueryOptions query;
 
   McpCommand() {}
 
   @Override
   public Integer call() throws IOException {
-    RemoteBackend backend = remoteOptions.connect(endpoint);
+    RemoteBackend backend = query.connect();
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = in.readLine();

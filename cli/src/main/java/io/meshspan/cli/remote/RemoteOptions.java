@@ -43,8 +43,8 @@ public final class RemoteOptions {
   public RemoteBackend connect(URI endpoint) {
     if (endpoint.getHost() == null
         || !("http".equals(endpoint.getScheme()) || "https".equals(endpoint.getScheme()))) {
-      throw invalid(
-          "--endpoint: \"" + endpoint + "\" is not an address like http://localhost:4318");
+      String example = command.findOption("--endpoint").defaultValue();
+      throw invalid("--endpoint: \"" + endpoint + "\" is not an address like " + example);
     }
     return new RemoteBackend(endpoint, token(), trust().map(TrustedCertificates::context));
   }

@@ -3,12 +3,11 @@ package io.meshspan.cli.transfer;
 import io.meshspan.cli.command.DurationConverter;
 import io.meshspan.cli.command.UserErrorException;
 import io.meshspan.cli.command.VersionProvider;
+import io.meshspan.cli.remote.QueryOptions;
 import io.meshspan.cli.remote.RemoteBackend;
-import io.meshspan.cli.remote.RemoteOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
-import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,14 +48,7 @@ public final class ExportCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(
-      names = "--endpoint",
-      paramLabel = "URL",
-      defaultValue = "http://localhost:16686",
-      description = {"Address of the backend's page", "(default: http://localhost:16686)."})
-  private URI endpoint;
-
-  @Mixin private RemoteOptions remoteOptions;
+  @Mixin private QueryOptions query;
 
   @Option(
       names = "--trace",
@@ -103,7 +95,7 @@ public final class ExportCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     checkOptions();
-    RemoteBackend backend = remoteOptions.connect(endpoint);
+    RemoteBackend backend = query.connect();
     try (AtomicFile output = AtomicFile.begin(file)) {
       try (TraceFile out = format.open(output.out())) {
         writeAll(backend, out);

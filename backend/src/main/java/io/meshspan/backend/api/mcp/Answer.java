@@ -34,7 +34,7 @@ final class Answer {
     }
   }
 
-  /** Says that there is more than the lines show, and how to get it. */
+  /** Marks the answer as truncated, with advice on how to get the rest. */
   void cutIf(boolean isCut, String advice) {
     cut = isCut ? "[Cut: " + advice + "]\n" : cut;
   }

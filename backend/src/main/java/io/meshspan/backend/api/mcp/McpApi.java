@@ -91,19 +91,21 @@ public final class McpApi {
       return ResponseBody.text("");
     }
     McpTransportContext transport = McpTransportContext.create(Map.of(REQUEST, request));
+    McpStatelessServerHandler server = handler();
     McpSchema.JSONRPCResponse response =
-        Mono.defer(() -> handler().handleRequest(transport, call))
+        Mono.defer(() -> server.handleRequest(transport, call))
             .contextWrite(context -> context.put(McpTransportContext.KEY, transport))
             .onErrorResume(
                 McpError.class,
                 error ->
                     Mono.just(McpSchema.JSONRPCResponse.error(call.id(), error.getJsonRpcError())))
+            .doOnError(error -> LOG.warn("An MCP request was rejected: {}", error.toString()))
             .onErrorReturn(
                 McpSchema.JSONRPCResponse.error(
                     call.id(),
                     new McpSchema.JSONRPCResponse.JSONRPCError(
                         McpSchema.ErrorCodes.INVALID_PARAMS,
-                        "the parameters do not fit this method")))
+                        "invalid parameters for this method; the backend's log has the reason")))
             .block();
     return new ResponseBody(MediaType.JSON, out -> out.write(json.writeValueAsBytes(response)));
   }

@@ -134,7 +134,7 @@ final class MeshTools {
           "- %s: %s; %s %s; families: %s",
           node.name(),
           node.roles().isEmpty() ? "no known role" : String.join("; ", node.roles()),
-          node.hasStopped() ? "stopped in order at" : "last heard at",
+          node.hasStopped() ? "announced its stop, last heard at" : "last heard at",
           Answer.time(node.lastHeard()),
           String.join(" ", node.families()));
     }

@@ -4,7 +4,6 @@ import io.meshspan.backend.query.FamilyClassifier;
 import io.meshspan.backend.query.QueryService;
 import io.meshspan.store.SpanKind;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.TraceId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,8 +29,7 @@ public record NodeRoles(
     boolean hasStopped,
     boolean isLeader,
     List<String> roles,
-    Set<String> families,
-    TraceId trace) {
+    Set<String> families) {
   /** Spans that end while a node shuts down. */
   private static final long STOPPING = Duration.ofSeconds(10).toNanos();
 
@@ -144,7 +142,7 @@ public record NodeRoles(
         newest(own, "mesh.node_stop")
             .filter(stop -> stop.cell().last() > Math.max(startedAt, last.last() - STOPPING))
             .isPresent();
-    return new NodeRoles(name, last.last(), hasStopped, isLeader, roles, families, last.trace());
+    return new NodeRoles(name, last.last(), hasStopped, isLeader, roles, families);
   }
 
   private static String numbered(String label, Sum sum, int index) {
