@@ -82,7 +82,7 @@ class TraceHeader extends LitElement {
     const behind = [...this.shifts].slice(0, MOST_ERRORS).map(([node, nanos]) => `${node} is at least ${duration(nanos)} behind`).join(', ');
     return html`<p class="notice" role="status"><strong>Clocks disagree: ${behind}.</strong>
       ${isCorrected ? 'Times are corrected by that much.' : 'Spans start before their parents.'}
-      <button class="plain" @click=${() => send(this, 'state-change', {clocks: isCorrected ? '' : 'corrected'})}>${isCorrected ? 'Show as recorded' : 'Correct'}</button></p>`;
+      <button @click=${() => send(this, 'state-change', {clocks: isCorrected ? '' : 'corrected'})}>${isCorrected ? 'Show recorded times' : 'Correct the times'}</button></p>`;
   }
 
   errors() {
