@@ -281,6 +281,20 @@ final class ExportQueue {
     return balance;
   }
 
+  /** Like {@link #balance}, but without names, so that it does not read the queue. */
+  synchronized SpanCounts total() {
+    SpanAccounting.Balance balance = accounting.sum();
+    balance.add(SpanNames.OTHERS, isClosed ? SpanPlace.CLOSED : SpanPlace.WAITING, ring.size());
+    drops
+        .counts()
+        .forEach(
+            (reason, counts) ->
+                counts
+                    .values()
+                    .forEach(spans -> balance.add(SpanNames.OTHERS, reason, spans.sum())));
+    return balance.total();
+  }
+
   synchronized long spooledBytes() {
     return disk.map(DiskQueue::bytes).orElse(0L);
   }

@@ -28,6 +28,7 @@ final class ExportWorker {
   private final PendingFlushes flushes;
   private final BatchSplitter splitter = new BatchSplitter(this::export);
   private final RetrySchedule schedule = new RetrySchedule();
+  private final ReportHeader header = new ReportHeader();
   private final Thread sender;
   private volatile boolean isClosed; // accepts no more spans
   private volatile boolean isEnded; // sends no more spans
@@ -140,7 +141,10 @@ final class ExportWorker {
 
   private ExportResult export(List<SpanData> spans) {
     ExportResult result =
-        ExportResult.of(target.exporter(), spans, settings.timeoutNanos(), this::late);
+        header.during(
+            queue.total(),
+            spans.size(),
+            () -> ExportResult.of(target.exporter(), spans, settings.timeoutNanos(), this::late));
     return isAtFault && result.kind() == ExportResult.Kind.UNCLEAR ? result.asRejected() : result;
   }
 

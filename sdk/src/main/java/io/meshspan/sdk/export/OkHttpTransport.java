@@ -198,6 +198,7 @@ final class OkHttpTransport {
     headers
         .get()
         .forEach((name, values) -> values.forEach(value -> request.addHeader(name, value)));
+    ReportHeader.current().ifPresent(report -> request.header(ReportHeader.NAME, report));
     body.describe(request);
     try (Response response = execute(request.build())) {
       return reader.read(response);

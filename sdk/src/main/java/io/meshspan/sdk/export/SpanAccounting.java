@@ -69,6 +69,13 @@ final class SpanAccounting {
     return balance;
   }
 
+  /** A copy in which all spans have one name. */
+  Balance sum() {
+    Balance balance = new Balance();
+    accounts.values().forEach(balance.account(SpanNames.OTHERS)::add);
+    return balance;
+  }
+
   private static final class Account {
     private final Map<SpanPlace, Long> at = new EnumMap<>(SpanPlace.class);
     private long ended;
