@@ -3,6 +3,8 @@ package io.meshspan.bench.store;
 import io.meshspan.backend.diagnosis.finding.FindingKinds;
 import io.meshspan.backend.diagnosis.finding.FindingLog;
 import io.meshspan.backend.diagnosis.rules.Rules;
+import io.meshspan.backend.metrics.BackendMetrics;
+import io.meshspan.backend.metrics.StoreLimitMetrics;
 import io.meshspan.backend.query.names.ConventionRegistry;
 import io.meshspan.bench.process.TemporaryDirectory;
 import io.meshspan.store.Span;
@@ -13,13 +15,19 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
-/** What the diagnosis adds to decoding and storing 10,000 spans a second of simulated time. */
+/**
+ * What the diagnosis adds to decoding, storing and counting 10,000 spans a second of simulated
+ * time.
+ */
 @Command(name = "diagnosis-cost")
 public final class DiagnosisCost implements Callable<Integer> {
   private static final long NANOS_PER_SPAN = 100_000;
@@ -31,6 +39,8 @@ public final class DiagnosisCost implements Callable<Integer> {
   private Rules rules;
   private long evaluatedAt;
   private long cpuNanos;
+  private long countNanos;
+  private BackendMetrics metrics;
 
   DiagnosisCost() {}
 
@@ -43,15 +53,23 @@ public final class DiagnosisCost implements Callable<Integer> {
         DiskStoreOptions.standard().with(new Retention(Duration.ofDays(36_500), Long.MAX_VALUE));
     try (TemporaryDirectory directory = TemporaryDirectory.create(Path.of("bench", "target"));
         DiskStore store = DiskStore.open(directory.path(), options);
-        IngestRun run = new IngestRun(store, NANOS_PER_SPAN, this::diagnose)) {
+        IngestRun run = new IngestRun(store, NANOS_PER_SPAN, this::observe)) {
+      metrics =
+          new BackendMetrics(
+              store,
+              new StoreLimitMetrics(OptionalLong.empty(), Long.MAX_VALUE, Optional.empty()),
+              Optional::empty,
+              Clock.systemUTC());
       var unused = run.fillTo(WARM_UP_SPANS);
       long decodeBefore = run.decodeCpuNanos();
       cpuNanos = 0;
+      countNanos = 0;
       IngestRun.Cost cost = run.fillTo(WARM_UP_SPANS + MEASURED_SPANS);
-      double ingest = cost.cpuSeconds() * 1e9 + (double) (run.decodeCpuNanos() - decodeBefore);
+      double ingest =
+          cost.cpuSeconds() * 1e9 + (double) (run.decodeCpuNanos() - decodeBefore + countNanos);
       System.out.printf(
           Locale.ROOT,
-          "decoding and storing: %.0f ns a span%ndiagnosis: %.0f ns a span, %.1f %% more%n",
+          "decoding, storing and span metrics:  %.0f ns a span%ndiagnosis: %.0f ns a span, %.1f %% more%n",
           ingest / cost.spans(),
           (double) cpuNanos / cost.spans(),
           100.0 * cpuNanos / ingest);
@@ -63,8 +81,12 @@ public final class DiagnosisCost implements Callable<Integer> {
     return 0;
   }
 
-  private void diagnose(List<Span> batch, long now) {
+  /** In the order of the backend, since the first to read a batch loads it into the cache. */
+  private void observe(List<Span> batch, long now) {
+    long start = threads.getCurrentThreadCpuTime();
+    metrics.record(batch);
     long before = threads.getCurrentThreadCpuTime();
+    countNanos += before - start;
     rules.observe(batch, now);
     if (now - evaluatedAt >= Rules.INTERVAL.toNanos()) {
       evaluatedAt = now;

@@ -38,6 +38,10 @@ public record Finding(
     return new Finding(id, report, foundAt, end, incident, cause, changes);
   }
 
+  Finding reopened() {
+    return new Finding(id, report, foundAt, OptionalLong.empty(), incident, cause, changes);
+  }
+
   Finding causedBy(Finding other) {
     return new Finding(
         id, report, foundAt, until, other.incident, OptionalLong.of(other.id), changes);

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -73,8 +74,27 @@ public final class FindingLog {
       dropped++;
       return;
     }
-    long id = known == null ? add(report, now) : update(all.get(known.id()), report);
+    long id =
+        known != null
+            ? update(all.get(known.id()), report)
+            : reopen(report, now).orElseGet(() -> add(report, now));
     open.put(key, new Open(id, now, now + EXPIRY));
+  }
+
+  /**
+   * Continues a finding that has just ended, after this fault began: its counter-proof was a span
+   * that arrived late. A node that was silent has really been back.
+   */
+  private Optional<Long> reopen(Report report, long now) {
+    for (Finding each : all.values()) {
+      if (!Report.SILENCE.contains(report.kind())
+          && Key.of(each.report()).equals(Key.of(report))
+          && each.until().orElse(0) > Math.max(report.since(), now - EXPIRY)) {
+        updated.add(each.id());
+        return Optional.of(update(each.reopened(), report));
+      }
+    }
+    return Optional.empty();
   }
 
   private long add(Report report, long now) {

@@ -18,8 +18,11 @@ final class Attributes {
   }
 
   private static AttributeValue find(List<Attribute> attributes, String key) {
+    // Decoders share keys, so their hash codes are known, and spare a load of their characters.
+    int hash = key.hashCode();
     for (int i = 0; i < attributes.size(); i++) {
-      if (attributes.get(i).key().equals(key)) {
+      String each = attributes.get(i).key();
+      if (each.hashCode() == hash && each.equals(key)) {
         return attributes.get(i).value();
       }
     }

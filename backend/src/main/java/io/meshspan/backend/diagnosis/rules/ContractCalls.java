@@ -6,10 +6,8 @@ import io.meshspan.store.Span;
 import io.meshspan.store.TraceId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Passes each outermost call of a contract on once, with its sender: the node that started its
@@ -20,6 +18,7 @@ final class ContractCalls implements Rule {
   private static final String SPAN = "contract.call";
   private static final int MAX_PENDING = 4_096;
   private static final int MAX_TEXT = 200;
+  private static final int SEEN_BITS = 14;
 
   /** A call that is so much younger than its root is executed again. */
   private static final long MAX_DELAY = 30 * SECOND;
@@ -30,15 +29,15 @@ final class ContractCalls implements Rule {
   private final ContractRule rule;
   private final RecentSpans recent;
   private final List<Call> pending = new ArrayList<>();
-  private final Set<Transaction> seen = new LinkedHashSet<>();
+
+  /** Hashes of recent calls. One may replace another, which then counts twice at worst. */
+  private final long[] seen = new long[1 << SEEN_BITS];
 
   /** Commits that are replayed, or that lack the trace of their sender, by span id. */
   private final Map<Long, Commit> commits = new LinkedHashMap<>();
 
-  /** The id is that of the trace, or of the transaction. */
-  private record Transaction(Object id, String function) {}
-
-  private record Commit(String id, String account, boolean isReplayed) {}
+  /** The id is the hash code of the transaction's. */
+  private record Commit(int id, String account, boolean isReplayed) {}
 
   record Call(
       TraceId trace,
@@ -76,7 +75,7 @@ final class ContractCalls implements Rule {
       commits.put(
           span.spanId().bits(),
           new Commit(
-              shortened(Attributes.text(span, "ledger.transaction.id")),
+              Attributes.text(span, "ledger.transaction.id").hashCode(),
               shortened(Attributes.text(span, "ledger.transaction.sender")),
               isReplayed));
       if (commits.size() > MAX_PENDING) {
@@ -85,16 +84,18 @@ final class ContractCalls implements Rule {
     }
   }
 
-  private boolean isFirst(Transaction transaction) {
-    if (seen.size() > MAX_PENDING) {
-      seen.remove(seen.iterator().next());
-    }
-    return seen.add(transaction);
+  /** The id is that of the trace, or of the transaction. */
+  private boolean isFirst(long id, String function) {
+    long hash = (id ^ (long) function.hashCode() << 32) * 0x9E3779B97F4A7C15L;
+    int slot = (int) (hash >>> (Long.SIZE - SEEN_BITS));
+    boolean isFirst = seen[slot] != hash;
+    seen[slot] = hash;
+    return isFirst;
   }
 
   private void onCall(Span span, Node node, long now) {
     String function = shortened(Attributes.text(span, "contract.function"));
-    if (pending.size() < MAX_PENDING && isFirst(new Transaction(span.traceId(), function))) {
+    if (pending.size() < MAX_PENDING && isFirst(RecentSpans.rootOf(span.traceId()), function)) {
       pending.add(
           new Call(
               span.traceId(),
@@ -119,7 +120,7 @@ final class ContractCalls implements Rule {
     if (commit != null) {
       if (!commit.isReplayed()
           && !commit.account().isEmpty()
-          && isFirst(new Transaction(commit.id(), call.function()))) {
+          && isFirst(commit.id(), call.function())) {
         rule.judge(call, commit.account(), now);
       }
       return true;

@@ -13,10 +13,11 @@ final class RecentSpans {
   static final int MISSING = -1;
 
   private static final int BITS = 18;
-  private static final int ID = 0;
-  private static final int START = 1;
-  private static final int ARRIVAL = 2;
-  private static final int MARK = 3;
+  // With the array's header of 16 bytes, a slot then lies within one cache line.
+  private static final int ID = 2;
+  private static final int START = ID + 1;
+  private static final int ARRIVAL = ID + 2;
+  private static final int MARK = ID + 3;
   private static final int FIELDS = 4;
   // The mark has the tag in its lower half, then this bit, then the number of the node.
   private static final long HAS_REMOTE_CHILD = 1L << 32;
@@ -50,7 +51,7 @@ final class RecentSpans {
    */
   void prefetch(List<Span> batch) {
     if (fields == null) {
-      fields = new long[FIELDS << BITS];
+      fields = new long[ID + (FIELDS << BITS)];
     }
     if (slots.length < 2 * batch.size()) {
       slots = new int[2 * batch.size()];
