@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
  * <ul>
  *   <li>A span does not wait for children that outlast it, unless it is a message: those are
  *       followed to their last receiver.
+ *   <li>A request ends with its response. Other work lasts until its last message is handled.
  *   <li>A Raft leader waits for the acknowledgement that completes its majority, not for slower
  *       followers. The size of the group is taken from the followers in the trace.
  * </ul>
@@ -83,12 +84,30 @@ public record CriticalPath(List<Section> sections, List<Span> beyondQuorum) {
               children.get(TraceTree.NONE),
               Comparator.<Integer, Boolean>comparing(i -> tree.span(i).parent().isEmpty())
                   .thenComparingLong(i -> reach[i] - tree.span(i).startEpochNanos()));
+      followLastMessage(root);
       waits.push(new Wait(root, tree.span(root).startEpochNanos(), reach[root]));
       while (!waits.isEmpty()) {
         explain(waits.pop());
       }
       sections.sort(Comparator.comparingLong(Section::start));
       return new CriticalPath(sections, beyondQuorum);
+    }
+
+    /** Work that answers no request is done when the messages that it has sent are. */
+    private void followLastMessage(int root) {
+      int last = root;
+      Deque<Integer> open = new ArrayDeque<>(List.of(root));
+      while (!open.isEmpty()) {
+        int i = open.pop();
+        Span span = tree.span(i);
+        if (span.kind() != SpanKind.SERVER && span.kind() != SpanKind.CLIENT) {
+          last = isMessage(span) && reach[i] > reach[last] ? i : last;
+          open.addAll(children.getOrDefault(i, List.of()));
+        }
+      }
+      for (int i = last; i != TraceTree.NONE; i = tree.parent(i)) {
+        reach[i] = Math.max(reach[i], reach[last]);
+      }
     }
 
     private void explain(Wait wait) {

@@ -72,6 +72,24 @@ final class CriticalPathTest {
   }
 
   @Test
+  void workThatAnswersNoRequestLastsUntilItsLastMessageIsHandled() {
+    Span root = add(null, "round", INTERNAL, 0, 4);
+    Span invite = add(root, "invite", INTERNAL, 1, 3);
+    add(add(invite, "send a", SpanKind.PRODUCER, 1, 2), "a", SpanKind.CONSUMER, 10, 50);
+    add(add(invite, "send b", SpanKind.PRODUCER, 2, 3), "b", SpanKind.CONSUMER, 20, 300);
+
+    assertThat(sections()).containsExactly("round 0-1", "invite 1-2", "send b 2-20", "b 20-300");
+  }
+
+  @Test
+  void aRequestDoesNotWaitForTheReceiversOfItsMessages() {
+    Span root = add(null, "request", SERVER, 0, 10);
+    add(add(root, "send", SpanKind.PRODUCER, 2, 3), "receive", SpanKind.CONSUMER, 20, 300);
+
+    assertThat(sections()).containsExactly("request 0-2", "send 2-3", "request 3-10");
+  }
+
+  @Test
   void aLeaderWaitsForTheAcknowledgementThatCompletesItsMajority() {
     Span write = add(null, "write", SERVER, 0, 100);
     Span rejected = replicate(write, "a", 5, "rejected");
