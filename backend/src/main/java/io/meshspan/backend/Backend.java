@@ -231,7 +231,16 @@ public final class Backend implements AutoCloseable {
                         each.getValue().bytes(),
                         each.getValue().rejectedMessages()))
             .toList(),
-        metrics.queryTimes());
+        metrics.queryTimes(),
+        receivers.exporters().stream()
+            .map(
+                each ->
+                    new BackendStatistics.Exporter(
+                        each.sender(),
+                        ChronoUnit.NANOS.between(Instant.EPOCH, each.at()),
+                        each.pending(),
+                        each.lost()))
+            .toList());
   }
 
   /** The spans that the data directory had at the start; empty for a backend in memory. */

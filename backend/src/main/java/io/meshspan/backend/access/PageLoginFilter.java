@@ -46,7 +46,8 @@ final class PageLoginFilter implements Guard.Check {
 
   // For reads only: browsers send the cookie with forms from other ports of this host too.
   private boolean hasSession(ServiceRequestContext context, HttpRequest request) {
-    return (request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD)
+    boolean isFile = context.path().startsWith("/api/meshspan/file/"); // posted, but not stored
+    return (request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD || isFile)
         && request.headers().cookies().stream()
             .anyMatch(
                 cookie ->

@@ -57,7 +57,7 @@ public final class SpanFileReader {
     readSpans(file, (span, place) -> replay.add(span), report);
   }
 
-  private void readSpans(InputStream file, BiConsumer<Span, Place> spans, FileReport report)
+  void readSpans(InputStream file, BiConsumer<Span, Place> spans, FileReport report)
       throws IOException {
     try {
       JsonInput.readFile(file, in -> SpanJsonReader.read(in, new Sink(spans, report), options));

@@ -2,6 +2,7 @@ package io.meshspan.backend.query;
 
 import static java.util.Objects.requireNonNull;
 
+import io.meshspan.store.ServiceInstance;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,13 +26,18 @@ public record BackendStatistics(
     long limitBytes,
     Optional<Duration> retention,
     List<Intake> protocols,
-    List<QueryTime> queries) {
+    List<QueryTime> queries,
+    List<Exporter> exporters) {
   /** What has arrived over a protocol, and the numbers of refused messages by reason. */
   public record Intake(
       String protocol, long spans, long bytes, Map<String, Long> messagesRefused) {}
 
   /** The queries of a route with one outcome. */
   public record QueryTime(String path, String outcome, long count, long meanNanos) {}
+
+  /** What an application has last reported: the spans that wait, and those lost by reason. */
+  public record Exporter(
+      ServiceInstance sender, long atEpochNanos, long pending, Map<String, Long> lost) {}
 
   public BackendStatistics {
     spansRefused = Map.copyOf(spansRefused);

@@ -8,6 +8,7 @@ import io.meshspan.backend.grpc.GrpcMessage;
 import io.meshspan.backend.grpc.GrpcResponse;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.backend.receive.ingest.DecodedBatch;
+import io.meshspan.backend.receive.ingest.ExporterReports;
 import io.meshspan.backend.receive.ingest.Ingest;
 import io.meshspan.backend.receive.ingest.IngestCodec;
 import io.meshspan.backend.receive.ingest.IngestService;
@@ -30,6 +31,7 @@ import io.meshspan.store.Span;
 import io.meshspan.store.SpanStore;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.time.Clock;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +56,7 @@ public final class Receivers {
   private final MessageBudget budget;
   private final Map<Protocol, ReceiveCounter> counters = new EnumMap<>(Protocol.class);
   private final OtlpDecoder otlp;
+  private final ExporterReports reports = new ExporterReports(Clock.systemUTC());
 
   /**
    * @param store not closed by this class
@@ -149,7 +152,7 @@ public final class Receivers {
   }
 
   private IngestService service(Protocol protocol, Map<MediaType, IngestCodec> codecs) {
-    return new IngestService(ingest(protocol), budget, codecs);
+    return new IngestService(ingest(protocol), budget, codecs, reports);
   }
 
   /**
@@ -188,6 +191,10 @@ public final class Receivers {
   /** Spans received since the start. */
   public ReceiveCounts counts() {
     return ReceiveCounter.total(counters.values());
+  }
+
+  public List<ExporterReports.Report> exporters() {
+    return reports.latest();
   }
 
   public Map<Protocol, ProtocolCounts> countsByProtocol() {

@@ -89,6 +89,7 @@ final class CancelledQueriesTest {
             0,
             Optional.empty(),
             List.of(),
+            List.of(),
             List.of());
     ServerBuilder ofPage = Server.builder().http(0);
     new MeshspanApi(queries, () -> figures, clock).mount(ofPage);

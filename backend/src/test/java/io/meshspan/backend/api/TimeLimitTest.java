@@ -80,6 +80,7 @@ final class TimeLimitTest {
             0,
             Optional.empty(),
             List.of(),
+            List.of(),
             List.of());
     ServerBuilder ofPage = Server.builder().http(0);
     new MeshspanApi(queries, () -> figures, clock).mount(ofPage);

@@ -55,6 +55,7 @@ class AccessibilityTest {
         Stream.of(
             arguments("/", "Newest requests"),
             arguments("/traces?limit=5", "Requests first"),
+            arguments("/traces?limit=20&by=name", "median"),
             arguments("/diagnosis", "What to check"),
             arguments("/services", "From To Calls"),
             arguments("/health", "Oldest span"),

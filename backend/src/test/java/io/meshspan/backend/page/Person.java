@@ -2,6 +2,7 @@ package io.meshspan.backend.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.logging.Level;
 import java.util.stream.Stream;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.TimeoutException;
+import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chromium.ChromiumDriver;
 import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
@@ -144,6 +146,12 @@ final class Person {
     driver.executeScript(
         FIND + "const f = all(document, arguments[0])[0]; f.focus(); f.select()", field);
     new Actions(driver).sendKeys(text).sendKeys(Keys.ENTER).perform();
+  }
+
+  /** Chooses a file as if in the browser's dialog. */
+  void opensFile(Path file) {
+    wait(() -> count("input[type=file]") > 0);
+    ((WebElement) ask("all(document, 'input[type=file]')[0]")).sendKeys(file.toString());
   }
 
   void presses(CharSequence... keys) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.backend.Client;
 import io.meshspan.backend.diagnosis.FailedCycle;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -142,6 +143,33 @@ class ProtocolPagesTest {
   }
 
   @Test
+  void theQueryLineFiltersAProtocolView() {
+    person.opens(raft);
+    person.waits(hasMark("bern", "leader"));
+
+    person.types("[role=combobox]", "{ span.raft.term = 5 }");
+    person.seesNoMore("timed out");
+    person.waits(hasMark("lima", "leader") + " && !" + hasMark("bern", "leader"));
+
+    person.types("[role=combobox]", "{ span.raft.term = 99 }");
+    person.sees("No spans match the filter");
+    person.hasNoComplaintFromTheBrowser();
+  }
+
+  @Test
+  void aSearchIsGroupedByAnAttribute() {
+    person.opens(raft.replace("/protocols/raft", "/traces") + "&operation=PUT+/orders&limit=500");
+    person.types("input[list=keys]", "span.raft.term");
+
+    person.sees(
+        "3 238 · median 10 ms, longest 302 ms Show 5 230 · 50 with errors, median 10 ms, longest 1 s");
+    assertThat(person.count("a.root")).isZero();
+    person.clicks(".group button");
+    person.waits("all(document, 'a.root').length === 238");
+    person.hasNoComplaintFromTheBrowser();
+  }
+
+  @Test
   void theFormWritesAQueryThatFindsTheSameTraces() {
     person.opens("/?service=lima&minDuration=400ms&operation=PUT+/orders");
     person.sees("20 traces");
@@ -223,8 +251,23 @@ class ProtocolPagesTest {
   void healthSaysWhatArrivedAndWhatWasRefused() {
     assertThat(new Client(page.backend()).postJson("{").statusCode()).isEqualTo(400);
 
+    String batch =
+        """
+        {"resourceSpans":[{"resource":{"attributes":[{"key":"service.name","value":{"stringValue":"lima"}}]},
+        "scopeSpans":[{"spans":[{"traceId":"%032x","spanId":"%016x","name":"a","startTimeUnixNano":"%s","endTimeUnixNano":"%3$s"}]}]}]}
+        """
+            .formatted(0xe1, 1, (System.currentTimeMillis() - 7_200_000) + "000000");
+    new Client(page.backend())
+        .post(
+            batch.getBytes(StandardCharsets.UTF_8),
+            "Content-Type",
+            "application/json",
+            "Meshspan-Exporter",
+            "id=1,pending=120,queue_full=3");
+
     person.opens("/health");
 
+    person.sees("120 × 3 queue full");
     person.sees("Messages over otlp http");
     person.sees("In memory, at most");
     person.sees("Service Spans Errors lima");

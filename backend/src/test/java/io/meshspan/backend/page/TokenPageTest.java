@@ -55,6 +55,8 @@ class TokenPageTest {
       person.opens("/traces");
       person.sees("No spans received yet");
       person.hasNoComplaintFromTheBrowser();
+      person.opensFile(Files.writeString(folder.resolve("empty.json"), "{}"));
+      person.sees("The file has no spans");
     }
   }
 }

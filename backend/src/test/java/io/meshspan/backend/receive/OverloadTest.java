@@ -19,6 +19,7 @@ import com.linecorp.armeria.common.RequestHeaders;
 import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.meshspan.backend.SentSpans;
+import io.meshspan.backend.receive.ingest.ExporterReports;
 import io.meshspan.backend.receive.ingest.Ingest;
 import io.meshspan.backend.receive.ingest.IngestCodec;
 import io.meshspan.backend.receive.ingest.IngestService;
@@ -43,6 +44,7 @@ import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
+import java.time.Clock;
 import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -92,7 +94,11 @@ final class OverloadTest {
   }
 
   private IngestService service(Ingest ingest, String type, IngestCodec codec) {
-    return new IngestService(ingest, budget, Map.of(MediaType.create("application", type), codec));
+    return new IngestService(
+        ingest,
+        budget,
+        Map.of(MediaType.create("application", type), codec),
+        new ExporterReports(Clock.systemUTC()));
   }
 
   @AfterEach

@@ -119,14 +119,14 @@ final class Demo implements AutoCloseable {
     out.printf(
         """
         Traces to look at:
-          Leader elections            %1$s/?operation=raft.leader_election
-          Messages over several hops  %1$s/?operation=mesh.message_forward
-          Merges of replicated data   %1$s/?operation=crdt.merge
-          Mutual TLS handshakes       %1$s/?operation=spiffe.mtls_handshake
-          Contract calls              %1$s/?operation=contract.call
-          Executed proposals          %1$s/?operation=dao.proposal_execute
-          Federated learning          %1$s/?operation=fl.aggregation
-          Self-management             %1$s/?operation=mape_k.cycle
+          Leader elections            %1$s/traces?operation=raft.leader_election
+          Messages over several hops  %1$s/traces?operation=mesh.message_forward
+          Merges of replicated data   %1$s/traces?operation=crdt.merge
+          Mutual TLS handshakes       %1$s/traces?operation=spiffe.mtls_handshake
+          Contract calls              %1$s/traces?operation=contract.call
+          Executed proposals          %1$s/traces?operation=dao.proposal_execute
+          Federated learning          %1$s/traces?operation=fl.aggregation
+          Self-management             %1$s/traces?operation=mape_k.cycle
 
         """,
         page);

@@ -48,7 +48,8 @@ final class DemoIT {
   void showsTheElectionAfterAKill() throws Exception {
     try (MeshspanProcess demo = demo()) {
       demo.awaitOut("3/3 nodes up · leader");
-      assertThat(demo.out()).contains("http://localhost:" + (16_686 + offset) + "/?operation=");
+      assertThat(demo.out())
+          .contains("http://localhost:" + (16_686 + offset) + "/traces?operation=");
       await()
           .atMost(MeshspanProcess.PATIENCE)
           .until(() -> textsOf(api.get("/api/services").path("data")).size() == 3);

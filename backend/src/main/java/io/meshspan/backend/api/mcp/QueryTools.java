@@ -14,6 +14,7 @@ import io.meshspan.backend.query.traceql.MetricsEvaluator;
 import io.meshspan.backend.query.traceql.MetricsQuery;
 import io.meshspan.backend.query.traceql.TraceQl;
 import io.meshspan.store.Span;
+import io.meshspan.store.SpanPredicate;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -98,6 +99,7 @@ final class QueryTools {
         SpanSearch.of(
             call.queries(),
             TraceQl.parse(call.required("query")),
+            SpanPredicate.anything(),
             call.range(),
             call.number("limit", 10, 100));
     Function<Span, String> nodeOf = NodeNames.of(found.spans());

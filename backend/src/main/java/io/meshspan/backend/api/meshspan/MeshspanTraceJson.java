@@ -15,6 +15,7 @@ import io.meshspan.store.ServiceInstance;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanId;
 import io.meshspan.store.SpanKind;
+import io.meshspan.store.Status;
 import io.meshspan.store.Trace;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -35,12 +36,25 @@ final class MeshspanTraceJson {
   private final QueryService queries;
   private final LinkResolver targets;
   private final Map<SpanId, List<IncomingLink>> incoming = new HashMap<>();
-  private final IdentityHashMap<Resource, String> labels = new IdentityHashMap<>();
+  private final boolean isCompact;
+  private final Map<Resource, Integer> resources = new LinkedHashMap<>();
+  private final IdentityHashMap<Resource, Sender> senders = new IdentityHashMap<>();
+  private final Map<Source, Integer> sources = new LinkedHashMap<>();
 
   /** Spans whose called side is in the trace. */
   private final Set<SpanId> answered = new HashSet<>();
 
-  MeshspanTraceJson(Trace trace, QueryService queries) throws IOException {
+  private record Sender(int resource, ServiceInstance instance) {}
+
+  /** The fields that many spans share. */
+  private record Source(
+      String name, SpanKind kind, String node, String family, Scope scope, Sender sender) {}
+
+  /**
+   * @param isCompact whether spans refer to shared fields by index, and omit what is empty
+   */
+  MeshspanTraceJson(Trace trace, QueryService queries, boolean isCompact) throws IOException {
+    this.isCompact = isCompact;
     this.trace = SharedSpanIds.separate(trace);
     this.queries = queries;
     this.targets = new LinkResolver(trace, queries);
@@ -55,16 +69,23 @@ final class MeshspanTraceJson {
   }
 
   void write(JsonGenerator json) throws IOException {
-    Map<Resource, Integer> resources = new LinkedHashMap<>();
     json.writeStartObject();
     json.writeStringField("traceId", trace.id().hex());
     json.writeStringField("firstSpanId", TraceSummary.first(trace).spanId().hex());
     json.writeArrayFieldStart("spans");
     for (Span span : trace.spans()) {
-      int next = resources.size();
-      writeSpan(span, resources.computeIfAbsent(span.resource(), any -> next), json);
+      writeSpan(span, json);
     }
     json.writeEndArray();
+    if (isCompact) {
+      json.writeArrayFieldStart("sources");
+      for (Source source : sources.keySet()) {
+        json.writeStartObject();
+        writeSource(source, json);
+        json.writeEndObject();
+      }
+      json.writeEndArray();
+    }
     json.writeArrayFieldStart("resources");
     for (Resource resource : resources.keySet()) {
       json.writeStartObject();
@@ -77,55 +98,83 @@ final class MeshspanTraceJson {
     json.writeEndObject();
   }
 
-  private void writeSpan(Span span, int resource, JsonGenerator json) throws IOException {
+  private void writeSpan(Span span, JsonGenerator json) throws IOException {
     json.writeStartObject();
     json.writeStringField("spanId", span.spanId().hex());
     if (span.parent().isPresent()) {
       json.writeStringField("parentSpanId", span.parent().get().hex());
     }
-    json.writeStringField("name", span.name());
-    if (span.kind() != SpanKind.UNSPECIFIED) {
-      json.writeStringField("kind", span.kind().name());
+    Source source = sourceOf(span);
+    if (isCompact) {
+      json.writeNumberField("source", sources.computeIfAbsent(source, any -> sources.size()));
+    } else {
+      writeSource(source, json);
     }
-    json.writeStringField("service", span.service());
-    Optional<String> node = node(span);
-    if (node.isPresent()) {
-      json.writeStringField("nodeId", node.get());
-    }
-    writeText(
-        "instance",
-        labels.computeIfAbsent(span.resource(), each -> ServiceInstance.of(each).label()),
-        json);
-    json.writeStringField("family", FamilyClassifier.of(span));
     if (!answered.contains(span.spanId())) {
       SearchResultJson.writeCalled(span, queries, json);
     }
     json.writeStringField("startUnixNano", Long.toString(span.startEpochNanos()));
     json.writeStringField("durationNano", Long.toString(span.durationNanos()));
-    json.writeObjectFieldStart("status");
-    json.writeStringField("code", span.status().code().name());
-    writeText("message", span.status().message(), json);
-    json.writeEndObject();
+    if (!isCompact
+        || span.status().code() != Status.Code.UNSET
+        || !span.status().message().isEmpty()) {
+      json.writeObjectFieldStart("status");
+      json.writeStringField("code", span.status().code().name());
+      writeText("message", span.status().message(), json);
+      json.writeEndObject();
+    }
     writeText("traceState", span.traceState(), json);
-    ValueJson.writeAttributes(span.attributes(), json);
+    if (isWritten(span.attributes())) {
+      ValueJson.writeAttributes(span.attributes(), json);
+    }
     writeDropped("droppedAttributes", span.dropped().attributes(), json);
-    writeEvents(span, json);
+    if (isWritten(span.events())) {
+      writeEvents(span, json);
+    }
     writeDropped("droppedEvents", span.dropped().events(), json);
-    writeLinks(span, json);
+    if (isWritten(span.links())) {
+      writeLinks(span, json);
+    }
     writeDropped("droppedLinks", span.dropped().links(), json);
-    writeIncoming(span, json);
-    writeScope(span.scope(), json);
-    json.writeNumberField("resource", resource);
+    if (!isCompact || incoming.containsKey(span.spanId())) {
+      writeIncoming(span, json);
+    }
     json.writeEndObject();
   }
 
-  private static Optional<String> node(Span span) {
-    return span.attributes().stream()
-        .filter(attribute -> attribute.key().equals(NODE))
-        .map(attribute -> attribute.value().text())
-        .findFirst()
-        .or(() -> span.resource().text(NODE))
-        .filter(id -> !id.isEmpty());
+  private boolean isWritten(List<?> list) {
+    return !isCompact || !list.isEmpty();
+  }
+
+  private Source sourceOf(Span span) {
+    Sender sender =
+        senders.computeIfAbsent(
+            span.resource(),
+            each ->
+                new Sender(
+                    resources.computeIfAbsent(each, any -> resources.size()),
+                    ServiceInstance.of(each)));
+    String node =
+        span.attributes().stream()
+            .filter(attribute -> attribute.key().equals(NODE))
+            .map(attribute -> attribute.value().text())
+            .findFirst()
+            .orElse(sender.instance().node());
+    return new Source(
+        span.name(), span.kind(), node, FamilyClassifier.of(span), span.scope(), sender);
+  }
+
+  private static void writeSource(Source source, JsonGenerator json) throws IOException {
+    json.writeStringField("name", source.name());
+    if (source.kind() != SpanKind.UNSPECIFIED) {
+      json.writeStringField("kind", source.kind().name());
+    }
+    json.writeStringField("service", source.sender().instance().service());
+    writeText("nodeId", source.node(), json);
+    writeText("instance", source.sender().instance().label(), json);
+    json.writeStringField("family", source.family());
+    writeScope(source.scope(), json);
+    json.writeNumberField("resource", source.sender().resource());
   }
 
   private static void writeEvents(Span span, JsonGenerator json) throws IOException {

@@ -17,8 +17,8 @@ import io.meshspan.backend.query.protocols.SpanSums;
 import io.meshspan.backend.query.protocols.SumsQuery;
 import io.meshspan.backend.query.traceql.TraceQl;
 import io.meshspan.backend.query.traceql.parse.TraceQlException;
+import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.TraceId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,6 +30,9 @@ import java.util.function.Function;
 final class ProtocolApi {
   private static final int MAX_ATTRIBUTES = 8;
   private static final int MAX_FOUND_SPANS = 1_000;
+  private static final String NO_FILTER =
+      "a filter is one { } that compares name, kind, status, duration, span.KEY or resource.KEY"
+          + " with values, such as { resource.service.namespace = \"eu\" }";
 
   private final QueryService queries;
   private final Function<ApiRequest, TimeRange> ranges;
@@ -49,8 +52,6 @@ final class ProtocolApi {
             this::nodes,
             "spans",
             this::spans,
-            "compare",
-            this::compare,
             "completion",
             this::completion)
         .forEach(
@@ -64,6 +65,7 @@ final class ProtocolApi {
         new SumsQuery(
             ranges.apply(request),
             Set.copyOf(parameters.all("name")),
+            filter(parameters),
             attributes(parameters, "by"),
             attributes(parameters, "value"),
             number(parameters, "steps", 1, SumsQuery.MAX_STEPS),
@@ -117,12 +119,24 @@ final class ProtocolApi {
 
   private ResponseBody spans(ApiRequest request) {
     TraceQl query = traceQl(request.parameters().required("q"));
+    SpanPredicate filter = filter(request.parameters());
     int limit = number(request.parameters(), "limit", 100, MAX_FOUND_SPANS);
     return JsonResponse.of(
         json ->
             ProtocolJson.write(
-                SpanSearch.of(queries.askedBy(request), query, ranges.apply(request), limit),
+                SpanSearch.of(
+                    queries.askedBy(request), query, filter, ranges.apply(request), limit),
                 json));
+  }
+
+  private static SpanPredicate filter(QueryParameters parameters) {
+    return parameters
+        .text("filter")
+        .map(ProtocolApi::traceQl)
+        .map(
+            query ->
+                query.exactPredicate().orElseThrow(() -> new InvalidParameterException(NO_FILTER)))
+        .orElse(SpanPredicate.anything());
   }
 
   static TraceQl traceQl(String text) {
@@ -151,27 +165,5 @@ final class ProtocolApi {
       throw new InvalidParameterException(
           "param 'name' is neither an attribute nor an intrinsic: " + e.getMessage());
     }
-  }
-
-  private ResponseBody compare(ApiRequest request) {
-    TraceId firstId = traceId(request, "first");
-    TraceId secondId = traceId(request, "second");
-    QueryService cancellable = queries.askedBy(request);
-    return JsonResponse.of(
-        json ->
-            MeshspanApi.read(
-                cancellable,
-                firstId,
-                first ->
-                    MeshspanApi.read(
-                        cancellable.whileReading(first),
-                        secondId,
-                        second -> AnalysisJson.writeComparison(first, second, json))));
-  }
-
-  private static TraceId traceId(ApiRequest request, String name) {
-    String text = request.parameters().required(name);
-    return TraceId.ofHex(text)
-        .orElseThrow(() -> new InvalidParameterException(MeshspanApi.NO_TRACE_ID.formatted(text)));
   }
 }

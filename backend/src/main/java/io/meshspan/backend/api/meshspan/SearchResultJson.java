@@ -12,36 +12,48 @@ import io.meshspan.backend.query.TraceSummary;
 import io.meshspan.store.ServiceInstance;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
+import io.meshspan.store.Trace;
 import io.meshspan.store.TraceQuery;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Writes search results: a summary of each trace. */
 final class SearchResultJson {
   private SearchResultJson() {}
 
+  /**
+   * @param by the attribute whose value each summary has
+   */
   static void write(
       QueryService queries,
       TraceQuery query,
       SpanFilter filter,
       TraceLimit limit,
+      Optional<String> by,
       JsonGenerator json)
       throws IOException {
     json.writeStartObject();
     json.writeArrayFieldStart("traces");
     Completeness completeness =
-        queries.search(query, filter, limit, trace -> write(TraceSummary.of(trace), queries, json));
+        queries.search(query, filter, limit, trace -> write(trace, by, queries, json));
     json.writeEndArray();
     json.writeBooleanField("partial", completeness != Completeness.COMPLETE);
     json.writeEndObject();
   }
 
-  private static void write(TraceSummary summary, QueryService queries, JsonGenerator json)
+  private static void write(
+      Trace trace, Optional<String> by, QueryService queries, JsonGenerator json)
       throws IOException {
+    TraceSummary summary = TraceSummary.of(trace);
     json.writeStartObject();
+    Optional<String> value = by.flatMap(key -> valueOf(key, summary.first(), trace));
+    if (value.isPresent()) {
+      json.writeStringField("by", value.get());
+    }
     json.writeStringField("traceId", summary.id().hex());
     if (summary.root().isPresent()) {
       json.writeStringField("rootService", summary.root().get().service());
@@ -70,6 +82,20 @@ final class SearchResultJson {
     }
     json.writeEndObject();
     json.writeEndObject();
+  }
+
+  /** That of the span that names the trace, else of the earliest span that has the attribute. */
+  private static Optional<String> valueOf(String key, Span first, Trace trace) {
+    return key.equals("name")
+        ? Optional.of(first.name())
+        : Stream.concat(Stream.of(first), trace.spans().stream())
+            .flatMap(
+                span ->
+                    Stream.concat(
+                        span.attributes().stream(), span.resource().attributes().stream()))
+            .filter(attribute -> attribute.key().equals(key))
+            .map(attribute -> attribute.value().text())
+            .findFirst();
   }
 
   /** By convention, the attribute with the result of an operation ends in {@code .outcome}. */

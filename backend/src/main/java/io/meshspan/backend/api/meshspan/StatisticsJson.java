@@ -131,6 +131,7 @@ final class StatisticsJson {
       json.writeNumberField("retentionSeconds", statistics.retention().get().toSeconds());
     }
     writeActivity(statistics, json);
+    writeExporters(statistics.exporters(), json);
     if (statistics.disk().isPresent()) {
       DiskStatistics disk = statistics.disk().get();
       json.writeObjectFieldStart("disk");
@@ -141,6 +142,24 @@ final class StatisticsJson {
       json.writeEndObject();
     }
     json.writeEndObject();
+  }
+
+  private static void writeExporters(List<BackendStatistics.Exporter> exporters, JsonGenerator json)
+      throws IOException {
+    json.writeArrayFieldStart("exporters");
+    for (BackendStatistics.Exporter each : exporters) {
+      json.writeStartObject();
+      SearchResultJson.writeInstance(each.sender(), json);
+      ProtocolJson.writeNanos("reportedUnixNano", each.atEpochNanos(), json);
+      json.writeNumberField("spansPending", each.pending());
+      json.writeObjectFieldStart("spansLost");
+      for (Map.Entry<String, Long> reason : each.lost().entrySet()) {
+        json.writeNumberField(reason.getKey(), reason.getValue());
+      }
+      json.writeEndObject();
+      json.writeEndObject();
+    }
+    json.writeEndArray();
   }
 
   private static void writeActivity(BackendStatistics statistics, JsonGenerator json)

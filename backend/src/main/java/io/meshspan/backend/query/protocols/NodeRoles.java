@@ -3,6 +3,7 @@ package io.meshspan.backend.query.protocols;
 import io.meshspan.backend.query.FamilyClassifier;
 import io.meshspan.backend.query.QueryService;
 import io.meshspan.store.SpanKind;
+import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,7 +64,11 @@ public record NodeRoles(
   /** Sorted by name. */
   public static List<NodeRoles> of(QueryService queries, TimeRange range) {
     List<Sum> sums =
-        SpanSums.of(queries, new SumsQuery(range, Set.of(), BY, VALUES, 1, SPANS)).series().stream()
+        SpanSums.of(
+                queries,
+                new SumsQuery(range, Set.of(), SpanPredicate.anything(), BY, VALUES, 1, SPANS))
+            .series()
+            .stream()
             .map(series -> new Sum(series, series.cells().get(0)))
             .sorted(Comparator.comparingLong(sum -> sum.cell().last()))
             .toList();

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /** How far back a query can read within its budget of spans, by the store's sums. */
 final class ScanBudget {
   /** Spans of other names are in the same blocks, so rare spans are not free either. */
-  private static final long MAX_PASSED = 1_500_000;
+  private static final long MAX_PASSED = 1_000_000;
 
   private ScanBudget() {}
 

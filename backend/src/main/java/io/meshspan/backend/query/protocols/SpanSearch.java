@@ -6,6 +6,7 @@ import io.meshspan.backend.query.SpanFilter;
 import io.meshspan.backend.query.TraceLimit;
 import io.meshspan.backend.query.traceql.TraceQl;
 import io.meshspan.store.Span;
+import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceQuery;
 import java.io.IOException;
@@ -19,17 +20,21 @@ import java.util.List;
  * @param isPartial whether there are more, or the time limit was reached
  */
 public record SpanSearch(List<Span> spans, boolean isPartial) {
-  public static SpanSearch of(QueryService queries, TraceQl query, TimeRange range, int limit)
+  public static SpanSearch of(
+      QueryService queries, TraceQl query, SpanPredicate filter, TimeRange range, int limit)
       throws IOException {
     List<Span> found = new ArrayList<>();
     Completeness completeness =
         queries.search(
             TraceQuery.newest(limit, range),
-            SpanFilter.of(query),
+            new SpanFilter(
+                query.requiredPredicate().and(filter),
+                filter::passes,
+                SpanFilter.of(query).matchesTrace()),
             trace -> found.size() < limit ? TraceLimit.Choice.SHOW : TraceLimit.Choice.STOP,
             trace ->
                 query.spans(trace).stream()
-                    .filter(span -> range.contains(span.startEpochNanos()))
+                    .filter(span -> range.contains(span.startEpochNanos()) && filter.passes(span))
                     .forEach(found::add));
     found.sort(Comparator.comparingLong(Span::startEpochNanos).reversed());
     return new SpanSearch(

@@ -64,7 +64,7 @@ public record SpanSums(
     queries.observe(
         new SpanProjection(
             new TimeRange(readFrom, range.endEpochNanos()),
-            new SpanPredicate.OnName(query::accepts),
+            new SpanPredicate.OnName(query::accepts).and(query.filter()),
             keys),
         collector);
     return new SpanSums(start, step, readFrom, collector.series(), collector.isFull);

@@ -1,5 +1,6 @@
 package io.meshspan.backend.query.protocols;
 
+import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
 import java.util.List;
 import java.util.Set;
@@ -8,6 +9,7 @@ import java.util.Set;
  * Which spans to sum, and how to group them besides by node, name and kind.
  *
  * @param names of spans; empty for all
+ * @param filter what spans must pass besides
  * @param by attributes whose values separate series
  * @param values numeric attributes to sum
  * @param steps about the number of cells in time; 1 for the whole range
@@ -16,6 +18,7 @@ import java.util.Set;
 public record SumsQuery(
     TimeRange range,
     Set<String> names,
+    SpanPredicate filter,
     List<String> by,
     List<String> values,
     int steps,

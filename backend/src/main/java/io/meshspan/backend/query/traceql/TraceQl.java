@@ -89,7 +89,7 @@ public final class TraceQl {
   }
 
   /** The predicate that exactly the matching spans satisfy, if there is one. */
-  Optional<SpanPredicate> exactPredicate() {
+  public Optional<SpanPredicate> exactPredicate() {
     return PredicatePushdown.exact(pipeline);
   }
 

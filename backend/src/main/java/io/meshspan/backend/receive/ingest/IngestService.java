@@ -25,8 +25,14 @@ public final class IngestService implements HttpService {
   private final Ingest ingest;
   private final MessageBudget budget;
   private final Map<MediaType, IngestCodec> codecs;
+  private final ExporterReports reports;
 
-  public IngestService(Ingest ingest, MessageBudget budget, Map<MediaType, IngestCodec> codecs) {
+  public IngestService(
+      Ingest ingest,
+      MessageBudget budget,
+      Map<MediaType, IngestCodec> codecs,
+      ExporterReports reports) {
+    this.reports = reports;
     this.ingest = ingest;
     this.budget = budget;
     this.codecs = codecs;
@@ -68,7 +74,9 @@ public final class IngestService implements HttpService {
             codec.decode(
                 AggregatedHttpRequest.of(headers, HttpData.wrap(body.take())), reservation);
     try {
-      return codec.accepted(ingest.store(body.receivedBytes(), decoding));
+      DecodedBatch stored = ingest.store(body.receivedBytes(), decoding);
+      reports.add(headers.get(ExporterReports.HEADER, ""), stored.spans());
+      return codec.accepted(stored);
     } catch (RejectedMessageException e) {
       return codec.rejected(e);
     } catch (RuntimeException | Error e) {

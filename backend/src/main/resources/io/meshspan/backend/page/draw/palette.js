@@ -7,16 +7,12 @@ const NAMES = ['surface', 'panel', 'raised', 'line', 'ink', 'muted', 'accent', '
   ...Array.from({length: SERVICE_COLOURS}, (_, number) => `service-${number}`),
   ...[0, 1, 2, 3, 4, 5].map(shade => `shade-${shade}`)];
 
-/** @param {HTMLElement} element whose colour scheme applies @returns {Record<string, string>} */
-export function palette(element) {
-  const before = element.style.color;
-  /** @type {Record<string, string>} */
-  const colours = {};
-  for (const name of NAMES) {
-    element.style.color = `var(--${name})`;
-    colours[name] = getComputedStyle(element).color;
-  }
-  element.style.color = before;
+/** The colours in the current scheme. One probe for each, so that the browser computes styles once. @returns {Record<string, string>} */
+export function palette() {
+  const probes = document.body.appendChild(Object.assign(document.createElement('div'), {hidden: true}));
+  for (const name of NAMES) probes.appendChild(document.createElement('i')).style.color = `var(--${name})`;
+  const colours = Object.fromEntries(NAMES.map((name, index) => [name, getComputedStyle(probes.children[index]).color]));
+  probes.remove();
   return colours;
 }
 

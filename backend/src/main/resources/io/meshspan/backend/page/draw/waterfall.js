@@ -143,12 +143,12 @@ function drawBar(context, {row, barX, barY, barWidth, barHeight}, {trace, colour
   context.stroke();
 }
 
-/** A line in the bar, or behind it while its message is on the way. @param {Context} context @param {Box} box @param {Scene} scene @param {Shape} shape */
+/** A line under the bar, or behind it while its message is on the way. @param {Context} context @param {Box} box @param {Scene} scene @param {Shape} shape */
 function drawCriticalPath(context, {row, barY, barHeight}, {trace, view, colours}, shape) {
   context.fillStyle = colours.ink;
   for (const [start, end] of trace.critical.get(row) ?? []) {
     const [left, right] = [xOf(Math.max(start, view.from), view, shape), xOf(Math.min(end, view.to), view, shape)];
-    if (right > left) context.fillRect(left, barY + barHeight - 3, Math.max(1, right - left), 3);
+    if (right > left) context.fillRect(left, barY + barHeight, Math.max(1, right - left), 3);
   }
 }
 

@@ -5,14 +5,15 @@ import {panels} from '../charts/styles.js';
 import {table, toned} from '../charts/tables.js';
 import {base} from '../parts/base.js';
 import {Loader} from '../parts/loader.js';
+import {naming} from '../model/nodes.js';
 import {pathTo} from '../model/route.js';
-import {figure, sum} from '../model/sums.js';
+import {byName, figure, millis, sum} from '../model/sums.js';
 import {TIME_DEFAULTS, interval} from '../model/time-range.js';
 import {ago, duration} from '../model/time.js';
 
 export const view = () => html`<health-view></health-view>`;
 
-/** The backend itself: what arrives and what is refused, the store, and the times of queries. */
+/** The way of spans: what applications lose, what arrives and what is refused, the store, and the times of queries. */
 class HealthView extends LitElement {
   static styles = [base, panels];
 
@@ -27,13 +28,14 @@ class HealthView extends LitElement {
   }
 
   render() {
-    return html`<div class="body"><h1>Health of the backend</h1>${this.loader.render('Loading the status', ([status, rates]) => html`
+    return html`<div class="body"><h1>Health</h1>${this.loader.render('Loading the status', ([status, rates]) => html`
       ${status.disk?.trouble ? html`<p class="notice failure" role="alert"><strong>The store cannot write.</strong> ${status.disk.trouble}</p>` : ''}
       <div class="halves">
         ${panel('Store', ['What', 'Now'], store(status))}
         ${panel('Received since the start', ['Protocol', '#Spans', '#Size'], status.protocols.map((/** @type {any} */ each) => [each.name, figure(each.spanCount), size(each.bytes)]))}
         ${panel('Refused since the start', ['Why', '#Number'], refusals(status), 'Nothing was refused.')}
         ${panel('Senders in the last 15 minutes', ['Service', '#Spans', '#Errors'], senders(rates), 'No spans have arrived.')}
+        ${panel('Exporters of applications', ['Process', 'Reported', '#Waiting', 'Lost since its start'], exporters(status), "None has reported. Meshspan's SDK does, when it sends OTLP straight to this backend.")}
         ${panel('Queries since the start, slowest first', ['Route', '#Number', '#Mean time'], status.queries.toSorted((/** @type {any} */ a, /** @type {any} */ b) => b.meanNano - a.meanNano)
           .map((/** @type {any} */ each) => [html`<code>${each.path}</code> ${each.outcome === 'ok' ? '' : toned('warning', each.outcome)}`, figure(each.count), duration(Number(each.meanNano))]), 'None yet.')}
       </div>`)}</div>`;
@@ -41,7 +43,7 @@ class HealthView extends LitElement {
 }
 
 /** @param {string} title @param {string[]} heads @param {unknown[][]} rows @param {string} [empty] */
-const panel = (title, heads, rows, empty) => html`<section class="panel"><h2>${title}</h2>${table(title, heads, rows, 'They are in the metrics.') ?? html`<p class="muted">${empty}</p>`}</section>`;
+const panel = (title, heads, rows, empty) => html`<section class="panel"><h2>${title}</h2>${table(title, heads, rows, 'See the metrics, or /api/meshspan/status.') ?? html`<p class="muted">${empty}</p>`}</section>`;
 
 /** @param {number} bytes */
 function size(bytes) {
@@ -64,6 +66,15 @@ const refusals = ({spansRefused, protocols}) => [
   ...Object.entries(spansRefused).map(([why, number]) => [toned('warning', `Spans: ${why}`), figure(number)]),
   ...protocols.flatMap((/** @type {any} */ {name, messagesRefused}) =>
     Object.entries(messagesRefused).map(([why, number]) => [toned('warning', `Messages over ${name}: ${why}`.replaceAll('_', ' ')), figure(number)]))];
+
+/** Those with losses first, and those that have not reported for a minute last. @param {{exporters: any[]}} status */
+function exporters(status) {
+  const nameOf = naming(status.exporters);
+  const lost = (/** @type {any} */ each) => Object.entries(each.spansLost).map(([why, number]) => `${figure(number)} ${why.replaceAll('_', ' ')}`).join(', ');
+  const rank = (/** @type {any} */ each) => (lost(each) ? 0 : 2) + Number(Date.now() - millis(each.reportedUnixNano) > 60_000);
+  return status.exporters.toSorted((a, b) => rank(a) - rank(b) || byName(nameOf(a), nameOf(b)))
+      .map(each => [nameOf(each), ago(BigInt(each.reportedUnixNano), Date.now()), figure(each.spansPending), lost(each) ? toned('failure', lost(each)) : 'None']);
+}
 
 /** @param {{groups: Array<{name: string, cells: any[]}>}} rates */
 const senders = ({groups}) => groups.map(({name, cells}) => ({name, spans: sum(cells, cell => cell.spanCount), errors: sum(cells, cell => cell.errorCount)}))

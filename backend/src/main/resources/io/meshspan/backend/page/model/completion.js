@@ -29,8 +29,8 @@ export function completed(typed, option) {
   return `${before.includes('{') ? '' : '{ '}${before}${option}${context?.name ? ' ' : ' = '}`;
 }
 
-/** Where a line leads: a trace ID to its trace, all else to a search. @param {string} text @param {import('./time-range.js').TimeRange} time */
-export const pathOfQuery = (text, {range, from, to, live}) => (/^[\da-f]{16,32}$/i.test(text) ? tracePath(text) : pathTo('/traces', {q: text, range, from, to, live}));
+/** Where a line leads: a trace ID to its trace, all else to a search. @param {string} text @param {import('./time-range.js').TimeRange & {by?: string, file?: string}} state */
+export const pathOfQuery = (text, {range, from, to, live, by = '', file = ''}) => (/^[\da-f]{16,32}$/i.test(text) ? tracePath(text) : pathTo('/traces', {q: text, range, from, to, live, by, file}));
 
 /** @param {Record<string, string>} filters of the search form, all valid */
 export function queryOf({service, operation, tags, minDuration, maxDuration}) {

@@ -13,6 +13,7 @@ import {parseDuration} from './time.js';
  * @property {string} called the process that a trace of one span called, '' where unknown
  * @property {boolean} isRootMissing
  * @property {string} group request, single or stream
+ * @property {string} by the value of the attribute that the search groups by; '' for none
  * @property {string} outcome of the root span, or ''
  * @property {bigint} start epoch nanoseconds
  * @property {number} duration nanoseconds
@@ -36,6 +37,7 @@ export function summaries(answer) {
     called: trace.called ? nameOf(trace.called) : '',
     isRootMissing: trace.rootName === undefined,
     group: trace.group,
+    by: trace.by ?? '',
     outcome: trace.rootOutcome ?? '',
     start: BigInt(trace.startUnixNano),
     duration: Number(trace.durationNano),
@@ -77,6 +79,14 @@ export const sorted = (list, order) => [...list].sort(ORDERS[order] ?? newestFir
 export function covered(list, range, isFull) {
   const oldest = list.reduce((least, {start}) => (start < least ? start : least), range.end);
   return isFull && list.length && oldest > range.start ? {...range, start: oldest} : range;
+}
+
+/** From the earliest start to the latest, and a little more. @param {Summary[]} list @returns {import('../api.js').Interval} */
+export function extent(list) {
+  const starts = sorted(list, 'oldest').map(trace => trace.start);
+  const [first, last] = [starts[0] ?? 0n, starts.at(-1) ?? 0n];
+  const margin = (last - first) / 50n + 1_000_000_000n;
+  return {start: first - margin, end: last + margin};
 }
 
 /**

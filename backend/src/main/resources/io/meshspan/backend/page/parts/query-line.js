@@ -7,7 +7,7 @@ import {TIME_DEFAULTS, interval} from '../model/time-range.js';
 
 /** A line of TraceQL, which completes names and values from the stored spans. Sends `query` with its text. */
 class QueryLine extends LitElement {
-  static properties = {query: {}, time: {}, options: {state: true}, chosen: {state: true}};
+  static properties = {query: {}, time: {}, label: {}, example: {}, options: {state: true}, chosen: {state: true}};
   static styles = [base, css`
     :host { position: relative; }
     input { width: 100%; font: 13px var(--mono); }
@@ -21,6 +21,8 @@ class QueryLine extends LitElement {
     super();
     this.query = '';
     this.time = TIME_DEFAULTS;
+    this.label = 'TraceQL query or trace ID';
+    this.example = '{ name = "raft.commit" && duration > 100ms }, or a trace ID';
     /** @type {string[]} */
     this.options = [];
     this.chosen = -1;
@@ -85,9 +87,9 @@ class QueryLine extends LitElement {
   }
 
   render() {
-    return html`<input role="combobox" aria-label="TraceQL query or trace ID" aria-autocomplete="list" aria-controls="options" aria-expanded=${this.options.length > 0}
+    return html`<input role="combobox" aria-label=${this.label} aria-autocomplete="list" aria-controls="options" aria-expanded=${this.options.length > 0}
       aria-activedescendant=${this.chosen < 0 ? nothing : `option-${this.chosen}`} autocomplete="off" spellcheck="false" .value=${this.query}
-      placeholder='{ name = "raft.commit" && duration > 100ms }, or a trace ID' @input=${this.suggest} @keydown=${this.press} @blur=${this.leave}>
+      placeholder=${this.example} @input=${this.suggest} @keydown=${this.press} @blur=${this.leave}>
       <ul id="options" role="listbox" aria-label="Completions" ?hidden=${this.options.length === 0}>${this.options.map((option, index) => html`
         <li class="mono" id="option-${index}" role="option" aria-selected=${index === this.chosen}
           @pointerdown=${(/** @type {Event} */ event) => { event.preventDefault(); this.accept(option); }}>${option}</li>`)}</ul>`;

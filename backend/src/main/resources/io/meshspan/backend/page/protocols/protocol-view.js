@@ -8,6 +8,7 @@ import {panels} from '../charts/styles.js';
 import {base, detail, go, marks} from '../parts/base.js';
 import {invalidFilters} from '../parts/invalid-filters.js';
 import {Loader} from '../parts/loader.js';
+import '../parts/query-line.js';
 import '../parts/time-range.js';
 import {period} from '../model/incidents.js';
 import {PROTOCOLS, concerns, pictureOf} from '../model/protocols.js';
@@ -24,7 +25,7 @@ import {interval, isLive, stored, timeProblems} from '../model/time-range.js';
  */
 
 const MOST_FINDINGS = 4;
-const DEFAULTS = Object.freeze({route: ''});
+const DEFAULTS = Object.freeze({route: '', filter: ''});
 
 /** @param {URL} url */
 export const view = url => html`<protocol-view .family=${lastSegment(url) || 'raft'} .state=${readState(url, DEFAULTS)}></protocol-view>`;
@@ -32,6 +33,7 @@ export const view = url => html`<protocol-view .family=${lastSegment(url) || 'ra
 class ProtocolView extends LitElement {
   static properties = {family: {}, state: {}};
   static styles = [base, marks, panels, css`
+    query-line { flex: 1 1 280px; }
     nav { display: flex; flex-wrap: wrap; gap: var(--s1); }
     nav a { display: flex; align-items: center; gap: 6px; padding: 4px 10px; border-radius: 6px; border: 1px solid transparent; color: var(--ink); }
     nav a[aria-current] { background: var(--chosen); border-color: var(--accent); }
@@ -62,14 +64,14 @@ class ProtocolView extends LitElement {
 
   /** @param {AbortSignal} signal */
   async load(signal) {
-    const {family} = this;
+    const {family, state: {filter}} = this;
     const [module, status, registry] = await Promise.all([import(`./${family.replace('_', '-')}.js`), api.status(signal), api.registry()]);
     const time = stored(interval(this.state, Date.now()), status);
     const [{findings}, rates, ...sources] = await Promise.all([api.findings(time, signal), api.within('rates', {family}, time, signal),
-      ...Object.entries(module.sources).map(async ([name, source]) => /** @type {const} */ ([name, await read(source, time, signal)]))]);
+      ...Object.entries(module.sources).map(async ([name, source]) => /** @type {const} */ ([name, await read({...source, filter}, time, signal)]))]);
     const overlaps = (/** @type {any} */ {since, until}) => Date.parse(since) <= millis(time.end) && (until === null || Date.parse(until) >= millis(time.start));
     return {
-      module, registry, rates, sources: Object.fromEntries(sources),
+      module, registry, rates, filter, sources: Object.fromEntries(sources),
       frame: {from: millis(time.start), to: millis(time.end), readFrom: 0, colour: `family-${family}`, findings: findings.filter((/** @type {any} */ each) => overlaps(each) && concerns(each, family, registry))},
     };
   }
@@ -84,8 +86,10 @@ class ProtocolView extends LitElement {
     const isKnown = Object.hasOwn(PROTOCOLS, this.family);
     return html`<div class="body">
       <nav aria-label="Protocols">${Object.entries(PROTOCOLS).map(([family, title]) => html`
-        <a class="family-${family}" href="/protocols/${family}" aria-current=${family === this.family ? 'page' : nothing}><span class="mark"></span>${title}</a>`)}</nav>
+        <a class="family-${family}" href=${pathTo(`/protocols/${family}`, {filter: this.state.filter})} aria-current=${family === this.family ? 'page' : nothing}><span class="mark"></span>${title}</a>`)}</nav>
       <div class="top"><h1>${isKnown ? PROTOCOLS[this.family] : 'Protocols'}</h1>
+        <query-line .query=${this.state.filter} .time=${this.state} label="Filter of spans in TraceQL" example='Filter: { resource.service.namespace = "eu" }'
+          @query=${detail(filter => this.write({filter}))}></query-line>
         <time-range .time=${this.state} .isLive=${isLive(this.state)} @state-change=${detail(change => this.write(change))}
           @switch-live=${() => this.write({live: isLive(this.state) ? 'off' : 'on'})}></time-range></div>
       ${isKnown ? invalidFilters(timeProblems(this.state), change => this.write(change)) ?? this.loader.render('Loading spans', loaded => this.content(loaded))
@@ -93,17 +97,18 @@ class ProtocolView extends LitElement {
   }
 
   /** @param {Awaited<ReturnType<ProtocolView['load']>>} loaded */
-  content({module, registry, rates, sources, frame}) {
+  content({module, registry, rates, filter, sources, frame}) {
     const data = Object.fromEntries(Object.entries(sources).map(([name, {items}]) => [name, items]));
     const selection = {route: this.state.route, pathWith: this.pathWith.bind(this)};
     const drawn = /** @type {Panel[]} */ (module.panels(data, selection)).map(({title, source, draw}) =>
       ({title, ...sources[source], body: draw({...frame, readFrom: sources[source].readFrom}, title)})).filter(panel => panel.body);
     if (drawn.length === 0 && rates.groups.length === 0) return html`${findingsAbove(frame.findings, this.family, registry)}${firstSpan(this.family, registry)}`;
+    if (drawn.length === 0 && filter) return html`<page-state heading="No spans match the filter"><button @click=${() => this.write({filter: ''})}>Clear the filter</button></page-state>`;
     return html`${findingsAbove(frame.findings, this.family, registry)}
       ${drawn.map(({title, readFrom, isPartial, body}) => html`<section class="panel family-${this.family}">
         <h2>${title} ${readFrom > frame.from ? html`<span class="muted small">since ${timeOfDay(readFrom)}</span>` : ''}</h2>
         ${isPartial ? html`<p class="notice">Some spans are left out, since there are too many kinds. Select a shorter time.</p>` : ''}${body}</section>`)}
-      ${drawn.length > 0 && drawn.every(panel => panel.readFrom <= frame.from) ? '' : html`
+      ${filter || (drawn.length > 0 && drawn.every(panel => panel.readFrom <= frame.from)) ? '' : html`
         <section class="panel"><h2>All spans, a minute</h2>${curves('Spans a minute', this.perMinute(rates), frame, {asColumns: true})}</section>`}
       <p class="muted small">A mark opens its trace. Drag over a chart to select a time.
         <a href=${pathTo('/traces', {q: `{ name =~ "${this.family}[.].*" }`})}>Search these traces</a></p>`;
@@ -119,7 +124,7 @@ class ProtocolView extends LitElement {
   }
 }
 
-/** @param {Source} source @param {import('../api.js').Interval} time @param {AbortSignal} signal */
+/** @param {Source & {filter: string}} source @param {import('../api.js').Interval} time @param {AbortSignal} signal */
 async function read(source, time, signal) {
   if ('q' in source) {
     const answer = await api.within('spans', source, time, signal);

@@ -2,7 +2,7 @@
 import {LitElement, html, css} from 'lit';
 import {base, detail, send} from '../parts/base.js';
 import '../parts/time-range.js';
-import {isLive} from '../model/time-range.js';
+import {isFixed, isLive} from '../model/time-range.js';
 import {duration, parseDuration} from '../model/time.js';
 import {LABELS} from '../parts/invalid-filters.js';
 
@@ -57,7 +57,7 @@ class SearchForm extends LitElement {
       ${this.field('tags', 'raft.term=7 error=true', 'tags')}
       ${this.field('minDuration', '1.5ms', 'short')}
       ${this.field('maxDuration', '2s', 'short')}
-      <time-range .time=${this.state} .isLive=${isLive(this.state)} .isPaused=${this.isPaused} @switch-live=${() => send(this, 'switch-live')}
+      <time-range ?hidden=${this.state.file && !isFixed(this.state)} .time=${this.state} .isLive=${isLive(this.state)} .isPaused=${this.isPaused} @switch-live=${() => send(this, 'switch-live')}
         @state-change=${detail(change => send(this, 'state-change', {...change, shortest: '', longest: ''}))}>
         ${shortest === null || longest === null ? '' : `· ${duration(shortest)} to ${duration(longest)}`}</time-range>
     </form>`;

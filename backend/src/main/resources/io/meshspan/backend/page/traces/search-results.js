@@ -1,25 +1,31 @@
 // @ts-check
 import {LitElement, html, css} from 'lit';
-import {base, detail, send} from '../parts/base.js';
+import * as api from '../api.js';
+import {base, detail, send, value} from '../parts/base.js';
 import {grouped, switched} from '../model/groups.js';
 import {covered, ofFamily, selected, sorted} from '../model/summaries.js';
 import {apiDuration} from '../model/time.js';
 import './family-chips.js';
+import './save-traces.js';
 import './trace-list.js';
 import './trace-scatter.js';
+
+const SCOPE = /^(span|resource)?\./;
+const withoutScope = (/** @type {string} */ name) => name.replace(SCOPE, '');
 
 /**
  * The traces that a search found: families, scatter plot and list. Sends `state-change` with the parameters of the URL
  * that change, and `interact` when the reader touches the results.
  */
 class SearchResults extends LitElement {
-  static properties = {found: {}, state: {}};
+  static properties = {found: {}, state: {}, keys: {state: true}};
   static styles = [base, css`
     :host { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--s3); min-width: 0; }
     .plot { padding: var(--s2) 0 0; }
     .summary { display: flex; flex-wrap: wrap; gap: var(--s2) var(--s4); align-items: center; min-height: 24px; font-size: var(--small); color: var(--muted); }
     .summary strong { color: var(--ink); font-weight: 600; }
-    .order { margin-left: auto; min-height: 26px; font-size: var(--small); padding: 1px 10px; }
+    .tools { margin-left: auto; display: flex; flex-wrap: wrap; gap: var(--s2); align-items: center; }
+    .tools input { color: var(--ink); width: 190px; } save-traces, .order { color: var(--ink); }
   `];
 
   constructor() {
@@ -28,6 +34,8 @@ class SearchResults extends LitElement {
     this.found = null;
     /** @type {Record<string, string>} */
     this.state = {};
+    /** @type {string[]} attributes to group by */
+    this.keys = [];
   }
 
   /** @param {Record<string, string>} parameters */
@@ -43,11 +51,16 @@ class SearchResults extends LitElement {
     this.change({from: String(start), to: String(end), shortest: apiDuration(shortest), longest: apiDuration(longest)});
   }
 
+  async suggest() {
+    const {completions} = await api.within('completion', {}, this.found.time).catch(() => ({completions: []})); // the field works without
+    this.keys = ['name', ...new Set(/** @type {string[]} */ (completions).filter(name => SCOPE.test(name)).map(withoutScope))];
+  }
+
   render() {
     const {found: {traces, registry, time, at, isPartial}, state} = this;
     const matching = selected(ofFamily(traces, state.family), state);
     const groups = grouped(sorted(matching, state.sort), state);
-    const shown = groups.filter(group => !group.isHidden).flatMap(group => group.traces);
+    const shown = groups.filter(group => state.by || !group.isHidden).flatMap(group => group.traces);
     const isFull = isPartial && traces.length >= Number(state.limit);
     return html`
       <family-chips .traces=${traces} .chosen=${state.family} .registry=${registry}
@@ -57,7 +70,7 @@ class SearchResults extends LitElement {
       ${this.summary(shown, groups, isPartial, isFull)}
       ${matching.length > 0 ? html`<trace-list .groups=${groups} .sort=${state.sort} .now=${at}
         @wheel=${this.interact} @pointerdown=${this.interact} @sort-by=${detail(sort => this.change({sort}))}
-        @switch-group=${detail(id => this.change({hide: switched(state.hide, id)}))}></trace-list>`
+        @switch-group=${detail(id => this.change(state.by ? {open: state.open === id ? '' : id} : {hide: switched(state.hide, id)}))}></trace-list>`
         : html`<page-state .heading=${state.family ? `No traces with ${state.family} spans` : 'No traces in the selection'}>
           <button @click=${() => this.change({from: '', to: '', shortest: '', longest: '', family: ''})}>Show all traces</button></page-state>`}`;
   }
@@ -67,15 +80,20 @@ class SearchResults extends LitElement {
    * @param {boolean} isPartial @param {boolean} isFull whether the limit was reached
    */
   summary(shown, groups, isPartial, isFull) {
-    const {group, limit} = this.state;
+    const {group, limit, by} = this.state;
     const errors = shown.filter(trace => trace.errorCount > 0).length;
-    return html`<div class="summary" role="status"><span><strong>${shown.length}</strong> ${shown.length === 1 ? 'trace' : 'traces'}${errors
+    return html`<div class="summary"><span role="status"><strong>${shown.length}</strong> ${shown.length === 1 ? 'trace' : 'traces'}${errors
         ? html`, <span class="error">${errors} with errors</span>` : ''}</span>
-      ${isFull ? html`<span>Limited to the newest ${groups.length > 1 ? `${limit} of each group` : limit}. Add filters to find others.</span>` : ''}
+      ${isFull ? html`<span>Limited to the newest ${!by && groups.length > 1 ? `${limit} of each group` : limit}. Add filters to find others.</span>` : ''}
       ${isPartial && !isFull ? html`<span class="notice">Partial results: the search timed out.</span>` : ''}
-      ${groups.length > 1 || group === 'off' ? html`
+      <div class="tools" @focusin=${this.interact}>
+      <label>Group by <input .value=${by} list="keys" placeholder="name, or an attribute" autocomplete="off" spellcheck="false"
+        @focus=${this.suggest} @change=${value(text => this.change({by: withoutScope(text.trim()), open: ''}))}></label>
+      <datalist id="keys">${this.keys.map(key => html`<option value=${key}></option>`)}</datalist>
+      ${!by && (groups.length > 1 || group === 'off') ? html`
         <button class="order" aria-pressed=${group !== 'off'} title="List requests before streams and single spans"
-          @click=${() => this.change({group: group === 'off' ? 'on' : 'off'})}>Requests first</button>` : ''}</div>`;
+          @click=${() => this.change({group: group === 'off' ? 'on' : 'off'})}>Requests first</button>` : ''}
+      <save-traces .ids=${shown.map(trace => trace.id)}></save-traces></div></div>`;
   }
 }
 customElements.define('search-results', SearchResults);

@@ -26,7 +26,7 @@ class TraceList extends LitElement {
     tr { position: relative; }
     tbody tr:hover { background: var(--hover); }
     tbody tr:focus-within { background: var(--chosen); }
-    .group th { background: var(--surface); border-top: 1px solid var(--line); color: var(--ink); font-weight: 600; font-size: var(--text); }
+    .group th { background: var(--surface); border-top: 1px solid var(--line); color: var(--ink); font-weight: 600; font-size: var(--text); white-space: normal; overflow-wrap: anywhere; }
     tbody .group:hover { background: none; }
     .group button { margin-left: 0; font-weight: 400; font-size: var(--small); color: var(--accent); }
     .group .muted { font-weight: 400; font-size: var(--small); }
@@ -85,8 +85,8 @@ class TraceList extends LitElement {
   }
 
   /** @param {import('../model/groups.js').Group} group */
-  groupHeader({id, title, brief, traces, isHidden}) {
-    return html`<tr class="group"><th colspan="6" scope="rowgroup" title=${brief}>${title} <span class="muted">${traces.length}</span>
+  groupHeader({id, title, brief, figures, traces, isHidden}) {
+    return html`<tr class="group"><th colspan="6" scope="rowgroup" title=${brief}>${title} <span class="muted">${traces.length}${figures ? ` · ${figures}` : ''}</span>
       <button aria-expanded=${!isHidden} aria-label="${isHidden ? 'Show' : 'Hide'} ${title.toLowerCase()}"
         @click=${() => send(this, 'switch-group', id)}>${isHidden ? 'Show' : 'Hide'}</button></th></tr>`;
   }

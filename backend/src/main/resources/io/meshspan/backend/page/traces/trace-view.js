@@ -7,6 +7,7 @@ import {Shortcuts} from '../parts/shortcuts.js';
 import {clockShifts, shifted} from '../model/clock-skew.js';
 import {lastSegment, pathTo, readState, tracePath} from '../model/route.js';
 import {crossings, find, readTrace} from '../model/trace.js';
+import './save-traces.js';
 import './span-detail.js';
 import './trace-header.js';
 import './trace-waterfall.js';
@@ -169,6 +170,7 @@ class TraceView extends LitElement {
       ${deepest === 0 || shape === 'nodes' ? '' : html`<select aria-label="Collapse spans" @change=${value(chosen => this.write({fold: chosen, closed: '', span: ''}))}>
         ${folds.map(([rule, title]) => html`<option value=${rule} .selected=${rule === fold}>${title}</option>`)}</select>`}
       <button @click=${() => go(this, pathTo('/compare', {first: trace.id}))}>Compare</button>
+      <save-traces .ids=${[trace.id]}></save-traces>
       ${zoom ? html`<button title="Zoom out (0)" @click=${() => this.write({zoom: ''})}>Zoom out</button>` : ''}
     </div>`;
   }

@@ -3,6 +3,7 @@ package io.meshspan.backend.api.meshspan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Client;
@@ -12,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -118,6 +120,45 @@ final class ProtocolApiTest {
   }
 
   @Test
+  void aFilterRestrictsSumsAndSpans() {
+    String filter =
+        "&filter=" + encoded("{ span.raft.term < 5 && resource.service.name != \"oslo\" }");
+
+    assertThat(get("sums?name=raft.commit" + filter, 0, 240).findValuesAsText("node"))
+        .containsExactly("bern");
+    assertThat(
+            get(
+                    "spans?limit=1&q=" + encoded("{ name = \"raft.leader_election\" }") + filter,
+                    0,
+                    240)
+                .findValuesAsText("node"))
+        .containsExactly("bern");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"raft.term, 5", "service.name, lima", "name, PUT /orders", "no.such.key, none"})
+  void aSummaryHasTheValueToGroupBy(String key, String value) {
+    JsonNode found = get("search?operation=PUT+/orders&by=" + key, 200, 201);
+
+    assertThat(found.at("/traces/0/by").asText("none")).isEqualTo(value);
+  }
+
+  @Test
+  void aCompactTraceHasEverythingThatIsNotEmpty() {
+    String path = "/api/meshspan/traces/" + RecordedFaults.write(135);
+    JsonNode compact = client.json(path + "?compact=true");
+    for (JsonNode each : compact.path("spans")) {
+      ObjectNode span = (ObjectNode) each;
+      span.setAll((ObjectNode) compact.path("sources").get(span.remove("source").asInt()));
+      List.of("attributes", "events", "links", "linkedFrom").forEach(span::withArrayProperty);
+      span.putIfAbsent("status", span.objectNode().put("code", "UNSET"));
+    }
+    ((ObjectNode) compact).remove("sources");
+
+    assertThat(compact).isEqualTo(client.json(path));
+  }
+
+  @Test
   void aSearchTakesTraceQl() {
     JsonNode found =
         get(
@@ -175,6 +216,7 @@ final class ProtocolApiTest {
     "rates?by=node, 400, family or service",
     "spans, 400, is required",
     "spans?q=%7B, 400, invalid TraceQL",
+    "sums?filter=%7B%7D%3E%3E%7B%7D, 400, a filter is one",
     "search?q=x, 400, invalid TraceQL",
     "completion?name=%7B, 400, neither",
     "compare?first=zz&second=1, 400, not a trace id",

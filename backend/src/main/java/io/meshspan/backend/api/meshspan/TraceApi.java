@@ -1,0 +1,151 @@
+package io.meshspan.backend.api.meshspan;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.linecorp.armeria.server.ServerBuilder;
+import io.meshspan.backend.api.endpoint.ApiRequest;
+import io.meshspan.backend.api.endpoint.Endpoint;
+import io.meshspan.backend.api.endpoint.JsonResponse;
+import io.meshspan.backend.api.endpoint.NotFoundException;
+import io.meshspan.backend.api.endpoint.ResponseBody;
+import io.meshspan.backend.api.parameters.InvalidParameterException;
+import io.meshspan.backend.api.parameters.QueryParameters;
+import io.meshspan.backend.file.SpanFile;
+import io.meshspan.backend.http.PlainText;
+import io.meshspan.backend.query.QueryService;
+import io.meshspan.backend.query.SpanFilter;
+import io.meshspan.backend.query.TraceLimit;
+import io.meshspan.backend.query.TraceReader;
+import io.meshspan.backend.query.analysis.LinkedReplications;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.TraceId;
+import io.meshspan.store.TraceQuery;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The routes that search, read and compare traces. Below {@code file/}, the same routes answer from
+ * the file in a POST, which is not stored.
+ */
+final class TraceApi {
+  private static final String NO_TRACE_ID =
+      "\"%s\" is not a trace id: 1 to 32 hex digits, not all zero";
+  private static final int MAX_FILE_BYTES = 64 << 20;
+
+  private final QueryService stored;
+  private final Function<ApiRequest, TimeRange> ranges;
+
+  /** Checks the parameters of a request. */
+  private interface Route {
+    Answer to(ApiRequest request);
+  }
+
+  private interface Answer {
+    void write(QueryService queries, JsonGenerator json) throws IOException;
+  }
+
+  TraceApi(QueryService stored, Function<ApiRequest, TimeRange> ranges) {
+    this.stored = stored;
+    this.ranges = ranges;
+  }
+
+  void mount(ServerBuilder server) {
+    Map.<String, Route>of(
+            "search", this::search, "traces/{id}", TraceApi::trace, "compare", TraceApi::compare)
+        .forEach(
+            (path, route) ->
+                server
+                    .service(
+                        "/api/meshspan/" + path,
+                        Endpoint.get(
+                            PlainText::of, request -> fromStore(route.to(request), request)))
+                    .route()
+                    .path("/api/meshspan/file/" + path)
+                    .maxRequestLength(MAX_FILE_BYTES)
+                    .build(
+                        Endpoint.post(
+                            PlainText::of, request -> fromFile(route.to(request), request))));
+  }
+
+  private ResponseBody fromStore(Answer answer, ApiRequest request) {
+    return JsonResponse.of(json -> answer.write(stored.askedBy(request), json));
+  }
+
+  private ResponseBody fromFile(Answer answer, ApiRequest request) {
+    return JsonResponse.of(json -> writeFromFile(answer, request, json));
+  }
+
+  /** One file at a time, since its spans are held in memory. */
+  private synchronized void writeFromFile(Answer answer, ApiRequest request, JsonGenerator json)
+      throws IOException {
+    SpanFile file = SpanFile.read(request.body().array());
+    if (file.queries().counts().spans() == 0) {
+      throw new InvalidParameterException(
+          "The file has no spans in the JSON of OTLP, Jaeger or Tempo. "
+              + String.join(" ", file.problems()));
+    }
+    json.writeStartObject();
+    ProtocolJson.writeTexts("problems", file.problems(), json);
+    json.writeFieldName("answer");
+    answer.write(file.queries().askedBy(request), json);
+    json.writeEndObject();
+  }
+
+  private Answer search(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    TraceQuery query = parameters.traceQuery(ranges.apply(request));
+    SpanFilter filter =
+        parameters.text("q").map(ProtocolApi::traceQl).map(SpanFilter::of).orElse(SpanFilter.NONE);
+    TraceLimit limit =
+        parameters.flag("grouped")
+            ? TraceLimit.newestOfEachGroup(query.limit())
+            : TraceLimit.newest(query.limit());
+    Optional<String> by = parameters.text("by");
+    return (queries, json) -> SearchResultJson.write(queries, query, filter, limit, by, json);
+  }
+
+  private static Answer trace(ApiRequest request) {
+    TraceId id = request.traceId(NO_TRACE_ID);
+    boolean addsReplications = request.parameters().flag("replications");
+    boolean isCompact = request.parameters().flag("compact");
+    return (queries, json) ->
+        read(
+            queries,
+            id,
+            trace ->
+                new MeshspanTraceJson(
+                        addsReplications ? LinkedReplications.addTo(trace, queries) : trace,
+                        queries,
+                        isCompact)
+                    .write(json));
+  }
+
+  private static Answer compare(ApiRequest request) {
+    TraceId firstId = traceId(request, "first");
+    TraceId secondId = traceId(request, "second");
+    return (queries, json) ->
+        read(
+            queries,
+            firstId,
+            first ->
+                read(
+                    queries.whileReading(first),
+                    secondId,
+                    second -> AnalysisJson.writeComparison(first, second, json)));
+  }
+
+  private static TraceId traceId(ApiRequest request, String name) {
+    String text = request.parameters().required(name);
+    return TraceId.ofHex(text)
+        .orElseThrow(() -> new InvalidParameterException(NO_TRACE_ID.formatted(text)));
+  }
+
+  private static void read(QueryService queries, TraceId id, TraceReader reader)
+      throws IOException {
+    if (!queries.trace(id, reader)) {
+      throw new NotFoundException(
+          "There is no trace " + id + ": its spans have not arrived yet, or have been dropped.");
+    }
+  }
+}
