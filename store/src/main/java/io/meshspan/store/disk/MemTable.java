@@ -56,6 +56,7 @@ final class MemTable implements TraceSource {
       new ConcurrentSkipListMap<>();
   private final Map<TraceId, MemTableTrace> byId = new ConcurrentHashMap<>();
   private final Set<ServiceOperation> operations = ConcurrentHashMap.newKeySet();
+  private final MemTableRollups rollups = new MemTableRollups();
   private final int spansPerTrace;
 
   /** Traces without spans here: all that came were duplicates or beyond the limit. */
@@ -79,9 +80,19 @@ final class MemTable implements TraceSource {
 
   /** Adds a batch without duplicates of spans that are here or in other sources. */
   AppendOutcome.Stored append(List<Span> batch, Collection<? extends TraceSource> elsewhere) {
+    try {
+      return appendByTrace(batch, elsewhere);
+    } catch (RuntimeException | Error e) { // such as an OutOfMemoryError, after some of the spans
+      rollups.discard();
+      throw e;
+    }
+  }
+
+  private AppendOutcome.Stored appendByTrace(
+      List<Span> batch, Collection<? extends TraceSource> elsewhere) {
     Map<TraceId, List<Span>> byTrace =
         batch.stream().collect(groupingBy(Span::traceId, LinkedHashMap::new, toList()));
-    int added = 0;
+    List<Span> added = new ArrayList<>(batch.size());
     int rejected = 0;
     PieceMerger merger = new PieceMerger();
     for (Map.Entry<TraceId, List<Span>> entry : byTrace.entrySet()) {
@@ -95,7 +106,7 @@ final class MemTable implements TraceSource {
           if (trace.knownSpans() < spansPerTrace) {
             trace.add(span);
             weigh(span);
-            added++;
+            added.add(span);
           } else {
             rejected++;
           }
@@ -107,7 +118,8 @@ final class MemTable implements TraceSource {
         mergeAndPublish(trace, pieces, merger, elsewhere);
       }
     }
-    return merger.outcome(batch.size(), added, rejected);
+    rollups.add(added);
+    return merger.outcome(batch.size(), added.size(), rejected);
   }
 
   private void mergeAndPublish(
@@ -115,6 +127,7 @@ final class MemTable implements TraceSource {
       List<Span> pieces,
       PieceMerger merger,
       Collection<? extends TraceSource> elsewhere) {
+    rollups.discard();
     List<Span> stored = trace.withIdsOf(pieces, () -> TraceParts.join(elsewhere, trace.id()));
     PieceMerger.Change change = merger.merge(stored, pieces, spansPerTrace - trace.knownSpans());
     trace.apply(change);
@@ -208,6 +221,7 @@ final class MemTable implements TraceSource {
       byId.get(id).hide(hidden);
     }
     if (!hidden.isEmpty()) {
+      rollups.discard();
       hiddenSpans.put(id, hidden.cardinality());
       hasReplacedSpans = true;
     }
@@ -310,6 +324,10 @@ final class MemTable implements TraceSource {
 
   void addKeys(TimeRange range, Set<AttributeKey> to) {
     forEachSpan(range, span -> AttributeKey.addAllOf(span, to));
+  }
+
+  Optional<MemTableRollups.State> rollups() {
+    return rollups.state();
   }
 
   void rollUp(TimeRange range, SpanRollups into) {

@@ -27,8 +27,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /** Answers queries from a store's current snapshot. */
@@ -153,20 +155,32 @@ abstract class SnapshotQueries implements SpanStore {
     Snapshot now = snapshot();
     List<SpanRollup> all = new ArrayList<>();
     for (MemTable memTable : now.memTables()) {
-      SpanRollups sums = new SpanRollups();
-      memTable.rollUp(range, sums);
-      all.addAll(sums.toList());
+      memTable
+          .rollups()
+          .ifPresentOrElse(
+              state ->
+                  addRollups(
+                      memTable::rollUp,
+                      () -> Optional.of(state.sums()),
+                      state.starts(),
+                      range,
+                      all),
+              () -> addBySpans(memTable::rollUp, range, all));
     }
     for (Segment segment : now.segments()) {
-      segment.starts().ifPresent(starts -> addRollups(segment, stored, starts, range, all));
+      segment
+          .starts()
+          .ifPresent(
+              starts ->
+                  addRollups(segment::rollUp, () -> stored.apply(segment), starts, range, all));
     }
     return all;
   }
 
-  /** Uses a segment's roll-ups for complete minutes, and its spans for the ends of the range. */
+  /** Uses a source's roll-ups for complete minutes, and its spans for the ends of the range. */
   private static void addRollups(
-      Segment segment,
-      Function<Segment, Optional<List<SpanRollup>>> stored,
+      BiConsumer<TimeRange, SpanRollups> rollUp,
+      Supplier<Optional<List<SpanRollup>>> stored,
       TimeRange starts,
       TimeRange range,
       List<SpanRollup> to) {
@@ -181,9 +195,9 @@ abstract class SnapshotQueries implements SpanStore {
     long firstMinute = coversStart ? SpanRollup.minuteOf(from) : SpanRollup.minuteOf(from - 1) + 1;
     long lastMinute = coversEnd ? SpanRollup.minuteOf(last) : SpanRollup.minuteOf(last + 1) - 1;
     Optional<List<SpanRollup>> minutes =
-        firstMinute <= lastMinute ? stored.apply(segment) : Optional.empty();
+        firstMinute <= lastMinute ? stored.get() : Optional.empty();
     if (minutes.isEmpty()) {
-      addBySpans(segment, new TimeRange(from, last), to);
+      addBySpans(rollUp, new TimeRange(from, last), to);
       return;
     }
     for (SpanRollup rollup : minutes.get()) {
@@ -193,17 +207,18 @@ abstract class SnapshotQueries implements SpanStore {
     }
     long endBefore = firstMinute * SpanRollup.MINUTE_NANOS;
     if (!coversStart && endBefore >= from) {
-      addBySpans(segment, new TimeRange(from, endBefore), to);
+      addBySpans(rollUp, new TimeRange(from, endBefore), to);
     }
     long startAfter = (lastMinute + 1) * SpanRollup.MINUTE_NANOS + 1;
     if (!coversEnd && startAfter <= last) {
-      addBySpans(segment, new TimeRange(startAfter, last), to);
+      addBySpans(rollUp, new TimeRange(startAfter, last), to);
     }
   }
 
-  private static void addBySpans(Segment segment, TimeRange range, List<SpanRollup> to) {
+  private static void addBySpans(
+      BiConsumer<TimeRange, SpanRollups> rollUp, TimeRange range, List<SpanRollup> to) {
     SpanRollups sums = new SpanRollups();
-    segment.rollUp(range, sums);
+    rollUp.accept(range, sums);
     to.addAll(sums.toList());
   }
 }

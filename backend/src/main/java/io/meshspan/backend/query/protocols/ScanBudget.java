@@ -29,7 +29,7 @@ final class ScanBudget {
     Minute spent = new Minute(0, 0);
     for (long width = 4 * MINUTE_NANOS;
         end >= start;
-        width = Math.min(width, Long.MAX_VALUE / 16) * 16) {
+        width = Math.min(width, Long.MAX_VALUE / 4) * 4) {
       long from =
           Math.max(start, SpanRollup.minuteOf(end - Math.min(width, end)) * MINUTE_NANOS + 1);
       for (Map.Entry<Long, Minute> each :
