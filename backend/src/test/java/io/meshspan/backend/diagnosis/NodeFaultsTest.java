@@ -244,6 +244,17 @@ final class NodeFaultsTest {
     assertThat(seconds(found.get(0).foundAt())).isGreaterThan(900);
   }
 
+  @ParameterizedTest
+  @CsvSource({"5, silent oslo", "30, pause oslo"})
+  void onlyALongGapProvesThatASampledNodeWasFrozen(int seconds, String expected) {
+    ALL.forEach(node -> scene.sample(node, "1")); // 15 traces of 16
+    scene.gossip(ALL, 0, 100);
+    scene.gossip(WITHOUT_OSLO, 100, 100 + seconds);
+    scene.gossip(ALL, 100 + seconds, 160);
+
+    assertThat(names(scene.findings())).containsExactly(expected);
+  }
+
   @Test
   void aProcessWhoseTypedSpansNameANodeIsThatNode() {
     scene.gossip(WITHOUT_OSLO, 0, 100);

@@ -211,6 +211,9 @@ final class SilenceRule implements Rule {
     } else if (node.isSilent && state.hasSpanInGap) {
       String sentence = "%s kept running, but its spans did not reach the backend for %s.";
       end(node, state, "silent", sentence.formatted(node.name, length), now);
+    } else if (node.isSilent && !state.hasOverlappingSpan && mayBeUnsampled(node, state)) {
+      String sentence = "%s sent no spans for %s; it was frozen, or its traces were not sampled.";
+      end(node, state, "silent", sentence.formatted(node.name, length), now);
     } else if (node.isSilent && (state.hasOverlappingSpan || node.hasProcessId())) {
       end(node, state, "pause", "%s was frozen for %s.".formatted(node.name, length), now);
     } else if (node.isSilent) {
@@ -218,6 +221,11 @@ final class SilenceRule implements Rule {
     }
     node.isSilent = false;
     states.put(node, snapshot(node));
+  }
+
+  /** A node that samples may go unheard when its work lessens, as during an election. */
+  private static boolean mayBeUnsampled(Node node, State state) {
+    return !node.sampling.keepsAll() && node.heardAt - state.heardAt < 2 * node.silenceLimit(false);
   }
 
   private void end(Node node, State state, String kind, String sentence, long now) {
