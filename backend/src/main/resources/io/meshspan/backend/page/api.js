@@ -47,7 +47,7 @@ export function openFile(file) { opened = file && {file, ids: new Set()}; }
 
 /** The backend reads the file for each request, and keeps nothing. @param {string} path @param {AbortSignal} [signal] */
 async function fromFile(path, signal) {
-  if (!opened) throw new ApiError('The file is no longer open', 'Browsers forget it when the page is loaded. Open it again.', 'rejected');
+  if (!opened) throw new ApiError('The file is no longer open', 'Reloading the page closes it. Open it again.', 'rejected');
   if (opened.file.size > MAX_FILE_BYTES) throw new ApiError('The file is larger than 64 MB', 'Load it with ./meshspan import.', 'rejected');
   const {answer, problems} = await get(path.replace('/meshspan/', '/meshspan/file/'), signal, {method: 'POST', body: opened.file});
   return {...answer, problems};
@@ -79,7 +79,7 @@ export async function trace(id, signal) {
 const NONE = Object.freeze([]);
 const UNSET = Object.freeze({code: 'UNSET'});
 
-/** Adds what the compact form leaves out. A literal is several times as fast as spreading both. @param {any} span @param {any} source */
+/** Adds what the compact form leaves out. @param {any} span @param {any} source */
 function expanded(span, {name, kind, service, nodeId, instance, family, scope, resource}) {
   const {spanId, parentSpanId, called, startUnixNano, durationNano, status = UNSET, traceState, attributes = NONE, events = NONE, links = NONE,
     linkedFrom = NONE, droppedAttributes, droppedEvents, droppedLinks} = span;

@@ -162,7 +162,7 @@ class ProtocolPagesTest {
     person.types("input[list=keys]", "span.raft.term");
 
     person.sees(
-        "3 238 · median 10 ms, longest 302 ms Show 5 230 · 50 with errors, median 10 ms, longest 1 s");
+        "raft.term = 3 238 · median 10 ms, longest 302 ms Show raft.term = 5 230 · 50 with errors, median 10 ms, longest 1 s");
     assertThat(person.count("a.root")).isZero();
     person.clicks(".group button");
     person.waits("all(document, 'a.root').length === 238");

@@ -50,7 +50,7 @@ function byValue(list, {by, open}) {
     const durations = traces.map(trace => trace.duration).sort((a, b) => a - b);
     const failed = traces.filter(trace => trace.errorCount > 0).length;
     const figures = `${failed > 0 ? `${failed} with errors, ` : ''}median ${duration(durations[(durations.length - 1) >> 1])}, longest ${duration(durations[durations.length - 1])}`;
-    return {id: `=${value}`, title: value || `Without ${by}`, brief: by, figures, traces, isHidden: groups.size > 1 && open !== `=${value}`};
+    return {id: `=${value}`, title: value ? `${by} = ${value}` : `Without ${by}`, brief: by, figures, traces, isHidden: groups.size > 1 && open !== `=${value}`};
   });
 }
 
