@@ -16,15 +16,18 @@
     <opentelemetry-agent-api.version>2.31.1-alpha</opentelemetry-agent-api.version>
     <opentelemetry-agent.oldest>2.25.0</opentelemetry-agent.oldest>
     <opentelemetry-agent.newest>2.34.0</opentelemetry-agent.newest>
+    <!-- the newest Pekko is ${pekko.version} -->
+    <pekko.oldest>1.0.1</pekko.oldest>
     <spotbugs.version>4.10.5</spotbugs.version>
     <byte-buddy.version>1.18.15</byte-buddy.version>
   </properties>
 
   <dependencies>
-    <!-- packaged, under other names where they stand beside the application's classes -->
-    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-sdk</artifactId></dependency>
-    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-ratis</artifactId></dependency>
-    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-pekko</artifactId></dependency>
+    <!-- packaged, under other names where they stand beside the application's classes; optional, so that a build which
+         takes the extension from a repository gets nothing else -->
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-sdk</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-ratis</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-pekko</artifactId><optional>true</optional></dependency>
     <!-- the agent's own -->
     <dependency>
       <groupId>io.opentelemetry.javaagent</groupId><artifactId>opentelemetry-javaagent-extension-api</artifactId><version>${opentelemetry-agent-api.version}</version><scope>provided</scope>
@@ -47,7 +50,31 @@
   </dependencies>
 
   <build>
+    <finalName>meshspan-agent-extension</finalName>
     <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration><excludes><exclude>io/meshspan/agent/entry/**</exclude></excludes></configuration>
+          </execution>
+          <execution>
+            <!-- The agent loads these on every JVM that it supports. -->
+            <id>entry-classes</id>
+            <goals><goal>compile</goal></goals>
+            <configuration>
+              <release>8</release>
+              <includes><include>io/meshspan/agent/entry/**</include></includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <!-- The shaded jar replaces this one, and a second build must not shade it again. -->
+        <configuration><forceCreation>true</forceCreation></configuration>
+      </plugin>
       <plugin>
         <!-- Which classes the agent defines beside Ratis and Pekko. -->
         <groupId>org.codehaus.mojo</groupId>
@@ -75,9 +102,6 @@
             <goals><goal>shade</goal></goals>
             <configuration>
               <createDependencyReducedPom>false</createDependencyReducedPom>
-              <outputFile>${project.build.directory}/meshspan-agent-extension.jar</outputFile>
-              <shadedArtifactAttached>true</shadedArtifactAttached>
-              <shadedClassifierName>all</shadedClassifierName>
               <artifactSet><includes><include>io.meshspan:*</include></includes></artifactSet>
               <filters>
                 <filter>
@@ -91,6 +115,14 @@
                     <!-- the agent's own, to compile against -->
                     <exclude>io/opentelemetry/**</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <!-- registered through entry classes -->
+                  <artifact>io.meshspan:meshspan-sdk</artifact>
+                  <excludes>
+                    <exclude>META-INF/services/*ConfigurableSamplerProvider</exclude>
+                    <exclude>META-INF/services/*ConfigurableSpanExporterProvider</exclude>
                   </excludes>
                 </filter>
               </filters>
@@ -119,10 +151,32 @@
               </artifactItems>
             </configuration>
           </execution>
+          <execution>
+            <id>oldest-pekko</id>
+            <phase>process-test-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/oldest-pekko</outputDirectory>
+              <artifactItems>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-actor_2.13</artifactId><version>${pekko.oldest}</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster_2.13</artifactId><version>${pekko.oldest}</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-coordination_2.13</artifactId><version>${pekko.oldest}</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-distributed-data_2.13</artifactId><version>${pekko.oldest}</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-pki_2.13</artifactId><version>${pekko.oldest}</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-protobuf-v3_2.13</artifactId><version>${pekko.oldest}</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-remote_2.13</artifactId><version>${pekko.oldest}</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-stream_2.13</artifactId><version>${pekko.oldest}</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <!-- What runs the jar comes after it is packaged. -->
-      <plugin><artifactId>maven-failsafe-plugin</artifactId></plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <!-- Only the agent loads the shaded jar. -->
+        <configuration><classesDirectory>${project.build.outputDirectory}</classesDirectory></configuration>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -18,7 +18,7 @@ import io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdk;
  * officially support this, so it is off by default.
  */
 public final class AgentEngine implements BeforeAgentListener {
-  /** For the service loader. */
+  /** For the entry class, which calls it by reflection. */
   public AgentEngine() {}
 
   @Override

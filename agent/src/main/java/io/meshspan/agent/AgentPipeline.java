@@ -18,7 +18,7 @@ public final class AgentPipeline implements AutoConfigurationCustomizerProvider,
 
   private static final String THREADS = "otel.javaagent.add-thread-details";
 
-  /** For the service loader. */
+  /** For the entry class, which calls it by reflection. */
   public AgentPipeline() {}
 
   @Override

@@ -19,7 +19,7 @@ import net.bytebuddy.matcher.ElementMatcher;
  * code, since its type changes.
  */
 public final class PekkoModule extends InstrumentationModule {
-  /** For the service loader. */
+  /** For the entry class, which calls it by reflection. */
   public PekkoModule() {
     super("meshspan-pekko", "meshspan");
   }

@@ -24,7 +24,7 @@ public final class TracedModule extends InstrumentationModule {
   private static final String ANNOTATION =
       String.join(".", "io", "meshspan", "api", "annotation", "Traced");
 
-  /** For the service loader. */
+  /** For the entry class, which calls it by reflection. */
   public TracedModule() {
     super("meshspan-traced", "meshspan");
   }

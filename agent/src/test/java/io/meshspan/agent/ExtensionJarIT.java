@@ -1,0 +1,63 @@
+package io.meshspan.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.meshspan.agent.fixture.Agents;
+import io.opentelemetry.sdk.autoconfigure.spi.traces.ConfigurableSamplerProvider;
+import io.opentelemetry.sdk.autoconfigure.spi.traces.ConfigurableSpanExporterProvider;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Checks the services of the packaged extension without starting an agent. */
+final class ExtensionJarIT {
+  private static final int JAVA_8 = 52;
+  private static final int MAJOR_VERSION_OFFSET = 6;
+
+  @Test
+  void everyServiceCanBeLoadedByJava8() throws IOException {
+    try (FileSystem jar = FileSystems.newFileSystem(Agents.EXTENSION);
+        Stream<Path> files = Files.list(jar.getPath("META-INF", "services"))) {
+      List<String> services = new ArrayList<>();
+      for (Path file : files.toList()) {
+        services.addAll(Files.readAllLines(file));
+      }
+      assertThat(services).isNotEmpty();
+      for (String service : services) {
+        byte[] bytes = Files.readAllBytes(jar.getPath(service.replace('.', '/') + ".class"));
+        assertThat((int) ByteBuffer.wrap(bytes).getShort(MAJOR_VERSION_OFFSET))
+            .as("class file version of %s; register it through io.meshspan.agent.entry", service)
+            .isEqualTo(JAVA_8);
+      }
+    }
+  }
+
+  @Test
+  void everySamplerAndExporterOfTheSdkHasAnEntry() {
+    assertSameNames(ConfigurableSamplerProvider.class, ConfigurableSamplerProvider::getName);
+    assertSameNames(
+        ConfigurableSpanExporterProvider.class, ConfigurableSpanExporterProvider::getName);
+  }
+
+  private static <T> void assertSameNames(Class<T> service, Function<T, String> name) {
+    assertThat(providers(service, "io.meshspan.agent.entry.").map(name))
+        .isNotEmpty()
+        .containsExactlyInAnyOrderElementsOf(
+            providers(service, "io.meshspan.sdk.").map(name).toList());
+  }
+
+  private static <T> Stream<T> providers(Class<T> service, String packagePrefix) {
+    return ServiceLoader.load(service).stream()
+        .filter(provider -> provider.type().getName().startsWith(packagePrefix))
+        .map(ServiceLoader.Provider::get);
+  }
+}
