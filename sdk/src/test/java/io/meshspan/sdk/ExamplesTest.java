@@ -40,12 +40,12 @@ final class ExamplesTest {
   }
 
   @Test
-  void theCodeInTheReadmeRecordsThreeOperations() throws Exception {
+  void theCodeInTheReadmeRecordsAnElection() throws Exception {
     properties.set("otel.service.name", "readme");
 
     Readme.main(new String[0]);
 
     assertThat(received.services()).containsExactly("readme");
-    assertThat(backend.spansReceived()).isEqualTo(3);
+    assertThat(received.spanNamesOf("readme")).containsExactly("raft.leader_election");
   }
 }

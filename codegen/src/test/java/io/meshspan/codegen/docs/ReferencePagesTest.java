@@ -14,7 +14,17 @@ import org.junit.jupiter.api.Test;
 
 class ReferencePagesTest {
   private static final String[] OTHER_PAGES = {
-    "api.md", "clients.md", "commands.md", "faults.md", "files.md", "metrics.md", "tempo-api.md"
+    "api.md",
+    "backends.md",
+    "clients.md",
+    "commands.md",
+    "faults.md",
+    "files.md",
+    "jaeger-api.md",
+    "limits.md",
+    "metrics.md",
+    "sampling.md",
+    "tempo-api.md"
   };
 
   private final Registry registry = Registry.load();
