@@ -1,2 +1,2 @@
-/** Programs in the documentation; {@code ExamplesTest} runs them. */
+/** Programs in the documentation; {@code ExamplesTest} and {@code FamilyGuidesTest} run them. */
 package io.meshspan.examples;
