@@ -4,6 +4,7 @@ import io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdkBuilder;
 import java.util.List;
 import java.util.logging.Filter;
 import java.util.logging.Level;
+import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.regex.Pattern;
 
@@ -35,6 +36,22 @@ final class LogFilters {
   }
 
   private static void set(List<Logger> loggers, Filter filter) {
-    loggers.forEach(logger -> logger.setFilter(filter));
+    for (Logger logger : loggers) {
+      Filter current = logger.getFilter();
+      Filter theirs = current instanceof Added earlier ? earlier.theirs() : current;
+      logger.setFilter(new Added(theirs, filter));
+    }
+  }
+
+  /**
+   * Meshspan's filter behind that of the application.
+   *
+   * @param theirs null if the application has none
+   */
+  private record Added(Filter theirs, Filter ours) implements Filter {
+    @Override
+    public boolean isLoggable(LogRecord line) {
+      return (theirs == null || theirs.isLoggable(line)) && ours.isLoggable(line);
+    }
   }
 }

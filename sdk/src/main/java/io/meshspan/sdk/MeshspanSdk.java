@@ -148,7 +148,7 @@ public final class MeshspanSdk implements AutoCloseable {
       return new MeshspanSdk(builder.isGlobal ? launcher.startGlobal() : launcher.start());
     } catch (LinkageError e) {
       return new MeshspanSdk(SdkLauncher.failed(ClassPathProblem.of(e)));
-    } catch (RuntimeException e) { // such as from an extension on the class path
+    } catch (RuntimeException | Error e) { // such as from an extension on the class path
       return new MeshspanSdk(SdkLauncher.failed("the start failed with " + e));
     }
   }

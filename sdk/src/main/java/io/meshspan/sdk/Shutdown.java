@@ -1,5 +1,6 @@
 package io.meshspan.sdk;
 
+import io.meshspan.sdk.threads.DaemonThreads;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import java.time.Duration;
@@ -7,9 +8,12 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /** Flushes and closes an SDK within a time limit. Does nothing if no SDK was started. */
 final class Shutdown {
+  private static final Logger LOGGER = Logger.getLogger("io.meshspan.sdk");
   private static final Duration MAX_LIMIT = Duration.ofDays(1);
 
   /** Additional time for a slow disk to store undelivered spans. */
@@ -43,14 +47,26 @@ final class Shutdown {
     if (sdk.isEmpty() || !delivery.hasExporters()) {
       return new FlushResult.NotOurs();
     }
-    CompletableResultCode flush = sdk.get().getSdkTracerProvider().forceFlush();
+    CompletableResultCode flush = forceFlush(sdk.get());
     flush.join(Math.max(1, bounded(timeout).toNanos()), TimeUnit.NANOSECONDS);
     return flush.isDone() // false after a timeout or an interrupt
         ? delivery.outcome(flush.isSuccess())
         : new FlushResult.TimedOut();
   }
 
-  /** Idempotent. A concurrent call, such as the shutdown hook's, waits until the first is done. */
+  private static CompletableResultCode forceFlush(OpenTelemetrySdk running) {
+    try {
+      return running.getSdkTracerProvider().forceFlush();
+    } catch (RuntimeException | Error e) { // from an extension's processor
+      LOGGER.log(Level.WARNING, "Flushing spans failed. The application is not affected.", e);
+      return CompletableResultCode.ofFailure();
+    }
+  }
+
+  /**
+   * Idempotent: every call waits until the SDK is closed, or the limit has passed. Another thread
+   * closes it, since processors and metric readers may block or throw.
+   */
   void close() {
     if (sdk.isEmpty()) {
       return;
@@ -58,10 +74,10 @@ final class Shutdown {
     boolean interrupted = Thread.interrupted(); // it would end the wait, and spans would be lost
     try {
       if (closing.compareAndSet(false, true)) {
-        close(sdk.get());
-      } else {
-        closed.await(limit.plus(SPOOL_GRACE).toNanos(), TimeUnit.NANOSECONDS);
+        DaemonThreads.create("meshspan-close", () -> close(sdk.get())).start();
       }
+      closed.await(limit.plus(SPOOL_GRACE).toNanos(), TimeUnit.NANOSECONDS);
+      hook.ifPresent(Shutdown::removeHook); // it would keep the application's class loader alive
     } catch (InterruptedException e) {
       interrupted = true;
     } finally {
@@ -74,21 +90,22 @@ final class Shutdown {
   private void close(OpenTelemetrySdk running) {
     try {
       running.shutdown().join(limit.plus(SPOOL_GRACE).toNanos(), TimeUnit.NANOSECONDS);
+    } catch (RuntimeException | Error e) { // from an extension's processor
+      LOGGER.log(Level.WARNING, "Closing the SDK failed. The application is not affected.", e);
     } finally {
       closed.countDown();
-      hook.ifPresent(Shutdown::removeHook); // it would keep the application's class loader alive
     }
   }
 
   /** Registers a shutdown hook that closes the SDK. */
   void atExit() {
     Thread closing =
-        new Thread(
+        DaemonThreads.create(
+            "meshspan-shutdown",
             () -> {
               ShutdownLogHandler.begin();
               close();
-            },
-            "meshspan-shutdown");
+            });
     try {
       Runtime.getRuntime().addShutdownHook(closing);
       hook = Optional.of(closing);

@@ -47,7 +47,7 @@ final class AttributeLengthLimit {
         copy.replaceAll(each -> truncate(each, maxLength));
       }
       return Collections.unmodifiableList(copy);
-    } catch (RuntimeException e) { // such as a concurrent modification
+    } catch (Throwable e) { // such as a concurrent modification, or a list that contains itself
       return null;
     }
   }

@@ -40,7 +40,7 @@ final class ExceptionEvent {
       StringWriter stack = new StringWriter();
       thrown.printStackTrace(new PrintWriter(stack));
       put(STACK, stack.toString());
-    } catch (RuntimeException | StackOverflowError e) {
+    } catch (Throwable e) {
       // The exception's code failed, or its causes are too deeply nested: keep what was added.
     }
   }

@@ -1,8 +1,7 @@
 package io.meshspan.sdk.engine;
 
-import java.util.Collections;
 import java.util.Set;
-import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -13,16 +12,25 @@ import java.util.logging.Logger;
 final class PluginFailures {
   private static final Logger LOGGER = Logger.getLogger("io.meshspan.sdk");
 
-  private final Set<Object> logged =
-      Collections.newSetFromMap(Collections.synchronizedMap(new WeakHashMap<>()));
+  // By name: the plug-in's hashCode() may fail, too.
+  private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
   void add(Object plugin, Throwable failure) {
-    if (logged.add(plugin)) {
+    String type = plugin.getClass().getName();
+    if (logged.add(type)) {
       LOGGER.log(
           Level.WARNING,
           "{0} threw {1}. The application is not affected, but the span may be. Further failures"
               + " of this class are not logged.",
-          new Object[] {plugin.getClass().getName(), failure});
+          new Object[] {type, describe(failure)});
+    }
+  }
+
+  private static String describe(Throwable failure) {
+    try {
+      return failure.toString();
+    } catch (Throwable e) {
+      return failure.getClass().getName();
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.meshspan.sdk.export;
 
 import io.meshspan.sdk.otlp.Flagged;
+import io.meshspan.sdk.threads.DaemonThreads;
 import io.opentelemetry.api.trace.TraceFlags;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
@@ -117,11 +118,7 @@ public final class BatchExport implements SpanProcessor {
   private CompletableFuture<Boolean> close(ExportWorker worker) {
     return CompletableFuture.supplyAsync(
         () -> worker.close(closeWithin.toNanos()),
-        task -> {
-          Thread closing = new Thread(task, "meshspan-close-" + worker.target().name());
-          closing.setDaemon(true); // a hanging exporter must not keep the process alive
-          closing.start();
-        });
+        task -> DaemonThreads.create("meshspan-close-" + worker.target().name(), task).start());
   }
 
   /** The state of each exporter. */

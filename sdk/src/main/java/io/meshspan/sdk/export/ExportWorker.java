@@ -1,5 +1,6 @@
 package io.meshspan.sdk.export;
 
+import io.meshspan.sdk.threads.DaemonThreads;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.trace.ReadableSpan;
 import io.opentelemetry.sdk.trace.data.SpanData;
@@ -48,8 +49,7 @@ final class ExportWorker {
     this.queue = new ExportQueue(settings.room(), settings.batchSize(), log);
     this.flushes = new PendingFlushes(queue, target.exporter(), log);
     this.nextBatch = System.nanoTime() + settings.delayNanos();
-    this.sender = new Thread(this::send, "meshspan-export-" + target.name());
-    this.sender.setDaemon(true);
+    this.sender = DaemonThreads.create("meshspan-export-" + target.name(), this::send);
   }
 
   void start() {
@@ -101,11 +101,11 @@ final class ExportWorker {
         flushes.complete(false);
         log.logLosses();
         if (batch.isEmpty()) {
-          LockSupport.parkNanos(this, untilNext());
+          DaemonThreads.park(untilNext());
         }
       } catch (Throwable e) { // such as an OutOfMemoryError: no other thread would send the spans
         log.failedUnexpectedly(e);
-        LockSupport.parkNanos(this, AFTER_ERROR_NANOS);
+        DaemonThreads.park(AFTER_ERROR_NANOS);
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.meshspan.sdk.export;
 
+import io.meshspan.sdk.threads.DaemonThreads;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -14,8 +15,7 @@ final class SpoolWriter {
 
   SpoolWriter(List<ExportWorker> workers) {
     this.workers = workers;
-    this.thread = new Thread(this::run, "meshspan-spool");
-    this.thread.setDaemon(true);
+    this.thread = DaemonThreads.create("meshspan-spool", this::run);
   }
 
   void start() {
@@ -24,7 +24,7 @@ final class SpoolWriter {
 
   private void run() {
     while (!isEnded) {
-      LockSupport.parkNanos(this, INTERVAL_NANOS);
+      DaemonThreads.park(INTERVAL_NANOS);
       for (ExportWorker worker : workers) {
         try {
           worker.saveOverdue();

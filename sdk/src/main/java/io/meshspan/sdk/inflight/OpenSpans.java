@@ -1,6 +1,7 @@
 package io.meshspan.sdk.inflight;
 
 import io.meshspan.sdk.otlp.NumericIds;
+import io.meshspan.sdk.threads.DaemonThreads;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.context.Context;
@@ -46,8 +47,7 @@ public final class OpenSpans {
       return next;
     }
     ObservedContextStorage.observe(scopes);
-    Thread sweeper = new Thread(this::run, "meshspan-in-flight");
-    sweeper.setDaemon(true);
+    Thread sweeper = DaemonThreads.create("meshspan-in-flight", this::run);
     sweeper.start();
     return new TrackingProcessor(this, next, next.isStartRequired(), sweeper);
   }
@@ -84,7 +84,7 @@ public final class OpenSpans {
 
   private void run() {
     while (!isClosed) {
-      LockSupport.parkNanos(this, INTERVAL_NANOS);
+      DaemonThreads.park(INTERVAL_NANOS);
       try {
         locations.renewBudget();
         scopes.sweep();

@@ -9,11 +9,15 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
 /** Sends spans to Jaeger's collector: binary Thrift over HTTP. */
 final class JaegerHttpExporter extends JaegerExporter {
@@ -31,7 +35,25 @@ final class JaegerHttpExporter extends JaegerExporter {
     this.endpoint = endpoint;
     this.timeout = timeout;
     this.authorization = authorization;
-    this.http = HttpClient.newBuilder().connectTimeout(timeout).build();
+    HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(timeout);
+    if (!"https".equalsIgnoreCase(endpoint.getScheme())) {
+      client.sslContext(unusedTlsContext());
+    }
+    this.http = client.build();
+  }
+
+  /**
+   * Without a context, the client initializes the JVM's default one. Key stores that the
+   * application configures later would then have no effect.
+   */
+  private static SSLContext unusedTlsContext() {
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(new KeyManager[0], new TrustManager[0], null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every JVM must support TLS", e);
+    }
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.meshspan.sdk.tail;
 
+import io.meshspan.sdk.threads.DaemonThreads;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
@@ -52,11 +53,7 @@ public final class TailSampling implements SpanProcessor {
     }
     this.clock =
         Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread thread = new Thread(task, "meshspan-tail");
-              thread.setDaemon(true);
-              return thread;
-            });
+            task -> DaemonThreads.create("meshspan-tail", task));
   }
 
   /**
@@ -78,6 +75,15 @@ public final class TailSampling implements SpanProcessor {
             INTERVAL_MILLIS,
             TimeUnit.MILLISECONDS);
     return sampling;
+  }
+
+  /**
+   * Checks the settings without starting anything.
+   *
+   * @throws ConfigurationException if one is invalid
+   */
+  public static void check(ConfigProperties settings) {
+    var unused = TailSettings.of(settings);
   }
 
   /** Whether tail sampling is enabled. */

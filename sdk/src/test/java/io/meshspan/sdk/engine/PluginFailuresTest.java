@@ -83,6 +83,48 @@ class PluginFailuresTest {
     assertThat(ended.getFinishedSpanItems().get(0).getEvents()).hasSize(1);
   }
 
+  @Test
+  void anErrorInTheCodeOfAnExceptionOrAListIsNotThrown() {
+    List<String> notLoadable =
+        new AbstractList<>() {
+          @Override
+          public String get(int index) {
+            throw new NoClassDefFoundError("redeployed");
+          }
+
+          @Override
+          public int size() {
+            return 1;
+          }
+        };
+    Span span = tracer(Sampler.alwaysOn()).spanBuilder("a").startSpan();
+    span.setAttribute(AttributeKey.stringArrayKey("list"), notLoadable);
+    span.recordException(new UnreadableException());
+    span.end();
+
+    assertThat(ended.getFinishedSpanItems().get(0).getEvents()).hasSize(1);
+  }
+
+  @Test
+  void aSamplerThatThrowsAnUnreadableExceptionDropsTheSpan() {
+    Sampler sampler =
+        new BrokenSampler(
+            () -> {
+              throw new UnreadableException();
+            });
+
+    assertThat(tracer(sampler).spanBuilder("a").startSpan().isRecording()).isFalse();
+  }
+
+  private static final class UnreadableException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    @Override
+    public String getMessage() {
+      throw new NoClassDefFoundError("redeployed");
+    }
+  }
+
   private static final class Broken implements SpanProcessor {
     @Override
     public void onStart(Context parent, ReadWriteSpan span) {
