@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,9 +33,6 @@ public record Configuration(
     List<Value> values,
     List<String> doubts) {
   private static final String STANDARD = "standard";
-  private static final Pattern UNKNOWN = Pattern.compile("Unrecognized value for ([\\w.]+): (.*)");
-  private static final Pattern MISSING =
-      Pattern.compile("([\\w.]+) set to \"(\\w+)\" but (\\S+) not found on classpath.*");
   private static final Pattern VAGUE =
       Pattern.compile("Unexpected configuration error|Error configuring [^:]*");
 
@@ -137,25 +133,11 @@ public record Configuration(
       String more = withoutFullStop(String.valueOf(cause.getMessage()));
       reason = reason.contains(more) ? reason : reason + ": " + more;
     }
-    return Settings.OTLP_ENDPOINT.shown(withAdvice(reason));
+    return Settings.OTLP_ENDPOINT.shown(reason);
   }
 
-  /** Adds what to do: OpenTelemetry's message names the unknown value, but not the allowed ones. */
-  private static String withAdvice(String reason) {
-    Matcher unknown = UNKNOWN.matcher(reason);
-    if (unknown.matches()) {
-      return Catalogue.named(unknown.group(1))
-          .map(setting -> setting + ": must be " + setting.allowed() + ", got " + unknown.group(2))
-          .orElse(reason);
-    }
-    Matcher missing = MISSING.matcher(reason);
-    return missing.matches()
-        ? String.format(
-            "%s is %s, which needs %s on the class path",
-            Catalogue.named(missing.group(1)).map(Setting::toString).orElse(missing.group(1)),
-            missing.group(2),
-            missing.group(3))
-        : reason;
+  static String reasonWithRemedy(RuntimeException error) {
+    return reason(error) + ". Correct or remove that setting and start again";
   }
 
   private static String withoutFullStop(String sentence) {

@@ -1,12 +1,17 @@
 package io.meshspan.sdk;
 
 import io.meshspan.sdk.settings.Catalogue;
+import io.meshspan.sdk.settings.ComponentNames;
+import io.meshspan.sdk.settings.Fallbacks;
+import io.meshspan.sdk.settings.OtlpConnection;
 import io.meshspan.sdk.settings.Setting;
 import io.meshspan.sdk.settings.Settings;
 import io.meshspan.sdk.settings.SpecificationDefaults;
 import io.opentelemetry.sdk.autoconfigure.spi.AutoConfigurationCustomizer;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -17,6 +22,8 @@ import java.util.Optional;
 final class DerivedSettings {
   private static final String GRPC = "grpc";
   private static final String HTTP = "http/protobuf";
+  private static final List<String> SAMPLERS_WITH_RULES =
+      List.of("meshspan_ratio", "meshspan_adaptive");
 
   private final CodeSettings code;
   private final SettingsReport report;
@@ -26,14 +33,31 @@ final class DerivedSettings {
     this.report = report;
   }
 
-  void addTo(AutoConfigurationCustomizer sdk) {
+  /**
+   * Adds the corrections and derivations. None of them throws.
+   *
+   * @param defaults the values that this SDK has for unset properties, where they are not those of
+   *     the catalogue or of OpenTelemetry
+   */
+  void addTo(AutoConfigurationCustomizer sdk, Map<String, String> defaults) {
+    Fallbacks fallbacks =
+        new Fallbacks(List.of(presets(), Catalogue.ofThePipeline(), defaults), report::warn);
     sdk.addPropertiesSupplier(this::presets)
-        .addPropertiesCustomizer(settings -> SpecificationDefaults.of(settings, report::warn))
+        .addPropertiesCustomizer(settings -> SpecificationDefaults.of(settings, fallbacks))
+        .addPropertiesCustomizer(settings -> ComponentNames.corrected(settings, fallbacks))
         .addPropertiesCustomizer(settings -> report.replacements())
         .addPropertiesCustomizer(this::deprecatedSettings)
         .addPropertiesCustomizer(this::serviceName)
         .addPropertiesCustomizer(this::protocolFromPort)
-        .addPropertiesCustomizer(this::samplerForRules);
+        .addPropertiesCustomizer(this::samplerForRules)
+        .addPropertiesCustomizer(settings -> DependentSettings.corrected(settings, fallbacks))
+        .addPropertiesCustomizer(
+            settings -> OtlpConnection.withoutInvalidSignals(settings, fallbacks));
+  }
+
+  /** An endpoint as it is set, even if it is invalid: {@link Pipeline#check} reports that. */
+  private static Optional<String> text(Setting<String> endpoint, ConfigProperties settings) {
+    return Optional.ofNullable(settings.getString(endpoint.property()));
   }
 
   /** Defaults, which environment variables and system properties override. */
@@ -45,7 +69,7 @@ final class DerivedSettings {
 
   private Map<String, String> deprecatedSettings(ConfigProperties settings) {
     Optional<String> preset = Optional.ofNullable(presets().get(Settings.OTLP_ENDPOINT.property()));
-    boolean isPreset = preset.equals(Settings.OTLP_ENDPOINT.given(settings));
+    boolean isPreset = preset.equals(text(Settings.OTLP_ENDPOINT, settings));
     return LegacySettings.translated(
         settings, !isPreset || Settings.OTLP_TRACES_ENDPOINT.isGiven(settings), report);
   }
@@ -72,13 +96,15 @@ final class DerivedSettings {
       return Map.of();
     }
     Map<String, String> protocols = new HashMap<>();
-    protocols.put(Settings.OTLP_PROTOCOL.property(), protocol(Settings.OTLP_ENDPOINT.of(settings)));
+    protocols.put(
+        Settings.OTLP_PROTOCOL.property(),
+        protocol(text(Settings.OTLP_ENDPOINT, settings).orElse("")));
     Settings.OTLP_ENDPOINT
         .ofSignals()
         .forEach(
             endpoint -> {
               Setting<?> protocol = Settings.OTLP_PROTOCOL.like(endpoint);
-              Optional<String> own = endpoint.given(settings).map(DerivedSettings::protocol);
+              Optional<String> own = text(endpoint, settings).map(DerivedSettings::protocol);
               if (own.isPresent() && !protocol.isGiven(settings)) {
                 protocols.put(protocol.property(), own.get());
               }
@@ -96,12 +122,13 @@ final class DerivedSettings {
       return Map.of();
     }
     Optional<String> sampler = Settings.SAMPLER.given(settings);
-    if (sampler.filter(name -> !name.startsWith("meshspan_")).isPresent()) {
+    if (sampler.filter(name -> !SAMPLERS_WITH_RULES.contains(name)).isPresent()) {
       report.warn(
           String.format(
               "%s has no effect: %s=%s does not support rules. Use meshspan_ratio or"
                   + " meshspan_adaptive.",
               Settings.SAMPLING_RULES, Settings.SAMPLER, sampler.get()));
+      return Collections.singletonMap(Settings.SAMPLING_RULES.property(), null);
     }
     return sampler.isPresent()
         ? Map.of()

@@ -6,6 +6,8 @@ import io.meshspan.sdk.settings.Setting;
 import io.meshspan.sdk.settings.Settings;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurablePropagatorProvider;
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
+import io.opentelemetry.sdk.autoconfigure.spi.internal.DefaultConfigProperties;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -147,7 +149,10 @@ final class LegacySettings {
     Optional<String> host = Settings.OLD_AGENT_HOST.given(settings);
     // For a service named jaeger-agent, Kubernetes sets the port to "tcp://10.0.0.1:6831".
     Optional<String> port =
-        Settings.OLD_AGENT_PORT.given(settings).filter(text -> text.matches("[0-9]+"));
+        Settings.OLD_AGENT_PORT
+            .given(settings)
+            .filter(text -> !text.contains("://"))
+            .filter(this::isPort);
     if (endpoint.isPresent()) {
       set(Settings.EXPORTERS, "jaeger-thrift", Settings.OLD_ENDPOINT);
       set(Settings.JAEGER_ENDPOINT, endpoint.get(), Settings.OLD_ENDPOINT);
@@ -164,6 +169,21 @@ final class LegacySettings {
       translations.add(
           "JAEGER_AGENT_HOST and _PORT as OTEL_TRACES_EXPORTER=jaeger-agent with"
               + " OTEL_EXPORTER_JAEGER_AGENT_HOST and _PORT");
+    }
+  }
+
+  private boolean isPort(String text) {
+    try {
+      Settings.JAEGER_AGENT_PORT.given(
+          DefaultConfigProperties.createFromMap(
+              Map.of(Settings.JAEGER_AGENT_PORT.property(), text)));
+      return true;
+    } catch (ConfigurationException e) {
+      report.warn(
+          String.format(
+              "%s: must be %s, got %s. It is ignored.",
+              Settings.OLD_AGENT_PORT, Settings.JAEGER_AGENT_PORT.allowed(), text));
+      return false;
     }
   }
 

@@ -8,6 +8,9 @@ import io.meshspan.sdk.file.FileComponents;
 import io.meshspan.sdk.inflight.OpenSpans;
 import io.meshspan.sdk.redaction.Redaction;
 import io.meshspan.sdk.settings.Catalogue;
+import io.meshspan.sdk.settings.Environment;
+import io.meshspan.sdk.settings.OtlpConnection;
+import io.meshspan.sdk.settings.Setting;
 import io.meshspan.sdk.settings.Settings;
 import io.meshspan.sdk.tail.TailSampling;
 import io.meshspan.sdk.tls.RenewedTls;
@@ -25,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -39,7 +43,6 @@ import javax.net.ssl.SSLContext;
 final class Pipeline {
   static final String FILE_READER =
       "io.opentelemetry.sdk.autoconfigure.declarativeconfig.DeclarativeConfiguration";
-  private static final String REMOTE_SAMPLER = "jaeger_remote";
 
   private final CodeSettings code;
   private final SettingsReport report;
@@ -77,23 +80,26 @@ final class Pipeline {
     }
     engine.watch(builder).disableShutdownHook(); // Meshspan's hook has a time limit and is optional
     builder.addPropertiesSupplier(Catalogue::presets);
-    addTo(builder);
+    addTo(builder, Catalogue.presets());
     return builder.build().getOpenTelemetrySdk();
   }
 
-  /** Adds this pipeline to an SDK that is configured elsewhere. */
-  void addTo(AutoConfigurationCustomizer sdk) {
-    new DerivedSettings(code, report).addTo(sdk);
+  /**
+   * Adds this pipeline to an SDK that is configured elsewhere.
+   *
+   * @param defaults that SDK's values for unset properties
+   */
+  void addTo(AutoConfigurationCustomizer sdk, Map<String, String> defaults) {
+    new DerivedSettings(code, report).addTo(sdk, defaults);
     CodeResource resource = new CodeResource(code.resource());
     sdk.addResourceCustomizer(resource::addTo)
         .addResourceCustomizer(
             (resolved, settings) -> {
               report.setInForce(settings);
-              Catalogue.check(settings);
-              if (Settings.SAMPLER.of(settings).endsWith(REMOTE_SAMPLER)) {
-                Settings.WHOM_TO_ASK.given(settings);
+              if (isDisabled(settings)) {
+                return resolved;
               }
-              redaction.set(Redaction.of(settings)); // the resource is built before any processor
+              redaction.set(check(settings)); // the resource is built before any processor
               exported.set(redaction.get().redacted(resolved));
               return exported.get();
             })
@@ -107,6 +113,49 @@ final class Pipeline {
             (processor, settings) -> beforeQueues(exporters.replace(processor, settings), settings))
         .addSpanProcessorCustomizer((next, settings) -> redaction.get().before(next))
         .addSpanProcessorCustomizer((next, settings) -> openSpans.before(next));
+  }
+
+  static boolean isDisabled(ConfigProperties settings) {
+    return Settings.DISABLED.of(settings).equals("true");
+  }
+
+  /**
+   * Checks the settings that are unsafe to ignore: endpoints, TLS files and redaction.
+   *
+   * @return the redaction that they configure
+   * @throws ConfigurationException if one is invalid
+   */
+  Redaction check(ConfigProperties settings) {
+    Catalogue.check(settings);
+    if (!Settings.REDACTED.isGiven(settings) && !Settings.REDACTION.of(settings).equals("keep")) {
+      Optional<String> misspelt =
+          Environment.ofThisProcess()
+              .misspeltRedactionList()
+              .or(Environment.ofCode(code.settings())::misspeltRedactionList);
+      if (misspelt.isPresent()) {
+        throw new ConfigurationException(
+            misspelt.get()
+                + " is not a setting, and ignoring it could send sensitive attributes unredacted."
+                + " The list of such attributes is "
+                + Settings.REDACTED);
+      }
+    }
+    warnOfUnusedTls(OtlpConnection.ofTraces(settings));
+    return Redaction.of(settings);
+  }
+
+  private void warnOfUnusedTls(OtlpConnection connection) {
+    Optional<String> tls =
+        code.tls()
+            .map(context -> "The TLS context in the code")
+            .or(() -> connection.tlsFile().map(Setting::variable));
+    Optional<Setting<String>> endpoint = connection.clearTextEndpoint();
+    if (tls.isPresent() && endpoint.isPresent()) {
+      report.warn(
+          String.format(
+              "%s is set, but spans are sent unencrypted: %s must start with https:// for TLS.",
+              tls.get(), endpoint.get()));
+    }
   }
 
   Delivery delivery() {

@@ -3,13 +3,17 @@ package io.meshspan.sdk;
 import io.meshspan.sdk.engine.EngineChoice;
 import io.meshspan.sdk.export.BatchExport;
 import io.meshspan.sdk.export.HealthJson;
+import io.meshspan.sdk.settings.Environment;
+import io.meshspan.sdk.settings.Settings;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.metrics.MeterProvider;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
 import io.opentelemetry.sdk.autoconfigure.spi.AutoConfigurationCustomizer;
 import io.opentelemetry.sdk.autoconfigure.spi.AutoConfigurationCustomizerProvider;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.logging.Logger;
 
 /**
@@ -17,30 +21,61 @@ import java.util.logging.Logger;
  * redaction, tail sampling, a queue and a spool for each exporter, and span accounting, with the
  * same settings as {@link MeshspanSdk}.
  *
+ * <p>Invalid settings are logged and ignored. An invalid endpoint, TLS file or redaction setting
+ * disables the SDK instead, with its metrics and logs.
+ *
  * <p>Use one instance per SDK. Thread-safe.
  */
 public final class PipelineCustomizer implements AutoConfigurationCustomizerProvider {
   private static final Logger LOGGER = Logger.getLogger("io.meshspan.sdk");
   private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(10);
 
+  private static final String ENGINE = "opentelemetry";
+
+  /** Where an SDK of others differs from {@link MeshspanSdk}. */
+  private static final Map<String, String> DEFAULTS =
+      Map.of(
+          Settings.ENGINE.property(),
+          ENGINE,
+          "otel.metrics.exporter",
+          "otlp",
+          "otel.logs.exporter",
+          "otlp");
+
   private final SettingsReport report = new SettingsReport();
   private final Pipeline pipeline =
       new Pipeline(
           CodeSettings.none(),
           report,
-          (targets, settings) -> {
-            report.remarks().forEach(remark -> LOGGER.log(remark.level(), remark.text()));
-            return BatchExport.start(targets, settings, SHUTDOWN_LIMIT);
-          });
+          (targets, settings) -> BatchExport.start(targets, settings, SHUTDOWN_LIMIT));
 
-  private final EngineChoice engine = new EngineChoice("opentelemetry");
+  private final EngineChoice engine = new EngineChoice(ENGINE);
 
   /** For the service loader. */
   public PipelineCustomizer() {}
 
   @Override
   public void customize(AutoConfigurationCustomizer sdk) {
-    pipeline.addTo(engine.watch(sdk));
+    pipeline.addTo(engine.watch(sdk), DEFAULTS);
+    sdk.addPropertiesCustomizer(this::disabledIfUnsafe);
+  }
+
+  /** Logs what is wrong with the settings. An exception would end the start of the whole agent. */
+  private Map<String, String> disabledIfUnsafe(ConfigProperties settings) {
+    try {
+      if (!Pipeline.isDisabled(settings)) {
+        pipeline.check(settings);
+      }
+      return Map.of();
+    } catch (ConfigurationException e) {
+      report.warn("Tracing is off: " + Configuration.reasonWithRemedy(e) + ".");
+      return Map.of(Settings.DISABLED.property(), "true");
+    } finally {
+      report.remarks().forEach(remark -> LOGGER.log(remark.level(), remark.text()));
+      for (String line : Environment.ofThisProcess().misspelt()) {
+        LOGGER.warning(line);
+      }
+    }
   }
 
   /** Whether the settings select Meshspan's span engine; here OpenTelemetry's is the default. */

@@ -9,6 +9,7 @@ import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -83,11 +84,14 @@ final class SdkLauncher {
     try {
       return report.retryWithoutInvalid(() -> start(report));
     } catch (ConfigurationException | IllegalArgumentException e) {
-      return failed(Configuration.reason(e) + ". Correct or remove that setting and start again");
+      return failed(Configuration.reasonWithRemedy(e));
     } finally {
       report.remarks().forEach(remark -> LOGGER.log(remark.level(), remark.text()));
-      for (String line : Environment.ofThisProcess().misspelt()) {
-        LOGGER.warning(line);
+      for (Environment each :
+          List.of(Environment.ofThisProcess(), Environment.ofCode(code.settings()))) {
+        for (String line : each.misspelt()) {
+          LOGGER.warning(line);
+        }
       }
     }
   }

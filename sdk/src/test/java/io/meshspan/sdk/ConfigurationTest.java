@@ -98,7 +98,6 @@ final class ConfigurationTest {
     "otel.exporter.otlp.endpoint, not a url, not a url",
     "otel.exporter.otlp.endpoint, traces.example, traces.example",
     "jaeger.endpoint, //jaeger/api/traces, without _ in the host",
-    "otel.traces.exporter, carrier_pigeon, carrier_pigeon",
     "jaeger.endpoint, http://jaeger_collector:14268/api/traces, without _ in the host"
   })
   void errorsAreThoseThatTheSdkLogs(String name, String value, String message) {
@@ -112,6 +111,7 @@ final class ConfigurationTest {
   @ParameterizedTest
   @CsvSource({
     "otel.traces.sampler, dice, dice",
+    "otel.traces.exporter, carrier_pigeon, otlp is used",
     "meshspan.tail.keep, a*b, MESHSPAN_TAIL_KEEP",
     "meshspan.span.engine, steam, meshspan is used",
     "otel.bsp.schedule.delay, soon, 500ms is used",

@@ -119,8 +119,8 @@ final class ProcessEndTest {
   }
 
   @Test
-  void anInvalidSettingDisablesTracingAndIsLogged() throws Exception {
-    String errors = run("OTEL_TRACES_EXPORTER", "carrier_pigeon");
+  void anInvalidEndpointDisablesTracingAndIsLogged() throws Exception {
+    String errors = run("OTEL_EXPORTER_OTLP_ENDPOINT", "carrier_pigeon");
 
     assertThat(errors)
         .contains("Tracing is off")

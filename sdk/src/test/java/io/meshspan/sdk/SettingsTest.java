@@ -183,8 +183,7 @@ final class SettingsTest {
     "otel.exporter.otlp.endpoint, traces.example",
     "otel.exporter.otlp.endpoint, //traces.example",
     "otel.exporter.otlp.endpoint, '\"http://localhost:4318\"'",
-    "otel.exporter.otlp.traces.endpoint, ftp://localhost/v1/traces",
-    "otel.traces.exporter, carrier_pigeon"
+    "otel.exporter.otlp.traces.endpoint, ftp://localhost/v1/traces"
   })
   void anInvalidEndpointDisablesTracingWithoutAnException(String name, String value) {
     properties.set(name, value);

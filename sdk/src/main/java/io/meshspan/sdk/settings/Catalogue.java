@@ -45,6 +45,7 @@ public final class Catalogue {
                   OpenTelemetrySettings.CLIENT_CERTIFICATE,
                   OpenTelemetrySettings.TIMEOUT,
                   OpenTelemetrySettings.COMPRESSION,
+                  Settings.EXPORTER_HEADER,
                   Settings.JAEGER_ENDPOINT,
                   Settings.JAEGER_TIMEOUT,
                   Settings.JAEGER_AGENT_HOST,
@@ -101,7 +102,7 @@ public final class Catalogue {
     for (Topic topic : TOPICS) {
       for (Setting<?> setting : topic.settings()) {
         ALL.add(setting);
-        BY_PROPERTY.put(setting.property(), setting);
+        BY_PROPERTY.put(property(setting.property()), setting);
       }
     }
   }
@@ -123,7 +124,7 @@ public final class Catalogue {
 
   /** The setting with this property name; for one signal's OTLP setting, that for all signals. */
   public static Optional<Setting<?>> named(String property) {
-    Setting<?> exactly = BY_PROPERTY.get(property);
+    Setting<?> exactly = BY_PROPERTY.get(property(property));
     return exactly != null
         ? Optional.of(exactly)
         : Optional.ofNullable(BY_PROPERTY.get(OF_A_SIGNAL.matcher(property).replaceFirst("$1$2")));
@@ -148,7 +149,10 @@ public final class Catalogue {
    */
   public static void check(ConfigProperties settings) {
     if (!Settings.DISABLED.of(settings).equals("true")) {
-      all().filter(each -> each.doesSomething(settings)).forEach(each -> each.given(settings));
+      OtlpConnection.ofTraces(settings).check();
+      all()
+          .filter(each -> !each.isOtlp() && each.doesSomething(settings))
+          .forEach(each -> each.given(settings));
     }
   }
 

@@ -5,9 +5,9 @@ import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 public final class Environment {
   private static final int MAX_TYPOS = 3;
   private static final String JAEGER = "jaeger.";
-  private static final List<String> PREFIXES = List.of("otel.", "meshspan.", JAEGER);
+  private static final String MESHSPAN = "meshspan.";
+  private static final List<String> PREFIXES = List.of("otel.", MESHSPAN, JAEGER);
 
   /**
    * Variables that Kubernetes sets in every pod for each service of the namespace. For a service
@@ -31,6 +32,10 @@ public final class Environment {
           "\\w+_(SERVICE_HOST=.*|SERVICE_PORT(_\\w+)?=\\d+"
               + "|PORT(_\\d+_(TCP|UDP|SCTP))?=(tcp|udp|sctp)://.*"
               + "|PORT_\\d+_(TCP|UDP|SCTP)_(PROTO|PORT|ADDR)=.*)");
+
+  /** Read by the {@code meshspan} command, not by the SDK. */
+  private static final Set<String> OF_THE_COMMAND =
+      Set.of("MESHSPAN_MESH_JAR", "MESHSPAN_COMMAND", "MESHSPAN_TERMINAL");
 
   private final Map<String, Value> variables;
   private final Map<String, Value> properties;
@@ -49,19 +54,24 @@ public final class Environment {
             .collect(Collectors.toMap(name -> name, name -> System.getProperty(name, ""))));
   }
 
+  /** Settings that are made in code, by variable or property name. */
+  public static Environment ofCode(Map<String, String> settings) {
+    return of(Map.of(), settings);
+  }
+
   static Environment of(Map<String, String> variables, Map<String, String> properties) {
     Map<String, Value> byVariable = new TreeMap<>();
     variables.forEach((name, value) -> add(byVariable, Catalogue.property(name), name, value));
     Map<String, Value> byProperty = new TreeMap<>();
     properties.forEach(
-        (name, value) ->
-            add(byProperty, name.toLowerCase(Locale.ROOT).replace('-', '.'), name, value));
+        (name, value) -> add(byProperty, Catalogue.property(name).replace('-', '.'), name, value));
     return new Environment(byVariable, byProperty);
   }
 
   private static void add(Map<String, Value> to, String property, String name, String value) {
     if (!value.isBlank()
         && !OF_A_SERVICE.matcher(name + "=" + value).matches()
+        && !OF_THE_COMMAND.contains(Setting.variable(property))
         && PREFIXES.stream().anyMatch(property::startsWith)) {
       to.put(property, new Value(name, value));
     }
@@ -90,26 +100,65 @@ public final class Environment {
         .toList();
   }
 
-  /** A message for each name that is not a setting but resembles one. */
+  /**
+   * A message for each name that is not a setting but resembles one, or has Meshspan's prefix.
+   * Other programs use many names with OpenTelemetry's.
+   */
   public List<String> misspelt() {
-    return Stream.concat(variables.entrySet().stream(), properties.entrySet().stream())
-        .filter(each -> Catalogue.named(each.getKey()).isEmpty())
-        .flatMap(each -> suggestion(each.getKey(), each.getValue()).stream())
+    return unknownNames()
+        .flatMap(each -> mistake(each.getKey(), each.getValue()).stream())
         .toList();
   }
 
-  private static Optional<String> suggestion(String property, Value value) {
-    return NearestName.to(
-            Setting.variable(property), Catalogue.all().map(Setting::variable).toList(), MAX_TYPOS)
-        .map(name -> value.name() + " is not a setting and is ignored; did you mean " + name + "?");
+  private Stream<Map.Entry<String, Value>> unknownNames() {
+    return Stream.concat(variables.entrySet().stream(), properties.entrySet().stream())
+        .filter(each -> Catalogue.named(each.getKey()).isEmpty());
   }
 
-  /** A message for each other variable with the prefix of a setting. */
+  private Optional<String> mistake(String property, Value value) {
+    // A configuration file may refer to any variable.
+    boolean isOurs = property.startsWith(MESHSPAN) && value(Settings.CONFIG_FILE).isEmpty();
+    Optional<String> suggestion = nearest(property, MAX_TYPOS);
+    if (isOurs) {
+      suggestion =
+          suggestion
+              .or(() -> nearest("otel." + property.substring(MESHSPAN.length()), 1))
+              .or(() -> nearest(property, property.length() / 3));
+    }
+    if (suggestion.isEmpty() && isOurs) {
+      return Optional.of(
+          value.name() + " is not a setting and is ignored; docs/settings.md lists all settings.");
+    }
+    return suggestion.map(
+        name -> value.name() + " is not a setting and is ignored; did you mean " + name + "?");
+  }
+
+  private static Optional<String> nearest(String property, int maxTypos) {
+    return NearestName.to(
+        Setting.variable(property), Catalogue.all().map(Setting::variable).toList(), maxTypos);
+  }
+
+  /** An unknown name that was probably meant as {@link Settings#REDACTED}. */
+  public Optional<String> misspeltRedactionList() {
+    return unknownNames()
+        .filter(each -> resemblesRedactionList(each.getKey()))
+        .map(each -> each.getValue().name())
+        .findFirst();
+  }
+
+  private static boolean resemblesRedactionList(String property) {
+    String list = Settings.REDACTED.variable();
+    return property.startsWith(Settings.REDACTED.property())
+        ? nearest(property, MAX_TYPOS).orElse(list).equals(list)
+        : nearest(property, 2).filter(list::equals).isPresent();
+  }
+
+  /** A message for each other variable with OpenTelemetry's prefix. */
   public List<String> unknown() {
     return variables.entrySet().stream()
         .filter(each -> !each.getKey().startsWith(JAEGER)) // Kubernetes sets many such variables
         .filter(each -> Catalogue.named(each.getKey()).isEmpty())
-        .filter(each -> suggestion(each.getKey(), each.getValue()).isEmpty())
+        .filter(each -> mistake(each.getKey(), each.getValue()).isEmpty())
         .map(
             each ->
                 each.getValue().name()

@@ -3,7 +3,6 @@ package io.meshspan.sdk.settings;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import io.opentelemetry.sdk.autoconfigure.spi.internal.DefaultConfigProperties;
-import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -103,7 +102,7 @@ public final class Setting<T> {
     }
     List<Setting<T>> all = new ArrayList<>();
     for (String signal : SIGNALS) {
-      all.add(of(signal));
+      all.add(ofSignal(signal));
     }
     return all;
   }
@@ -111,11 +110,15 @@ public final class Setting<T> {
   /** This setting for the signal of another one, or this one if that applies to all signals. */
   public Setting<T> like(Setting<?> other) {
     String signal = other.signal();
-    return signal.isEmpty() ? this : of(signal);
+    return signal.isEmpty() ? this : ofSignal(signal);
   }
 
-  private Setting<T> of(String signal) {
+  Setting<T> ofSignal(String signal) {
     return of(OTLP + signal + property.substring(OTLP.length()), format).describedAs(meaning);
+  }
+
+  boolean isOtlp() {
+    return property.startsWith(OTLP);
   }
 
   private String signal() {
@@ -199,7 +202,7 @@ public final class Setting<T> {
     T value;
     try {
       value = format.read().apply(settings, property);
-    } catch (ConfigurationException | InvalidPathException e) {
+    } catch (ConfigurationException | IllegalArgumentException e) {
       throw invalid(settings, e);
     }
     if (!format.isValid().test(value)) {

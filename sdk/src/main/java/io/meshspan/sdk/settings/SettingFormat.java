@@ -1,7 +1,11 @@
 package io.meshspan.sdk.settings;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import java.math.BigDecimal;
+import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -35,6 +39,15 @@ record SettingFormat<T>(
   private static final Pattern HOST_AND_PORT =
       Pattern.compile("(?:[\\w.-]+|\\[[0-9a-fA-F:.]+]):[0-9]+(?:/\\S*)?");
   private static final Pattern QUERY = Pattern.compile("(?<=\\S)\\?\\S+");
+  private static final Pattern HEADER_NAME = Pattern.compile("[\\w!#$%&'*+.^`|~-]+"); // RFC 9110
+  private static final Pattern HEADER_VALUE = Pattern.compile("[\\t -~]*");
+  private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{64}");
+  private static final String NOT_SHOWN = "(not shown)";
+
+  /** Longer durations overflow when they are added to a time in nanoseconds. */
+  private static final Duration MAX_DURATION = Duration.ofDays(365);
+
+  private static final Duration MILLISECOND = Duration.ofMillis(1);
 
   private static <T> SettingFormat<T> of(
       String allowed,
@@ -69,7 +82,7 @@ record SettingFormat<T>(
         ConfigProperties::getString,
         value -> true,
         Function.identity(),
-        value -> "(not shown)",
+        value -> NOT_SHOWN,
         Function.identity());
   }
 
@@ -78,7 +91,38 @@ record SettingFormat<T>(
    * space.
    */
   static SettingFormat<String> headers(String allowed) {
-    return secret(allowed).normalized(value -> value.replace("+", "%2B"));
+    return new SettingFormat<>(
+        allowed,
+        SettingFormat::checkedHeaders,
+        value -> true,
+        Function.identity(),
+        value -> NOT_SHOWN,
+        value -> value.replace("+", "%2B"));
+  }
+
+  /** An HTTP client would reject an invalid header in each request, and log its value. */
+  private static String checkedHeaders(ConfigProperties settings, String property) {
+    settings
+        .getMap(property)
+        .forEach(
+            (name, value) -> {
+              if (!HEADER_NAME.matcher(name).matches()
+                  || !HEADER_VALUE.matcher(URLDecoder.decode(value, UTF_8)).matches()) {
+                throw new ConfigurationException("invalid header");
+              }
+            });
+    return settings.getString(property);
+  }
+
+  /** The name of a file for TLS. It is masked if it looks like the file's content. */
+  static SettingFormat<String> tlsFile(String allowed, Predicate<String> isValid) {
+    return new SettingFormat<>(
+        allowed,
+        ConfigProperties::getString,
+        isValid,
+        Function.identity(),
+        value -> value.contains("-----") || BASE64.matcher(value).find() ? NOT_SHOWN : value,
+        Function.identity());
   }
 
   /** A URL whose credentials and query are masked. */
@@ -165,12 +209,23 @@ record SettingFormat<T>(
         value -> BigDecimal.valueOf(value).stripTrailingZeros().toPlainString());
   }
 
-  /** A duration; without a unit in milliseconds, as in OpenTelemetry. */
-  static SettingFormat<Duration> duration(String allowed, Predicate<Duration> isValid) {
+  /** A duration of at least a millisecond, which is also the unit if none is given. */
+  static SettingFormat<Duration> duration() {
+    return duration("1ms to 365d", time -> time.compareTo(MILLISECOND) >= 0);
+  }
+
+  /** Like {@link #duration()}, or zero, which has this meaning. */
+  static SettingFormat<Duration> durationOrZero(String meaning) {
+    return duration(
+        "1ms to 365d, or 0 (" + meaning + ")",
+        time -> time.isZero() || time.compareTo(MILLISECOND) >= 0);
+  }
+
+  private static SettingFormat<Duration> duration(String range, Predicate<Duration> isLongEnough) {
     return of(
-        "a duration such as 10s or 500ms" + allowed,
+        "a duration from " + range,
         ConfigProperties::getDuration,
-        isValid,
+        time -> isLongEnough.test(time) && time.compareTo(MAX_DURATION) <= 0,
         SettingFormat::written);
   }
 

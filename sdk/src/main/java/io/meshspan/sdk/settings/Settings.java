@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The settings that Meshspan reads, under OpenTelemetry's names or its own. Those that only
@@ -14,9 +17,11 @@ import java.util.Set;
  */
 public final class Settings {
   private static final double MAX_RATE = Integer.MAX_VALUE;
-  private static final int MAX_QUEUE_SIZE = 1 << 24;
-  private static final int MAX_PORT = 65_535;
+  static final int MAX_QUEUE_SIZE = 1 << 24;
+  static final int MAX_PORT = 65_535;
   private static final long MEGABYTE = 1L << 20;
+  private static final Pattern AUTHORITY =
+      Pattern.compile("(?:.*@)?(?:[^:@\\[]+|\\[.+])(?::0*([1-9][0-9]{0,4})|:)?");
 
   // Process and resource
   public static final Setting<String> DISABLED =
@@ -26,7 +31,7 @@ public final class Settings {
   public static final Setting<Path> CONFIG_FILE =
       Setting.of("otel.config.file", SettingFormat.path("a file"))
           .describedAs(
-              "configuration file in OpenTelemetry's format, which replaces all other settings"
+              "configuration file that replaces all other settings"
                   + " ([format](configuration-file.md))");
   public static final Setting<String> SERVICE_NAME =
       Setting.of("otel.service.name", SettingFormat.text("a name"))
@@ -34,17 +39,18 @@ public final class Settings {
           .describeDefault("set in code");
   public static final Setting<String> NODE_ID =
       Setting.of("meshspan.node.id", SettingFormat.text("a name"))
-          .describedAs("ID of the mesh node (`mesh.node.id`)")
+          .describedAs("ID of this node in its cluster (`mesh.node.id`)")
           .describeDefault("set in code");
   public static final Setting<String> NODE_LIFECYCLE =
       Setting.of("meshspan.node.lifecycle", SettingFormat.oneOf("on", "off"))
-          .describedAs("records start and orderly stop, for the diagnosis")
+          .describedAs(
+              "records start and shutdown, so the diagnosis can tell a restart from a crash")
           .withDefault("off");
   public static final Setting<Map<String, String>> RESOURCE_ATTRIBUTES =
       Setting.of(
               "otel.resource.attributes",
               SettingFormat.pairs("pairs such as region=west,zone=b", value -> true))
-          .describedAs("further resource attributes");
+          .describedAs("more attributes that describe this process");
 
   // Exporters
   public static final Setting<List<String>> EXPORTERS =
@@ -57,8 +63,9 @@ public final class Settings {
   public static final Setting<String> OTLP_ENDPOINT =
       Setting.of(
               "otel.exporter.otlp.endpoint",
-              SettingFormat.address("a URL such as http://localhost:4318", Settings::isHttp))
-          .describedAs("OTLP endpoint")
+              SettingFormat.address(
+                  "a URL such as http://localhost:4318, without a query", Settings::isHttp))
+          .describedAs("address of the backend")
           .withDefault("http://localhost:4318")
           .onlyWith(EXPORTERS, "otlp");
   public static final Setting<String> OTLP_PROTOCOL =
@@ -70,12 +77,20 @@ public final class Settings {
       Setting.of(
               "otel.exporter.otlp.traces.endpoint",
               SettingFormat.address(
-                  "a URL such as http://localhost:4318/v1/traces", Settings::isHttp))
-          .describedAs("OTLP endpoint for traces only; with a path for HTTP")
+                  "a URL such as http://localhost:4318/v1/traces, without a query",
+                  Settings::isHttp))
+          .describedAs("address for traces only; with HTTP, include the path")
           .onlyWith(EXPORTERS, "otlp");
   public static final Setting<String> OTLP_TRACES_PROTOCOL =
       Setting.of("otel.exporter.otlp.traces.protocol", SettingFormat.oneOf("http/protobuf", "grpc"))
           .describedAs("OTLP transport for traces only")
+          .onlyWith(EXPORTERS, "otlp");
+  public static final Setting<String> EXPORTER_HEADER =
+      Setting.of("meshspan.exporter.header", SettingFormat.oneOf("on", "off"))
+          .describedAs(
+              "sends counts of waiting and dropped spans in a header"
+                  + " ([format](delivery.md#the-header-meshspan-exporter))")
+          .withDefault("on")
           .onlyWith(EXPORTERS, "otlp");
   public static final Setting<String> JAEGER_ENDPOINT =
       Setting.of(
@@ -87,9 +102,7 @@ public final class Settings {
           .withDefault("http://localhost:14268/api/traces")
           .onlyWith(EXPORTERS, "jaeger-thrift");
   public static final Setting<Duration> JAEGER_TIMEOUT =
-      Setting.of(
-              "otel.exporter.jaeger.timeout",
-              SettingFormat.duration(", more than 0", time -> !time.isNegative() && !time.isZero()))
+      Setting.of("otel.exporter.jaeger.timeout", SettingFormat.duration())
           .describedAs("timeout of a request to Jaeger's collector")
           .withDefault(Duration.ofSeconds(10))
           .onlyWith(EXPORTERS, "jaeger-thrift");
@@ -127,20 +140,16 @@ public final class Settings {
           .describedAs("maximum number of spans per request")
           .withDefault(1_024);
   public static final Setting<Duration> DELAY =
-      Setting.of(
-              "otel.bsp.schedule.delay",
-              SettingFormat.duration(" (0: send at once)", time -> !time.isNegative()))
+      Setting.of("otel.bsp.schedule.delay", SettingFormat.durationOrZero("send at once"))
           .describedAs("maximum delay before spans are sent")
           .withDefault(Duration.ofMillis(500));
   public static final Setting<Duration> ANSWER_TIMEOUT =
-      Setting.of(
-              "otel.bsp.export.timeout",
-              SettingFormat.duration(" (0: no limit)", time -> !time.isNegative()))
-          .describedAs("timeout of an export")
+      Setting.of("otel.bsp.export.timeout", SettingFormat.durationOrZero("no limit"))
+          .describedAs("time to wait for a batch to be accepted")
           .withDefault(Duration.ofSeconds(30));
   public static final Setting<Path> SPOOL =
       Setting.of("meshspan.spool.directory", SettingFormat.path("a directory"))
-          .describedAs("directory for spans that cannot be delivered yet; created if missing")
+          .describedAs("directory of the spool, the queue on disk; created if missing")
           .describeDefault("no spool: spans wait in memory");
   public static final Setting<Long> SPOOL_BYTES =
       Setting.of("meshspan.spool.max.bytes", SettingFormat.bytes(MEGABYTE))
@@ -160,7 +169,7 @@ public final class Settings {
           .withDefault("parentbased_always_on");
   public static final Setting<String> SAMPLER_ARGUMENT =
       Setting.of("otel.traces.sampler.arg", SettingFormat.text("a value that the sampler accepts"))
-          .describedAs("argument of the sampler")
+          .describedAs("the sampler's ratio or rate ([sampling](sampling.md))")
           .describeDefault("depends on the sampler")
           .onlyWith(SAMPLER, "");
   public static final Setting<String> SAMPLING_RULES =
@@ -191,9 +200,7 @@ public final class Settings {
           .withDefault(0.01)
           .onlyWith(TAIL_SAMPLING, "on");
   public static final Setting<Duration> TAIL_WAIT =
-      Setting.of(
-              "meshspan.tail.wait",
-              SettingFormat.duration(", more than 0", time -> !time.isNegative() && !time.isZero()))
+      Setting.of("meshspan.tail.wait", SettingFormat.duration())
           .describedAs("maximum time to wait for a trace's open spans")
           .withDefault(Duration.ofSeconds(10))
           .onlyWith(TAIL_SAMPLING, "on");
@@ -232,36 +239,37 @@ public final class Settings {
   // Redaction
   public static final Setting<String> REDACTION =
       Setting.of("meshspan.redaction", SettingFormat.oneOf("hash", "drop", "keep"))
-          .describedAs("treatment of sensitive attributes")
+          .describedAs("what happens to sensitive attributes ([redaction](redaction.md))")
           .withDefault("hash");
   public static final Setting<List<String>> REDACTED =
       Setting.of(
               "meshspan.redact",
               SettingFormat.list(
                   "comma-separated names such as customer.id or prefixes such as customer.*"))
-          .describedAs("further sensitive attributes");
+          .describedAs("more attributes to treat as sensitive");
   public static final Setting<String> REDACTION_KEY =
       Setting.of(
               "meshspan.redaction.key", SettingFormat.secret("a secret of 16 characters or more"))
           .describedAs(
-              "key of the hashes; the same key makes hashes of several processes comparable")
+              "secret for hashing; processes with the same key give equal values equal hashes")
           .describeDefault("random for each process")
           .onlyWith(REDACTION, "hash");
   public static final Setting<Path> REDACTION_KEY_FILE =
       Setting.of("meshspan.redaction.key.file", SettingFormat.path("a file that holds the key"))
-          .describedAs("file that contains that key")
+          .describedAs("file that contains the secret for hashing")
           .onlyWith(REDACTION, "hash");
 
   public static final Setting<String> ENGINE =
       Setting.of("meshspan.span.engine", SettingFormat.oneOf("meshspan", "opentelemetry"))
-          .describedAs("span engine")
+          .describedAs("span engine: the implementation that records spans")
           .withDefault("meshspan");
 
   // Deprecated settings
   public static final Setting<String> OLD_ENABLED =
-      deprecated("otel.enabled", "`OTEL_SDK_DISABLED` (inverted)");
+      Setting.of("otel.enabled", SettingFormat.oneOf("true", "false"))
+          .describedAs("use `OTEL_SDK_DISABLED`, with the opposite value");
   public static final Setting<String> OLD_SERVICE_NAME =
-      deprecated("jaeger.service.name", "`OTEL_SERVICE_NAME`");
+      deprecated("jaeger.service.name", "a name", "`OTEL_SERVICE_NAME`");
   public static final Setting<String> OLD_ENDPOINT =
       Setting.of("jaeger.endpoint", SettingFormat.address("a URL", address -> true))
           .describedAs(
@@ -269,19 +277,23 @@ public final class Settings {
   public static final Setting<String> OLD_AGENT_HOST =
       deprecated(
           "jaeger.agent.host",
+          "a host",
           "`OTEL_TRACES_EXPORTER=jaeger-agent` and `OTEL_EXPORTER_JAEGER_AGENT_HOST`");
   public static final Setting<String> OLD_AGENT_PORT =
       deprecated(
           "jaeger.agent.port",
+          "a port",
           "`OTEL_TRACES_EXPORTER=jaeger-agent` and `OTEL_EXPORTER_JAEGER_AGENT_PORT`");
   public static final Setting<String> OLD_SAMPLER =
-      deprecated("jaeger.sampler.type", "`OTEL_TRACES_SAMPLER`");
+      deprecated(
+          "jaeger.sampler.type", "const, probabilistic or ratelimiting", "`OTEL_TRACES_SAMPLER`");
   public static final Setting<String> OLD_SAMPLER_ARGUMENT =
-      deprecated("jaeger.sampler.param", "`OTEL_TRACES_SAMPLER_ARG`");
+      deprecated("jaeger.sampler.param", "a number", "`OTEL_TRACES_SAMPLER_ARG`");
   public static final Setting<String> OLD_TAGS =
-      deprecated("jaeger.tags", "`OTEL_RESOURCE_ATTRIBUTES`");
+      deprecated("jaeger.tags", "pairs such as region=west,zone=b", "`OTEL_RESOURCE_ATTRIBUTES`");
   public static final Setting<String> OLD_PROPAGATION =
-      deprecated("jaeger.propagation", "`OTEL_PROPAGATORS`");
+      deprecated(
+          "jaeger.propagation", "jaeger, b3 or w3c, separated by commas", "`OTEL_PROPAGATORS`");
 
   private Settings() {}
 
@@ -292,14 +304,19 @@ public final class Settings {
   private static boolean isHttp(String address) {
     try {
       URI uri = URI.create(address);
-      return isWeb(uri) && uri.getRawAuthority() != null;
+      return isWeb(uri) && uri.getRawQuery() == null && uri.getRawFragment() == null;
     } catch (IllegalArgumentException e) {
       return false;
     }
   }
 
   private static boolean isWeb(URI uri) {
-    return "http".equalsIgnoreCase(uri.getScheme()) || "https".equalsIgnoreCase(uri.getScheme());
+    if (!"http".equalsIgnoreCase(uri.getScheme()) && !"https".equalsIgnoreCase(uri.getScheme())) {
+      return false;
+    }
+    Matcher authority = AUTHORITY.matcher(Objects.toString(uri.getRawAuthority(), ""));
+    return authority.matches()
+        && (authority.group(1) == null || Integer.parseInt(authority.group(1)) <= MAX_PORT);
   }
 
   /**
@@ -322,7 +339,7 @@ public final class Settings {
         && argument.getOrDefault("initialSamplingRate", "1").matches("0|1|[01]?[.][0-9]+|1[.]0*");
   }
 
-  private static Setting<String> deprecated(String property, String replacement) {
-    return Setting.of(property, SettingFormat.text("as before")).describedAs("use " + replacement);
+  private static Setting<String> deprecated(String property, String allowed, String replacement) {
+    return Setting.of(property, SettingFormat.text(allowed)).describedAs("use " + replacement);
   }
 }

@@ -3,38 +3,38 @@ package io.meshspan.sdk.settings;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Corrects settings as OpenTelemetry's specification requires, which its Java SDK does only in
  * part: blank values count as unset, surrounding spaces and letter case do not matter, and invalid
- * values are ignored with a warning. Only invalid destinations and redaction settings are errors,
- * which turn tracing off.
+ * values are ignored with a warning. Only invalid endpoints, TLS files and redaction settings are
+ * errors, which turn tracing off: a default could send data elsewhere, or unprotected.
  */
 public final class SpecificationDefaults {
   private static final Set<Setting<?>> NEVER_IGNORED =
       Set.of(
           Settings.CONFIG_FILE,
-          Settings.EXPORTERS,
           Settings.OTLP_ENDPOINT,
           Settings.OTLP_TRACES_ENDPOINT,
           Settings.JAEGER_ENDPOINT,
           Settings.OLD_ENDPOINT,
+          OpenTelemetrySettings.CERTIFICATE,
+          OpenTelemetrySettings.CLIENT_KEY,
+          OpenTelemetrySettings.CLIENT_CERTIFICATE,
           Settings.REDACTION,
           Settings.REDACTED,
           Settings.REDACTION_KEY,
           Settings.REDACTION_KEY_FILE);
   private static final Pattern NAME =
       Pattern.compile("\\b(?:otel|meshspan)\\.[a-z._]*[a-z]|\\b(?:OTEL|MESHSPAN)_[A-Z_]*[A-Z]");
-  private static final Pattern UNKNOWN = Pattern.compile("Unrecognized value for [\\w.]+: (\\w+)");
+  private static final String PROMETHEUS_FAILED = "Could not create Prometheus HTTP server";
 
   private SpecificationDefaults() {}
 
@@ -44,13 +44,17 @@ public final class SpecificationDefaults {
    * @param warning receives a message for each ignored value
    */
   public static Map<String, String> of(ConfigProperties settings, Consumer<String> warning) {
+    return of(settings, new Fallbacks(List.of(), warning));
+  }
+
+  /** The values to replace, by property; blank and invalid ones get their fallback. */
+  public static Map<String, String> of(ConfigProperties settings, Fallbacks fallbacks) {
     Map<String, String> corrected = new HashMap<>();
-    Set<String> seen = new HashSet<>();
     // Loops, not streams: this runs at every start, and loading streams takes longer.
     for (Setting<?> setting : Catalogue.list()) {
-      correct(setting, settings, seen, corrected, warning);
+      correct(setting, settings, corrected, fallbacks);
       for (Setting<?> ofSignal : setting.listOfSignals()) {
-        correct(ofSignal, settings, seen, corrected, warning);
+        correct(ofSignal, settings, corrected, fallbacks);
       }
     }
     return corrected;
@@ -59,40 +63,27 @@ public final class SpecificationDefaults {
   private static void correct(
       Setting<?> setting,
       ConfigProperties settings,
-      Set<String> seen,
       Map<String, String> corrected,
-      Consumer<String> warning) {
+      Fallbacks fallbacks) {
     String value = settings.getString(setting.property());
     // Some settings are also listed for traces only.
-    if (value == null || !seen.add(setting.property())) {
+    if (value == null || corrected.containsKey(setting.property())) {
       return;
     }
-    String replacement = corrected(setting, value, warning);
-    if (!value.equals(replacement)) {
-      corrected.put(setting.property(), replacement);
-    }
-  }
-
-  private static String corrected(Setting<?> setting, String value, Consumer<String> warning) {
     String text = setting.canonical(value.strip());
     if (text.isEmpty()) {
-      return null;
+      corrected.put(setting.property(), fallbacks.of(setting, text).orElse(null));
+      return;
     }
-    Optional<String> error = setting.error(text);
-    if (error.isEmpty() || isNeverIgnored(setting)) {
-      return text;
+    Optional<String> error = isNeverIgnored(setting) ? Optional.empty() : setting.error(text);
+    if (error.isPresent()) {
+      corrected.putAll(fallbacks.ignore(setting, text, error.get()));
+    } else if (!text.equals(value)) {
+      corrected.put(setting.property(), text);
     }
-    warning.accept(ignored(setting, error.get()));
-    return null;
   }
 
-  private static String ignored(Setting<?> setting, String error) {
-    return error
-        + ". It is ignored"
-        + (setting.hasStandard() ? ", and " + setting.otherwise() + " is used." : ".");
-  }
-
-  private static boolean isNeverIgnored(Setting<?> setting) {
+  static boolean isNeverIgnored(Setting<?> setting) {
     return Catalogue.named(setting.property()).filter(NEVER_IGNORED::contains).isPresent();
   }
 
@@ -107,17 +98,18 @@ public final class SpecificationDefaults {
       String reason,
       ConfigProperties settings,
       Consumer<String> warning) {
+    Fallbacks fallbacks = new Fallbacks(List.of(Catalogue.presets()), warning);
+    if (reason.contains(PROMETHEUS_FAILED)) {
+      return Optional.of(
+          fallbacks.ignore(
+              OpenTelemetrySettings.METRICS_EXPORTER,
+              "prometheus",
+              "OTEL_METRICS_EXPORTER is prometheus, which cannot listen on"
+                  + " OTEL_EXPORTER_PROMETHEUS_HOST and OTEL_EXPORTER_PROMETHEUS_PORT"));
+    }
     return named(error)
         .filter(setting -> setting.isGiven(settings) && !isNeverIgnored(setting))
-        .map(
-            setting -> {
-              String rest = withoutUnknown(error, settings.getString(setting.property(), ""));
-              warning.accept(
-                  rest == null ? ignored(setting, reason) : reason + ". It is left out.");
-              Map<String, String> corrected = new HashMap<>();
-              corrected.put(setting.property(), rest);
-              return corrected;
-            });
+        .map(setting -> fallbacks.ignore(setting, settings.getString(setting.property()), reason));
   }
 
   private static Optional<Setting<?>> named(Throwable error) {
@@ -131,19 +123,5 @@ public final class SpecificationDefaults {
       }
     }
     return Optional.empty();
-  }
-
-  /** The list without the unrecognized element; null if nothing remains. */
-  private static String withoutUnknown(ConfigurationException error, String list) {
-    Matcher unknown = UNKNOWN.matcher(String.valueOf(error.getMessage()));
-    if (!unknown.find() || !list.contains(",")) {
-      return null;
-    }
-    String rest =
-        Stream.of(list.split(",", -1))
-            .map(String::strip)
-            .filter(each -> !each.isEmpty() && !each.equals(unknown.group(1)))
-            .collect(Collectors.joining(","));
-    return rest.isEmpty() || rest.equals(list) ? null : rest;
   }
 }

@@ -30,6 +30,8 @@ final class EnvironmentTest {
     "OTEL_BSP_MAX_QUEUESIZE, OTEL_BSP_MAX_QUEUE_SIZE",
     "MESHSPAN_TAIL_SAMPLNG, MESHSPAN_TAIL_SAMPLING",
     "MESHSPAN_REDACTION_KEYS, MESHSPAN_REDACTION_KEY",
+    "MESHSPAN_SERVICE_NAME, OTEL_SERVICE_NAME",
+    "MESHSPAN_TAIL_SAMPLING_RATE, MESHSPAN_TAIL_SAMPLING",
     "JAEGER_SERVCE_NAME, JAEGER_SERVICE_NAME"
   })
   void aMistypedVariableIsReportedWithASuggestion(String typed, String suggestion) {
@@ -54,6 +56,7 @@ final class EnvironmentTest {
         "OTEL_EXPORTER_PROMETHEUS_PORT",
         "OTEL_JAVAAGENT_DEBUG",
         "OTEL_EXPORTER_OTLP_TRACES_TIMEOUT",
+        "OTEL_JAVA_EXPORTER_MEMORY_MODE",
         "MESHSPAN_MESH_JAR",
         "JAEGER_AGENT_SERVICE_HOST",
         "HOTEL_SERVICE_NAMES"
@@ -63,12 +66,24 @@ final class EnvironmentTest {
   }
 
   @Test
-  void unknownVariablesWithAPrefixOfOursAreListed() {
+  void unknownVariablesAreMistakesOnlyWithMeshspansPrefix() {
     Environment environment =
-        Environment.of(Map.of("MESHSPAN_LOUDNESS", "11", "OTEL_SERVICE_NAME", "shop"), Map.of());
-    assertThat(environment.unknown())
+        Environment.of(Map.of("MESHSPAN_LOUDNESS", "11", "OTEL_LOUDNESS", "11"), Map.of());
+
+    assertThat(environment.misspelt())
         .containsExactly(
-            "MESHSPAN_LOUDNESS is not a setting of this SDK; another program may use it.");
+            "MESHSPAN_LOUDNESS is not a setting and is ignored; docs/settings.md lists all"
+                + " settings.");
+    assertThat(environment.unknown())
+        .containsExactly("OTEL_LOUDNESS is not a setting of this SDK; another program may use it.");
+  }
+
+  @Test
+  void propertiesOfTheLaunchScriptsAreNotReported() {
+    Map<String, String> properties =
+        Map.of("meshspan.command", "./meshspan", "meshspan.terminal", "true");
+
+    assertThat(Environment.of(Map.of(), properties).misspelt()).isEmpty();
   }
 
   @Test
@@ -83,8 +98,8 @@ final class EnvironmentTest {
             "MESHSPAN_PORT_6831_UDP_ADDR", "10.96.0.7",
             "MESHSPAN_PORTS", "tcp://10.96.0.7:16686");
     Environment environment = Environment.of(variables, Map.of());
-    assertThat(environment.misspelt()).isEmpty();
-    assertThat(environment.unknown()).singleElement().asString().startsWith("MESHSPAN_PORTS ");
+    assertThat(environment.unknown()).isEmpty();
+    assertThat(environment.misspelt()).singleElement().asString().startsWith("MESHSPAN_PORTS ");
   }
 
   @Test

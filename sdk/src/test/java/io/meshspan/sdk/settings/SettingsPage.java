@@ -19,11 +19,11 @@ final class SettingsPage {
       and both override the code (`MeshspanSdk.builder().settings(…)`). With `OTEL_EXPORTER_OTLP_TRACES_…` instead of
       `OTEL_EXPORTER_OTLP_…`, a setting applies to traces only.
 
-      Empty values count as unset. Spaces around a value and letter case do not matter. Invalid values are logged and ignored,
-      and so are mistyped names. Tracing is turned off only if the invalid value is a destination (an address,
-      `OTEL_TRACES_EXPORTER`) or concerns redaction.
+      Empty values count as unset. Spaces around a value and letter case do not matter. An invalid value or a mistyped name is
+      logged and ignored. Where ignoring could send spans elsewhere or unprotected, tracing is turned off instead: for an invalid
+      endpoint, TLS file or redaction setting, and a mistyped name of `MESHSPAN_REDACT`.
 
-      Settings of Jaeger's clients keep working where no current setting contradicts them, with their defaults:
+      The `JAEGER_…` settings of Jaeger's clients work unless an `OTEL_…` setting overrides them. They keep Jaeger's defaults:
       `JAEGER_SAMPLER_TYPE=const` without a parameter keeps no trace, and `probabilistic` one in a thousand. `remote` is not
       supported. `JAEGER_PROPAGATION=jaeger` sends `uber-trace-id` in addition to the W3C headers, and needs
       `io.opentelemetry:opentelemetry-extension-trace-propagators` on the class path.
