@@ -2,7 +2,6 @@ package io.meshspan.sdk;
 
 import io.meshspan.sdk.export.Addressed;
 import io.meshspan.sdk.export.BatchExport;
-import io.meshspan.sdk.export.OtlpExporter;
 import io.meshspan.sdk.export.Target;
 import io.meshspan.sdk.file.Queues;
 import io.meshspan.sdk.settings.Settings;
@@ -79,7 +78,7 @@ final class Exporters {
                           target.name(),
                           target.endpoint(),
                           target.setting(),
-                          exporters.decorator.apply(OtlpExporter.sendingOnce(target.exporter()))))
+                          exporters.decorator.apply(target.exporter())))
               .toList(),
           settings);
     }

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param timeoutNanos the timeout of an export
  * @param spool the spool directory; empty to keep spans in memory only
  * @param spoolBytes the maximum size of the spool, for all exporters
+ * @param sendsHeader whether OTLP requests have the header {@code Meshspan-Exporter}
  */
 public record BatchSettings(
     int room,
@@ -22,9 +23,21 @@ public record BatchSettings(
     long delayNanos,
     long timeoutNanos,
     Optional<Path> spool,
-    long spoolBytes) {
+    long spoolBytes,
+    boolean sendsHeader) {
   private static final Duration NO_DELAY = Duration.ofMillis(1);
   private static final Duration NO_LIMIT = Duration.ofDays(1);
+
+  /** Settings with which the header is sent. */
+  public BatchSettings(
+      int room,
+      int batchSize,
+      long delayNanos,
+      long timeoutNanos,
+      Optional<Path> spool,
+      long spoolBytes) {
+    this(room, batchSize, delayNanos, timeoutNanos, spool, spoolBytes, true);
+  }
 
   static BatchSettings of(ConfigProperties settings) {
     int room = Settings.QUEUE_SIZE.of(settings);
@@ -34,7 +47,8 @@ public record BatchSettings(
         nanos(Settings.DELAY.of(settings), NO_DELAY),
         nanos(Settings.ANSWER_TIMEOUT.of(settings), NO_LIMIT),
         Settings.SPOOL.given(settings),
-        Settings.SPOOL_BYTES.of(settings));
+        Settings.SPOOL_BYTES.of(settings),
+        Settings.EXPORTER_HEADER.of(settings).equals("on"));
   }
 
   private static long nanos(Duration value, Duration zero) {

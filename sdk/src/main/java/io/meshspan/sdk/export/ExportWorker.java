@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /**
  * One exporter with its queue, its spool and its thread. Never blocks the application or another
@@ -140,11 +141,10 @@ final class ExportWorker {
   }
 
   private ExportResult export(List<SpanData> spans) {
+    Supplier<ExportResult> export =
+        () -> ExportResult.of(target.exporter(), spans, settings.timeoutNanos(), this::late);
     ExportResult result =
-        header.during(
-            queue.total(),
-            spans.size(),
-            () -> ExportResult.of(target.exporter(), spans, settings.timeoutNanos(), this::late));
+        settings.sendsHeader() ? header.during(queue.total(), spans.size(), export) : export.get();
     return isAtFault && result.kind() == ExportResult.Kind.UNCLEAR ? result.asRejected() : result;
   }
 

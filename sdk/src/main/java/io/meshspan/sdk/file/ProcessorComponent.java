@@ -2,6 +2,7 @@ package io.meshspan.sdk.file;
 
 import io.meshspan.sdk.export.Addressed;
 import io.meshspan.sdk.export.BatchExport;
+import io.meshspan.sdk.export.OtlpExporter;
 import io.meshspan.sdk.export.Target;
 import io.meshspan.sdk.redaction.Redaction;
 import io.meshspan.sdk.settings.Setting;
@@ -36,6 +37,7 @@ public final class ProcessorComponent implements ComponentProvider {
                   Settings.BATCH_SIZE,
                   Settings.DELAY,
                   Settings.ANSWER_TIMEOUT,
+                  Settings.EXPORTER_HEADER,
                   Settings.SPOOL,
                   Settings.SPOOL_BYTES,
                   Settings.TAIL_SAMPLING,
@@ -119,7 +121,16 @@ public final class ProcessorComponent implements ComponentProvider {
         sameType == 0 ? name : name + "-" + (sameType + 1),
         endpoint,
         "endpoint in OTEL_CONFIG_FILE",
-        new ResourceRedaction(exporter, redaction));
+        new ResourceRedaction(forQueue(exporter), redaction));
+  }
+
+  /** An OTLP exporter leaves retries to the queue, and reports responses to it. */
+  private static SpanExporter forQueue(SpanExporter exporter) {
+    try {
+      return OtlpExporter.of(OtlpExporter.sendingOnce(exporter));
+    } catch (LinkageError e) { // the OpenTelemetry of an older Java agent
+      return exporter;
+    }
   }
 
   /** Queues for an SDK that is not started by Meshspan. */
