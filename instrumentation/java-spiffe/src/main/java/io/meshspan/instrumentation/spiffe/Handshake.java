@@ -9,13 +9,13 @@ import io.spiffe.spiffeid.SpiffeId;
 import io.spiffe.svid.x509svid.X509Svid;
 import io.spiffe.workloadapi.X509Source;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSession;
@@ -62,34 +62,51 @@ final class Handshake {
   SSLSocket over(Socket tcp) throws IOException {
     SSLSocket socket = layered(tcp);
     socket.setUseClientMode(side == SpanKind.CLIENT);
-    socket.setNeedClientAuth(true);
+    socket.setNeedClientAuth(side == SpanKind.SERVER);
     try {
       socket.startHandshake();
     } catch (IOException e) {
-      drain(tcp);
+      if (rejectionOfPeer().isPresent()) {
+        drain(tcp);
+      }
       throw e;
     }
     established = Optional.of(socket.getSession());
     return socket;
   }
 
+  private Optional<HandshakeOutcome> rejectionOfPeer() {
+    return check.outcome().filter(found -> found != HandshakeOutcome.ACCEPTED);
+  }
+
   /**
-   * Reads the peer's remaining data. If the caller closed the connection with unread data, TCP
-   * would reset it, and the peer might not receive the alert.
+   * Reads a rejected peer's remaining data, and leaves the socket's options as they were. If the
+   * caller closed the connection with unread data, TCP would reset it, and the peer might not
+   * receive the alert.
    */
   private static void drain(Socket tcp) {
-    long end = System.nanoTime() + ALERT_TIMEOUT.toNanos();
-    byte[] buffer = new byte[4096];
     try {
-      tcp.setSoTimeout((int) ALERT_TIMEOUT.toMillis());
-      tcp.shutdownOutput();
-      InputStream in = tcp.getInputStream();
-      int read = 0;
-      while (read >= 0 && System.nanoTime() < end) {
-        read = in.read(buffer);
+      int timeout = tcp.getSoTimeout();
+      try {
+        readUntilEnd(tcp);
+      } finally {
+        tcp.setSoTimeout(timeout);
       }
     } catch (IOException e) {
-      // the peer has closed the connection
+      // The peer has reset the connection, or keeps it open.
+    }
+  }
+
+  private static void readUntilEnd(Socket tcp) throws IOException {
+    long end = System.nanoTime() + ALERT_TIMEOUT.toNanos();
+    byte[] buffer = new byte[4096];
+    long millisLeft = ALERT_TIMEOUT.toMillis();
+    while (millisLeft > 0) {
+      tcp.setSoTimeout((int) millisLeft);
+      if (tcp.getInputStream().read(buffer) < 0) {
+        return;
+      }
+      millisLeft = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
     }
   }
 
@@ -120,8 +137,7 @@ final class Handshake {
 
   void recordFailure(SpiffeSpans spans, Exception failure) {
     MtlsHandshakeSpan span = span(spans);
-    Optional<HandshakeOutcome> ofPeer =
-        check.outcome().filter(found -> found != HandshakeOutcome.ACCEPTED);
+    Optional<HandshakeOutcome> ofPeer = rejectionOfPeer();
     if (ofPeer.isPresent()) {
       span.outcome(ofPeer.get());
       check.claimed().ifPresent(peer -> span.refusedId(peer.toString()));

@@ -12,6 +12,9 @@ import javax.net.ssl.SSLSocket;
  * Mutual TLS 1.3 over existing TCP connections. Each handshake uses the source's current SVID and
  * bundles, and is recorded as a {@code spiffe.mtls_handshake} span on both sides.
  *
+ * <p>Results and exceptions are those of java-spiffe's trust manager, except that signing
+ * certificates and certificates with several URIs are rejected, too.
+ *
  * <p>Sessions are never resumed, which would skip the check of expired or replaced certificates.
  * The caller closes the TCP socket, even if the handshake fails.
  *
@@ -20,6 +23,7 @@ import javax.net.ssl.SSLSocket;
 public final class MutualTls {
   private final X509Source source;
   private final SpiffeSpans spans;
+  private final Recording recording = new Recording();
 
   MutualTls(X509Source source, SpiffeSpans spans) {
     this.source = source;
@@ -38,10 +42,10 @@ public final class MutualTls {
     Handshake handshake = Handshake.asClient(source, server);
     try {
       T result = exchange.over(handshake.over(tcp));
-      handshake.record(spans);
+      recording.run(() -> handshake.record(spans));
       return result;
     } catch (IOException | RuntimeException e) {
-      handshake.recordFailure(spans, e);
+      recording.run(() -> handshake.recordFailure(spans, e));
       throw e;
     }
   }
@@ -57,10 +61,10 @@ public final class MutualTls {
     Handshake handshake = Handshake.asServer(source, clients);
     try {
       SSLSocket socket = handshake.over(tcp);
-      handshake.record(spans);
+      recording.run(() -> handshake.record(spans));
       return new AuthenticatedSocket(handshake.provenPeer(), socket);
     } catch (IOException | RuntimeException e) {
-      handshake.recordFailure(spans, e);
+      recording.run(() -> handshake.recordFailure(spans, e));
       throw e;
     }
   }

@@ -4,6 +4,9 @@ import io.meshspan.api.spiffe.HandshakeOutcome;
 import io.spiffe.bundle.BundleSource;
 import io.spiffe.bundle.x509bundle.X509Bundle;
 import io.spiffe.exception.BundleNotFoundException;
+import io.spiffe.exception.InvalidSpiffeIdException;
+import io.spiffe.provider.SpiffeTrustManager;
+import io.spiffe.provider.SpiffeVerificationException;
 import io.spiffe.spiffeid.SpiffeId;
 import io.spiffe.svid.x509svid.X509SvidValidator;
 import java.net.Socket;
@@ -18,10 +21,14 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trust manager for one handshake: checks the peer's certificate chain, then whether its SPIFFE ID
- * is allowed, and keeps the result. Ignores host names. For the thread that performs the handshake.
+ * Trust manager for one handshake: passes the peer's certificate to java-spiffe's, rejects signing
+ * certificates too, and keeps the result. Ignores host names. For the thread that performs the
+ * handshake.
  */
 final class PeerCheck extends X509ExtendedTrustManager {
+  /** java-spiffe checks clients and servers alike, whatever their algorithm. */
+  private static final String ANY_ALGORITHM = "UNKNOWN";
+
   private final BundleSource<X509Bundle> bundles;
   private final Set<SpiffeId> allowed;
   private Optional<SpiffeId> claimed = Optional.empty();
@@ -50,21 +57,33 @@ final class PeerCheck extends X509ExtendedTrustManager {
 
   private void check(X509Certificate[] chain) throws CertificateException {
     try {
-      claimed = Optional.of(SvidIds.idOf(chain[0]));
-      X509SvidValidator.verifyChain(List.of(chain), bundles);
-      LeafCheck.verify(chain[0], claimed.get());
-    } catch (BundleNotFoundException e) {
+      claimed = SvidIds.find(chain[0]);
+      new SpiffeTrustManager(bundles, () -> allowed).checkClientTrusted(chain, ANY_ALGORITHM);
+      LeafCheck.verify(chain[0], SvidIds.idOf(chain[0]));
+    } catch (CertificateException e) {
+      outcome = Optional.of(reasonFor(e, chain));
+      throw e;
+    } catch (InvalidSpiffeIdException e) { // unchecked, but a rejection like any other
       outcome = Optional.of(HandshakeOutcome.UNTRUSTED);
       throw new CertificateException(e.getMessage(), e);
-    } catch (CertificateException e) {
-      outcome = Optional.of(CertificateErrors.reasonFor(e));
-      throw e;
-    }
-    if (!allowed.contains(claimed.get())) {
-      outcome = Optional.of(HandshakeOutcome.UNAUTHORIZED);
-      throw new CertificateException(claimed.get() + " is not allowed to connect");
     }
     outcome = Optional.of(HandshakeOutcome.ACCEPTED);
+  }
+
+  /** java-spiffe checks the ID first, but only a verified ID can be called unauthorized. */
+  private HandshakeOutcome reasonFor(CertificateException rejection, X509Certificate[] chain) {
+    if (!(rejection.getCause() instanceof SpiffeVerificationException)) {
+      return CertificateErrors.reasonFor(rejection);
+    }
+    try {
+      X509SvidValidator.verifyChain(List.of(chain), bundles);
+      LeafCheck.verify(chain[0], SvidIds.idOf(chain[0]));
+      return HandshakeOutcome.UNAUTHORIZED;
+    } catch (CertificateException e) {
+      return CertificateErrors.reasonFor(e);
+    } catch (BundleNotFoundException | RuntimeException e) {
+      return HandshakeOutcome.UNTRUSTED;
+    }
   }
 
   private void check(X509Certificate[] chain, Socket socket) throws CertificateException {

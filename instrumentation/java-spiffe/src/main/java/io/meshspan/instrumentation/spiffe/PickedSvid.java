@@ -20,9 +20,17 @@ final class PickedSvid {
     return update.getX509Svids().size() == 1
         ? update.getDefaultSvid()
         : source(watcher)
-            .map(X509SvidSource::getX509Svid)
+            .flatMap(PickedSvid::current)
             .filter(update.getX509Svids()::contains)
             .orElseGet(update::getDefaultSvid);
+  }
+
+  private static Optional<X509Svid> current(X509SvidSource source) {
+    try {
+      return Optional.ofNullable(source.getX509Svid());
+    } catch (IllegalStateException e) { // closed, or not initialized
+      return Optional.empty();
+    }
   }
 
   /** java-spiffe's watcher is an inner class of its source. */

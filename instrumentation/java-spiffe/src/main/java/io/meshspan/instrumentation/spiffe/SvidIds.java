@@ -7,12 +7,22 @@ import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Reads the SPIFFE ID of a certificate. */
 final class SvidIds {
   private static final int URI = 6; // RFC 5280, section 4.2.1.6: the choice of GeneralName
 
   private SvidIds() {}
+
+  /** Like {@link #idOf}; empty if the certificate has no valid one. */
+  static Optional<SpiffeId> find(X509Certificate leaf) {
+    try {
+      return Optional.of(idOf(leaf));
+    } catch (CertificateException e) {
+      return Optional.empty();
+    }
+  }
 
   /**
    * The SPIFFE ID of an X.509-SVID: its only URI subject alternative name.

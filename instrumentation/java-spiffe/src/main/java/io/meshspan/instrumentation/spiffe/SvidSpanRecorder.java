@@ -1,5 +1,6 @@
 package io.meshspan.instrumentation.spiffe;
 
+import io.meshspan.api.core.TypedSpan;
 import io.meshspan.api.spiffe.SpiffeSpans;
 import io.meshspan.api.spiffe.SvidFetchSpan;
 import io.meshspan.api.spiffe.SvidRenewalSpan;
@@ -24,6 +25,7 @@ import java.util.function.Consumer;
 final class SvidSpanRecorder {
   private final SpiffeSpans spans;
   private final String nodeId;
+  private final Recording recording = new Recording();
 
   /** The serial number of the latest SVID by identity. */
   private final Map<String, BigInteger> newest = new ConcurrentHashMap<>();
@@ -37,17 +39,34 @@ final class SvidSpanRecorder {
   }
 
   X509Context ofCall(Fetch fetch) throws X509ContextException {
-    return newest.isEmpty()
-        ? spans.svidFetch(nodeId).call(span -> fetched(fetch.call(), svid -> describe(span, svid)))
-        : spans
-            .svidRenewal(nodeId)
-            .call(span -> fetched(fetch.call(), svid -> describe(span, svid)));
+    if (newest.isEmpty()) {
+      SvidFetchSpan span = spans.svidFetch(nodeId);
+      return call(fetch, span, svid -> describe(span, svid));
+    }
+    SvidRenewalSpan span = spans.svidRenewal(nodeId);
+    return call(fetch, span, svid -> describe(span, svid));
   }
 
-  private X509Context fetched(X509Context context, Consumer<X509Svid> description) {
-    update(context.getDefaultSvid());
-    description.accept(context.getDefaultSvid());
-    return context;
+  private X509Context call(Fetch fetch, TypedSpan<?> span, Consumer<X509Svid> description)
+      throws X509ContextException {
+    try (span) {
+      X509Context context = observe(fetch, span);
+      recording.run(
+          () -> {
+            update(context.getDefaultSvid());
+            description.accept(context.getDefaultSvid());
+          });
+      return context;
+    }
+  }
+
+  private X509Context observe(Fetch fetch, TypedSpan<?> span) throws X509ContextException {
+    try {
+      return fetch.call();
+    } catch (Throwable e) {
+      recording.run(() -> span.failed(e));
+      throw e;
+    }
   }
 
   Watcher<X509Context> ofWatch(Watcher<X509Context> watcher) {
@@ -74,27 +93,24 @@ final class SvidSpanRecorder {
 
   /** The watcher is called first, since only it knows which SVID is used. */
   private void updated(X509Context context, Watcher<X509Context> watcher) {
+    // Taken now: a source may be closed as soon as its watcher has the first SVID.
     Optional<SvidFetchSpan> first = first();
-    if (first.isPresent()) {
-      first
-          .get()
-          .run(
-              span -> {
-                watcher.onUpdate(context);
-                X509Svid svid = PickedSvid.of(context, watcher);
-                update(svid);
-                describe(span, svid);
-              });
-      return;
-    }
     try {
       watcher.onUpdate(context);
-    } catch (RuntimeException e) {
-      failed(e);
+      recording.run(() -> record(first, PickedSvid.of(context, watcher)));
+    } catch (Throwable e) {
+      recordFailure(first, e);
       throw e;
+    } finally {
+      first.ifPresent(SvidFetchSpan::close);
     }
-    X509Svid svid = PickedSvid.of(context, watcher);
-    if (update(svid)) {
+  }
+
+  private void record(Optional<SvidFetchSpan> first, X509Svid svid) {
+    boolean isNew = update(svid);
+    if (first.isPresent()) {
+      describe(first.get(), svid);
+    } else if (isNew) {
       describe(spans.root().svidRenewal(nodeId), svid).close();
     }
   }
@@ -106,12 +122,19 @@ final class SvidSpanRecorder {
   }
 
   /** Records a failed update, or the end of a watch. */
-  private void failed(Throwable failure) {
+  void failed(Throwable failure) {
     Optional<SvidFetchSpan> first = first();
+    recordFailure(first, failure);
+    first.ifPresent(SvidFetchSpan::close);
+  }
+
+  private void recordFailure(Optional<SvidFetchSpan> first, Throwable failure) {
     if (first.isPresent()) {
-      first.get().failed(failure).close();
+      recording.run(() -> first.get().failed(failure));
     } else {
-      spans.root().svidRenewal(nodeId).failed(failure).close();
+      try (SvidRenewalSpan span = spans.root().svidRenewal(nodeId)) {
+        recording.run(() -> span.failed(failure));
+      }
     }
   }
 

@@ -31,7 +31,16 @@ final class TracedWorkloadApi implements WorkloadApiClient {
 
   @Override
   public void watchX509Context(Watcher<X509Context> watcher) {
-    client.watchX509Context(recorder.ofWatch(watcher));
+    if (watcher == null) {
+      client.watchX509Context(null); // for the client to reject
+      return;
+    }
+    try {
+      client.watchX509Context(recorder.ofWatch(watcher));
+    } catch (RuntimeException e) {
+      recorder.failed(e);
+      throw e;
+    }
   }
 
   @Override
@@ -84,7 +93,10 @@ final class TracedWorkloadApi implements WorkloadApiClient {
 
   @Override
   public void close() throws IOException {
-    client.close();
-    recorder.closed();
+    try {
+      client.close();
+    } finally {
+      recorder.closed();
+    }
   }
 }

@@ -8,6 +8,7 @@ import io.spiffe.spiffeid.SpiffeId;
 import java.net.InetAddress;
 import java.security.KeyStore;
 import java.security.KeyStore.PrivateKeyEntry;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Set;
@@ -20,6 +21,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -56,6 +58,16 @@ class SigningCertificatesTest {
     } else {
       assertThatThrownBy(() -> check.checkClientTrusted(chain, "EC")).hasMessageContaining(id);
     }
+  }
+
+  @Test
+  void aMalformedIdIsRejectedWithACheckedException() {
+    PrivateKeyEntry peer =
+        authority.misissued("spiffe://mesh.test/a/../b", false, KeyUsage.digitalSignature);
+    X509Certificate[] chain = {(X509Certificate) peer.getCertificate()};
+
+    assertThatThrownBy(() -> new PeerCheck(own, Set.of()).checkClientTrusted(chain, "EC"))
+        .isInstanceOf(CertificateException.class);
   }
 
   @ParameterizedTest
