@@ -22,6 +22,8 @@
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-testing</artifactId><scope>test</scope></dependency>
+    <!-- for the guide's example -->
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-sdk</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
   </dependencies>
