@@ -133,7 +133,7 @@ class ProtocolPagesTest {
     person.pointsAt("[role=option]", 20, 10);
     person.presses("tim");
     person.waits(
-        "all(document, '[role=option]').map(each => each.textContent).join() === '\"timed_out\"'");
+        "all(document, '[role=option]').map(each => each.innerText).join() === '\"timed_out\"'");
     person.presses(Keys.ARROW_DOWN, Keys.ENTER, Keys.ENTER);
 
     person.seesAtAddress("/traces?q=");

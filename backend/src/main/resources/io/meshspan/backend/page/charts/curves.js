@@ -7,32 +7,53 @@ import {band, framed, timeOfDay} from './frame.js';
 import './mark-chart.js';
 
 /**
- * @typedef {{series: string, at: number, value: number | undefined, href: string, detail?: string}} Point left out without a value
- * @typedef {{format?: (value: number) => string, fitsRange?: boolean, asColumns?: boolean}} Options fitsRange: the scale need not start at 0
+ * @typedef {{series: string, at: number, value: number | undefined, href: string, detail?: string}} Point left out
+ *   without a value
+ * @typedef {{format?: (value: number) => string, fitsRange?: boolean, asColumns?: boolean}} Options fitsRange: the
+ *   scale need not start at 0
  */
 
 const HEIGHT = 130;
 const TOP = 20;
-const COLOURS = ['raft', 'mape_k', 'mesh', 'fl', 'contract', 'ledger', 'ml', 'ebpf', 'db', 'other'].map(family => `family-${family}`);
+const COLOURS = ['raft', 'mape_k', 'mesh', 'fl', 'contract', 'ledger', 'ml', 'ebpf', 'db', 'other'].map(
+  family => `family-${family}`,
+);
 const DASHES = [[], [6, 3], [2, 2]];
 const MOST_SERIES = 20;
 
 /** @param {string} label @param {Point[]} all @param {import('./frame.js').Frame} frame @param {Options} [options] */
 export function curves(label, all, frame, options = {}) {
-  const points = /** @type {Array<Point & {value: number}>} */ (all.filter(point => Number.isFinite(point.value))).sort((a, b) => a.at - b.at);
+  const points = /** @type {Array<Point & {value: number}>} */ (all.filter(point => Number.isFinite(point.value))).sort(
+    (a, b) => a.at - b.at,
+  );
   if (points.length === 0) return null;
   const found = [...groups(points, point => point.series)];
   const highest = (/** @type {typeof points} */ some) => Math.max(...some.map(point => point.value));
-  const series = found.sort(([, a], [, b]) => highest(b) - highest(a)).slice(0, MOST_SERIES).sort(([a], [b]) => byName(a, b));
+  const series = found
+    .sort(([, a], [, b]) => highest(b) - highest(a))
+    .slice(0, MOST_SERIES)
+    .sort(([a], [b]) => byName(a, b));
   const colourOf = (/** @type {number} */ row) => (series.length === 1 ? frame.colour : COLOURS[row % COLOURS.length]);
-  return html`<mark-chart .label=${label} .layout=${(/** @type {number} */ width) => layout(series, frame, width, options, colourOf)}></mark-chart>
-    ${series.length === 1 ? '' : html`<ul class="legend">${series.map(([name], row) => html`
-      <li><i class="curve dash-${row % DASHES.length} ${colourOf(row)}"></i>${name}</li>`)}
-      ${found.length > series.length ? html`<li>${found.length - series.length} lower curves are not shown.</li>` : ''}</ul>`}`;
+  return html`<mark-chart
+      .label=${label}
+      .layout=${(/** @type {number} */ width) => layout(series, frame, width, options, colourOf)}
+    ></mark-chart>
+    ${series.length === 1
+      ? ''
+      : html`<ul class="legend">
+          ${series.map(
+            ([name], row) => html` <li><i class="curve dash-${row % DASHES.length} ${colourOf(row)}"></i>${name}</li>`,
+          )}
+          ${found.length > series.length
+            ? html`<li>${found.length - series.length} lower curves are not shown.</li>`
+            : ''}
+        </ul>`}`;
 }
 
 /**
- * @param {Array<[string, Array<Point & {value: number}>]>} series @param {import('./frame.js').Frame} frame @param {number} width
+ * @param {Array<[string, Array<Point & {value: number}>]>} series
+ * @param {import('./frame.js').Frame} frame
+ * @param {number} width
  * @param {Options} options @param {(row: number) => string} colourOf
  */
 function layout(series, frame, width, {format = figure, fitsRange, asColumns}, colourOf) {
@@ -45,28 +66,73 @@ function layout(series, frame, width, {format = figure, fitsRange, asColumns}, c
   scene.areas.push(...frame.findings.map(finding => band(finding, x, 0, HEIGHT)));
   const areWhole = points.every(point => Number.isInteger(point.value));
   for (const value of ticks(low, high, 4).filter(tick => !areWhole || Number.isInteger(tick))) {
-    scene.lines.push({points: [[left, y(value)], [right, y(value)]], colour: 'line'});
-    scene.texts.push({x: left - 8, y: y(value), width: left - 8, text: value === 0 ? '0' : format(value), colour: 'muted', align: 'right'});
+    scene.lines.push({
+      points: [
+        [left, y(value)],
+        [right, y(value)],
+      ],
+      colour: 'line',
+    });
+    scene.texts.push({
+      x: left - 8,
+      y: y(value),
+      width: left - 8,
+      text: value === 0 ? '0' : format(value),
+      colour: 'muted',
+      align: 'right',
+    });
   }
   series.forEach(([name, some], row) => {
     const colour = colourOf(row);
-    if (!asColumns) scene.lines.push(...unbroken(some).map(run => ({points: run.map(point => [x(point.at), y(point.value)]), colour, width: 1.5, dash: DASHES[row % DASHES.length]})));
+    if (!asColumns)
+      scene.lines.push(
+        ...unbroken(some).map(run => ({
+          points: run.map(point => [x(point.at), y(point.value)]),
+          colour,
+          width: 1.5,
+          dash: DASHES[row % DASHES.length],
+        })),
+      );
     const thickness = Math.max(1.5, Math.min(10, (x(some[some.length - 1].at) - x(some[0].at)) / some.length / 2));
-    scene.marks.push(...some.map(({at, value, href, detail}) => ({
-      ...asColumns ? {x: x(at) - thickness / 2, y: y(value) - 1, width: thickness, height: y(low) - y(value) + 1} : {x: x(at) - 1.5, y: y(value) - 1.5, width: 3, height: 3, isRound: true},
-      row, colour, href, label: `${name}, ${timeOfDay(at)}: ${format(value)}${detail ? `. ${detail}` : ''}`,
-    })));
+    scene.marks.push(
+      ...some.map(({at, value, href, detail}) => ({
+        ...(asColumns
+          ? {x: x(at) - thickness / 2, y: y(value) - 1, width: thickness, height: y(low) - y(value) + 1}
+          : {x: x(at) - 1.5, y: y(value) - 1.5, width: 3, height: 3, isRound: true}),
+        row,
+        colour,
+        href,
+        label: `${name}, ${timeOfDay(at)}: ${format(value)}${detail ? `. ${detail}` : ''}`,
+      })),
+    );
   });
   if (series.length > 1 && !fitsRange && peak.value > 0) {
-    scene.texts.push({x: x(peak.at), y: TOP - 11, text: `${peak.series}: ${format(peak.value)}`, colour: 'ink', isBold: true, align: x(peak.at) > width / 2 ? 'right' : 'left'});
+    scene.texts.push({
+      x: x(peak.at),
+      y: TOP - 11,
+      text: `${peak.series}: ${format(peak.value)}`,
+      colour: 'ink',
+      isBold: true,
+      align: x(peak.at) > width / 2 ? 'right' : 'left',
+    });
   }
   return scene;
 }
 
-/** Splits a curve where it has no values for much longer than usual. @template {{at: number}} T @param {T[]} points @returns {T[][]} */
+/**
+ * Splits a curve where it has no values for much longer than usual.
+ * @template {{at: number}} T
+ * @param {T[]} points
+ * @returns {T[][]}
+ */
 function unbroken(points) {
   const gaps = points.slice(1).map((point, index) => point.at - points[index].at);
   const limit = 4 * (gaps.toSorted((a, b) => a - b)[Math.floor(gaps.length * 0.75)] ?? 0);
   let run = 0;
-  return [...groups(points.map((point, index) => ({point, run: run += Number(gaps[index - 1] > limit)})), each => each.run).values()].map(some => some.map(each => each.point));
+  return [
+    ...groups(
+      points.map((point, index) => ({point, run: (run += Number(gaps[index - 1] > limit))})),
+      each => each.run,
+    ).values(),
+  ].map(some => some.map(each => each.point));
 }

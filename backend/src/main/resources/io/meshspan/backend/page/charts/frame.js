@@ -17,7 +17,11 @@ const AXIS = 20;
 export const timeOfDay = time => clock(epochNanos(time));
 
 /** Only the time whose spans were read. @param {Frame} frame @returns {Frame} */
-export const narrowed = frame => ({...frame, from: Math.max(frame.from, frame.readFrom), findings: frame.findings.filter(({until}) => until === null || Date.parse(until) > frame.readFrom)});
+export const narrowed = frame => ({
+  ...frame,
+  from: Math.max(frame.from, frame.readFrom),
+  findings: frame.findings.filter(({until}) => until === null || Date.parse(until) > frame.readFrom),
+});
 
 /** An empty chart with its axis. @param {Frame} frame @param {number} width @param {number} height without the axis */
 export function framed({from, to, readFrom}, width, height) {
@@ -25,21 +29,45 @@ export function framed({from, to, readFrom}, width, height) {
   /** @param {number} time */
   const x = time => left + Math.min(1, Math.max(0, (time - from) / Math.max(1, to - from))) * (right - left);
   /** @type {import('./scene.js').Scene} */
-  const scene = {height: height + AXIS, areas: [], lines: [], marks: [], texts: [],
-    timeAt: at => from + Math.min(1, Math.max(0, (at - left) / (right - left))) * (to - from)};
+  const scene = {
+    height: height + AXIS,
+    areas: [],
+    lines: [],
+    marks: [],
+    texts: [],
+    timeAt: at => from + Math.min(1, Math.max(0, (at - left) / (right - left))) * (to - from),
+  };
   for (const {time, label} of clockTicks({start: epochNanos(from), end: epochNanos(to)}, (right - left) / 90)) {
     const at = Math.round(x(Number(time) / 1e6)) + 0.5;
-    scene.lines.push({points: [[at, 0], [at, height + 3]], colour: 'line'});
+    scene.lines.push({
+      points: [
+        [at, 0],
+        [at, height + 3],
+      ],
+      colour: 'line',
+    });
     scene.texts.push({x: Math.min(at, width - 30), y: height + 12, text: label, colour: 'muted', align: 'center'});
   }
   if (readFrom > from) {
     scene.areas.push({x: left, y: 0, width: x(readFrom) - left, height, colour: 'raised'});
-    scene.texts.push({x: left + 6, y: height / 2, width: x(readFrom) - left - 10, text: 'Too many spans to draw. Drag here to select a time.', colour: 'muted'});
+    scene.texts.push({
+      x: left + 6,
+      y: height / 2,
+      width: x(readFrom) - left - 10,
+      text: 'Too many spans to draw. Drag here to select a time.',
+      colour: 'muted',
+    });
   }
   return {scene, x, left, right};
 }
 
-/** Shades the time of a finding. @param {import('../model/incidents.js').Finding} finding @param {(time: number) => number} x @param {number} y @param {number} height */
+/**
+ * Shades the time of a finding.
+ * @param {import('../model/incidents.js').Finding} finding
+ * @param {(time: number) => number} x
+ * @param {number} y
+ * @param {number} height
+ */
 export function band({since, until}, x, y, height) {
   const [from, to] = [x(Date.parse(since)), x(until === null ? Infinity : Date.parse(until))];
   return {x: from, y, width: Math.max(2, to - from), height, colour: 'error', alpha: 0.12};

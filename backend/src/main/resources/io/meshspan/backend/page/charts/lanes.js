@@ -1,5 +1,6 @@
 // @ts-check
-// One lane for each node, link or proposal, with its states over time. States differ in height and sign, not only in colour.
+// One lane for each node, link or proposal, with its states over time. States differ in height and sign, not only in
+// colour.
 import {html} from 'lit';
 import {byName, groups} from '../model/sums.js';
 import {band, framed, timeOfDay} from './frame.js';
@@ -24,18 +25,39 @@ export const GLYPHS = Object.freeze({warning: '!', failure: '×'});
 /** @param {Item} item */
 const rank = item => TONES.indexOf(item.tone) + (item.to === undefined ? TONES.length : 0);
 
-/** @param {string} label @param {Item[]} items @param {import('./frame.js').Frame} frame @param {{keepsOrder?: boolean}} [options] */
+/**
+ * @param {string} label
+ * @param {Item[]} items
+ * @param {import('./frame.js').Frame} frame
+ * @param {{keepsOrder?: boolean}} [options]
+ */
 export function lanes(label, items, frame, {keepsOrder} = {}) {
   if (items.length === 0) return null;
   const all = [...groups(items, item => item.lane)];
   if (!keepsOrder) all.sort(([a], [b]) => byName(a, b));
   const worst = (/** @type {Item[]} */ lane) => Math.max(...lane.map(item => TONES.indexOf(item.tone)));
   const shown = new Set(all.toSorted(([, a], [, b]) => worst(b) - worst(a)).slice(0, MOST_LANES));
-  const legend = [...groups(items, item => item.state).values()].map(([item]) => item).sort((a, b) => rank(a) - rank(b));
-  return html`<mark-chart .label=${label} .layout=${(/** @type {number} */ width) => layout(all.filter(lane => shown.has(lane)), frame, width)}></mark-chart>
-    <ul class="legend">${legend.map(({tone, state, to}) => html`
-      <li><i class="${tone} ${to === undefined ? 'event' : ''}" aria-hidden="true">${GLYPHS[tone] ?? ''}</i>${state}</li>`)}
-      ${all.length > shown.size ? html`<li>${all.length - shown.size} quieter lanes are not shown.</li>` : ''}</ul>`;
+  const legend = [...groups(items, item => item.state).values()]
+    .map(([item]) => item)
+    .sort((a, b) => rank(a) - rank(b));
+  return html`<mark-chart
+      .label=${label}
+      .layout=${(/** @type {number} */ width) =>
+        layout(
+          all.filter(lane => shown.has(lane)),
+          frame,
+          width,
+        )}
+    ></mark-chart>
+    <ul class="legend">
+      ${legend.map(
+        ({tone, state, to}) =>
+          html` <li>
+            <i class="${tone} ${to === undefined ? 'event' : ''}" aria-hidden="true">${GLYPHS[tone] ?? ''}</i>${state}
+          </li>`,
+      )}
+      ${all.length > shown.size ? html`<li>${all.length - shown.size} quieter lanes are not shown.</li>` : ''}
+    </ul>`;
 }
 
 /** @param {Array<[string, Item[]]>} all @param {import('./frame.js').Frame} frame @param {number} width */
@@ -45,23 +67,46 @@ function layout(all, frame, width) {
     const [top, middle] = [row * LANE, row * LANE + 22];
     scene.texts.push({x: 0, y: middle, width: left - 8, text: name, colour: 'ink'});
     const captions = [];
-    for (const finding of frame.findings.filter(each => each.subjects.includes(name) || each.subjects.includes('mesh'))) {
+    for (const finding of frame.findings.filter(
+      each => each.subjects.includes(name) || each.subjects.includes('mesh'),
+    )) {
       const area = band(finding, x, top, LANE);
       scene.areas.push(area);
-      if (row === 0 || finding.subjects.includes(name)) captions.push({x: area.x + 2, text: finding.kind, colour: 'error', isBold: true});
+      if (row === 0 || finding.subjects.includes(name))
+        captions.push({x: area.x + 2, text: finding.kind, colour: 'error', isBold: true});
     }
     // Of several states in one step, the worst counts.
-    const drawn = [...groups(items, item => (item.to === undefined ? item : item.from)).values()].map(same => same.reduce((a, b) => (rank(b) > rank(a) ? b : a)));
-    drawn.filter(item => item.caption).sort((a, b) => b.from - a.from).forEach((item, index, captioned) => {
-      if (item.caption !== captioned[index + 1]?.caption) captions.push({x: x(item.from), text: item.caption ?? '', colour: 'muted', isBold: false});
-    });
+    const drawn = [...groups(items, item => (item.to === undefined ? item : item.from)).values()].map(same =>
+      same.reduce((a, b) => (rank(b) > rank(a) ? b : a)),
+    );
+    drawn
+      .filter(item => item.caption)
+      .sort((a, b) => b.from - a.from)
+      .forEach((item, index, captioned) => {
+        if (item.caption !== captioned[index + 1]?.caption)
+          captions.push({x: x(item.from), text: item.caption ?? '', colour: 'muted', isBold: false});
+      });
     scene.texts.push(...spaced(captions, right).map(caption => ({...caption, y: top + 8})));
     for (const {from, to, tone, state, href, detail} of drawn.sort((a, b) => rank(a) - rank(b))) {
       const height = tone === 'usual' ? 7 : 14;
-      const box = to === undefined ? {x: x(from) - height / 2, width: height, isRound: true} : {x: x(from), width: Math.max(tone in GLYPHS ? 7 : 2, x(to) - x(from) - (x(to) - x(from) > 4 ? 1 : 0))};
+      const box =
+        to === undefined
+          ? {x: x(from) - height / 2, width: height, isRound: true}
+          : {x: x(from), width: Math.max(tone in GLYPHS ? 7 : 2, x(to) - x(from) - (x(to) - x(from) > 4 ? 1 : 0))};
       scene.marks.push({
-        ...box, y: middle - height / 2, height, row, href, glyph: GLYPHS[tone], alpha: tone === 'usual' ? 0.55 : 1,
-        colour: {warning: 'notice-line', failure: 'error', usual: frame.colour, strong: to === undefined ? 'ink' : frame.colour}[tone],
+        ...box,
+        y: middle - height / 2,
+        height,
+        row,
+        href,
+        glyph: GLYPHS[tone],
+        alpha: tone === 'usual' ? 0.55 : 1,
+        colour: {
+          warning: 'notice-line',
+          failure: 'error',
+          usual: frame.colour,
+          strong: to === undefined ? 'ink' : frame.colour,
+        }[tone],
         label: `${name}, ${timeOfDay(from)}: ${state}${detail ? `. ${detail}` : ''}`,
       });
     }
@@ -69,7 +114,12 @@ function layout(all, frame, width) {
   return scene;
 }
 
-/** Moves a caption behind that of a finding; others that overlap are left out. @template {{x: number, text: string, isBold: boolean}} T @param {T[]} captions @param {number} right */
+/**
+ * Moves a caption behind that of a finding; others that overlap are left out.
+ * @template {{x: number, text: string, isBold: boolean}} T
+ * @param {T[]} captions
+ * @param {number} right
+ */
 function spaced(captions, right) {
   /** @type {T[]} */
   const kept = [];

@@ -5,17 +5,31 @@ import {GONE, linkName} from '../model/protocols.js';
 import {pathTo} from '../model/route.js';
 import {byName} from '../model/sums.js';
 
-/** @typedef {{name: string, leader?: boolean, stopped?: boolean, roles?: string[]}} Node as /api/meshspan/nodes has it */
+/**
+ * @typedef {{name: string, leader?: boolean, stopped?: boolean, roles?: string[]}} Node as /api/meshspan/nodes has it
+ */
 
 const [WIDTH, HEIGHT] = [460, 320];
 const MOST_NODES = 20;
 
-/** The nodes that were heard, and those that findings miss. @param {Node[]} heard @param {import('../model/incidents.js').Finding[]} open */
+/**
+ * The nodes that were heard, and those that findings miss.
+ * @param {Node[]} heard
+ * @param {import('../model/incidents.js').Finding[]} open
+ */
 export function withState(heard, open) {
   const missed = open.filter(finding => GONE.includes(finding.kind)).flatMap(finding => finding.subjects);
   return [...new Set([...heard.map(node => node.name), ...missed])].sort(byName).map(name => ({
-    roles: [], leader: false, stopped: false, ...heard.find(node => node.name === name), name, isGone: missed.includes(name),
-    fault: open.filter(finding => finding.subjects.includes(name)).map(finding => finding.kind).join(', '),
+    roles: [],
+    leader: false,
+    stopped: false,
+    ...heard.find(node => node.name === name),
+    name,
+    isGone: missed.includes(name),
+    fault: open
+      .filter(finding => finding.subjects.includes(name))
+      .map(finding => finding.kind)
+      .join(', '),
   }));
 }
 
@@ -25,27 +39,40 @@ export function withState(heard, open) {
  */
 export function meshMap(nodes, links, open, route = []) {
   if (nodes.length === 0 || nodes.length > MOST_NODES) return null;
-  const places = new Map(nodes.map(({name}, index) => {
-    const angle = (2 * Math.PI * index) / nodes.length - Math.PI / 2;
-    return [name, {x: WIDTH / 2 + Math.cos(angle) * (WIDTH / 2 - 56), y: HEIGHT / 2 + Math.sin(angle) * (HEIGHT / 2 - 52)}];
-  }));
+  const places = new Map(
+    nodes.map(({name}, index) => {
+      const angle = (2 * Math.PI * index) / nodes.length - Math.PI / 2;
+      return [
+        name,
+        {x: WIDTH / 2 + Math.cos(angle) * (WIDTH / 2 - 56), y: HEIGHT / 2 + Math.sin(angle) * (HEIGHT / 2 - 52)},
+      ];
+    }),
+  );
   const hops = route.slice(1).map((name, index) => [route[index], name]);
   const pairs = new Map([...links, ...hops].map(([one, other]) => [linkName(one, other), [one, other]]));
   const lines = [...pairs].map(([name, ends]) => {
     const [from, to] = ends.map(end => places.get(end));
-    const isParted = open.some(({kind, subjects}) => kind === 'partition' && subjects.includes(ends[0]) !== subjects.includes(ends[1]));
+    const isParted = open.some(
+      ({kind, subjects}) => kind === 'partition' && subjects.includes(ends[0]) !== subjects.includes(ends[1]),
+    );
     const fault = open.find(finding => finding.subjects.includes(name))?.kind ?? '';
     const isUsed = hops.some(([one, other]) => linkName(one, other) === name);
-    return from && to && svg`<line x1=${from.x} y1=${from.y} x2=${to.x} y2=${to.y} class=${fault || isParted ? 'failure' : isUsed ? 'route' : ''}></line>
-      ${fault ? svg`<text class="failure" x=${(from.x + to.x) / 2} y=${(from.y + to.y) / 2}>${fault}</text>` : ''}`;
+    return (
+      from &&
+      to &&
+      svg`<line x1=${from.x} y1=${from.y} x2=${to.x} y2=${to.y} class=${fault || isParted ? 'failure' : isUsed ? 'route' : ''}></line>
+      ${fault ? svg`<text class="failure" x=${(from.x + to.x) / 2} y=${(from.y + to.y) / 2}>${fault}</text>` : ''}`
+    );
   });
-  return html`<svg class="map" viewBox="0 0 ${WIDTH} ${HEIGHT}" role="group" aria-label="Map of the nodes">${lines}${nodes.map(node => {
-    const {x, y} = /** @type {{x: number, y: number}} */ (places.get(node.name));
-    const leads = node.leader && !node.fault && !node.stopped;
-    const role = node.fault || (node.stopped ? 'stopped' : leads ? 'leader' : '');
-    const side = y < HEIGHT / 2 - 1 ? -1 : 1;
-    return svg`<a href=${pathTo('/traces', {service: node.name})} class="${leads ? 'leader' : ''} ${node.fault ? 'failure' : ''} ${node.isGone || node.stopped ? 'gone' : ''}">
+  return html`<svg class="map" viewBox="0 0 ${WIDTH} ${HEIGHT}" role="group" aria-label="Map of the nodes">
+    ${lines}${nodes.map(node => {
+      const {x, y} = /** @type {{x: number, y: number}} */ (places.get(node.name));
+      const leads = node.leader && !node.fault && !node.stopped;
+      const role = node.fault || (node.stopped ? 'stopped' : leads ? 'leader' : '');
+      const side = y < HEIGHT / 2 - 1 ? -1 : 1;
+      return svg`<a href=${pathTo('/traces', {service: node.name})} class="${leads ? 'leader' : ''} ${node.fault ? 'failure' : ''} ${node.isGone || node.stopped ? 'gone' : ''}">
       <circle cx=${x} cy=${y} r="13"></circle><text class="sign" aria-hidden="true" x=${x} y=${y}>${node.isGone ? '×' : node.fault ? '!' : leads ? 'L' : ''}</text>
       <text x=${x} y=${y + side * 25}>${node.name.length > 16 ? `…${node.name.slice(-15)}` : node.name}</text><text class="role" x=${x} y=${y + side * 40}>${role}</text></a>`;
-  })}</svg>`;
+    })}
+  </svg>`;
 }

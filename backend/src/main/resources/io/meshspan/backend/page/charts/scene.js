@@ -6,13 +6,23 @@ import {cut, font} from '../draw/palette.js';
  * @typedef {{x: number, y: number, width: number, height: number, colour: string, alpha?: number}} Box
  * @typedef {Box & {row: number, label: string, href: string, glyph?: string, isRound?: boolean}} Mark
  * @typedef {{points: number[][], colour: string, dash?: number[], width?: number, hasArrow?: boolean}} Line
- * @typedef {{x: number, y: number, text: string, colour: string, width?: number, align?: CanvasTextAlign, isBold?: boolean}} Text
+ * @typedef {{x: number, y: number, text: string, colour: string, width?: number, align?: CanvasTextAlign, isBold?:
+ *   boolean}} Text
  * @typedef {object} Scene its parts are in the order of drawing
- * @property {number} height @property {Box[]} areas @property {Line[]} lines @property {Mark[]} marks @property {Text[]} texts
+ * @property {number} height
+ * @property {Box[]} areas
+ * @property {Line[]} lines
+ * @property {Mark[]} marks
+ * @property {Text[]} texts
  * @property {(x: number) => number} [timeAt] epoch milliseconds
  */
 
-/** @param {CanvasRenderingContext2D} context @param {Scene} scene @param {Record<string, string>} colours @param {Mark} [chosen] */
+/**
+ * @param {CanvasRenderingContext2D} context
+ * @param {Scene} scene
+ * @param {Record<string, string>} colours
+ * @param {Mark} [chosen]
+ */
 export function drawScene(context, {areas, lines, marks, texts}, colours, chosen) {
   context.textBaseline = 'middle';
   for (const area of areas) fill(context, area, colours);
@@ -22,7 +32,8 @@ export function drawScene(context, {areas, lines, marks, texts}, colours, chosen
   for (const mark of marks) {
     fill(context, mark, colours);
     context.fillStyle = colours.panel;
-    if (mark.glyph && mark.width >= 7) context.fillText(mark.glyph, mark.x + mark.width / 2, mark.y + mark.height / 2 + 0.5);
+    if (mark.glyph && mark.width >= 7)
+      context.fillText(mark.glyph, mark.x + mark.width / 2, mark.y + mark.height / 2 + 0.5);
   }
   for (const {x, y, text, colour, width = Infinity, align = 'left', isBold} of texts) {
     context.font = font(11.5, isBold ? 600 : 400);
@@ -36,7 +47,11 @@ export function drawScene(context, {areas, lines, marks, texts}, colours, chosen
   context.strokeRect(chosen.x - 2, chosen.y - 2, chosen.width + 4, chosen.height + 4);
 }
 
-/** @param {CanvasRenderingContext2D} context @param {Box & {isRound?: boolean}} box @param {Record<string, string>} colours */
+/**
+ * @param {CanvasRenderingContext2D} context
+ * @param {Box & {isRound?: boolean}} box
+ * @param {Record<string, string>} colours
+ */
 function fill(context, {x, y, width, height, colour, alpha = 1, isRound}, colours) {
   context.globalAlpha = alpha;
   context.fillStyle = colours[colour];

@@ -20,31 +20,94 @@ export const view = url => html`<diagnosis-view .state=${readState(url, {})}></d
 /** The incidents of a time range, each with its cause, evidence and consequences. */
 class DiagnosisView extends LitElement {
   static properties = {state: {}};
-  static styles = [base, css`
-    .body { max-width: 1100px; }
-    .top { display: flex; flex-wrap: wrap; gap: var(--s3); align-items: end; } h1 { font-size: var(--large); font-weight: 600; flex: 1 1 220px; }
-    article { display: grid; gap: var(--s2); overflow-wrap: anywhere; }
-    article.open { border-left: 3px solid var(--error); }
-    h2 { font-size: 15px; font-weight: 600; }
-    .facts { display: flex; flex-wrap: wrap; gap: var(--s1) var(--s3); align-items: baseline; }
-    .state { font-weight: 600; } .open .state { color: var(--error); }
-    .kind { background: var(--raised); border-radius: 4px; padding: 0 6px; }
-    dl { display: grid; grid-template-columns: 7.5em 1fr; gap: var(--s1) var(--s3); } dt { color: var(--muted); }
-    .facts a, dd a { text-decoration: underline; white-space: nowrap; margin-right: var(--s2); }
-    @media (max-width: 640px) { dl { grid-template-columns: 1fr; } }
-  `];
+  static styles = [
+    base,
+    css`
+      .body {
+        max-width: 1100px;
+      }
+      .top {
+        display: flex;
+        flex-wrap: wrap;
+        gap: var(--s3);
+        align-items: end;
+      }
+      h1 {
+        font-size: var(--large);
+        font-weight: 600;
+        flex: 1 1 220px;
+      }
+      article {
+        display: grid;
+        gap: var(--s2);
+        overflow-wrap: anywhere;
+      }
+      article.open {
+        border-left: 3px solid var(--error);
+      }
+      h2 {
+        font-size: 15px;
+        font-weight: 600;
+      }
+      .facts {
+        display: flex;
+        flex-wrap: wrap;
+        gap: var(--s1) var(--s3);
+        align-items: baseline;
+      }
+      .state {
+        font-weight: 600;
+      }
+      .open .state {
+        color: var(--error);
+      }
+      .kind {
+        background: var(--raised);
+        border-radius: 4px;
+        padding: 0 6px;
+      }
+      dl {
+        display: grid;
+        grid-template-columns: 7.5em 1fr;
+        gap: var(--s1) var(--s3);
+      }
+      dt {
+        color: var(--muted);
+      }
+      .facts a,
+      dd a {
+        text-decoration: underline;
+        white-space: nowrap;
+        margin-right: var(--s2);
+      }
+      @media (max-width: 640px) {
+        dl {
+          grid-template-columns: 1fr;
+        }
+      }
+    `,
+  ];
 
   constructor() {
     super();
     /** @type {any} */
     this.state = {};
-    this.findings = new Loader(this, async signal => {
-      const [answer, registry] = await Promise.all([api.findings(interval(this.state, Date.now()), signal), api.registry()]);
-      return {all: incidents(answer.findings), nodes: answer.nodes, isForming: answer.forming, registry};
-    }, () => this.isValid && isLive(this.state));
+    this.findings = new Loader(
+      this,
+      async signal => {
+        const [answer, registry] = await Promise.all([
+          api.findings(interval(this.state, Date.now()), signal),
+          api.registry(),
+        ]);
+        return {all: incidents(answer.findings), nodes: answer.nodes, isForming: answer.forming, registry};
+      },
+      () => this.isValid && isLive(this.state),
+    );
   }
 
-  get isValid() { return Object.keys(timeProblems(this.state)).length === 0; }
+  get isValid() {
+    return Object.keys(timeProblems(this.state)).length === 0;
+  }
 
   /** @param {Map<string, unknown>} changed */
   willUpdate(changed) {
@@ -54,51 +117,91 @@ class DiagnosisView extends LitElement {
   }
 
   /** @param {Record<string, string>} change */
-  write(change) { go(this, pathTo('/diagnosis', {...this.state, ...change})); }
+  write(change) {
+    go(this, pathTo('/diagnosis', {...this.state, ...change}));
+  }
 
   render() {
     return html`<div class="body">
-      <div class="top"><h1>Diagnosis</h1>
-        <time-range .time=${this.state} @state-change=${detail(change => this.write(change))}></time-range></div>
-      ${invalidFilters(timeProblems(this.state), change => this.write(change))
-        ?? this.findings.render('Loading findings', ({all, nodes, isForming, registry}) => (all.length === 0 ? nothing(nodes, isForming) : html`
-          ${all.slice(0, MAX_SHOWN).map(each => incident(each, registry))}
-          ${all.length > MAX_SHOWN ? html`<p class="notice">${all.length - MAX_SHOWN} older incidents are not shown; choose a shorter time range.</p>` : ''}`))}
+      <div class="top">
+        <h1>Diagnosis</h1>
+        <time-range .time=${this.state} @state-change=${detail(change => this.write(change))}></time-range>
+      </div>
+      ${invalidFilters(timeProblems(this.state), change => this.write(change)) ??
+      this.findings.render('Loading findings', ({all, nodes, isForming, registry}) =>
+        all.length === 0
+          ? nothing(nodes, isForming)
+          : html` ${all.slice(0, MAX_SHOWN).map(each => incident(each, registry))}
+            ${all.length > MAX_SHOWN
+              ? html`<p class="notice">
+                  ${all.length - MAX_SHOWN} older incidents are not shown; choose a shorter time range.
+                </p>`
+              : ''}`,
+      )}
     </div>`;
   }
 }
 
 /** @param {number} nodes @param {boolean} isForming */
 function nothing(nodes, isForming) {
-  if (isForming) return html`<page-state heading="The mesh is forming" .text=${`Nodes heard so far: ${nodes}.`}></page-state>`;
+  if (isForming)
+    return html`<page-state heading="The mesh is forming" .text=${`Nodes heard so far: ${nodes}.`}></page-state>`;
   return nodes === 0
-    ? html`<page-state heading="No nodes to watch" text="The diagnosis reads spans as they arrive. For recorded spans, run: meshspan findings FILE"></page-state>`
-    : html`<page-state heading="No findings in this time range" .text=${`Watching ${nodes} ${nodes === 1 ? 'node' : 'nodes'}.`}></page-state>`;
+    ? html`<page-state
+        heading="No nodes to watch"
+        text="The diagnosis reads spans as they arrive. For recorded spans, run: meshspan findings FILE"
+      ></page-state>`
+    : html`<page-state
+        heading="No findings in this time range"
+        .text=${`Watching ${nodes} ${nodes === 1 ? 'node' : 'nodes'}.`}
+      ></page-state>`;
 }
 
-/** @param {import('../model/incidents.js').Incident} incident @param {import('../model/registry.js').Registry} registry */
+/**
+ * @param {import('../model/incidents.js').Incident} incident
+ * @param {import('../model/registry.js').Registry} registry
+ */
 function incident({cause, earlier, consequences, isOpen}, registry) {
   const kind = registry.findings.get(cause.kind);
   const now = Date.now();
   /** @param {string} name @param {unknown[]} items */
-  const row = (name, items) => (items.length === 0 ? '' : html`<dt>${name}</dt><dd><ul>${items.map(item => html`<li>${item}</li>`)}</ul></dd>`);
+  const row = (name, items) =>
+    items.length === 0
+      ? ''
+      : html`<dt>${name}</dt>
+          <dd>
+            <ul>
+              ${items.map(item => html`<li>${item}</li>`)}
+            </ul>
+          </dd>`;
   /** @param {Finding} finding */
-  const brief = finding => html`${finding.sentence} <span class="muted">${period(finding, now)}</span> ${links(finding.traces.slice(0, 1))}`;
+  const brief = finding =>
+    html`${finding.sentence} <span class="muted">${period(finding, now)}</span> ${links(finding.traces.slice(0, 1))}`;
   return html`<article class="panel ${isOpen ? 'open' : ''}">
-    <p class="facts"><span class="state">${isOpen ? 'Open' : 'Over'}</span> <span>${period(cause, now)}</span>
+    <p class="facts">
+      <span class="state">${isOpen ? 'Open' : 'Over'}</span> <span>${period(cause, now)}</span>
       <code class="kind">${cause.kind}</code> <span class="muted">${cause.confidence}</span>
-      <a href=${pictureOf(cause, registry)} aria-label="Picture of ${cause.kind}">Picture</a></p>
+      <a href=${pictureOf(cause, registry)} aria-label="Picture of ${cause.kind}">Picture</a>
+    </p>
     <h2>${cause.sentence}</h2>
     <dl>
       ${row('Evidence', cause.traces.length === 0 ? [] : [links(cause.traces)])}
-      ${row('Just before', cause.changes.map(change => html`${change.sentence} <span class="muted">${timeOf(change.at, now)}</span> ${links([change.trace])}`))}
-      ${row('Consequences', consequences.map(brief))}
-      ${row('Earlier', earlier.map(brief))}
-      ${row('Meaning', kind ? [kind.brief] : [])}
-      ${row('What to check', kind ? [kind.check] : [])}
-    </dl></article>`;
+      ${row(
+        'Just before',
+        cause.changes.map(
+          change =>
+            html`${change.sentence} <span class="muted">${timeOf(change.at, now)}</span> ${links([change.trace])}`,
+        ),
+      )}
+      ${row('Consequences', consequences.map(brief))} ${row('Earlier', earlier.map(brief))}
+      ${row('Meaning', kind ? [kind.brief] : [])} ${row('What to check', kind ? [kind.check] : [])}
+    </dl>
+  </article>`;
 }
 
 /** @param {string[]} ids */
-const links = ids => ids.map(id => html`<a class="mono" href=${tracePath(id)} aria-label="Trace ${id.slice(0, 8)}">${id.slice(0, 8)}</a> `);
+const links = ids =>
+  ids.map(
+    id => html`<a class="mono" href=${tracePath(id)} aria-label="Trace ${id.slice(0, 8)}">${id.slice(0, 8)}</a> `,
+  );
 customElements.define('diagnosis-view', DiagnosisView);

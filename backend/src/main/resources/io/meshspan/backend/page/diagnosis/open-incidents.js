@@ -10,14 +10,31 @@ const MAX_SHOWN = 3;
 
 /** What is wrong now, above another view. Takes no room while nothing is. */
 class OpenIncidents extends LitElement {
-  static styles = [base, css`:host { display: contents; } li + li { margin-top: var(--s1); } a { text-decoration: underline; }`];
+  static styles = [
+    base,
+    css`
+      :host {
+        display: contents;
+      }
+      li + li {
+        margin-top: var(--s1);
+      }
+      a {
+        text-decoration: underline;
+      }
+    `,
+  ];
 
   constructor() {
     super();
-    this.open = new Loader(this, async signal => {
-      const answer = await api.findings(interval(TIME_DEFAULTS, Date.now()), signal);
-      return incidents(answer.findings).filter(each => each.isOpen);
-    }, () => true);
+    this.open = new Loader(
+      this,
+      async signal => {
+        const answer = await api.findings(interval(TIME_DEFAULTS, Date.now()), signal);
+        return incidents(answer.findings).filter(each => each.isOpen);
+      },
+      () => true,
+    );
   }
 
   connectedCallback() {
@@ -26,12 +43,21 @@ class OpenIncidents extends LitElement {
   }
 
   render() {
-    const open = this.open.error ? [] : this.open.value ?? []; // the view below reports the error
+    const open = this.open.error ? [] : (this.open.value ?? []); // the view below reports the error
     if (open.length === 0) return '';
-    return html`<section class="notice failure" aria-label="Open incidents" aria-live="polite"><ul>
-      ${open.slice(0, MAX_SHOWN).map(({cause}) => html`
-        <li><strong>${cause.sentence}</strong> ${period(cause, Date.now())}. <a href="/diagnosis">Evidence</a></li>`)}
-      ${open.length > MAX_SHOWN ? html`<li><a href="/diagnosis">${open.length - MAX_SHOWN} more</a></li>` : ''}</ul></section>`;
+    return html`<section class="notice failure" aria-label="Open incidents" aria-live="polite">
+      <ul>
+        ${open
+          .slice(0, MAX_SHOWN)
+          .map(
+            ({cause}) =>
+              html` <li>
+                <strong>${cause.sentence}</strong> ${period(cause, Date.now())}. <a href="/diagnosis">Evidence</a>
+              </li>`,
+          )}
+        ${open.length > MAX_SHOWN ? html`<li><a href="/diagnosis">${open.length - MAX_SHOWN} more</a></li>` : ''}
+      </ul>
+    </section>`;
   }
 }
 customElements.define('open-incidents', OpenIncidents);

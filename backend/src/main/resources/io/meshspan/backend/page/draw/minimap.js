@@ -13,7 +13,12 @@ export function drawMinimap(context, trace, view, size, colours) {
   const step = Math.max(1, Math.floor(rows / 3000));
   for (let row = 0; row < rows; row += step) {
     context.fillStyle = colours[trace.colour[row]];
-    context.fillRect(trace.from[row] * perNano, 2 + row * pitch, Math.max(1, (trace.to[row] - trace.from[row]) * perNano), Math.max(1, pitch * 0.8));
+    context.fillRect(
+      trace.from[row] * perNano,
+      2 + row * pitch,
+      Math.max(1, (trace.to[row] - trace.from[row]) * perNano),
+      Math.max(1, pitch * 0.8),
+    );
   }
   context.fillStyle = colours.error;
   for (const row of trace.errors.slice(0, 2000)) {

@@ -12,7 +12,8 @@ import {font} from './palette.js';
 const ticksIn = (view, shape) => ticks(view.from, view.to, Math.max(2, shape.lane.width / 110));
 
 /** @param {number} time @param {View} view @param {Shape} shape */
-export const xOf = (time, view, shape) => shape.lane.x + ((time - view.from) / Math.max(1, view.to - view.from)) * shape.lane.width;
+export const xOf = (time, view, shape) =>
+  shape.lane.x + ((time - view.from) / Math.max(1, view.to - view.from)) * shape.lane.width;
 
 /** @param {CanvasRenderingContext2D} context @param {View} view @param {Shape} shape @param {string} colour */
 export function drawGrid(context, view, shape, colour) {

@@ -19,7 +19,15 @@ class HealthView extends LitElement {
 
   constructor() {
     super();
-    this.loader = new Loader(this, signal => Promise.all([api.status(signal), api.within('rates', {by: 'service'}, interval(TIME_DEFAULTS, Date.now()), signal)]), () => true);
+    this.loader = new Loader(
+      this,
+      signal =>
+        Promise.all([
+          api.status(signal),
+          api.within('rates', {by: 'service'}, interval(TIME_DEFAULTS, Date.now()), signal),
+        ]),
+      () => true,
+    );
   }
 
   connectedCallback() {
@@ -28,22 +36,64 @@ class HealthView extends LitElement {
   }
 
   render() {
-    return html`<div class="body"><h1>Health</h1>${this.loader.render('Loading the status', ([status, rates]) => html`
-      ${status.disk?.trouble ? html`<p class="notice failure" role="alert"><strong>The store cannot write.</strong> ${status.disk.trouble}</p>` : ''}
-      <div class="halves">
-        ${panel('Store', ['What', 'Now'], store(status))}
-        ${panel('Received since the start', ['Protocol', '#Spans', '#Size'], status.protocols.map((/** @type {any} */ each) => [each.name, figure(each.spanCount), size(each.bytes)]))}
-        ${panel('Refused since the start', ['Why', '#Number'], refusals(status), 'Nothing was refused.')}
-        ${panel('Senders in the last 15 minutes', ['Service', '#Spans', '#Errors'], senders(rates), 'No spans have arrived.')}
-        ${panel('Exporters of applications', ['Process', 'Reported', '#Waiting', 'Lost since its start'], exporters(status), "None has reported. Meshspan's SDK does, when it sends OTLP straight to this backend.")}
-        ${panel('Queries since the start, slowest first', ['Route', '#Number', '#Mean time'], status.queries.toSorted((/** @type {any} */ a, /** @type {any} */ b) => b.meanNano - a.meanNano)
-          .map((/** @type {any} */ each) => [html`<code>${each.path}</code> ${each.outcome === 'ok' ? '' : toned('warning', each.outcome)}`, figure(each.count), duration(Number(each.meanNano))]), 'None yet.')}
-      </div>`)}</div>`;
+    return html`<div class="body">
+      <h1>Health</h1>
+      ${this.loader.render(
+        'Loading the status',
+        ([status, rates]) =>
+          html` ${status.disk?.trouble
+              ? html`<p class="notice failure" role="alert">
+                  <strong>The store cannot write.</strong> ${status.disk.trouble}
+                </p>`
+              : ''}
+            <div class="halves">
+              ${panel('Store', ['What', 'Now'], store(status))}
+              ${panel(
+                'Received since the start',
+                ['Protocol', '#Spans', '#Size'],
+                status.protocols.map((/** @type {any} */ each) => [
+                  each.name,
+                  figure(each.spanCount),
+                  size(each.bytes),
+                ]),
+              )}
+              ${panel('Refused since the start', ['Why', '#Number'], refusals(status), 'Nothing was refused.')}
+              ${panel(
+                'Senders in the last 15 minutes',
+                ['Service', '#Spans', '#Errors'],
+                senders(rates),
+                'No spans have arrived.',
+              )}
+              ${panel(
+                'Exporters of applications',
+                ['Process', 'Reported', '#Waiting', 'Lost since its start'],
+                exporters(status),
+                "None has reported. Meshspan's SDK does, when it sends OTLP straight to this backend.",
+              )}
+              ${panel(
+                'Queries since the start, slowest first',
+                ['Route', '#Number', '#Mean time'],
+                status.queries
+                  .toSorted((/** @type {any} */ a, /** @type {any} */ b) => b.meanNano - a.meanNano)
+                  .map((/** @type {any} */ each) => [
+                    html`<code>${each.path}</code> ${each.outcome === 'ok' ? '' : toned('warning', each.outcome)}`,
+                    figure(each.count),
+                    duration(Number(each.meanNano)),
+                  ]),
+                'None yet.',
+              )}
+            </div>`,
+      )}
+    </div>`;
   }
 }
 
 /** @param {string} title @param {string[]} heads @param {unknown[][]} rows @param {string} [empty] */
-const panel = (title, heads, rows, empty) => html`<section class="panel"><h2>${title}</h2>${table(title, heads, rows, 'See the metrics, or /api/meshspan/status.') ?? html`<p class="muted">${empty}</p>`}</section>`;
+const panel = (title, heads, rows, empty) =>
+  html`<section class="panel">
+    <h2>${title}</h2>
+    ${table(title, heads, rows, 'See the metrics, or /api/meshspan/status.') ?? html`<p class="muted">${empty}</p>`}
+  </section>`;
 
 /** @param {number} bytes */
 function size(bytes) {
@@ -52,9 +102,24 @@ function size(bytes) {
 }
 
 /** @param {any} status */
-const store = ({version, startedUnixNano, disk, limitBytes, retentionSeconds, spansHeld, tracesHeld, oldestUnixNano, spansDropped}) => [
+const store = ({
+  version,
+  startedUnixNano,
+  disk,
+  limitBytes,
+  retentionSeconds,
+  spansHeld,
+  tracesHeld,
+  oldestUnixNano,
+  spansDropped,
+}) => [
   ['Backend', `Version ${version}, started ${ago(BigInt(startedUnixNano), Date.now())}`],
-  ['Size', disk ? `${size(disk.bytes)} on disk, of at most ${size(limitBytes)}` : `In memory, at most ${size(limitBytes)}; start with --data to keep spans`],
+  [
+    'Size',
+    disk
+      ? `${size(disk.bytes)} on disk, of at most ${size(limitBytes)}`
+      : `In memory, at most ${size(limitBytes)}; start with --data to keep spans`,
+  ],
   ['Content', `${figure(spansHeld)} spans in ${figure(tracesHeld)} traces`],
   ['Oldest span', oldestUnixNano ? ago(BigInt(oldestUnixNano), Date.now()) : 'None'],
   ['Retention', retentionSeconds ? `${figure(retentionSeconds / 3600)} hours` : 'Until the memory is full'],
@@ -65,18 +130,44 @@ const store = ({version, startedUnixNano, disk, limitBytes, retentionSeconds, sp
 const refusals = ({spansRefused, protocols}) => [
   ...Object.entries(spansRefused).map(([why, number]) => [toned('warning', `Spans: ${why}`), figure(number)]),
   ...protocols.flatMap((/** @type {any} */ {name, messagesRefused}) =>
-    Object.entries(messagesRefused).map(([why, number]) => [toned('warning', `Messages over ${name}: ${why}`.replaceAll('_', ' ')), figure(number)]))];
+    Object.entries(messagesRefused).map(([why, number]) => [
+      toned('warning', `Messages over ${name}: ${why}`.replaceAll('_', ' ')),
+      figure(number),
+    ]),
+  ),
+];
 
 /** Those with losses first, and those that have not reported for a minute last. @param {{exporters: any[]}} status */
 function exporters(status) {
   const nameOf = naming(status.exporters);
-  const lost = (/** @type {any} */ each) => Object.entries(each.spansLost).map(([why, number]) => `${figure(number)} ${why.replaceAll('_', ' ')}`).join(', ');
-  const rank = (/** @type {any} */ each) => (lost(each) ? 0 : 2) + Number(Date.now() - millis(each.reportedUnixNano) > 60_000);
-  return status.exporters.toSorted((a, b) => rank(a) - rank(b) || byName(nameOf(a), nameOf(b)))
-      .map(each => [nameOf(each), ago(BigInt(each.reportedUnixNano), Date.now()), figure(each.spansPending), lost(each) ? toned('failure', lost(each)) : 'None']);
+  const lost = (/** @type {any} */ each) =>
+    Object.entries(each.spansLost)
+      .map(([why, number]) => `${figure(number)} ${why.replaceAll('_', ' ')}`)
+      .join(', ');
+  const rank = (/** @type {any} */ each) =>
+    (lost(each) ? 0 : 2) + Number(Date.now() - millis(each.reportedUnixNano) > 60_000);
+  return status.exporters
+    .toSorted((a, b) => rank(a) - rank(b) || byName(nameOf(a), nameOf(b)))
+    .map(each => [
+      nameOf(each),
+      ago(BigInt(each.reportedUnixNano), Date.now()),
+      figure(each.spansPending),
+      lost(each) ? toned('failure', lost(each)) : 'None',
+    ]);
 }
 
 /** @param {{groups: Array<{name: string, cells: any[]}>}} rates */
-const senders = ({groups}) => groups.map(({name, cells}) => ({name, spans: sum(cells, cell => cell.spanCount), errors: sum(cells, cell => cell.errorCount)}))
-    .sort((a, b) => b.spans - a.spans).map(({name, spans, errors}) => [html`<a href=${pathTo('/traces', {service: name})}>${name}</a>`, figure(spans), figure(errors)]);
+const senders = ({groups}) =>
+  groups
+    .map(({name, cells}) => ({
+      name,
+      spans: sum(cells, cell => cell.spanCount),
+      errors: sum(cells, cell => cell.errorCount),
+    }))
+    .sort((a, b) => b.spans - a.spans)
+    .map(({name, spans, errors}) => [
+      html`<a href=${pathTo('/traces', {service: name})}>${name}</a>`,
+      figure(spans),
+      figure(errors),
+    ]);
 customElements.define('health-view', HealthView);

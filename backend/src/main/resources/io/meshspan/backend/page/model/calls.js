@@ -14,7 +14,10 @@ import {naming} from './nodes.js';
 /** Of the box around a name, in pixels. */
 export const HEIGHT = 28;
 
-/** @param {{calls?: Array<{caller: Process, callee: Process, callCount: number}>}} answer of /api/meshspan/calls @returns {Call[]} */
+/**
+ * @param {{calls?: Array<{caller: Process, callee: Process, callCount: number}>}} answer of /api/meshspan/calls
+ * @returns {Call[]}
+ */
 export function readCalls(answer) {
   const calls = answer.calls ?? [];
   const nameOf = naming(calls.flatMap(({caller, callee}) => [caller, callee]));
@@ -28,15 +31,20 @@ export function readCalls(answer) {
  */
 export function ring(calls, {width, height, margin}) {
   const names = [...new Set(calls.flatMap(({from, to}) => [from, to]))].sort();
-  return new Map(names.map((name, index) => {
-    const angle = (index / names.length) * 2 * Math.PI - Math.PI / 2;
-    return [name, {
-      name,
-      width: 24 + 7.6 * name.length,
-      x: width / 2 + Math.cos(angle) * (width / 2 - margin),
-      y: height / 2 + Math.sin(angle) * (height / 2 - margin / 2),
-    }];
-  }));
+  return new Map(
+    names.map((name, index) => {
+      const angle = (index / names.length) * 2 * Math.PI - Math.PI / 2;
+      return [
+        name,
+        {
+          name,
+          width: 24 + 7.6 * name.length,
+          x: width / 2 + Math.cos(angle) * (width / 2 - margin),
+          y: height / 2 + Math.sin(angle) * (height / 2 - margin / 2),
+        },
+      ];
+    }),
+  );
 }
 
 /**
@@ -49,7 +57,11 @@ export function curve(from, to) {
   /** Where the line leaves a box. @param {Place} box */
   const edge = box => {
     const [mx, my] = [middle.x - box.x, middle.y - box.y];
-    const share = Math.min((box.width / 2 + 3) / Math.max(1, Math.abs(mx)), (HEIGHT / 2 + 3) / Math.max(1, Math.abs(my)), 0.9);
+    const share = Math.min(
+      (box.width / 2 + 3) / Math.max(1, Math.abs(mx)),
+      (HEIGHT / 2 + 3) / Math.max(1, Math.abs(my)),
+      0.9,
+    );
     return `${round(box.x + mx * share)} ${round(box.y + my * share)}`;
   };
   return `M ${edge(from)} Q ${round(middle.x)} ${round(middle.y)} ${edge(to)}`;

@@ -7,8 +7,8 @@ const TOLERANCE = 1e6;
 const MOST_ROUNDS = 50;
 
 /**
- * The least time to add to the spans of some nodes, so that none starts before its parent. It is a lower bound: the time
- * that messages took is unknown.
+ * The least time to add to the spans of some nodes, so that none starts before its parent. It is a lower bound: the
+ * time that messages took is unknown.
  * @param {import('./trace.js').Trace} trace @returns {Map<string, number>} nanoseconds by node
  */
 export function clockShifts(trace) {
@@ -29,10 +29,22 @@ export function clockShifts(trace) {
   return new Map(); // a clock changed within the trace: no shift fits
 }
 
-/** The API's answer with corrected times. @param {any} answer @param {import('./trace.js').Trace} trace read from it @param {Map<string, number>} shifts */
+/**
+ * The API's answer with corrected times.
+ * @param {any} answer
+ * @param {import('./trace.js').Trace} trace read from it
+ * @param {Map<string, number>} shifts
+ */
 export function shifted(answer, trace, shifts) {
-  return {...answer, spans: trace.spans.map((span, row) => {
-    const later = (/** @type {string} */ time) => String(BigInt(time) + BigInt(shifts.get(trace.place[row]) ?? 0));
-    return {...span, startUnixNano: later(span.startUnixNano), events: span.events.map((/** @type {any} */ event) => ({...event, timeUnixNano: later(event.timeUnixNano)}))};
-  })};
+  return {
+    ...answer,
+    spans: trace.spans.map((span, row) => {
+      const later = (/** @type {string} */ time) => String(BigInt(time) + BigInt(shifts.get(trace.place[row]) ?? 0));
+      return {
+        ...span,
+        startUnixNano: later(span.startUnixNano),
+        events: span.events.map((/** @type {any} */ event) => ({...event, timeUnixNano: later(event.timeUnixNano)})),
+      };
+    }),
+  };
 }

@@ -8,7 +8,10 @@ const VALUE = /([\w.:/-]+)\s*(?:=~|!~|!=|=)\s*("(?:[^"\\]|\\.)*|[\w.-]*)$/;
 const NAME = /(?:^|[{(]|&&|\|\|)\s*([\w.:/-]*)$/;
 const MOST_OPTIONS = 10;
 
-/** @param {string} typed @returns {{name: string, start: string} | null} the name whose value has this start; '' where a name starts */
+/**
+ * @param {string} typed
+ * @returns {{name: string, start: string} | null} the name whose value has this start; '' where a name starts
+ */
 export function contextOf(typed) {
   const [value, name] = [VALUE.exec(typed), NAME.exec(typed)];
   if (value) return {name: value[1], start: value[2]};
@@ -19,7 +22,10 @@ export function contextOf(typed) {
 export function matching(options, start) {
   const part = start.replace(/^"/, '').toLowerCase();
   const place = (/** @type {string} */ option) => option.toLowerCase().indexOf(part);
-  return options.filter(option => place(option) >= 0).sort((a, b) => Number(place(a) > 1) - Number(place(b) > 1)).slice(0, MOST_OPTIONS);
+  return options
+    .filter(option => place(option) >= 0)
+    .sort((a, b) => Number(place(a) > 1) - Number(place(b) > 1))
+    .slice(0, MOST_OPTIONS);
 }
 
 /** @param {string} typed @param {string} option */
@@ -29,17 +35,26 @@ export function completed(typed, option) {
   return `${before.includes('{') ? '' : '{ '}${before}${option}${context?.name ? ' ' : ' = '}`;
 }
 
-/** Where a line leads: a trace ID to its trace, all else to a search. @param {string} text @param {import('./time-range.js').TimeRange & {by?: string, file?: string}} state */
-export const pathOfQuery = (text, {range, from, to, live, by = '', file = ''}) => (/^[\da-f]{16,32}$/i.test(text) ? tracePath(text) : pathTo('/traces', {q: text, range, from, to, live, by, file}));
+/**
+ * Where a line leads: a trace ID to its trace, all else to a search.
+ * @param {string} text
+ * @param {import('./time-range.js').TimeRange & {by?: string, file?: string}} state
+ */
+export const pathOfQuery = (text, {range, from, to, live, by = '', file = ''}) =>
+  /^[\da-f]{16,32}$/i.test(text) ? tracePath(text) : pathTo('/traces', {q: text, range, from, to, live, by, file});
 
 /** @param {Record<string, string>} filters of the search form, all valid */
 export function queryOf({service, operation, tags, minDuration, maxDuration}) {
-  const literal = (/** @type {string} */ text) => (/^(-?\d+(\.\d+)?|true|false)$/.test(text) ? text : JSON.stringify(text));
-  const limit = (/** @type {string} */ text) => (/^[\d.]+(ns|us|ms|s|m|h)$/.test(text) ? text : apiDuration(parseDuration(text) ?? 0));
+  const literal = (/** @type {string} */ text) =>
+    /^(-?\d+(\.\d+)?|true|false)$/.test(text) ? text : JSON.stringify(text);
+  const limit = (/** @type {string} */ text) =>
+    /^[\d.]+(ns|us|ms|s|m|h)$/.test(text) ? text : apiDuration(parseDuration(text) ?? 0);
   const conditions = [
     service && `(resource.service.name = ${JSON.stringify(service)} || .mesh.node.id = ${JSON.stringify(service)})`,
     operation && `name = ${JSON.stringify(operation)}`,
-    ...Object.entries(parseTags(tags)).map(([key, value]) => (key === 'error' ? `status ${value === 'true' ? '=' : '!='} error` : `.${key} = ${literal(value)}`)),
+    ...Object.entries(parseTags(tags)).map(([key, value]) =>
+      key === 'error' ? `status ${value === 'true' ? '=' : '!='} error` : `.${key} = ${literal(value)}`,
+    ),
     minDuration && `duration >= ${limit(minDuration)}`,
     maxDuration && `duration <= ${limit(maxDuration)}`,
   ].filter(Boolean);

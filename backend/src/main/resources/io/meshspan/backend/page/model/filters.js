@@ -13,17 +13,27 @@ export function searchProblems(state) {
   } catch (error) {
     problems.tags = /** @type {Error} */ (error).message;
   }
-  for (const [min, max] of [['minDuration', 'maxDuration'], ['shortest', 'longest']]) {
+  for (const [min, max] of [
+    ['minDuration', 'maxDuration'],
+    ['shortest', 'longest'],
+  ]) {
     for (const key of [min, max].filter(each => state[each] && parseDuration(state[each]) === null)) {
       problems[key] = `${state[key]} is not a duration. Enter a number with a unit, such as 1.5ms or 2s.`;
     }
-    if ((parseDuration(state[max]) ?? Infinity) < (parseDuration(state[min]) ?? 0)) problems[max] = `Enter ${state[min]} or more.`;
+    if ((parseDuration(state[max]) ?? Infinity) < (parseDuration(state[min]) ?? 0))
+      problems[max] = `Enter ${state[min]} or more.`;
   }
   if ((state.shortest || state.longest) && !(state.shortest && state.longest && isFixed(state))) {
-    for (const key of ['shortest', 'longest'].filter(each => state[each])) problems[key] ??= 'A selection needs from, to, shortest and longest.';
+    for (const key of ['shortest', 'longest'].filter(each => state[each]))
+      problems[key] ??= 'A selection needs from, to, shortest and longest.';
   }
   if (!/^0*[1-9]\d{0,17}$/.test(state.limit)) problems.limit = `${state.limit} is not a whole number above zero.`;
   const groups = GROUPS.map(group => group.id);
-  if (String(state.hide).split('.').some(id => id && !groups.includes(id))) problems.hide = `The groups are ${groups.join(', ')}.`;
+  if (
+    String(state.hide)
+      .split('.')
+      .some(id => id && !groups.includes(id))
+  )
+    problems.hide = `The groups are ${groups.join(', ')}.`;
   return problems;
 }

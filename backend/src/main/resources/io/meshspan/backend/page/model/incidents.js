@@ -29,17 +29,19 @@ import {clock, day} from './time.js';
 export function incidents(findings) {
   /** @type {Map<number, Finding[]>} */
   const groups = new Map();
-  for (const finding of findings) groups.set(finding.incident, [...groups.get(finding.incident) ?? [], finding]);
-  return [...groups.values()].map(group => {
-    const causes = group.filter(each => each.cause === null);
-    const cause = causes.at(-1) ?? group[0];
-    return {
-      cause,
-      earlier: causes.slice(0, -1),
-      consequences: group.filter(each => each.cause !== null && each !== cause),
-      isOpen: group.some(each => each.until === null),
-    };
-  }).sort((a, b) => Number(b.isOpen) - Number(a.isOpen) || Date.parse(b.cause.since) - Date.parse(a.cause.since));
+  for (const finding of findings) groups.set(finding.incident, [...(groups.get(finding.incident) ?? []), finding]);
+  return [...groups.values()]
+    .map(group => {
+      const causes = group.filter(each => each.cause === null);
+      const cause = causes.at(-1) ?? group[0];
+      return {
+        cause,
+        earlier: causes.slice(0, -1),
+        consequences: group.filter(each => each.cause !== null && each !== cause),
+        isOpen: group.some(each => each.until === null),
+      };
+    })
+    .sort((a, b) => Number(b.isOpen) - Number(a.isOpen) || Date.parse(b.cause.since) - Date.parse(a.cause.since));
 }
 
 /** @param {number} millis */

@@ -20,7 +20,11 @@ export function fromJaeger(url) {
   move('service', 'service', name => (name === '__all_services__' ? '' : name));
   move('operation', 'operation', name => (['all', '__all_operations__'].includes(name) ? '' : name));
   move('lookback', 'range', range => (query.get('start') ? '' : range));
-  for (const [old, name] of [['start', 'from'], ['end', 'to']]) move(old, name, micros => micros.replace(/^\d+$/, '$&000'));
+  for (const [old, name] of [
+    ['start', 'from'],
+    ['end', 'to'],
+  ])
+    move(old, name, micros => micros.replace(/^\d+$/, '$&000'));
   move('tag', 'tags', tag => tag.replace(/^([^:]*):(.*)/s, (_, key, value) => formatTags({[key]: value})));
 }
 
@@ -30,7 +34,11 @@ function logfmt(text) {
     const tags = JSON.parse(text);
     const strings = text.match(/"(?:[^"\\]|\\.)*"/g) ?? []; // more than two for each tag where a key is repeated
     const values = Object.values(tags);
-    return text.startsWith('{') && strings.length === 2 * values.length && values.every(value => typeof value === 'string') ? formatTags(tags) : text;
+    return text.startsWith('{') &&
+      strings.length === 2 * values.length &&
+      values.every(value => typeof value === 'string')
+      ? formatTags(tags)
+      : text;
   } catch {
     return text;
   }

@@ -7,24 +7,50 @@ import {epochNanos} from './sums.js';
 
 /** Titles by family. @type {Readonly<Record<string, string>>} */
 export const PROTOCOLS = Object.freeze({
-  raft: 'Raft', mesh: 'Mesh', mape_k: 'MAPE-K', crdt: 'CRDT', ledger: 'Ledger', contract: 'Contracts', dao: 'DAO',
-  spiffe: 'SPIFFE', fl: 'Federated learning', ml: 'ML', ebpf: 'eBPF',
+  raft: 'Raft',
+  mesh: 'Mesh',
+  mape_k: 'MAPE-K',
+  crdt: 'CRDT',
+  ledger: 'Ledger',
+  contract: 'Contracts',
+  dao: 'DAO',
+  spiffe: 'SPIFFE',
+  fl: 'Federated learning',
+  ml: 'ML',
+  ebpf: 'eBPF',
 });
 
 /** The kinds of a node that sends no spans. */
 export const GONE = ['silent', 'kill', 'pause'];
 
-/** Whether a finding is about a family, or may cause one that is. @param {Finding} finding @param {string} family @param {import('./registry.js').Registry} registry */
+/**
+ * Whether a finding is about a family, or may cause one that is.
+ * @param {Finding} finding
+ * @param {string} family
+ * @param {import('./registry.js').Registry} registry
+ */
 export function concerns({kind}, family, {findings}) {
-  return GONE.includes(kind) || kind === 'partition' || [kind, ...findings.get(kind)?.explains ?? []].some(each => findings.get(each)?.family === family);
+  return (
+    GONE.includes(kind) ||
+    kind === 'partition' ||
+    [kind, ...(findings.get(kind)?.explains ?? [])].some(each => findings.get(each)?.family === family)
+  );
 }
 
-/** The view that shows a finding, around its time. @param {Finding} finding @param {import('./registry.js').Registry} registry */
+/**
+ * The view that shows a finding, around its time.
+ * @param {Finding} finding
+ * @param {import('./registry.js').Registry} registry
+ */
 export function pictureOf({kind, since, until, traces}, registry) {
   const family = registry.findings.get(kind)?.family ?? '';
-  if (!Object.hasOwn(PROTOCOLS, family) || kind === 'clock-skew' || kind === 'slow-replica') return traces.length > 0 ? tracePath(traces[traces.length - 1]) : '/diagnosis';
+  if (!Object.hasOwn(PROTOCOLS, family) || kind === 'clock-skew' || kind === 'slow-replica')
+    return traces.length > 0 ? tracePath(traces[traces.length - 1]) : '/diagnosis';
   const start = Date.parse(since) - 60_000;
-  const range = until === null ? {range: `${Math.ceil((Date.now() - start) / 60_000) + 1}m`} : {from: `${epochNanos(start)}`, to: `${epochNanos(Date.parse(until) + 45_000)}`};
+  const range =
+    until === null
+      ? {range: `${Math.ceil((Date.now() - start) / 60_000) + 1}m`}
+      : {from: `${epochNanos(start)}`, to: `${epochNanos(Date.parse(until) + 45_000)}`};
   return pathTo(`/protocols/${family}`, /** @type {any} */ (range));
 }
 
@@ -32,4 +58,5 @@ export function pictureOf({kind, since, until, traces}, registry) {
 export const linkName = (one, other) => (one < other ? `${one}--${other}` : `${other}--${one}`);
 
 /** @param {Finding} finding @param {number} time in epoch milliseconds */
-export const isOpenAt = ({since, until}, time) => Date.parse(since) <= time && (until === null || Date.parse(until) >= time);
+export const isOpenAt = ({since, until}, time) =>
+  Date.parse(since) <= time && (until === null || Date.parse(until) >= time);

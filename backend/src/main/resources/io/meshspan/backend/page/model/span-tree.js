@@ -1,6 +1,6 @@
 // @ts-check
-// The order in which the spans of a trace are shown: a parent before its children, siblings by start. Without recursion,
-// since a trace may be 50,000 spans deep.
+// The order in which the spans of a trace are shown: a parent before its children, siblings by start. Without
+// recursion, since a trace may be 50,000 spans deep.
 
 /**
  * @typedef {object} SpanTree
@@ -17,14 +17,16 @@ export function arrange(spans, starts) {
   for (let index = spans.length - 1; index >= 0; index--) indexOf.set(spans[index].spanId, index); // the first of several with one id
   /** @type {Map<number, number[]>} */
   const children = new Map();
-  const roots = spans.map((_, index) => index).filter(index => {
-    const parent = indexOf.get(spans[index].parentSpanId);
-    if (parent === undefined || parent === index) return true;
-    const siblings = children.get(parent);
-    if (siblings) siblings.push(index);
-    else children.set(parent, [index]);
-    return false;
-  });
+  const roots = spans
+    .map((_, index) => index)
+    .filter(index => {
+      const parent = indexOf.get(spans[index].parentSpanId);
+      if (parent === undefined || parent === index) return true;
+      const siblings = children.get(parent);
+      if (siblings) siblings.push(index);
+      else children.set(parent, [index]);
+      return false;
+    });
   /** @type {number[][]} */
   const [rows, parent, depth] = [[], [], []];
   const seen = new Uint8Array(spans.length);
@@ -45,7 +47,15 @@ export function arrange(spans, starts) {
   };
   walk(roots);
   walk(spans.map((_, index) => index).filter(index => !seen[index])); // spans that are each other's ancestors
-  return {rows, parent: Int32Array.from(parent), depth: Int32Array.from(depth), waiting: orphans(rows.map(index => spans[index]), indexOf)};
+  return {
+    rows,
+    parent: Int32Array.from(parent),
+    depth: Int32Array.from(depth),
+    waiting: orphans(
+      rows.map(index => spans[index]),
+      indexOf,
+    ),
+  };
 }
 
 /** @param {any[]} spans in row order @param {Map<string, number>} known by span id */

@@ -11,7 +11,11 @@ import {tracePath} from './route.js';
  * @property {number} count @property {number} errors @property {number} mean @property {number} max
  * @property {string} href of a failed trace, else of the slowest
  * @typedef {object} Span
- * @property {string} node @property {string} name @property {string} kind @property {string} trace @property {string} href
+ * @property {string} node
+ * @property {string} name
+ * @property {string} kind
+ * @property {string} trace
+ * @property {string} href
  * @property {number} at @property {number} nanos @property {string} error
  * @property {Record<string, any>} attributes @property {Array<{name: string, attributes: Record<string, any>}>} events
  */
@@ -28,10 +32,22 @@ export const byName = new Intl.Collator('en', {numeric: true}).compare;
 /** @param {any} answer of /api/meshspan/sums @returns {Cell[]} oldest first */
 export function readSums(answer) {
   const [start, step] = [millis(answer.startUnixNano), millis(answer.stepNano)];
-  return /** @type {any[]} */ (answer.series).flatMap(({cells, ...series}) => cells.map((/** @type {any} */ cell) => ({
-    ...series, values: cell.values, from: start + cell.step * step, to: start + (cell.step + 1) * step, at: millis(cell.lastUnixNano),
-    count: cell.spanCount, errors: cell.errorCount, mean: Number(cell.meanNano), max: Number(cell.maxNano), href: tracePath(cell.traceId),
-  }))).sort((a, b) => a.at - b.at);
+  return /** @type {any[]} */ (answer.series)
+    .flatMap(({cells, ...series}) =>
+      cells.map((/** @type {any} */ cell) => ({
+        ...series,
+        values: cell.values,
+        from: start + cell.step * step,
+        to: start + (cell.step + 1) * step,
+        at: millis(cell.lastUnixNano),
+        count: cell.spanCount,
+        errors: cell.errorCount,
+        mean: Number(cell.meanNano),
+        max: Number(cell.maxNano),
+        href: tracePath(cell.traceId),
+      })),
+    )
+    .sort((a, b) => a.at - b.at);
 }
 
 /** @param {{type: string, value: any}} typed @returns {any} */
@@ -44,13 +60,29 @@ function plain({type, value}) {
 const byKey = attributes => Object.fromEntries(attributes.map(each => [each.key, plain(each)]));
 
 /** @param {any} answer of /api/meshspan/spans @returns {Span[]} oldest first */
-export const readSpans = answer => /** @type {any[]} */ (answer.spans).map(span => ({
-  node: span.node, name: span.name, kind: span.kind, trace: span.traceId, href: tracePath(span.traceId, {span: span.spanId}),
-  at: millis(span.startUnixNano), nanos: Number(span.durationNano), error: span.error ?? '', attributes: byKey(span.attributes),
-  events: span.events.map((/** @type {any} */ event) => ({name: event.name, attributes: byKey(event.attributes)})),
-})).reverse();
+export const readSpans = answer =>
+  /** @type {any[]} */ (answer.spans)
+    .map(span => ({
+      node: span.node,
+      name: span.name,
+      kind: span.kind,
+      trace: span.traceId,
+      href: tracePath(span.traceId, {span: span.spanId}),
+      at: millis(span.startUnixNano),
+      nanos: Number(span.durationNano),
+      error: span.error ?? '',
+      attributes: byKey(span.attributes),
+      events: span.events.map((/** @type {any} */ event) => ({name: event.name, attributes: byKey(event.attributes)})),
+    }))
+    .reverse();
 
-/** In the order of the first item of each. @template T, K @param {T[]} items @param {(item: T) => K} keyOf @returns {Map<K, T[]>} */
+/**
+ * In the order of the first item of each.
+ * @template T, K
+ * @param {T[]} items
+ * @param {(item: T) => K} keyOf
+ * @returns {Map<K, T[]>}
+ */
 export function groups(items, keyOf) {
   const found = new Map();
   for (const item of items) {
@@ -77,7 +109,9 @@ export const mean = value => value && value.sum / value.count;
 export function figure(value) {
   const number = Number(value ?? NaN);
   if (!Number.isFinite(number)) return '–';
-  return number.toLocaleString('en', Math.abs(number) >= 100 ? {maximumFractionDigits: 0} : {maximumSignificantDigits: 3}).replaceAll(',', '\u202f');
+  return number
+    .toLocaleString('en', Math.abs(number) >= 100 ? {maximumFractionDigits: 0} : {maximumSignificantDigits: 3})
+    .replaceAll(',', '\u202f');
 }
 
 /** For example "1 span" or "3 spans". @param {number} number @param {string} noun */

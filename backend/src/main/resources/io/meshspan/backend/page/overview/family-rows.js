@@ -11,26 +11,67 @@ export function familyRows(rates, time) {
   /** @type {Map<string, any[]>} */
   const cellsOf = new Map(rates.groups.map((/** @type {any} */ group) => [group.name, group.cells]));
   const first = Math.min(...[...cellsOf.values()].map(cells => cells[0].step));
-  const steps = Array.from({length: Math.max(1, Math.ceil((millis(time.end) - start) / step) - first)}, (_, index) => first + index);
+  const steps = Array.from(
+    {length: Math.max(1, Math.ceil((millis(time.end) - start) / step) - first)},
+    (_, index) => first + index,
+  );
   // The first and the last step are partly outside of the range.
-  const seconds = (/** @type {number} */ at) => Math.max(1, (Math.min(start + (at + 1) * step, millis(time.end)) - Math.max(start + at * step, millis(time.start))) / 1000);
-  return html`<div class="scrolling"><table aria-label="Protocols">
-    <thead><tr><th>Family</th><th class="number">Spans a second</th><th class="number">Errors</th><th class="number">Latest p95</th></tr></thead>
-    <tbody>${[...Object.keys(PROTOCOLS), 'other'].filter(family => cellsOf.has(family)).map(family => {
-      const cells = cellsOf.get(family) ?? [];
-      const each = steps.map(at => cells.find(cell => cell.step === at));
-      const errors = sum(cells, cell => cell.errorCount);
-      return html`<tr class="family-${family}"><td><span class="mark"></span><a href=${family === 'other' ? '/traces' : `/protocols/${family}`}>${PROTOCOLS[family] ?? 'Other spans'}</a></td>
-        ${trend(each.map((cell, index) => (cell?.spanCount ?? 0) / seconds(steps[index])), figure(Number((sum(cells, cell => cell.spanCount) / sum(steps, seconds)).toPrecision(2))))}
-        ${trend(errors > 0 ? each.map(cell => cell?.errorCount ?? 0) : [], figure(errors), errors > 0)}
-        ${trend(each.map(cell => Number(cell?.p95Nano ?? 0)), duration(Number(cells[cells.length - 1].p95Nano)))}</tr>`;
-    })}</tbody></table></div>`;
+  const seconds = (/** @type {number} */ at) =>
+    Math.max(
+      1,
+      (Math.min(start + (at + 1) * step, millis(time.end)) - Math.max(start + at * step, millis(time.start))) / 1000,
+    );
+  return html`<div class="scrolling">
+    <table aria-label="Protocols">
+      <thead>
+        <tr>
+          <th>Family</th>
+          <th class="number">Spans a second</th>
+          <th class="number">Errors</th>
+          <th class="number">Latest p95</th>
+        </tr>
+      </thead>
+      <tbody>
+        ${[...Object.keys(PROTOCOLS), 'other']
+          .filter(family => cellsOf.has(family))
+          .map(family => {
+            const cells = cellsOf.get(family) ?? [];
+            const each = steps.map(at => cells.find(cell => cell.step === at));
+            const errors = sum(cells, cell => cell.errorCount);
+            return html`<tr class="family-${family}">
+              <td>
+                <span class="mark"></span
+                ><a href=${family === 'other' ? '/traces' : `/protocols/${family}`}
+                  >${PROTOCOLS[family] ?? 'Other spans'}</a
+                >
+              </td>
+              ${trend(
+                each.map((cell, index) => (cell?.spanCount ?? 0) / seconds(steps[index])),
+                figure(Number((sum(cells, cell => cell.spanCount) / sum(steps, seconds)).toPrecision(2))),
+              )}
+              ${trend(errors > 0 ? each.map(cell => cell?.errorCount ?? 0) : [], figure(errors), errors > 0)}
+              ${trend(
+                each.map(cell => Number(cell?.p95Nano ?? 0)),
+                duration(Number(cells[cells.length - 1].p95Nano)),
+              )}
+            </tr>`;
+          })}
+      </tbody>
+    </table>
+  </div>`;
 }
 
 /** @param {number[]} values @param {string} text @param {boolean} [isBad] */
 function trend(values, text, isBad) {
   const most = Math.max(Number.MIN_VALUE, ...values);
-  const path = values.map((value, index) => `${index > 0 ? 'L' : 'M'}${index} ${(1 - value / most).toFixed(2)}`).join('');
-  return html`<td class="number"><div class="trend ${isBad ? 'error' : ''}">
-    <svg viewBox="0 0 ${Math.max(1, values.length - 1)} 1" preserveAspectRatio="none" aria-hidden="true"><path d=${path}></path></svg><span>${text}</span></div></td>`;
+  const path = values
+    .map((value, index) => `${index > 0 ? 'L' : 'M'}${index} ${(1 - value / most).toFixed(2)}`)
+    .join('');
+  return html`<td class="number">
+    <div class="trend ${isBad ? 'error' : ''}">
+      <svg viewBox="0 0 ${Math.max(1, values.length - 1)} 1" preserveAspectRatio="none" aria-hidden="true">
+        <path d=${path}></path></svg
+      ><span>${text}</span>
+    </div>
+  </td>`;
 }

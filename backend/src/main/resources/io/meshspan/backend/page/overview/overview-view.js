@@ -30,27 +30,100 @@ export const view = url => html`<overview-view .state=${readState(url, {})}></ov
 /** What is going on, in one screen: incidents, nodes, families and the newest requests. */
 class OverviewView extends LitElement {
   static properties = {state: {}};
-  static styles = [base, marks, panels, css`
-    .incidents li { display: flex; flex-wrap: wrap; gap: 0 var(--s2); padding: 2px 0; overflow-wrap: anywhere; }
-    .incidents .state { font-weight: 600; min-width: 3em; } .incidents.open { border-left: 3px solid var(--error); }
-    .trend { display: flex; align-items: center; justify-content: end; gap: var(--s2); white-space: nowrap; }
-    .trend svg { width: 64px; height: 16px; overflow: visible; } .trend path { fill: none; stroke: var(--mark); stroke-width: 1.5; stroke-linecap: round; vector-effect: non-scaling-stroke; }
-    .trend.error path { stroke: var(--error); } .trend span { min-width: 3em; } td:last-child .trend span { min-width: 4.2em; }
-    .incidents li > a { color: var(--ink); text-decoration-color: var(--field-line); }
-    @media (min-width: 1000px) { .halves { grid-template-columns: minmax(0, 2fr) minmax(0, 3fr); } }
-    table td { vertical-align: middle; padding-block: 4px; } td:first-child { white-space: nowrap; } td .mark { margin-right: 6px; }
-    @media (max-width: 640px) { .trend svg { display: none; } .top > :first-child { flex-basis: 100%; } }
-  `];
+  static styles = [
+    base,
+    marks,
+    panels,
+    css`
+      .incidents li {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 0 var(--s2);
+        padding: 2px 0;
+        overflow-wrap: anywhere;
+      }
+      .incidents .state {
+        font-weight: 600;
+        min-width: 3em;
+      }
+      .incidents.open {
+        border-left: 3px solid var(--error);
+      }
+      .trend {
+        display: flex;
+        align-items: center;
+        justify-content: end;
+        gap: var(--s2);
+        white-space: nowrap;
+      }
+      .trend svg {
+        width: 64px;
+        height: 16px;
+        overflow: visible;
+      }
+      .trend path {
+        fill: none;
+        stroke: var(--mark);
+        stroke-width: 1.5;
+        stroke-linecap: round;
+        vector-effect: non-scaling-stroke;
+      }
+      .trend.error path {
+        stroke: var(--error);
+      }
+      .trend span {
+        min-width: 3em;
+      }
+      td:last-child .trend span {
+        min-width: 4.2em;
+      }
+      .incidents li > a {
+        color: var(--ink);
+        text-decoration-color: var(--field-line);
+      }
+      @media (min-width: 1000px) {
+        .halves {
+          grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
+        }
+      }
+      table td {
+        vertical-align: middle;
+        padding-block: 4px;
+      }
+      td:first-child {
+        white-space: nowrap;
+      }
+      td .mark {
+        margin-right: 6px;
+      }
+      @media (max-width: 640px) {
+        .trend svg {
+          display: none;
+        }
+        .top > :first-child {
+          flex-basis: 100%;
+        }
+      }
+    `,
+  ];
 
   constructor() {
     super();
     /** @type {any} */
     this.state = {};
-    this.loader = new Loader(this, signal => this.load(signal), () => this.isValid && isLive(this.state));
-    new Shortcuts(this, 'Overview', [['Write a query', {'/': () => /** @type {any} */ (this.renderRoot.querySelector('query-line')).input.focus()}]]);
+    this.loader = new Loader(
+      this,
+      signal => this.load(signal),
+      () => this.isValid && isLive(this.state),
+    );
+    new Shortcuts(this, 'Overview', [
+      ['Write a query', {'/': () => /** @type {any} */ (this.renderRoot.querySelector('query-line')).input.focus()}],
+    ]);
   }
 
-  get isValid() { return Object.keys(timeProblems(this.state)).length === 0; }
+  get isValid() {
+    return Object.keys(timeProblems(this.state)).length === 0;
+  }
 
   /** @param {Map<string, unknown>} changed */
   willUpdate(changed) {
@@ -63,71 +136,177 @@ class OverviewView extends LitElement {
   async load(signal) {
     const time = interval(this.state, Date.now());
     const [status, registry, diagnosis, {nodes}, rates, messages, found] = await Promise.all([
-      api.status(signal), api.registry(), api.findings(time, signal), api.within('nodes', {}, time, signal), api.within('rates', {}, time, signal),
-      api.within('sums', {name: 'mesh.message_forward', by: 'mesh.next_hop.id', spans: 2000}, time, signal), api.search({grouped: 'true', limit: '20'}, time, signal)]);
+      api.status(signal),
+      api.registry(),
+      api.findings(time, signal),
+      api.within('nodes', {}, time, signal),
+      api.within('rates', {}, time, signal),
+      api.within('sums', {name: 'mesh.message_forward', by: 'mesh.next_hop.id', spans: 2000}, time, signal),
+      api.search({grouped: 'true', limit: '20'}, time, signal),
+    ]);
     /** @type {string[][]} */
-    let links = messages.series.map((/** @type {any} */ each) => [each.node, each.by['mesh.next_hop.id']]).filter((/** @type {string[]} */ [, to]) => to);
+    let links = messages.series
+      .map((/** @type {any} */ each) => [each.node, each.by['mesh.next_hop.id']])
+      .filter((/** @type {string[]} */ [, to]) => to);
     if (links.length === 0 && nodes.length > 1) {
-      const end = BigInt(nodes.map((/** @type {any} */ node) => node.lastHeardUnixNano).sort().at(-1));
+      const end = BigInt(
+        nodes
+          .map((/** @type {any} */ node) => node.lastHeardUnixNano)
+          .sort()
+          .at(-1),
+      );
       links = readCalls(await api.calls({start: end - 20_000_000_000n, end}, signal)).map(call => [call.from, call.to]);
     }
-    return {status, registry, diagnosis, nodes, rates, links, time, requests: found.traces.filter((/** @type {any} */ trace) => trace.group === 'request')};
+    return {
+      status,
+      registry,
+      diagnosis,
+      nodes,
+      rates,
+      links,
+      time,
+      requests: found.traces.filter((/** @type {any} */ trace) => trace.group === 'request'),
+    };
   }
 
   /** @param {Record<string, string>} change */
-  write(change) { go(this, pathTo('/', {...this.state, ...change})); }
+  write(change) {
+    go(this, pathTo('/', {...this.state, ...change}));
+  }
 
   render() {
-    return html`<div class="body"><h1 class="unseen">Overview</h1>
-      <div class="top"><query-line .time=${this.state} @query=${detail(text => go(this, pathOfQuery(text, this.state)))}></query-line>
-        <time-range .time=${this.state} .isLive=${isLive(this.state)} @state-change=${detail(change => this.write(change))}
-          @switch-live=${() => this.write({live: isLive(this.state) ? 'off' : 'on'})}></time-range></div>
-      ${invalidFilters(timeProblems(this.state), change => this.write(change)) ?? this.loader.render('Loading the overview', loaded => this.content(loaded))}</div>`;
+    return html`<div class="body">
+      <h1 class="unseen">Overview</h1>
+      <div class="top">
+        <query-line .time=${this.state} @query=${detail(text => go(this, pathOfQuery(text, this.state)))}></query-line>
+        <time-range
+          .time=${this.state}
+          .isLive=${isLive(this.state)}
+          @state-change=${detail(change => this.write(change))}
+          @switch-live=${() => this.write({live: isLive(this.state) ? 'off' : 'on'})}
+        ></time-range>
+      </div>
+      ${invalidFilters(timeProblems(this.state), change => this.write(change)) ??
+      this.loader.render('Loading the overview', loaded => this.content(loaded))}
+    </div>`;
   }
 
   /** @param {Awaited<ReturnType<OverviewView['load']>>} loaded */
   content({status, registry, diagnosis, nodes, rates, links, time, requests}) {
     if (status.spansHeld === 0) return html`<first-span .port=${status.ports.otlpHttp}></first-span>`;
     if (nodes.length === 0 && diagnosis.findings.length === 0) {
-      return html`<page-state heading="No spans in this time range" text="Spans are stored, but they are older or newer.">
-        <button @click=${() => this.write({range: '7d', from: '', to: ''})}>Show the last 7 days</button></page-state>`;
+      return html`<page-state
+        heading="No spans in this time range"
+        text="Spans are stored, but they are older or newer."
+      >
+        <button @click=${() => this.write({range: '7d', from: '', to: ''})}>Show the last 7 days</button></page-state
+      >`;
     }
     const open = diagnosis.findings.filter((/** @type {any} */ finding) => isOpenAt(finding, millis(time.end)));
     const all = withState(nodes, open);
     return html`${incidentPanel(diagnosis, registry)}
       <div class="halves">
-        <section class="panel"><h2>${counted(all.length, 'node')}</h2>${meshMap(all, links, open)}${nodeTable(all)}</section>
-        <section class="panel"><h2>Protocols</h2>${familyRows(rates, stored(time, status))}${requestTable(requests)}</section></div>`;
+        <section class="panel">
+          <h2>${counted(all.length, 'node')}</h2>
+          ${meshMap(all, links, open)}${nodeTable(all)}
+        </section>
+        <section class="panel">
+          <h2>Protocols</h2>
+          ${familyRows(rates, stored(time, status))}${requestTable(requests)}
+        </section>
+      </div>`;
   }
 }
 
 /** @param {any} diagnosis @param {import('../model/registry.js').Registry} registry */
 function incidentPanel({findings, forming, nodes}, registry) {
   const all = incidents(findings);
-  const calm = forming ? 'The mesh is forming' : nodes === 0 ? 'No diagnosis: it reads only spans that have just ended' : 'Nothing unusual in this time range';
-  return html`<section class="panel incidents ${all[0]?.isOpen ? 'open' : ''}"><h2>${all.length === 0 ? calm : counted(all.length, 'incident')}</h2>
-    ${all.length === 0 ? '' : html`<ul>${all.slice(0, MOST_INCIDENTS).map(({cause, isOpen, consequences}) => html`
-      <li><span class="state ${isOpen ? 'error' : 'muted'}">${isOpen ? 'Open' : 'Over'}</span><a href=${pictureOf(cause, registry)}>${cause.sentence}</a>
-        <span class="muted">${period(cause, Date.now())}${consequences.length > 0 ? `; ${counted(consequences.length, 'consequence')}` : ''}</span></li>`)}</ul>
-      <p class="small"><a href="/diagnosis">All incidents, with their evidence</a></p>`}</section>`;
+  const calm = forming
+    ? 'The mesh is forming'
+    : nodes === 0
+      ? 'No diagnosis: it reads only spans that have just ended'
+      : 'Nothing unusual in this time range';
+  return html`<section class="panel incidents ${all[0]?.isOpen ? 'open' : ''}">
+    <h2>${all.length === 0 ? calm : counted(all.length, 'incident')}</h2>
+    ${all.length === 0
+      ? ''
+      : html`<ul>
+            ${all.slice(0, MOST_INCIDENTS).map(
+              ({cause, isOpen, consequences}) =>
+                html` <li>
+                  <span class="state ${isOpen ? 'error' : 'muted'}">${isOpen ? 'Open' : 'Over'}</span
+                  ><a href=${pictureOf(cause, registry)}>${cause.sentence}</a>
+                  <span class="muted"
+                    >${period(cause, Date.now())}${consequences.length > 0
+                      ? `; ${counted(consequences.length, 'consequence')}`
+                      : ''}</span
+                  >
+                </li>`,
+            )}
+          </ul>
+          <p class="small"><a href="/diagnosis">All incidents, with their evidence</a></p>`}
+  </section>`;
 }
 
 /** @param {ReturnType<typeof withState>} nodes */
 function nodeTable(nodes) {
-  const shown = new Set(nodes.toSorted((a, b) => Number(Boolean(b.fault)) - Number(Boolean(a.fault)) || Number(b.leader) - Number(a.leader)).slice(0, MOST_NODES));
-  return html`<table aria-label="Nodes"><tbody>${nodes.filter(node => shown.has(node)).map(node => html`
-    <tr><td><a href=${pathTo('/traces', {service: node.name})}>${node.name}</a></td>
-      <td class="small">${node.fault ? html`<strong class="error">${node.fault}</strong> ` : node.stopped ? html`<strong>stopped</strong> ` : ''}
-        <span class="muted">${node.roles.length > 0 && (node.isGone || node.stopped) ? 'was ' : ''}${node.roles.join(' · ')}</span></td></tr>`)}</tbody></table>
-    ${nodes.length > shown.size ? html`<p class="muted small">${nodes.length - shown.size} more are not shown.</p>` : ''}`;
+  const shown = new Set(
+    nodes
+      .toSorted((a, b) => Number(Boolean(b.fault)) - Number(Boolean(a.fault)) || Number(b.leader) - Number(a.leader))
+      .slice(0, MOST_NODES),
+  );
+  return html`<table aria-label="Nodes">
+      <tbody>
+        ${nodes
+          .filter(node => shown.has(node))
+          .map(
+            node =>
+              html` <tr>
+                <td><a href=${pathTo('/traces', {service: node.name})}>${node.name}</a></td>
+                <td class="small">
+                  ${node.fault
+                    ? html`<strong class="error">${node.fault}</strong> `
+                    : node.stopped
+                      ? html`<strong>stopped</strong> `
+                      : ''}
+                  <span class="muted"
+                    >${node.roles.length > 0 && (node.isGone || node.stopped) ? 'was ' : ''}${node.roles.join(
+                      ' · ',
+                    )}</span
+                  >
+                </td>
+              </tr>`,
+          )}
+      </tbody>
+    </table>
+    ${nodes.length > shown.size
+      ? html`<p class="muted small">${nodes.length - shown.size} more are not shown.</p>`
+      : ''}`;
 }
 
 /** @param {any[]} requests */
 function requestTable(requests) {
-  return requests.length === 0 ? '' : html`<h2>Newest requests</h2><div class="scrolling"><table aria-label="Newest requests"><tbody>${requests.slice(0, MOST_REQUESTS).map(trace => html`
-    <tr class="family-${trace.family}"><td class="muted">${clock(BigInt(trace.startUnixNano))}</td>
-      <td><span class="mark"></span><a href=${tracePath(trace.traceId)}>${trace.firstName}</a> <span class="muted">${trace.firstService}</span>
-        ${trace.errorCount > 0 ? html`<span class="error">${counted(trace.errorCount, 'error')}</span>` : ''}</td>
-      <td class="number">${duration(Number(trace.durationNano))}</td></tr>`)}</tbody></table></div>`;
+  return requests.length === 0
+    ? ''
+    : html`<h2>Newest requests</h2>
+        <div class="scrolling">
+          <table aria-label="Newest requests">
+            <tbody>
+              ${requests.slice(0, MOST_REQUESTS).map(
+                trace =>
+                  html` <tr class="family-${trace.family}">
+                    <td class="muted">${clock(BigInt(trace.startUnixNano))}</td>
+                    <td>
+                      <span class="mark"></span><a href=${tracePath(trace.traceId)}>${trace.firstName}</a>
+                      <span class="muted">${trace.firstService}</span> ${trace.errorCount > 0
+                        ? html`<span class="error">${counted(trace.errorCount, 'error')}</span>`
+                        : ''}
+                    </td>
+                    <td class="number">${duration(Number(trace.durationNano))}</td>
+                  </tr>`,
+              )}
+            </tbody>
+          </table>
+        </div>`;
 }
 customElements.define('overview-view', OverviewView);

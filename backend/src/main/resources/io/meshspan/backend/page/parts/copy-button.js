@@ -15,7 +15,9 @@ class CopyButton extends LitElement {
   }
 
   /** @param {Map<string, unknown>} changed */
-  willUpdate(changed) { if (changed.has('text')) this.result = ''; }
+  willUpdate(changed) {
+    if (changed.has('text')) this.result = '';
+  }
 
   async copy() {
     try {
@@ -26,6 +28,8 @@ class CopyButton extends LitElement {
     }
   }
 
-  render() { return html`<button @click=${this.copy} aria-live="polite">${this.result || this.label}</button>`; }
+  render() {
+    return html`<button @click=${this.copy} aria-live="polite">${this.result || this.label}</button>`;
+  }
 }
 customElements.define('copy-button', CopyButton);

@@ -29,6 +29,6 @@ export class Drawing {
 
   /** The colours of tokens.css, resolved. */
   get colours() {
-    return this.#colours ??= palette();
+    return (this.#colours ??= palette());
   }
 }

@@ -50,7 +50,8 @@ export class Loader {
   }
 
   #tick() {
-    const isDue = (this.isLive() && !this.isPaused && performance.now() >= this.#restsUntil) || this.error?.kind === 'unavailable';
+    const isDue =
+      (this.isLive() && !this.isPaused && performance.now() >= this.#restsUntil) || this.error?.kind === 'unavailable';
     if (isDue && !this.#request && !document.hidden) this.#start(); // a slow answer is waited for
   }
 
@@ -82,7 +83,7 @@ export class Loader {
 
   async #start() {
     this.#request?.abort();
-    const request = this.#request = new AbortController();
+    const request = (this.#request = new AbortController());
     const startedAt = performance.now();
     this.host.requestUpdate();
     try {
@@ -93,7 +94,8 @@ export class Loader {
       this.error = null;
     } catch (error) {
       if (request.signal.aborted) return;
-      this.error = error instanceof ApiError ? error : new ApiError('The response could not be read', String(error), 'rejected');
+      this.error =
+        error instanceof ApiError ? error : new ApiError('The response could not be read', String(error), 'rejected');
       if (this.error.kind === 'rejected') this.value = undefined; // it would look like the answer to this request
     }
     this.#request = null;
@@ -110,8 +112,12 @@ export class Loader {
     if (value === undefined && !error) return html`<page-state kind="loading" .heading=${loading}></page-state>`;
     const retry = html`<button @click=${() => this.run()}>Try again</button>`;
     return html`${this.#request ? html`<div class="progress" role="progressbar" aria-label=${loading}></div>` : ''}
-      ${value === undefined ? html`<page-state kind="error" .heading=${error?.title} .text=${error?.message}>${retry}</page-state>`
-        : html`${error ? html`<p class="notice failure" role="alert"><strong>${error.title}.</strong> ${error.message}
-          The data below may be out of date. ${retry}</p>` : ''}${show(value)}`}`;
+    ${value === undefined
+      ? html`<page-state kind="error" .heading=${error?.title} .text=${error?.message}>${retry}</page-state>`
+      : html`${error
+          ? html`<p class="notice failure" role="alert">
+              <strong>${error.title}.</strong> ${error.message} The data below may be out of date. ${retry}
+            </p>`
+          : ''}${show(value)}`}`;
   }
 }

@@ -8,14 +8,42 @@ import {TIME_DEFAULTS, interval} from '../model/time-range.js';
 /** A line of TraceQL, which completes names and values from the stored spans. Sends `query` with its text. */
 class QueryLine extends LitElement {
   static properties = {query: {}, time: {}, label: {}, example: {}, options: {state: true}, chosen: {state: true}};
-  static styles = [base, css`
-    :host { position: relative; }
-    input { width: 100%; font: 13px var(--mono); }
-    ul { position: absolute; z-index: 6; inset: 100% auto auto 0; max-width: 100%; min-width: 260px; padding: var(--s1); background: var(--panel);
-      border: 1px solid var(--field-line); border-radius: 6px; box-shadow: 0 6px 20px rgb(0 0 0 / .15); }
-    li { padding: 3px var(--s2); border-radius: 4px; cursor: pointer; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
-    li:hover, [aria-selected=true] { background: var(--chosen); }
-  `];
+  static styles = [
+    base,
+    css`
+      :host {
+        position: relative;
+      }
+      input {
+        width: 100%;
+        font: 13px var(--mono);
+      }
+      ul {
+        position: absolute;
+        z-index: 6;
+        inset: 100% auto auto 0;
+        max-width: 100%;
+        min-width: 260px;
+        padding: var(--s1);
+        background: var(--panel);
+        border: 1px solid var(--field-line);
+        border-radius: 6px;
+        box-shadow: 0 6px 20px rgb(0 0 0 / 0.15);
+      }
+      li {
+        padding: 3px var(--s2);
+        border-radius: 4px;
+        cursor: pointer;
+        overflow: hidden;
+        text-overflow: ellipsis;
+        white-space: nowrap;
+      }
+      li:hover,
+      [aria-selected='true'] {
+        background: var(--chosen);
+      }
+    `,
+  ];
 
   constructor() {
     super();
@@ -30,16 +58,26 @@ class QueryLine extends LitElement {
     this.known = new Map();
   }
 
-  get input() { return /** @type {HTMLInputElement} */ (this.renderRoot.querySelector('input')); }
+  get input() {
+    return /** @type {HTMLInputElement} */ (this.renderRoot.querySelector('input'));
+  }
 
-  get typed() { return this.input.value.slice(0, this.input.selectionStart ?? undefined); }
+  get typed() {
+    return this.input.value.slice(0, this.input.selectionStart ?? undefined);
+  }
 
   async suggest() {
     const {typed, known} = this;
     const context = contextOf(typed);
     if (context && !known.has(context.name)) {
       // The line works without suggestions.
-      known.set(context.name, api.within('completion', {name: context.name}, interval(this.time, Date.now())).then(answer => answer.completions, () => []));
+      known.set(
+        context.name,
+        api.within('completion', {name: context.name}, interval(this.time, Date.now())).then(
+          answer => answer.completions,
+          () => [],
+        ),
+      );
     }
     const all = await (context && known.get(context.name));
     if (typed !== this.typed || known !== this.known) return;
@@ -70,7 +108,10 @@ class QueryLine extends LitElement {
   /** @param {KeyboardEvent} event */
   press(event) {
     const {key} = event;
-    const {options: {length}, chosen} = this;
+    const {
+      options: {length},
+      chosen,
+    } = this;
     if (length > 0 && key === 'ArrowDown') this.chosen = (chosen + 1) % length;
     else if (length > 0 && key === 'ArrowUp') this.chosen = (Math.max(0, chosen) + length - 1) % length;
     else if (length > 0 && key === 'Escape') this.close();
@@ -87,12 +128,38 @@ class QueryLine extends LitElement {
   }
 
   render() {
-    return html`<input role="combobox" aria-label=${this.label} aria-autocomplete="list" aria-controls="options" aria-expanded=${this.options.length > 0}
-      aria-activedescendant=${this.chosen < 0 ? nothing : `option-${this.chosen}`} autocomplete="off" spellcheck="false" .value=${this.query}
-      placeholder=${this.example} @input=${this.suggest} @keydown=${this.press} @blur=${this.leave}>
-      <ul id="options" role="listbox" aria-label="Completions" ?hidden=${this.options.length === 0}>${this.options.map((option, index) => html`
-        <li class="mono" id="option-${index}" role="option" aria-selected=${index === this.chosen}
-          @pointerdown=${(/** @type {Event} */ event) => { event.preventDefault(); this.accept(option); }}>${option}</li>`)}</ul>`;
+    return html`<input
+        role="combobox"
+        aria-label=${this.label}
+        aria-autocomplete="list"
+        aria-controls="options"
+        aria-expanded=${this.options.length > 0}
+        aria-activedescendant=${this.chosen < 0 ? nothing : `option-${this.chosen}`}
+        autocomplete="off"
+        spellcheck="false"
+        .value=${this.query}
+        placeholder=${this.example}
+        @input=${this.suggest}
+        @keydown=${this.press}
+        @blur=${this.leave}
+      />
+      <ul id="options" role="listbox" aria-label="Completions" ?hidden=${this.options.length === 0}>
+        ${this.options.map(
+          (option, index) =>
+            html` <li
+              class="mono"
+              id="option-${index}"
+              role="option"
+              aria-selected=${index === this.chosen}
+              @pointerdown=${(/** @type {Event} */ event) => {
+                event.preventDefault();
+                this.accept(option);
+              }}
+            >
+              ${option}
+            </li>`,
+        )}
+      </ul>`;
   }
 }
 customElements.define('query-line', QueryLine);

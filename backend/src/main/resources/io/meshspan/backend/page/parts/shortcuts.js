@@ -8,22 +8,30 @@ const table = new Set();
 
 /** Reactive controller: the shortcuts of an element, while it is on the page. */
 export class Shortcuts {
-  /** @param {import('lit').ReactiveControllerHost} host @param {string} title of the group in the help @param {Shortcut[]} shortcuts */
+  /**
+   * @param {import('lit').ReactiveControllerHost} host
+   * @param {string} title of the group in the help
+   * @param {Shortcut[]} shortcuts
+   */
   constructor(host, title, shortcuts) {
     this.title = title;
     this.shortcuts = shortcuts;
     host.addController(this);
   }
 
-  hostConnected() { table.add(this); }
+  hostConnected() {
+    table.add(this);
+  }
 
-  hostDisconnected() { table.delete(this); }
+  hostDisconnected() {
+    table.delete(this);
+  }
 }
 
 /** What can be pressed now, by group. @returns {Map<string, Shortcut[]>} */
 export function activeShortcuts() {
   const groups = new Map();
-  for (const {title, shortcuts} of table) groups.set(title, [...groups.get(title) ?? [], ...shortcuts]);
+  for (const {title, shortcuts} of table) groups.set(title, [...(groups.get(title) ?? []), ...shortcuts]);
   return groups;
 }
 

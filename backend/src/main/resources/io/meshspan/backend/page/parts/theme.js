@@ -23,7 +23,9 @@ export function switchTheme() {
   const theme = currentTheme() === 'dark' ? 'light' : 'dark';
   try {
     localStorage.setItem(KEY, theme);
-  } catch { /* the choice lasts as long as the page */ }
+  } catch {
+    /* the choice lasts as long as the page */
+  }
   applyTheme(theme);
 }
 

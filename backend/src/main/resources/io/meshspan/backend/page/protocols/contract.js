@@ -12,7 +12,12 @@ import {figure, groups, last, sum} from '../model/sums.js';
  */
 
 export const sources = {
-  calls: {name: ['contract.call'], by: ['contract.address', 'contract.function', 'contract.call.outcome'], value: ['contract.gas.used'], steps: 90},
+  calls: {
+    name: ['contract.call'],
+    by: ['contract.address', 'contract.function', 'contract.call.outcome'],
+    value: ['contract.gas.used'],
+    steps: 90,
+  },
   failures: {q: '{ span.contract.call.outcome = "reverted" || span.contract.call.outcome = "out_of_gas" }', limit: 150},
 };
 
@@ -27,20 +32,63 @@ const outcomeOf = cell => cell.by['contract.call.outcome'] ?? (cell.errors > 0 ?
 
 /** @param {{calls: Cell[], failures: Span[]}} data @returns {Panel[]} */
 export const panels = ({calls, failures}) => [
-  {title: 'Calls that failed', source: 'failures', draw: (_, title) => table(title, ['Time', 'Function', 'Outcome', 'Reason', '#Gas used', '#Limit'],
-    // Every node executes a transaction.
-    [...groups(failures, span => span.trace).values()].reverse().map(([span]) => {
-      const outcome = String(span.attributes['contract.call.outcome']);
-      return [when(span), shortName(span.attributes['contract.function']), toned(TONES[outcome], outcome.replaceAll('_', ' ')), span.error || span.attributes['contract.error'],
-        figure(span.attributes['contract.gas.used']), figure(span.attributes['contract.gas.limit'])];
-    }))},
-  {title: 'Calls by function', source: 'calls', draw: (frame, title) => lanes(title, calls.map(cell =>
-    ({...cell, lane: shortName(cell.by['contract.function']), tone: TONES[outcomeOf(cell)] ?? 'usual', state: outcomeOf(cell).replaceAll('_', ' ')})), frame)},
-  {title: 'Gas, over the executions on all nodes', source: 'calls', draw: (_, title) => table(title, ['Function', 'Contract', '#Executions', '#Failed', '#Mean gas', '#Most gas'],
-    [...groups(calls, cell => `${cell.by['contract.address']} ${cell.by['contract.function']}`).values()].sort((a, b) => sum(b, cell => cell.count) - sum(a, cell => cell.count)).map(cells => {
-      const gas = cells.flatMap(cell => cell.values['contract.gas.used'] ?? []);
-      const {by, href} = last(cells);
-      return [html`<a href=${href}>${shortName(by['contract.function'])}</a>`, html`<code>${by['contract.address']?.slice(0, 10)}</code>`, figure(sum(cells, cell => cell.count)),
-        figure(sum(cells, cell => (outcomeOf(cell) === 'success' ? 0 : cell.count))), figure(sum(gas, each => each.sum) / sum(gas, each => each.count)), figure(Math.max(...gas.map(each => each.max)))];
-    }))},
+  {
+    title: 'Calls that failed',
+    source: 'failures',
+    draw: (_, title) =>
+      table(
+        title,
+        ['Time', 'Function', 'Outcome', 'Reason', '#Gas used', '#Limit'],
+        // Every node executes a transaction.
+        [...groups(failures, span => span.trace).values()].reverse().map(([span]) => {
+          const outcome = String(span.attributes['contract.call.outcome']);
+          return [
+            when(span),
+            shortName(span.attributes['contract.function']),
+            toned(TONES[outcome], outcome.replaceAll('_', ' ')),
+            span.error || span.attributes['contract.error'],
+            figure(span.attributes['contract.gas.used']),
+            figure(span.attributes['contract.gas.limit']),
+          ];
+        }),
+      ),
+  },
+  {
+    title: 'Calls by function',
+    source: 'calls',
+    draw: (frame, title) =>
+      lanes(
+        title,
+        calls.map(cell => ({
+          ...cell,
+          lane: shortName(cell.by['contract.function']),
+          tone: TONES[outcomeOf(cell)] ?? 'usual',
+          state: outcomeOf(cell).replaceAll('_', ' '),
+        })),
+        frame,
+      ),
+  },
+  {
+    title: 'Gas, over the executions on all nodes',
+    source: 'calls',
+    draw: (_, title) =>
+      table(
+        title,
+        ['Function', 'Contract', '#Executions', '#Failed', '#Mean gas', '#Most gas'],
+        [...groups(calls, cell => `${cell.by['contract.address']} ${cell.by['contract.function']}`).values()]
+          .sort((a, b) => sum(b, cell => cell.count) - sum(a, cell => cell.count))
+          .map(cells => {
+            const gas = cells.flatMap(cell => cell.values['contract.gas.used'] ?? []);
+            const {by, href} = last(cells);
+            return [
+              html`<a href=${href}>${shortName(by['contract.function'])}</a>`,
+              html`<code>${by['contract.address']?.slice(0, 10)}</code>`,
+              figure(sum(cells, cell => cell.count)),
+              figure(sum(cells, cell => (outcomeOf(cell) === 'success' ? 0 : cell.count))),
+              figure(sum(gas, each => each.sum) / sum(gas, each => each.count)),
+              figure(Math.max(...gas.map(each => each.max))),
+            ];
+          }),
+      ),
+  },
 ];

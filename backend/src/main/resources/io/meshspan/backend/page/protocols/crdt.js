@@ -25,21 +25,74 @@ const BOUNDS = [1e7, 3e7, 1e8, 3e8, 1e9, 3e9, 1e10, Infinity];
 export function panels({updates, merges}) {
   const spread = [...groups(updates, span => span.trace).values()].flatMap(spans => {
     const [origin] = named(spans, 'crdt.broadcast');
-    const reached = [...groups(named(spans, 'crdt.merge'), span => span.node).values()].map(([span]) => ({...span, delay: Math.max(0, (span.at - origin?.at) * 1e6)}));
-    return origin && reached.length > 0 ? [{origin, reached, delay: last(reached).delay, href: `/trace/${origin.trace}?view=nodes`}] : [];
+    const reached = [...groups(named(spans, 'crdt.merge'), span => span.node).values()].map(([span]) => ({
+      ...span,
+      delay: Math.max(0, (span.at - origin?.at) * 1e6),
+    }));
+    return origin && reached.length > 0
+      ? [{origin, reached, delay: last(reached).delay, href: `/trace/${origin.trace}?view=nodes`}]
+      : [];
   });
   const classes = groups(spread, ({delay}) => BOUNDS.findIndex(bound => delay <= bound));
   return [
-    {title: 'How updates spread', source: 'updates', draw: (_, title) => table(title, ['Time', 'Key', 'From', 'Reached, after'], spread.toReversed().map(({origin, reached, href}) =>
-      [when({at: origin.at, href}), origin.attributes['crdt.key'] ?? origin.attributes['crdt.type'], origin.node, reached.map(each => `${each.node} ${duration(each.delay)}`).join(' · ')]))},
-    {title: 'Time until the last merge of an update', source: 'updates', draw: (frame, title) => spread.length > 0 && html`
-      ${curves(title, spread.map(({origin, delay, href}) => ({series: origin.node, at: origin.at, value: delay, href})), narrowed(frame), {format: duration})}
-      ${table('Distribution of that time', ['Up to', '#Updates', 'Share'], [...classes].sort(([a], [b]) => a - b).map(([index, some]) => [
-        html`<a href=${last(some).href}>${BOUNDS[index] < Infinity ? duration(BOUNDS[index]) : 'longer'}</a>`, figure(some.length),
-        html`<meter aria-label="Share of the updates" max=${spread.length} value=${some.length}></meter>`]))}`},
-    {title: 'Merges', source: 'merges', draw: (frame, title) => lanes(title, merges.map(cell => {
-      const hasConflict = cell.by['crdt.merge.conflict'] === 'true';
-      return {...cell, lane: cell.node, tone: hasConflict ? 'strong' : 'usual', state: hasConflict ? 'concurrent changes' : 'merged', detail: counted(cell.count, 'merge')};
-    }), frame)},
+    {
+      title: 'How updates spread',
+      source: 'updates',
+      draw: (_, title) =>
+        table(
+          title,
+          ['Time', 'Key', 'From', 'Reached, after'],
+          spread
+            .toReversed()
+            .map(({origin, reached, href}) => [
+              when({at: origin.at, href}),
+              origin.attributes['crdt.key'] ?? origin.attributes['crdt.type'],
+              origin.node,
+              reached.map(each => `${each.node} ${duration(each.delay)}`).join(' · '),
+            ]),
+        ),
+    },
+    {
+      title: 'Time until the last merge of an update',
+      source: 'updates',
+      draw: (frame, title) =>
+        spread.length > 0 &&
+        html` ${curves(
+          title,
+          spread.map(({origin, delay, href}) => ({series: origin.node, at: origin.at, value: delay, href})),
+          narrowed(frame),
+          {format: duration},
+        )}
+        ${table(
+          'Distribution of that time',
+          ['Up to', '#Updates', 'Share'],
+          [...classes]
+            .sort(([a], [b]) => a - b)
+            .map(([index, some]) => [
+              html`<a href=${last(some).href}>${BOUNDS[index] < Infinity ? duration(BOUNDS[index]) : 'longer'}</a>`,
+              figure(some.length),
+              html`<meter aria-label="Share of the updates" max=${spread.length} value=${some.length}></meter>`,
+            ]),
+        )}`,
+    },
+    {
+      title: 'Merges',
+      source: 'merges',
+      draw: (frame, title) =>
+        lanes(
+          title,
+          merges.map(cell => {
+            const hasConflict = cell.by['crdt.merge.conflict'] === 'true';
+            return {
+              ...cell,
+              lane: cell.node,
+              tone: hasConflict ? 'strong' : 'usual',
+              state: hasConflict ? 'concurrent changes' : 'merged',
+              detail: counted(cell.count, 'merge'),
+            };
+          }),
+          frame,
+        ),
+    },
   ];
 }

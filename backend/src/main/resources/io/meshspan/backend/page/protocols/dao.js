@@ -11,45 +11,117 @@ import {figure, groups, named, sum} from '../model/sums.js';
  */
 
 export const sources = {
-  spans: {q: '{ name = "dao.proposal_create" || name = "dao.vote_cast" || name = "dao.quorum_check" || name = "dao.proposal_execute" }', limit: 200},
+  spans: {
+    q: '{ name = "dao.proposal_create" || name = "dao.vote_cast" || name = "dao.quorum_check" || name = "dao.proposal_execute" }',
+    limit: 200,
+  },
 };
 
 const MOST_PROPOSALS = 12;
 
 /** @param {{spans: Span[]}} data @returns {Panel[]} */
 export function panels({spans}) {
-  const proposals = [...groups(spans, span => String(span.attributes['dao.proposal.id']))].reverse().map(([id, own]) => {
-    const value = (/** @type {string} */ key) => own.findLast(span => key in span.attributes)?.attributes[key];
-    const votes = named(own, 'dao.vote_cast').filter(span => !span.error);
-    const weight = (/** @type {string} */ choice) => sum(votes.filter(span => span.attributes['dao.vote.choice'] === choice), span => Number(span.attributes['dao.vote.weight'] ?? 1));
-    const isMissed = String(value('dao.quorum.reached')) === 'false';
-    return {name: id.length > 10 ? `${id.slice(0, 8)}…` : id, own, value, weight, outcome: isMissed ? 'no quorum' : value('dao.proposal.outcome') ?? 'open'};
-  });
+  const proposals = [...groups(spans, span => String(span.attributes['dao.proposal.id']))]
+    .reverse()
+    .map(([id, own]) => {
+      const value = (/** @type {string} */ key) => own.findLast(span => key in span.attributes)?.attributes[key];
+      const votes = named(own, 'dao.vote_cast').filter(span => !span.error);
+      const weight = (/** @type {string} */ choice) =>
+        sum(
+          votes.filter(span => span.attributes['dao.vote.choice'] === choice),
+          span => Number(span.attributes['dao.vote.weight'] ?? 1),
+        );
+      const isMissed = String(value('dao.quorum.reached')) === 'false';
+      return {
+        name: id.length > 10 ? `${id.slice(0, 8)}…` : id,
+        own,
+        value,
+        weight,
+        outcome: isMissed ? 'no quorum' : (value('dao.proposal.outcome') ?? 'open'),
+      };
+    });
   return [
-    {title: 'Proposals over time', source: 'spans', draw: (frame, title) => lanes(title, proposals.slice(0, MOST_PROPOSALS).flatMap(({name, own}) => steps(name, own)), frame, {keepsOrder: true})},
-    {title: 'Votes against the quorum', source: 'spans', draw: (_, title) => table(title, ['Time', 'Proposal', 'Change', '#For', '#Against', '#Abstain', 'Quorum', 'Outcome'], proposals.map(({name, own, value, weight, outcome}) => [
-      when(own[0]), html`<code>${name}</code>`, value('dao.proposal.change') ?? value('dao.proposal.type'), ...['for', 'against', 'abstain'].map(choice => figure(weight(choice))),
-      value('dao.votes.needed') === undefined ? '' : html`<meter aria-label="Quorum" max=${value('dao.votes.needed')} value=${value('dao.votes.received')}></meter>
-        ${figure(value('dao.votes.received'))} of ${figure(value('dao.votes.needed'))}`,
-      toned(outcome === 'no quorum' || outcome === 'failed' ? 'failure' : outcome === 'executed' ? 'strong' : 'usual', outcome)]))},
+    {
+      title: 'Proposals over time',
+      source: 'spans',
+      draw: (frame, title) =>
+        lanes(
+          title,
+          proposals.slice(0, MOST_PROPOSALS).flatMap(({name, own}) => steps(name, own)),
+          frame,
+          {keepsOrder: true},
+        ),
+    },
+    {
+      title: 'Votes against the quorum',
+      source: 'spans',
+      draw: (_, title) =>
+        table(
+          title,
+          ['Time', 'Proposal', 'Change', '#For', '#Against', '#Abstain', 'Quorum', 'Outcome'],
+          proposals.map(({name, own, value, weight, outcome}) => [
+            when(own[0]),
+            html`<code>${name}</code>`,
+            value('dao.proposal.change') ?? value('dao.proposal.type'),
+            ...['for', 'against', 'abstain'].map(choice => figure(weight(choice))),
+            value('dao.votes.needed') === undefined
+              ? ''
+              : html`<meter
+                    aria-label="Quorum"
+                    max=${value('dao.votes.needed')}
+                    value=${value('dao.votes.received')}
+                  ></meter>
+                  ${figure(value('dao.votes.received'))} of ${figure(value('dao.votes.needed'))}`,
+            toned(
+              outcome === 'no quorum' || outcome === 'failed' ? 'failure' : outcome === 'executed' ? 'strong' : 'usual',
+              outcome,
+            ),
+          ]),
+        ),
+    },
   ];
 }
 
 /** @param {string} lane @param {Span[]} spans of one proposal @returns {Item[]} */
 function steps(lane, spans) {
   let votes = 0;
-  return spans.flatMap(/** @returns {Item[]} */ ({name, node, at, href, error, attributes}) => {
-    const item = {lane, from: at, href};
-    if (name === 'dao.proposal_create') return [{...item, tone: 'strong', state: 'created or executed', detail: `By ${node}`, caption: String(attributes['dao.proposal.type'] ?? 'created')}];
-    if (name === 'dao.vote_cast') {
-      votes += error ? 0 : Number(attributes['dao.vote.weight'] ?? 1);
-      return [{...item, tone: error ? 'warning' : 'usual', state: error ? 'vote failed' : 'vote', detail: `${node}: ${attributes['dao.vote.choice']}; ${figure(votes)} cast so far`}];
-    }
-    const outcome = attributes['dao.proposal.outcome'];
-    if (outcome === 'executed') return [{...item, tone: 'strong', state: 'created or executed', caption: outcome}];
-    if (String(attributes['dao.quorum.reached']) === 'false') {
-      return [{...item, tone: 'failure', state: 'no quorum', detail: `${figure(attributes['dao.votes.received'])} of ${figure(attributes['dao.votes.needed'])} votes`}];
-    }
-    return outcome ? [{...item, tone: 'warning', state: outcome, caption: outcome}] : [];
-  });
+  return spans.flatMap(
+    /** @returns {Item[]} */ ({name, node, at, href, error, attributes}) => {
+      const item = {lane, from: at, href};
+      if (name === 'dao.proposal_create')
+        return [
+          {
+            ...item,
+            tone: 'strong',
+            state: 'created or executed',
+            detail: `By ${node}`,
+            caption: String(attributes['dao.proposal.type'] ?? 'created'),
+          },
+        ];
+      if (name === 'dao.vote_cast') {
+        votes += error ? 0 : Number(attributes['dao.vote.weight'] ?? 1);
+        return [
+          {
+            ...item,
+            tone: error ? 'warning' : 'usual',
+            state: error ? 'vote failed' : 'vote',
+            detail: `${node}: ${attributes['dao.vote.choice']}; ${figure(votes)} cast so far`,
+          },
+        ];
+      }
+      const outcome = attributes['dao.proposal.outcome'];
+      if (outcome === 'executed') return [{...item, tone: 'strong', state: 'created or executed', caption: outcome}];
+      if (String(attributes['dao.quorum.reached']) === 'false') {
+        return [
+          {
+            ...item,
+            tone: 'failure',
+            state: 'no quorum',
+            detail: `${figure(attributes['dao.votes.received'])} of ${figure(attributes['dao.votes.needed'])} votes`,
+          },
+        ];
+      }
+      return outcome ? [{...item, tone: 'warning', state: outcome, caption: outcome}] : [];
+    },
+  );
 }

@@ -12,7 +12,12 @@ import {duration} from '../model/time.js';
  */
 
 export const sources = {
-  programs: {name: ['ebpf.compile', 'ebpf.execute'], by: ['ebpf.program.name', 'ebpf.runtime'], value: ['ebpf.program.runs', 'ebpf.program.run_time', 'ebpf.events.count'], steps: 1},
+  programs: {
+    name: ['ebpf.compile', 'ebpf.execute'],
+    by: ['ebpf.program.name', 'ebpf.runtime'],
+    value: ['ebpf.program.runs', 'ebpf.program.run_time', 'ebpf.events.count'],
+    steps: 1,
+  },
   buffers: {name: ['ebpf.buffer_read'], value: ['ebpf.events.count', 'ebpf.events.lost']},
 };
 
@@ -21,17 +26,56 @@ const total = (cells, key) => sum(cells, cell => cell.values[key]?.sum);
 
 /** @param {{programs: Cell[], buffers: Cell[]}} data @returns {Panel[]} */
 export const panels = ({programs, buffers}) => [
-  {title: 'Buffers', source: 'buffers', draw: (frame, title) => lanes(title, buffers.map(cell => {
-    const lost = total([cell], 'ebpf.events.lost');
-    return {...cell, lane: cell.node, tone: lost > 0 ? 'failure' : 'usual', state: lost > 0 ? 'events lost' : 'read', detail: `${figure(total([cell], 'ebpf.events.count'))} read, ${figure(lost)} lost`};
-  }), frame)},
-  {title: 'Events in a read', source: 'buffers', draw: (frame, title) =>
-    curves(title, buffers.map(cell => ({...cell, series: cell.node, value: total([cell], 'ebpf.events.count') / cell.count})), frame)},
-  {title: 'Programs', source: 'programs', draw: (_, title) => table(title, ['Program', 'Runs in', 'On', '#Runs', '#Time of a run', '#Events'],
-    [...groups(programs, cell => `${cell.by['ebpf.program.name']} ${cell.by['ebpf.runtime']}`).values()].map(cells => {
-      const {by, href} = last(cells);
-      const [runs, nanos] = [total(cells, 'ebpf.program.runs'), total(cells, 'ebpf.program.run_time')];
-      return [html`<a href=${href}>${by['ebpf.program.name'] ?? 'unnamed'}</a>`, by['ebpf.runtime']?.replace('_', ' '), [...new Set(cells.map(cell => cell.node))].sort(byName).join(', '),
-        figure(runs), runs > 0 && nanos > 0 ? duration(nanos / runs) : '–', figure(cells.some(cell => cell.values['ebpf.events.count']) ? total(cells, 'ebpf.events.count') : null)];
-    }))},
+  {
+    title: 'Buffers',
+    source: 'buffers',
+    draw: (frame, title) =>
+      lanes(
+        title,
+        buffers.map(cell => {
+          const lost = total([cell], 'ebpf.events.lost');
+          return {
+            ...cell,
+            lane: cell.node,
+            tone: lost > 0 ? 'failure' : 'usual',
+            state: lost > 0 ? 'events lost' : 'read',
+            detail: `${figure(total([cell], 'ebpf.events.count'))} read, ${figure(lost)} lost`,
+          };
+        }),
+        frame,
+      ),
+  },
+  {
+    title: 'Events in a read',
+    source: 'buffers',
+    draw: (frame, title) =>
+      curves(
+        title,
+        buffers.map(cell => ({...cell, series: cell.node, value: total([cell], 'ebpf.events.count') / cell.count})),
+        frame,
+      ),
+  },
+  {
+    title: 'Programs',
+    source: 'programs',
+    draw: (_, title) =>
+      table(
+        title,
+        ['Program', 'Runs in', 'On', '#Runs', '#Time of a run', '#Events'],
+        [...groups(programs, cell => `${cell.by['ebpf.program.name']} ${cell.by['ebpf.runtime']}`).values()].map(
+          cells => {
+            const {by, href} = last(cells);
+            const [runs, nanos] = [total(cells, 'ebpf.program.runs'), total(cells, 'ebpf.program.run_time')];
+            return [
+              html`<a href=${href}>${by['ebpf.program.name'] ?? 'unnamed'}</a>`,
+              by['ebpf.runtime']?.replace('_', ' '),
+              [...new Set(cells.map(cell => cell.node))].sort(byName).join(', '),
+              figure(runs),
+              runs > 0 && nanos > 0 ? duration(nanos / runs) : '–',
+              figure(cells.some(cell => cell.values['ebpf.events.count']) ? total(cells, 'ebpf.events.count') : null),
+            ];
+          },
+        ),
+      ),
+  },
 ];

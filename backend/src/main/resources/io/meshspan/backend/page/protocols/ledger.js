@@ -13,8 +13,15 @@ import {duration} from '../model/time.js';
  */
 
 export const sources = {
-  blocks: {name: ['ledger.block_create'], value: ['ledger.block.height', 'ledger.block.transactions', 'ledger.block.size'], steps: 300},
-  work: {name: ['ledger.transaction_commit', 'ledger.merkle_proof'], by: ['ledger.transaction.outcome', 'ledger.merkle.valid']},
+  blocks: {
+    name: ['ledger.block_create'],
+    value: ['ledger.block.height', 'ledger.block.transactions', 'ledger.block.size'],
+    steps: 300,
+  },
+  work: {
+    name: ['ledger.transaction_commit', 'ledger.merkle_proof'],
+    by: ['ledger.transaction.outcome', 'ledger.merkle.valid'],
+  },
   syncs: {q: '{ name = "ledger.state_sync" && kind != server }', limit: 30},
 };
 
@@ -28,21 +35,105 @@ export function panels({blocks, work, syncs}) {
   let highest = -1;
   const strip = blocks.filter(cell => heightOf(cell) > highest && (highest = heightOf(cell)) >= 0);
   return [
-    {title: 'Transactions in a block', source: 'blocks', draw: (frame, title) => curves(title, strip.map(cell => ({
-      ...cell, series: 'Transactions', value: cell.values['ledger.block.transactions']?.last, detail: `Block ${heightOf(cell)}, ${figure(cell.values['ledger.block.size']?.last)} bytes`})), frame, {asColumns: true})},
-    {title: 'Time between blocks', source: 'blocks', draw: (frame, title) => curves(title, strip.slice(1).map((cell, index) => ({
-      ...cell, series: 'Interval', value: ((cell.at - strip[index].at) * 1e6) / (heightOf(cell) - heightOf(strip[index])), detail: `Block ${heightOf(cell)}`})), frame, {format: duration})},
-    {title: 'Height', source: 'blocks', draw: (frame, title) => curves(title, blocks.map(cell => ({...cell, series: cell.node, value: heightOf(cell)})), frame, {fitsRange: true})},
-    {title: 'Transactions', source: 'work', draw: (frame, title) => lanes(title, named(work, 'ledger.transaction_commit').map(cell => {
-      const state = cell.by['ledger.transaction.outcome'] ?? 'committed';
-      return {...cell, lane: cell.node, tone: TONES[state] ?? 'usual', state, detail: counted(cell.count, 'transaction')};
-    }), frame)},
-    {title: 'Merkle proofs', source: 'work', draw: (frame, title) => lanes(title, named(work, 'ledger.merkle_proof').map(cell => {
-      const isInvalid = cell.by['ledger.merkle.valid'] === 'false';
-      return {...cell, lane: cell.node, tone: isInvalid ? 'failure' : 'usual', state: isInvalid ? 'invalid' : 'created or valid'};
-    }), frame)},
-    {title: 'Transfers of blocks', source: 'syncs', draw: (_, title) => table(title, ['Time', 'Node', 'From', 'Heights', '#Blocks', '#Took', 'Error'], syncs.toReversed().map(span => [
-      when(span), span.node, span.attributes['ledger.sync.peer'], `${figure(span.attributes['ledger.sync.from_height'])} to ${figure(span.attributes['ledger.sync.to_height'])}`,
-      figure(span.attributes['ledger.sync.blocks']), duration(span.nanos), span.error && toned('failure', span.error)]))},
+    {
+      title: 'Transactions in a block',
+      source: 'blocks',
+      draw: (frame, title) =>
+        curves(
+          title,
+          strip.map(cell => ({
+            ...cell,
+            series: 'Transactions',
+            value: cell.values['ledger.block.transactions']?.last,
+            detail: `Block ${heightOf(cell)}, ${figure(cell.values['ledger.block.size']?.last)} bytes`,
+          })),
+          frame,
+          {asColumns: true},
+        ),
+    },
+    {
+      title: 'Time between blocks',
+      source: 'blocks',
+      draw: (frame, title) =>
+        curves(
+          title,
+          strip.slice(1).map((cell, index) => ({
+            ...cell,
+            series: 'Interval',
+            value: ((cell.at - strip[index].at) * 1e6) / (heightOf(cell) - heightOf(strip[index])),
+            detail: `Block ${heightOf(cell)}`,
+          })),
+          frame,
+          {format: duration},
+        ),
+    },
+    {
+      title: 'Height',
+      source: 'blocks',
+      draw: (frame, title) =>
+        curves(
+          title,
+          blocks.map(cell => ({...cell, series: cell.node, value: heightOf(cell)})),
+          frame,
+          {fitsRange: true},
+        ),
+    },
+    {
+      title: 'Transactions',
+      source: 'work',
+      draw: (frame, title) =>
+        lanes(
+          title,
+          named(work, 'ledger.transaction_commit').map(cell => {
+            const state = cell.by['ledger.transaction.outcome'] ?? 'committed';
+            return {
+              ...cell,
+              lane: cell.node,
+              tone: TONES[state] ?? 'usual',
+              state,
+              detail: counted(cell.count, 'transaction'),
+            };
+          }),
+          frame,
+        ),
+    },
+    {
+      title: 'Merkle proofs',
+      source: 'work',
+      draw: (frame, title) =>
+        lanes(
+          title,
+          named(work, 'ledger.merkle_proof').map(cell => {
+            const isInvalid = cell.by['ledger.merkle.valid'] === 'false';
+            return {
+              ...cell,
+              lane: cell.node,
+              tone: isInvalid ? 'failure' : 'usual',
+              state: isInvalid ? 'invalid' : 'created or valid',
+            };
+          }),
+          frame,
+        ),
+    },
+    {
+      title: 'Transfers of blocks',
+      source: 'syncs',
+      draw: (_, title) =>
+        table(
+          title,
+          ['Time', 'Node', 'From', 'Heights', '#Blocks', '#Took', 'Error'],
+          syncs
+            .toReversed()
+            .map(span => [
+              when(span),
+              span.node,
+              span.attributes['ledger.sync.peer'],
+              `${figure(span.attributes['ledger.sync.from_height'])} to ${figure(span.attributes['ledger.sync.to_height'])}`,
+              figure(span.attributes['ledger.sync.blocks']),
+              duration(span.nanos),
+              span.error && toned('failure', span.error),
+            ]),
+        ),
+    },
   ];
 }

@@ -16,7 +16,8 @@ import {duration} from '../model/time.js';
 export const sources = {
   cycles: {name: ['mape_k.cycle'], by: ['mape_k.cycle.outcome'], steps: 400},
   phases: {
-    q: '{ span.mape_k.cycle.outcome = "failed" || span.mape_k.anomalies.count > 0 || span.mape_k.actions.executed > 0 || span.mape_k.actions.failed > 0 }', limit: 120,
+    q: '{ span.mape_k.cycle.outcome = "failed" || span.mape_k.anomalies.count > 0 || span.mape_k.actions.executed > 0 || span.mape_k.actions.failed > 0 }',
+    limit: 120,
   },
 };
 
@@ -28,26 +29,84 @@ const outcomeOf = cell => cell.by['mape_k.cycle.outcome'] ?? (cell.errors > 0 ? 
 
 /** @param {{cycles: Cell[], phases: Span[]}} data @returns {Panel[]} */
 export const panels = ({cycles, phases}) => [
-  {title: 'Cycles', source: 'cycles', draw: (frame, title) => lanes(title, cycles.map(cell =>
-    ({...cell, lane: cell.node, tone: TONES[outcomeOf(cell)] ?? 'usual', state: outcomeOf(cell), detail: `Took ${duration(cell.max)}`})), frame)},
-  {title: 'From anomaly to action', source: 'phases', draw: (_, title) => table(title, ['Time', 'Node', 'Anomalies', 'Actions', '#Healthy again after'],
-    [...groups(phases, span => span.trace).values()].reverse().map(spans => cycle(spans, cycles)))},
-  {title: 'Time until a node was healthy again', source: 'cycles', draw: (frame, title) => curves(title, healings(cycles), frame, {format: duration, asColumns: true})},
-  {title: 'Duration of a cycle', source: 'cycles', draw: (frame, title) => curves(title, cycles.map(cell => ({...cell, series: cell.node, value: cell.max})), frame, {format: duration})},
+  {
+    title: 'Cycles',
+    source: 'cycles',
+    draw: (frame, title) =>
+      lanes(
+        title,
+        cycles.map(cell => ({
+          ...cell,
+          lane: cell.node,
+          tone: TONES[outcomeOf(cell)] ?? 'usual',
+          state: outcomeOf(cell),
+          detail: `Took ${duration(cell.max)}`,
+        })),
+        frame,
+      ),
+  },
+  {
+    title: 'From anomaly to action',
+    source: 'phases',
+    draw: (_, title) =>
+      table(
+        title,
+        ['Time', 'Node', 'Anomalies', 'Actions', '#Healthy again after'],
+        [...groups(phases, span => span.trace).values()].reverse().map(spans => cycle(spans, cycles)),
+      ),
+  },
+  {
+    title: 'Time until a node was healthy again',
+    source: 'cycles',
+    draw: (frame, title) => curves(title, healings(cycles), frame, {format: duration, asColumns: true}),
+  },
+  {
+    title: 'Duration of a cycle',
+    source: 'cycles',
+    draw: (frame, title) =>
+      curves(
+        title,
+        cycles.map(cell => ({...cell, series: cell.node, value: cell.max})),
+        frame,
+        {format: duration},
+      ),
+  },
 ];
 
 /** @param {Span[]} spans of one cycle @param {Cell[]} cycles */
 function cycle(spans, cycles) {
   const [first] = spans;
-  const events = (/** @type {string} */ name) => spans.flatMap(span => span.events).filter(event => event.name === name).map(event => event.attributes);
+  const events = (/** @type {string} */ name) =>
+    spans
+      .flatMap(span => span.events)
+      .filter(event => event.name === name)
+      .map(event => event.attributes);
   const failure = spans.find(span => span.attributes['mape_k.cycle.outcome'] === 'failed');
   const healthy = cycles.find(cell => cell.node === first.node && cell.at > first.at && outcomeOf(cell) === 'healthy');
-  const actions = events('mape_k.action').map(({'mape_k.action.kind': kind, 'mape_k.action.target': target = '', 'mape_k.action.outcome': outcome = 'succeeded'}) =>
-    html`<div>${toned(TONES[outcome] ?? 'usual', `${kind} ${target}${outcome === 'succeeded' ? '' : `: ${outcome}`}`)}</div>`);
-  return [when(first), first.node,
-    events('mape_k.anomaly').map(each => html`<div>${each['mape_k.anomaly.kind']} <span class="muted">${each['mape_k.anomaly.subject']}</span></div>`),
-    failure ? toned('failure', `The cycle failed${failure.error ? `: ${failure.error}` : ''}`) : actions.length > 0 ? actions : 'none',
-    healthy ? duration((healthy.at - first.at) * 1e6) : 'not yet'];
+  const actions = events('mape_k.action').map(
+    ({
+      'mape_k.action.kind': kind,
+      'mape_k.action.target': target = '',
+      'mape_k.action.outcome': outcome = 'succeeded',
+    }) =>
+      html`<div>
+        ${toned(TONES[outcome] ?? 'usual', `${kind} ${target}${outcome === 'succeeded' ? '' : `: ${outcome}`}`)}
+      </div>`,
+  );
+  return [
+    when(first),
+    first.node,
+    events('mape_k.anomaly').map(
+      each =>
+        html`<div>${each['mape_k.anomaly.kind']} <span class="muted">${each['mape_k.anomaly.subject']}</span></div>`,
+    ),
+    failure
+      ? toned('failure', `The cycle failed${failure.error ? `: ${failure.error}` : ''}`)
+      : actions.length > 0
+        ? actions
+        : 'none',
+    healthy ? duration((healthy.at - first.at) * 1e6) : 'not yet',
+  ];
 }
 
 /** From the first cycle that is not healthy to the next that is. @param {Cell[]} cycles */

@@ -20,7 +20,8 @@ import {interval, isLive, stored, timeProblems} from '../model/time-range.js';
  * @typedef {{name: string[], by?: string[], value?: string[], steps?: number} | {q: string, limit: number}} Source
  * @typedef {object} Panel
  * @property {string} title @property {string} source the one that limits its time
- * @property {(frame: import('../charts/frame.js').Frame, title: string) => unknown} draw null where there is nothing to show
+ * @property {(frame: import('../charts/frame.js').Frame, title: string) => unknown} draw null where there is nothing to
+ *   show
  * @typedef {{route: string, pathWith: (change: Record<string, string>) => string}} Selection
  */
 
@@ -28,16 +29,39 @@ const MOST_FINDINGS = 4;
 const DEFAULTS = Object.freeze({route: '', filter: ''});
 
 /** @param {URL} url */
-export const view = url => html`<protocol-view .family=${lastSegment(url) || 'raft'} .state=${readState(url, DEFAULTS)}></protocol-view>`;
+export const view = url =>
+  html`<protocol-view .family=${lastSegment(url) || 'raft'} .state=${readState(url, DEFAULTS)}></protocol-view>`;
 
 class ProtocolView extends LitElement {
   static properties = {family: {}, state: {}};
-  static styles = [base, marks, panels, css`
-    query-line { flex: 1 1 280px; }
-    nav { display: flex; flex-wrap: wrap; gap: var(--s1); }
-    nav a { display: flex; align-items: center; gap: 6px; padding: 4px 10px; border-radius: 6px; border: 1px solid transparent; color: var(--ink); }
-    nav a[aria-current] { background: var(--chosen); border-color: var(--accent); }
-  `];
+  static styles = [
+    base,
+    marks,
+    panels,
+    css`
+      query-line {
+        flex: 1 1 280px;
+      }
+      nav {
+        display: flex;
+        flex-wrap: wrap;
+        gap: var(--s1);
+      }
+      nav a {
+        display: flex;
+        align-items: center;
+        gap: 6px;
+        padding: 4px 10px;
+        border-radius: 6px;
+        border: 1px solid transparent;
+        color: var(--ink);
+      }
+      nav a[aria-current] {
+        background: var(--chosen);
+        border-color: var(--accent);
+      }
+    `,
+  ];
 
   constructor() {
     super();
@@ -45,12 +69,30 @@ class ProtocolView extends LitElement {
     /** @type {any} */
     this.state = DEFAULTS;
     this.isHeld = false;
-    this.loader = new Loader(this, signal => this.load(signal), () => this.isValid && isLive(this.state) && !this.isHeld);
-    this.addEventListener('hold-chart', /** @type {EventListener} */ (detail(isHeld => { this.isHeld = isHeld; })));
-    this.addEventListener('select-time', /** @type {EventListener} */ (detail(([from, to]) => this.write({from: `${epochNanos(from)}`, to: `${epochNanos(to)}`}))));
+    this.loader = new Loader(
+      this,
+      signal => this.load(signal),
+      () => this.isValid && isLive(this.state) && !this.isHeld,
+    );
+    this.addEventListener(
+      'hold-chart',
+      /** @type {EventListener} */ (
+        detail(isHeld => {
+          this.isHeld = isHeld;
+        })
+      ),
+    );
+    this.addEventListener(
+      'select-time',
+      /** @type {EventListener} */ (
+        detail(([from, to]) => this.write({from: `${epochNanos(from)}`, to: `${epochNanos(to)}`}))
+      ),
+    );
   }
 
-  get isValid() { return Object.hasOwn(PROTOCOLS, this.family) && Object.keys(timeProblems(this.state)).length === 0; }
+  get isValid() {
+    return Object.hasOwn(PROTOCOLS, this.family) && Object.keys(timeProblems(this.state)).length === 0;
+  }
 
   /** @param {Map<string, unknown>} changed */
   willUpdate(changed) {
@@ -64,62 +106,147 @@ class ProtocolView extends LitElement {
 
   /** @param {AbortSignal} signal */
   async load(signal) {
-    const {family, state: {filter}} = this;
-    const [module, status, registry] = await Promise.all([import(`./${family.replace('_', '-')}.js`), api.status(signal), api.registry()]);
+    const {
+      family,
+      state: {filter},
+    } = this;
+    const [module, status, registry] = await Promise.all([
+      import(`./${family.replace('_', '-')}.js`),
+      api.status(signal),
+      api.registry(),
+    ]);
     const time = stored(interval(this.state, Date.now()), status);
-    const [{findings}, rates, ...sources] = await Promise.all([api.findings(time, signal), api.within('rates', {family}, time, signal),
-      ...Object.entries(module.sources).map(async ([name, source]) => /** @type {const} */ ([name, await read({...source, filter}, time, signal)]))]);
-    const overlaps = (/** @type {any} */ {since, until}) => Date.parse(since) <= millis(time.end) && (until === null || Date.parse(until) >= millis(time.start));
+    const [{findings}, rates, ...sources] = await Promise.all([
+      api.findings(time, signal),
+      api.within('rates', {family}, time, signal),
+      ...Object.entries(module.sources).map(
+        async ([name, source]) => /** @type {const} */ ([name, await read({...source, filter}, time, signal)]),
+      ),
+    ]);
+    const overlaps = (/** @type {any} */ {since, until}) =>
+      Date.parse(since) <= millis(time.end) && (until === null || Date.parse(until) >= millis(time.start));
     return {
-      module, registry, rates, filter, sources: Object.fromEntries(sources),
-      frame: {from: millis(time.start), to: millis(time.end), readFrom: 0, colour: `family-${family}`, findings: findings.filter((/** @type {any} */ each) => overlaps(each) && concerns(each, family, registry))},
+      module,
+      registry,
+      rates,
+      filter,
+      sources: Object.fromEntries(sources),
+      frame: {
+        from: millis(time.start),
+        to: millis(time.end),
+        readFrom: 0,
+        colour: `family-${family}`,
+        findings: findings.filter((/** @type {any} */ each) => overlaps(each) && concerns(each, family, registry)),
+      },
     };
   }
 
   /** @param {Record<string, string>} change */
-  pathWith(change) { return pathTo(`/protocols/${this.family}`, {...this.state, ...change}, DEFAULTS); }
+  pathWith(change) {
+    return pathTo(`/protocols/${this.family}`, {...this.state, ...change}, DEFAULTS);
+  }
 
   /** @param {Record<string, string>} change */
-  write(change) { go(this, this.pathWith(change)); }
+  write(change) {
+    go(this, this.pathWith(change));
+  }
 
   render() {
     const isKnown = Object.hasOwn(PROTOCOLS, this.family);
     return html`<div class="body">
-      <nav aria-label="Protocols">${Object.entries(PROTOCOLS).map(([family, title]) => html`
-        <a class="family-${family}" href=${pathTo(`/protocols/${family}`, {filter: this.state.filter})} aria-current=${family === this.family ? 'page' : nothing}><span class="mark"></span>${title}</a>`)}</nav>
-      <div class="top"><h1>${isKnown ? PROTOCOLS[this.family] : 'Protocols'}</h1>
-        <query-line .query=${this.state.filter} .time=${this.state} label="Filter of spans in TraceQL" example='Filter: { resource.service.namespace = "eu" }'
-          @query=${detail(filter => this.write({filter}))}></query-line>
-        <time-range .time=${this.state} .isLive=${isLive(this.state)} @state-change=${detail(change => this.write(change))}
-          @switch-live=${() => this.write({live: isLive(this.state) ? 'off' : 'on'})}></time-range></div>
-      ${isKnown ? invalidFilters(timeProblems(this.state), change => this.write(change)) ?? this.loader.render('Loading spans', loaded => this.content(loaded))
-        : html`<page-state heading="No such protocol" .text=${`There is no view of "${this.family}". Choose one above.`}></page-state>`}</div>`;
+      <nav aria-label="Protocols">
+        ${Object.entries(PROTOCOLS).map(
+          ([family, title]) =>
+            html` <a
+              class="family-${family}"
+              href=${pathTo(`/protocols/${family}`, {filter: this.state.filter})}
+              aria-current=${family === this.family ? 'page' : nothing}
+              ><span class="mark"></span>${title}</a
+            >`,
+        )}
+      </nav>
+      <div class="top">
+        <h1>${isKnown ? PROTOCOLS[this.family] : 'Protocols'}</h1>
+        <query-line
+          .query=${this.state.filter}
+          .time=${this.state}
+          label="Filter of spans in TraceQL"
+          example='Filter: { resource.service.namespace = "eu" }'
+          @query=${detail(filter => this.write({filter}))}
+        ></query-line>
+        <time-range
+          .time=${this.state}
+          .isLive=${isLive(this.state)}
+          @state-change=${detail(change => this.write(change))}
+          @switch-live=${() => this.write({live: isLive(this.state) ? 'off' : 'on'})}
+        ></time-range>
+      </div>
+      ${isKnown
+        ? (invalidFilters(timeProblems(this.state), change => this.write(change)) ??
+          this.loader.render('Loading spans', loaded => this.content(loaded)))
+        : html`<page-state
+            heading="No such protocol"
+            .text=${`There is no view of "${this.family}". Choose one above.`}
+          ></page-state>`}
+    </div>`;
   }
 
   /** @param {Awaited<ReturnType<ProtocolView['load']>>} loaded */
   content({module, registry, rates, filter, sources, frame}) {
     const data = Object.fromEntries(Object.entries(sources).map(([name, {items}]) => [name, items]));
     const selection = {route: this.state.route, pathWith: this.pathWith.bind(this)};
-    const drawn = /** @type {Panel[]} */ (module.panels(data, selection)).map(({title, source, draw}) =>
-      ({title, ...sources[source], body: draw({...frame, readFrom: sources[source].readFrom}, title)})).filter(panel => panel.body);
-    if (drawn.length === 0 && rates.groups.length === 0) return html`${findingsAbove(frame.findings, this.family, registry)}${firstSpan(this.family, registry)}`;
-    if (drawn.length === 0 && filter) return html`<page-state heading="No spans match the filter"><button @click=${() => this.write({filter: ''})}>Clear the filter</button></page-state>`;
+    const drawn = /** @type {Panel[]} */ (module.panels(data, selection))
+      .map(({title, source, draw}) => ({
+        title,
+        ...sources[source],
+        body: draw({...frame, readFrom: sources[source].readFrom}, title),
+      }))
+      .filter(panel => panel.body);
+    if (drawn.length === 0 && rates.groups.length === 0)
+      return html`${findingsAbove(frame.findings, this.family, registry)}${firstSpan(this.family, registry)}`;
+    if (drawn.length === 0 && filter)
+      return html`<page-state heading="No spans match the filter"
+        ><button @click=${() => this.write({filter: ''})}>Clear the filter</button></page-state
+      >`;
     return html`${findingsAbove(frame.findings, this.family, registry)}
-      ${drawn.map(({title, readFrom, isPartial, body}) => html`<section class="panel family-${this.family}">
-        <h2>${title} ${readFrom > frame.from ? html`<span class="muted small">since ${timeOfDay(readFrom)}</span>` : ''}</h2>
-        ${isPartial ? html`<p class="notice">Some spans are left out, since there are too many kinds. Select a shorter time.</p>` : ''}${body}</section>`)}
-      ${filter || (drawn.length > 0 && drawn.every(panel => panel.readFrom <= frame.from)) ? '' : html`
-        <section class="panel"><h2>All spans, a minute</h2>${curves('Spans a minute', this.perMinute(rates), frame, {asColumns: true})}</section>`}
-      <p class="muted small">A mark opens its trace. Drag over a chart to select a time.
-        <a href=${pathTo('/traces', {q: `{ name =~ "${this.family}[.].*" }`})}>Search these traces</a></p>`;
+      ${drawn.map(
+        ({title, readFrom, isPartial, body}) =>
+          html`<section class="panel family-${this.family}">
+            <h2>
+              ${title}
+              ${readFrom > frame.from ? html`<span class="muted small">since ${timeOfDay(readFrom)}</span>` : ''}
+            </h2>
+            ${isPartial
+              ? html`<p class="notice">
+                  Some spans are left out, since there are too many kinds. Select a shorter time.
+                </p>`
+              : ''}${body}
+          </section>`,
+      )}
+      ${filter || (drawn.length > 0 && drawn.every(panel => panel.readFrom <= frame.from))
+        ? ''
+        : html` <section class="panel">
+            <h2>All spans, a minute</h2>
+            ${curves('Spans a minute', this.perMinute(rates), frame, {asColumns: true})}
+          </section>`}
+      <p class="muted small">
+        A mark opens its trace. Drag over a chart to select a time.
+        <a href=${pathTo('/traces', {q: `{ name =~ "${this.family}[.].*" }`})}>Search these traces</a>
+      </p>`;
   }
 
   /** From the store's sums, so that it covers any range. A column selects its time. @param {any} rates */
   perMinute(rates) {
     const [start, step] = [millis(rates.startUnixNano), millis(rates.stepNano)];
     return /** @type {any[]} */ (rates.groups[0]?.cells ?? []).map(cell => ({
-      series: PROTOCOLS[this.family], at: start + (cell.step + 0.5) * step, value: (cell.spanCount * 60_000) / step, detail: counted(cell.errorCount, 'error'),
-      href: this.pathWith({from: `${epochNanos(start + cell.step * step)}`, to: `${epochNanos(start + (cell.step + 1) * step)}`}),
+      series: PROTOCOLS[this.family],
+      at: start + (cell.step + 0.5) * step,
+      value: (cell.spanCount * 60_000) / step,
+      detail: counted(cell.errorCount, 'error'),
+      href: this.pathWith({
+        from: `${epochNanos(start + cell.step * step)}`,
+        to: `${epochNanos(start + (cell.step + 1) * step)}`,
+      }),
     }));
   }
 }
@@ -129,29 +256,57 @@ async function read(source, time, signal) {
   if ('q' in source) {
     const answer = await api.within('spans', source, time, signal);
     const items = readSpans(answer);
-    return {items, readFrom: answer.partial ? items[0]?.at ?? millis(time.end) : 0, isPartial: false};
+    return {items, readFrom: answer.partial ? (items[0]?.at ?? millis(time.end)) : 0, isPartial: false};
   }
   const answer = await api.within('sums', {steps: 120, ...source}, time, signal);
   return {items: readSums(answer), readFrom: millis(answer.readFromUnixNano ?? '0'), isPartial: answer.partial};
 }
 
-/** @param {import('../model/incidents.js').Finding[]} findings oldest first @param {string} family @param {import('../model/registry.js').Registry} registry */
+/**
+ * @param {import('../model/incidents.js').Finding[]} findings oldest first
+ * @param {string} family
+ * @param {import('../model/registry.js').Registry} registry
+ */
 function findingsAbove(findings, family, registry) {
   if (findings.length === 0) return '';
-  const weight = (/** @type {typeof findings[0]} */ {kind, until}) => 2 * Number(until === null) + Number(registry.findings.get(kind)?.family === family);
+  const weight = (/** @type {typeof findings[0]} */ {kind, until}) =>
+    2 * Number(until === null) + Number(registry.findings.get(kind)?.family === family);
   return html`<ul class="notice ${findings.some(each => each.until === null) ? 'failure' : ''}" aria-label="Findings">
-    ${findings.toSorted((a, b) => weight(a) - weight(b)).slice(-MOST_FINDINGS).reverse().map(each => html`<li>${each.until === null ? html`<strong>${each.sentence}</strong>` : each.sentence}
-      <a href=${pictureOf(each, registry)}>${period(each, Date.now())}</a>
-      ${each.traces.length > 0 ? html` · <a href=${tracePath(each.traces[0])}>Evidence</a>` : ''}</li>`)}
-    ${findings.length > MOST_FINDINGS ? html`<li><a href="/diagnosis">${findings.length - MOST_FINDINGS} more</a></li>` : ''}</ul>`;
+    ${findings
+      .toSorted((a, b) => weight(a) - weight(b))
+      .slice(-MOST_FINDINGS)
+      .reverse()
+      .map(
+        each =>
+          html`<li>
+            ${each.until === null ? html`<strong>${each.sentence}</strong>` : each.sentence}
+            <a href=${pictureOf(each, registry)}>${period(each, Date.now())}</a>
+            ${each.traces.length > 0 ? html` · <a href=${tracePath(each.traces[0])}>Evidence</a>` : ''}
+          </li>`,
+      )}
+    ${findings.length > MOST_FINDINGS
+      ? html`<li><a href="/diagnosis">${findings.length - MOST_FINDINGS} more</a></li>`
+      : ''}
+  </ul>`;
 }
 
-/** How to record a family's first span. @param {string} family @param {import('../model/registry.js').Registry} registry */
+/**
+ * How to record a family's first span.
+ * @param {string} family
+ * @param {import('../model/registry.js').Registry} registry
+ */
 function firstSpan(family, registry) {
   const spans = [...registry.spans].filter(([name]) => name.startsWith(`${family}.`));
-  return html`<section class="panel"><h2>No ${family} spans in this time range</h2>
-    <p>${registry.families.get(family)?.brief} Record these spans with <code>meshspan.${family.replace('_k', 'K')}()</code>, or with any OpenTelemetry SDK.
-      <code>docs/guide/${family}.md</code> has an example, and <code>./meshspan demo</code> sends them.</p>
-    <ul>${spans.map(([name, {brief}]) => html`<li><code>${name}</code> <span class="muted">${brief}</span></li>`)}</ul></section>`;
+  return html`<section class="panel">
+    <h2>No ${family} spans in this time range</h2>
+    <p>
+      ${registry.families.get(family)?.brief} Record these spans with
+      <code>meshspan.${family.replace('_k', 'K')}()</code>, or with any OpenTelemetry SDK.
+      <code>docs/guide/${family}.md</code> has an example, and <code>./meshspan demo</code> sends them.
+    </p>
+    <ul>
+      ${spans.map(([name, {brief}]) => html`<li><code>${name}</code> <span class="muted">${brief}</span></li>`)}
+    </ul>
+  </section>`;
 }
 customElements.define('protocol-view', ProtocolView);

@@ -15,7 +15,8 @@ import {duration} from '../model/time.js';
 
 export const sources = {
   log: {
-    name: ['raft.commit', 'raft.log_replicate'], by: ['raft.role', 'raft.group.id', 'raft.follower.id', 'raft.replication.outcome'],
+    name: ['raft.commit', 'raft.log_replicate'],
+    by: ['raft.role', 'raft.group.id', 'raft.follower.id', 'raft.replication.outcome'],
     value: ['raft.term', 'raft.commit.index', 'raft.log.flush_time'],
   },
   elections: {q: '{ name = "raft.leader_election" }', limit: 100},
@@ -28,21 +29,70 @@ const TONES = {won: 'strong', lost: 'warning', timed_out: 'failure', rejected: '
 export function panels({log, elections}) {
   const commits = named(log, 'raft.commit');
   const hasGroups = new Set(commits.map(cell => cell.by['raft.group.id']).filter(Boolean)).size > 1;
-  const server = (/** @type {string} */ node, /** @type {string | undefined} */ group) => (hasGroups && group ? `${node} · ${group}` : node);
-  const indexes = commits.map(cell => ({...cell, series: server(cell.node, cell.by['raft.group.id']), value: cell.values['raft.commit.index']?.max}));
+  const server = (/** @type {string} */ node, /** @type {string | undefined} */ group) =>
+    hasGroups && group ? `${node} · ${group}` : node;
+  const indexes = commits.map(cell => ({
+    ...cell,
+    series: server(cell.node, cell.by['raft.group.id']),
+    value: cell.values['raft.commit.index']?.max,
+  }));
   return [
-    {title: 'Roles and terms', source: 'log', draw: (frame, title) => lanes(title, [
-      // Replications name no group.
-      ...(hasGroups ? commits : log).map(cell => role(cell, server(cell.node, cell.by['raft.group.id']))),
-      ...elections.map(span => candidacy(span, server(span.node, span.attributes['raft.group.id'])))], frame)},
-    {title: 'Time to store an entry', source: 'log', draw: (frame, title) => curves(title, [
-      ...named(log, 'raft.log_replicate', 'SERVER').map(cell => ({...cell, series: cell.node, value: cell.mean})),
-      ...commits.filter(cell => cell.by['raft.role'] !== 'follower').map(cell =>
-        ({...cell, series: cell.node, value: (mean(cell.values['raft.log.flush_time']) ?? NaN) * 1e9, detail: 'A flush of its own log'}))], frame, {format: duration})},
-    {title: 'Elections', source: 'elections', draw: (_, title) => table(title, ['Time', '#Term', 'Candidate', 'Outcome', '#Votes', 'For', 'Against', '#Took'], elections.toReversed().map(election))},
-    {title: 'Replication, as the leader sees it', source: 'log', draw: (frame, title) => lanes(title, named(log, 'raft.log_replicate', 'CLIENT').map(replication), frame)},
+    {
+      title: 'Roles and terms',
+      source: 'log',
+      draw: (frame, title) =>
+        lanes(
+          title,
+          [
+            // Replications name no group.
+            ...(hasGroups ? commits : log).map(cell => role(cell, server(cell.node, cell.by['raft.group.id']))),
+            ...elections.map(span => candidacy(span, server(span.node, span.attributes['raft.group.id']))),
+          ],
+          frame,
+        ),
+    },
+    {
+      title: 'Time to store an entry',
+      source: 'log',
+      draw: (frame, title) =>
+        curves(
+          title,
+          [
+            ...named(log, 'raft.log_replicate', 'SERVER').map(cell => ({...cell, series: cell.node, value: cell.mean})),
+            ...commits
+              .filter(cell => cell.by['raft.role'] !== 'follower')
+              .map(cell => ({
+                ...cell,
+                series: cell.node,
+                value: (mean(cell.values['raft.log.flush_time']) ?? NaN) * 1e9,
+                detail: 'A flush of its own log',
+              })),
+          ],
+          frame,
+          {format: duration},
+        ),
+    },
+    {
+      title: 'Elections',
+      source: 'elections',
+      draw: (_, title) =>
+        table(
+          title,
+          ['Time', '#Term', 'Candidate', 'Outcome', '#Votes', 'For', 'Against', '#Took'],
+          elections.toReversed().map(election),
+        ),
+    },
+    {
+      title: 'Replication, as the leader sees it',
+      source: 'log',
+      draw: (frame, title) => lanes(title, named(log, 'raft.log_replicate', 'CLIENT').map(replication), frame),
+    },
     {title: 'Commit index', source: 'log', draw: (frame, title) => curves(title, indexes, frame, {fitsRange: true})},
-    {title: 'Entries behind the newest commit', source: 'log', draw: (frame, title) => curves(title, lag(indexes), frame)},
+    {
+      title: 'Entries behind the newest commit',
+      source: 'log',
+      draw: (frame, title) => curves(title, lag(indexes), frame),
+    },
   ];
 }
 
@@ -50,42 +100,85 @@ export function panels({log, elections}) {
 function role(cell, lane) {
   const leads = cell.by['raft.role'] === 'leader' || cell.kind === 'CLIENT';
   const term = cell.values['raft.term'] ? `term ${cell.values['raft.term'].last}` : '';
-  return {...cell, lane, tone: leads ? 'strong' : 'usual', state: leads ? 'leader' : 'follower', detail: term, caption: leads ? term : ''};
+  return {
+    ...cell,
+    lane,
+    tone: leads ? 'strong' : 'usual',
+    state: leads ? 'leader' : 'follower',
+    detail: term,
+    caption: leads ? term : '',
+  };
 }
 
 /** @param {Span} span @param {string} lane @returns {Item} */
 function candidacy({at, href, attributes}, lane) {
   const outcome = String(attributes['raft.election.outcome'] ?? 'held');
-  return {lane, from: at, href, tone: TONES[outcome] ?? 'usual', state: `election ${outcome.replace('_', ' ')}`, detail: `term ${figure(attributes['raft.term'])}`};
+  return {
+    lane,
+    from: at,
+    href,
+    tone: TONES[outcome] ?? 'usual',
+    state: `election ${outcome.replace('_', ' ')}`,
+    detail: `term ${figure(attributes['raft.term'])}`,
+  };
 }
 
 /** @param {Span} span */
 function election(span) {
   const {attributes} = span;
-  const voters = (/** @type {boolean} */ isFor) => span.events.filter(event => event.name === 'raft.vote' && String(event.attributes['raft.vote.granted']) === String(isFor))
-      .map(event => String(event.attributes['raft.vote.peer'])).sort(byName).join(', ');
+  const voters = (/** @type {boolean} */ isFor) =>
+    span.events
+      .filter(event => event.name === 'raft.vote' && String(event.attributes['raft.vote.granted']) === String(isFor))
+      .map(event => String(event.attributes['raft.vote.peer']))
+      .sort(byName)
+      .join(', ');
   const outcome = String(attributes['raft.election.outcome'] ?? '');
-  return [when(span), figure(attributes['raft.term']), span.node, toned(TONES[outcome] ?? 'usual', outcome.replace('_', ' ')),
-    figure(attributes['raft.votes.received']), voters(true), voters(false), duration(span.nanos)];
+  return [
+    when(span),
+    figure(attributes['raft.term']),
+    span.node,
+    toned(TONES[outcome] ?? 'usual', outcome.replace('_', ' ')),
+    figure(attributes['raft.votes.received']),
+    voters(true),
+    voters(false),
+    duration(span.nanos),
+  ];
 }
 
 /** @param {Cell} cell @returns {Item} */
 function replication(cell) {
   const outcome = cell.by['raft.replication.outcome'] ?? (cell.errors > 0 ? 'unreachable' : 'matched');
-  return {...cell, lane: cell.by['raft.follower.id'] ?? 'unknown', tone: TONES[outcome] ?? 'usual', state: outcome,
-    detail: `${counted(cell.count, 'request')} from ${cell.node}, ${duration(cell.mean)} each`};
+  return {
+    ...cell,
+    lane: cell.by['raft.follower.id'] ?? 'unknown',
+    tone: TONES[outcome] ?? 'usual',
+    state: outcome,
+    detail: `${counted(cell.count, 'request')} from ${cell.node}, ${duration(cell.mean)} each`,
+  };
 }
 
-/** A server that commits nothing falls behind, too. @param {Array<Cell & {series: string, value: number | undefined}>} indexes */
+/**
+ * A server that commits nothing falls behind, too.
+ * @param {Array<Cell & {series: string, value: number | undefined}>} indexes
+ */
 function lag(indexes) {
-  return [...groups(indexes.filter(cell => cell.value !== undefined), cell => cell.by['raft.group.id']).values()].flatMap(ofGroup => {
+  return [
+    ...groups(
+      indexes.filter(cell => cell.value !== undefined),
+      cell => cell.by['raft.group.id'],
+    ).values(),
+  ].flatMap(ofGroup => {
     /** @type {Map<string, typeof indexes[number]>} */
     const known = new Map();
     return [...groups(ofGroup, cell => cell.from).values()].flatMap(step => {
       // Against the step before: within one, followers learn of a commit a moment later.
       const newest = Math.max(0, ...[...known.values()].map(cell => cell.value ?? 0));
       for (const cell of step) known.set(cell.series, cell);
-      return [...known.values()].map(cell => ({...cell, at: last(step).at, value: Math.max(0, newest - (cell.value ?? 0))}));
+      return [...known.values()].map(cell => ({
+        ...cell,
+        at: last(step).at,
+        value: Math.max(0, newest - (cell.value ?? 0)),
+      }));
     });
   });
 }

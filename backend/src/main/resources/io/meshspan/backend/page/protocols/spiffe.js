@@ -11,33 +11,82 @@ import {duration} from '../model/time.js';
  */
 
 export const sources = {
-  handshakes: {name: ['spiffe.mtls_handshake'], by: ['spiffe.client.id', 'spiffe.server.id', 'spiffe.handshake.outcome', 'spiffe.refused.id']},
-  certificates: {name: ['spiffe.svid_fetch', 'spiffe.svid_renewal'], by: ['spiffe.id'], value: ['spiffe.svid.ttl'], steps: 300},
+  handshakes: {
+    name: ['spiffe.mtls_handshake'],
+    by: ['spiffe.client.id', 'spiffe.server.id', 'spiffe.handshake.outcome', 'spiffe.refused.id'],
+  },
+  certificates: {
+    name: ['spiffe.svid_fetch', 'spiffe.svid_renewal'],
+    by: ['spiffe.id'],
+    value: ['spiffe.svid.ttl'],
+    steps: 300,
+  },
 };
 
 /** @param {Cell} cell */
-const outcomeOf = cell => (cell.by['spiffe.handshake.outcome'] ?? (cell.errors > 0 ? 'failed' : 'accepted')).replaceAll('_', ' ');
+const outcomeOf = cell =>
+  (cell.by['spiffe.handshake.outcome'] ?? (cell.errors > 0 ? 'failed' : 'accepted')).replaceAll('_', ' ');
 
 /** @param {{handshakes: Cell[], certificates: Cell[]}} data @returns {Panel[]} */
 export function panels({handshakes, certificates}) {
   const owners = new Map(certificates.map(cell => [cell.by['spiffe.id'], cell.node]));
-  const nodeOf = (/** @type {string | undefined} */ id) => (id ? owners.get(id) ?? id.replace(/^spiffe:\/\/[^/]*\//, '') : 'unknown');
-  const [clientOf, serverOf] = ['client', 'server'].map(side => (/** @type {Cell} */ cell) => (cell.kind === side.toUpperCase() ? cell.node : nodeOf(cell.by[`spiffe.${side}.id`])));
+  const nodeOf = (/** @type {string | undefined} */ id) =>
+    id ? (owners.get(id) ?? id.replace(/^spiffe:\/\/[^/]*\//, '')) : 'unknown';
+  const [clientOf, serverOf] = ['client', 'server'].map(
+    side => (/** @type {Cell} */ cell) =>
+      cell.kind === side.toUpperCase() ? cell.node : nodeOf(cell.by[`spiffe.${side}.id`]),
+  );
   const pairs = groups(handshakes, cell => `${clientOf(cell)} ${serverOf(cell)}`);
-  const refusals = handshakes.filter(cell => cell.by['spiffe.refused.id']).map(cell => /** @type {Item} */ (
-    {lane: nodeOf(cell.by['spiffe.refused.id']), from: cell.at, href: cell.href, tone: 'failure', state: `refused: ${outcomeOf(cell)}`, detail: `Reported by ${cell.node}`}));
+  const refusals = handshakes
+    .filter(cell => cell.by['spiffe.refused.id'])
+    .map(
+      cell =>
+        /** @type {Item} */ ({
+          lane: nodeOf(cell.by['spiffe.refused.id']),
+          from: cell.at,
+          href: cell.href,
+          tone: 'failure',
+          state: `refused: ${outcomeOf(cell)}`,
+          detail: `Reported by ${cell.node}`,
+        }),
+    );
   return [
-    {title: 'Certificates', source: 'certificates', draw: (frame, title) => lanes(title, [...certificates.flatMap(lifetime), ...refusals], frame)},
-    {title: 'Handshakes, as either side reports them', source: 'handshakes', draw: () =>
-      grid('client \\ server', ...(/** @type {[string[], string[]]} */ ([clientOf, serverOf].map(side => [...new Set(handshakes.map(side))].sort(byName)))), (client, server) => {
-        const cells = pairs.get(`${client} ${server}`);
-        if (!cells) return undefined;
-        const failed = cells.filter(cell => outcomeOf(cell) !== 'accepted');
-        const accepted = `${figure(sum(cells, cell => cell.count) - sum(failed, cell => cell.count))} accepted`;
-        const worst = failed.findLast(cell => cell.by['spiffe.handshake.outcome']) ?? failed.at(-1);
-        return worst ? {tone: last(cells) === last(failed) ? 'failure' : 'warning', text: `${figure(sum(failed.filter(cell => outcomeOf(cell) === outcomeOf(worst)), cell => cell.count))} ${outcomeOf(worst)}`, detail: accepted, href: worst.href}
-          : {tone: 'usual', text: accepted, href: last(cells).href};
-      })},
+    {
+      title: 'Certificates',
+      source: 'certificates',
+      draw: (frame, title) => lanes(title, [...certificates.flatMap(lifetime), ...refusals], frame),
+    },
+    {
+      title: 'Handshakes, as either side reports them',
+      source: 'handshakes',
+      draw: () =>
+        grid(
+          'client \\ server',
+          .../** @type {[string[], string[]]} */ (
+            [clientOf, serverOf].map(side => [...new Set(handshakes.map(side))].sort(byName))
+          ),
+          (client, server) => {
+            const cells = pairs.get(`${client} ${server}`);
+            if (!cells) return undefined;
+            const failed = cells.filter(cell => outcomeOf(cell) !== 'accepted');
+            const accepted = `${figure(sum(cells, cell => cell.count) - sum(failed, cell => cell.count))} accepted`;
+            const worst = failed.findLast(cell => cell.by['spiffe.handshake.outcome']) ?? failed.at(-1);
+            return worst
+              ? {
+                  tone: last(cells) === last(failed) ? 'failure' : 'warning',
+                  text: `${figure(
+                    sum(
+                      failed.filter(cell => outcomeOf(cell) === outcomeOf(worst)),
+                      cell => cell.count,
+                    ),
+                  )} ${outcomeOf(worst)}`,
+                  detail: accepted,
+                  href: worst.href,
+                }
+              : {tone: 'usual', text: accepted, href: last(cells).href};
+          },
+        ),
+    },
   ];
 }
 
@@ -45,6 +94,15 @@ export function panels({handshakes, certificates}) {
 function lifetime({node: lane, at: from, href, errors, values}) {
   const seconds = values['spiffe.svid.ttl']?.last;
   if (errors > 0) return [{lane, from, href, tone: 'warning', state: 'request failed'}];
-  const issued = /** @type {Item} */ ({lane, from, href, tone: 'strong', state: 'new certificate', detail: seconds === undefined ? '' : `Valid for ${duration(Math.max(0, seconds) * 1e9)}`});
-  return seconds && seconds > 0 ? [{...issued, to: from + seconds * 1000, tone: 'usual', state: 'valid'}, issued] : [issued];
+  const issued = /** @type {Item} */ ({
+    lane,
+    from,
+    href,
+    tone: 'strong',
+    state: 'new certificate',
+    detail: seconds === undefined ? '' : `Valid for ${duration(Math.max(0, seconds) * 1e9)}`,
+  });
+  return seconds && seconds > 0
+    ? [{...issued, to: from + seconds * 1000, tone: 'usual', state: 'valid'}, issued]
+    : [issued];
 }

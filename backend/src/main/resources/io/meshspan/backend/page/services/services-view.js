@@ -19,17 +19,72 @@ export const view = url => html`<services-view .state=${readState(url, {})}></se
 /** Which process calls which: a table, and a graph where there are few. */
 class ServicesView extends LitElement {
   static properties = {state: {}};
-  static styles = [base, css`
-    .body { max-width: 1100px; }
-    .top { display: flex; flex-wrap: wrap; gap: var(--s3); align-items: end; } h1 { font-size: var(--large); font-weight: 600; flex: 1 1 220px; }
-    svg { display: block; width: 100%; height: auto; }
-    path { fill: none; stroke: var(--muted); } marker path { fill: var(--muted); stroke: none; }
-    text { font-size: 13px; fill: var(--ink); text-anchor: middle; dominant-baseline: central; } rect { fill: var(--raised); stroke: var(--field-line); }
-    a:hover text, a:focus-visible text { fill: var(--accent); text-decoration: underline; }
-    table { width: 100%; border-collapse: collapse; }
-    th { text-align: left; font-weight: 500; font-size: var(--small); color: var(--muted); } th, td { padding: 6px var(--s2); border-bottom: 1px solid var(--line); overflow-wrap: anywhere; }
-    th.number { text-align: right; }
-  `];
+  static styles = [
+    base,
+    css`
+      .body {
+        max-width: 1100px;
+      }
+      .top {
+        display: flex;
+        flex-wrap: wrap;
+        gap: var(--s3);
+        align-items: end;
+      }
+      h1 {
+        font-size: var(--large);
+        font-weight: 600;
+        flex: 1 1 220px;
+      }
+      svg {
+        display: block;
+        width: 100%;
+        height: auto;
+      }
+      path {
+        fill: none;
+        stroke: var(--muted);
+      }
+      marker path {
+        fill: var(--muted);
+        stroke: none;
+      }
+      text {
+        font-size: 13px;
+        fill: var(--ink);
+        text-anchor: middle;
+        dominant-baseline: central;
+      }
+      rect {
+        fill: var(--raised);
+        stroke: var(--field-line);
+      }
+      a:hover text,
+      a:focus-visible text {
+        fill: var(--accent);
+        text-decoration: underline;
+      }
+      table {
+        width: 100%;
+        border-collapse: collapse;
+      }
+      th {
+        text-align: left;
+        font-weight: 500;
+        font-size: var(--small);
+        color: var(--muted);
+      }
+      th,
+      td {
+        padding: 6px var(--s2);
+        border-bottom: 1px solid var(--line);
+        overflow-wrap: anywhere;
+      }
+      th.number {
+        text-align: right;
+      }
+    `,
+  ];
 
   constructor() {
     super();
@@ -42,7 +97,9 @@ class ServicesView extends LitElement {
   }
 
   /** @param {Map<string, unknown>} changed */
-  willUpdate(changed) { if (changed.has('state')) this.refresh(); }
+  willUpdate(changed) {
+    if (changed.has('state')) this.refresh();
+  }
 
   refresh() {
     if (Object.keys(timeProblems(this.state)).length > 0) this.calls.clear();
@@ -50,43 +107,91 @@ class ServicesView extends LitElement {
   }
 
   /** @param {Record<string, string>} change */
-  write(change) { go(this, pathTo('/services', {...this.state, ...change})); }
+  write(change) {
+    go(this, pathTo('/services', {...this.state, ...change}));
+  }
 
   render() {
     return html`<div class="body">
-      <div class="top"><h1>Calls between services</h1>
+      <div class="top">
+        <h1>Calls between services</h1>
         <time-range .time=${this.state} @state-change=${detail(change => this.write(change))}></time-range>
-        <button @click=${this.refresh}>Refresh</button></div>
-      ${invalidFilters(timeProblems(this.state), change => this.write(change))
-        ?? this.calls.render('Loading calls', ({calls, isPartial}) => this.found(calls, isPartial))}</div>`;
+        <button @click=${this.refresh}>Refresh</button>
+      </div>
+      ${invalidFilters(timeProblems(this.state), change => this.write(change)) ??
+      this.calls.render('Loading calls', ({calls, isPartial}) => this.found(calls, isPartial))}
+    </div>`;
   }
 
   /** @param {import('../model/calls.js').Call[]} calls @param {boolean} isPartial */
   found(calls, isPartial) {
     if (calls.length === 0) {
-      return html`<page-state heading="No calls between services" text="No span in this time range has a parent in another process."></page-state>`;
+      return html`<page-state
+        heading="No calls between services"
+        text="No span in this time range has a parent in another process."
+      ></page-state>`;
     }
     const places = ring(calls, SIZE);
-    return html`${isPartial ? html`<p class="notice" role="status">Partial results: counting the calls timed out.</p>` : ''}
+    return html`${isPartial
+        ? html`<p class="notice" role="status">Partial results: counting the calls timed out.</p>`
+        : ''}
       ${places.size <= MOST_DRAWN ? html`<div class="panel">${graph(calls, places)}</div>` : ''}
-      <div class="panel"><table aria-label="Calls">
-        <thead><tr><th>From</th><th>To</th><th class="number">Calls</th></tr></thead>
-        <tbody>${calls.map(call => html`
-          <tr><td>${link(call.from)}</td><td>${link(call.to)}</td><td class="number">${count(call.count)}</td></tr>`)}</tbody></table></div>`;
+      <div class="panel">
+        <table aria-label="Calls">
+          <thead>
+            <tr>
+              <th>From</th>
+              <th>To</th>
+              <th class="number">Calls</th>
+            </tr>
+          </thead>
+          <tbody>
+            ${calls.map(
+              call =>
+                html` <tr>
+                  <td>${link(call.from)}</td>
+                  <td>${link(call.to)}</td>
+                  <td class="number">${count(call.count)}</td>
+                </tr>`,
+            )}
+          </tbody>
+        </table>
+      </div>`;
   }
 }
 
 /** @param {import('../model/calls.js').Call[]} calls @param {Map<string, any>} places */
 function graph(calls, places) {
   const most = calls[0].count;
-  return html`<svg viewBox="0 0 ${SIZE.width} ${SIZE.height}" role="group" aria-label="Graph of the calls in the table below">
-    <defs><marker id="head" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="8" markerHeight="8" markerUnits="userSpaceOnUse" orient="auto">
-      <path d="M 0 0 L 8 4 L 0 8 z"></path></marker></defs>
-    ${calls.map(call => svg`<path d=${curve(places.get(call.from), places.get(call.to))} marker-end="url(#head)"
-      stroke-width=${(1 + 1.5 * Math.log1p(call.count) / Math.log1p(most)).toFixed(1)}>
-      <title>${call.from} → ${call.to}: ${count(call.count)}</title></path>`)}
-    ${[...places.values()].map(({name, x, y, width}) => svg`<a href=${tracesOf(name)}>
-      <rect x=${x - width / 2} y=${y - HEIGHT / 2} width=${width} height=${HEIGHT} rx="6"></rect><text x=${x} y=${y}>${name}</text></a>`)}</svg>`;
+  return html`<svg
+    viewBox="0 0 ${SIZE.width} ${SIZE.height}"
+    role="group"
+    aria-label="Graph of the calls in the table below"
+  >
+    <defs>
+      <marker
+        id="head"
+        viewBox="0 0 8 8"
+        refX="7"
+        refY="4"
+        markerWidth="8"
+        markerHeight="8"
+        markerUnits="userSpaceOnUse"
+        orient="auto"
+      >
+        <path d="M 0 0 L 8 4 L 0 8 z"></path>
+      </marker>
+    </defs>
+    ${calls.map(
+      call => svg`<path d=${curve(places.get(call.from), places.get(call.to))} marker-end="url(#head)"
+      stroke-width=${(1 + (1.5 * Math.log1p(call.count)) / Math.log1p(most)).toFixed(1)}>
+      <title>${call.from} → ${call.to}: ${count(call.count)}</title></path>`,
+    )}
+    ${[...places.values()].map(
+      ({name, x, y, width}) => svg`<a href=${tracesOf(name)}>
+      <rect x=${x - width / 2} y=${y - HEIGHT / 2} width=${width} height=${HEIGHT} rx="6"></rect><text x=${x} y=${y}>${name}</text></a>`,
+    )}
+  </svg>`;
 }
 
 /** @param {string} service */

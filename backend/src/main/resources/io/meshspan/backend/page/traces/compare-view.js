@@ -18,12 +18,39 @@ export const view = url => html`<compare-view .state=${readState(url, DEFAULTS)}
 /** Two traces side by side, operation by operation. With one, it offers others of the same operation. */
 class CompareView extends LitElement {
   static properties = {state: {}};
-  static styles = [base, panels, css`
-    label { display: grid; gap: 2px; font-size: var(--small); color: var(--muted); flex: 1 1 260px; } input { color: var(--ink); font: 13px var(--mono); width: 100%; }
-    .bar { height: 5px; min-width: 2px; border-radius: 2px; background: var(--family-other); } td { min-width: 90px; }
-    td a { text-decoration: underline; }
-    .differs { background: var(--notice-wash); }
-  `];
+  static styles = [
+    base,
+    panels,
+    css`
+      label {
+        display: grid;
+        gap: 2px;
+        font-size: var(--small);
+        color: var(--muted);
+        flex: 1 1 260px;
+      }
+      input {
+        color: var(--ink);
+        font: 13px var(--mono);
+        width: 100%;
+      }
+      .bar {
+        height: 5px;
+        min-width: 2px;
+        border-radius: 2px;
+        background: var(--family-other);
+      }
+      td {
+        min-width: 90px;
+      }
+      td a {
+        text-decoration: underline;
+      }
+      .differs {
+        background: var(--notice-wash);
+      }
+    `,
+  ];
 
   constructor() {
     super();
@@ -33,7 +60,9 @@ class CompareView extends LitElement {
   }
 
   /** @param {Map<string, unknown>} changed */
-  willUpdate(changed) { if (changed.has('state') && this.state.first) this.loader.restart(); }
+  willUpdate(changed) {
+    if (changed.has('state') && this.state.first) this.loader.restart();
+  }
 
   /** @param {AbortSignal} signal */
   async load(signal) {
@@ -41,43 +70,118 @@ class CompareView extends LitElement {
     const comparison = await api.compare(first, second || first, signal);
     if (second) return {comparison};
     const start = BigInt(comparison.first.startUnixNano);
-    const {traces} = await api.search({operation: comparison.first.name, limit: '13'}, {start: start - AROUND, end: start + AROUND}, signal);
-    return {comparison, others: /** @type {any[]} */ (traces).filter(trace => trace.traceId !== comparison.first.traceId)};
+    const {traces} = await api.search(
+      {operation: comparison.first.name, limit: '13'},
+      {start: start - AROUND, end: start + AROUND},
+      signal,
+    );
+    return {
+      comparison,
+      others: /** @type {any[]} */ (traces).filter(trace => trace.traceId !== comparison.first.traceId),
+    };
   }
 
   /** @param {Record<string, string>} change */
-  pathWith(change) { return pathTo('/compare', {...this.state, ...change}, DEFAULTS); }
+  pathWith(change) {
+    return pathTo('/compare', {...this.state, ...change}, DEFAULTS);
+  }
 
   render() {
-    return html`<div class="body"><div class="top"><h1>Compare two traces</h1>${[['first', 'First trace ID'], ['second', 'Second trace ID']].map(([name, label]) => html`
-      <label>${label}<input name=${name} .value=${this.state[name]} spellcheck="false" @change=${value(id => go(this, this.pathWith({[name]: id.trim()})))}></label>`)}</div>
-      ${this.state.first ? this.loader.render('Comparing', ({comparison, others}) => (others ? this.offers(comparison.first, others) : differences(comparison)))
-        : html`<page-state heading="No trace is chosen" text="Enter two trace IDs, or press Compare in a trace."></page-state>`}</div>`;
+    return html`<div class="body">
+      <div class="top">
+        <h1>Compare two traces</h1>
+        ${[
+          ['first', 'First trace ID'],
+          ['second', 'Second trace ID'],
+        ].map(
+          ([name, label]) =>
+            html` <label
+              >${label}<input
+                name=${name}
+                .value=${this.state[name]}
+                spellcheck="false"
+                @change=${value(id => go(this, this.pathWith({[name]: id.trim()})))}
+            /></label>`,
+        )}
+      </div>
+      ${this.state.first
+        ? this.loader.render('Comparing', ({comparison, others}) =>
+            others ? this.offers(comparison.first, others) : differences(comparison),
+          )
+        : html`<page-state
+            heading="No trace is chosen"
+            text="Enter two trace IDs, or press Compare in a trace."
+          ></page-state>`}
+    </div>`;
   }
 
   /** @param {any} first @param {any[]} others */
   offers(first, others) {
-    return html`<section class="panel"><h2>Compare ${first.name} (${duration(Number(first.durationNano))}, ${counted(first.spanCount, 'span')}) with</h2>
-      ${others.length === 0 ? html`<p class="muted">No other trace has this operation within ten minutes. Enter a trace ID.</p>` : html`<ul>${others.map(trace => html`
-        <li><a href=${this.pathWith({second: trace.traceId})}>${clock(BigInt(trace.startUnixNano))} on ${trace.firstService}</a>:
-          ${duration(Number(trace.durationNano))}, ${counted(trace.spanCount, 'span')} ${trace.errorCount > 0 ? toned('failure', counted(trace.errorCount, 'error')) : ''}</li>`)}</ul>`}</section>`;
+    return html`<section class="panel">
+      <h2>Compare ${first.name} (${duration(Number(first.durationNano))}, ${counted(first.spanCount, 'span')}) with</h2>
+      ${others.length === 0
+        ? html`<p class="muted">No other trace has this operation within ten minutes. Enter a trace ID.</p>`
+        : html`<ul>
+            ${others.map(
+              trace =>
+                html` <li>
+                  <a href=${this.pathWith({second: trace.traceId})}
+                    >${clock(BigInt(trace.startUnixNano))} on ${trace.firstService}</a
+                  >: ${duration(Number(trace.durationNano))}, ${counted(trace.spanCount, 'span')}
+                  ${trace.errorCount > 0 ? toned('failure', counted(trace.errorCount, 'error')) : ''}
+                </li>`,
+            )}
+          </ul>`}
+    </section>`;
   }
 }
 
 /** @param {{first: any, second: any, rows: any[], partial: boolean}} comparison */
 function differences({first, second, rows, partial}) {
   const longest = Math.max(1, ...rows.flatMap(row => [row.first, row.second]).map(side => Number(side?.maxNano ?? 0)));
-  const head = (/** @type {any} */ trace) => html`<th><a href=${tracePath(trace.traceId)}>${clock(BigInt(trace.startUnixNano))}</a>: ${duration(Number(trace.durationNano))}, ${counted(trace.spanCount, 'span')}</th>`;
-  const cell = (/** @type {any} */ trace, /** @type {any} */ side) => html`<td>${side ? html`
-    <a href=${tracePath(trace.traceId, {span: side.spanId})}>${duration(Number(side.maxNano))}</a>
-    <span class="muted small">${side.node}${side.spanCount > 1 ? `, slowest of ${side.spanCount}` : ''}</span> ${side.errorCount > 0 ? toned('failure', `${side.errorCount} failed`) : ''}
-    <div class="bar" .style=${`width:${(100 * side.maxNano) / longest}%`}></div>` : html`<span class="muted">absent</span>`}</td>`;
-  return html`<section class="panel"><div class="scrolling" tabindex="0" role="group" aria-label="Differences"><table>
-    <thead><tr><th>Operation</th>${head(first)}${head(second)}<th class="number">In the second</th></tr></thead>
-    <tbody>${rows.map(row => html`<tr class=${row.first?.spanCount === row.second?.spanCount ? '' : 'differs'}>
-      <td .style=${`padding-left:${8 + Math.min(row.depth, 14) * 12}px`}>${row.name} <span class="muted small">${['INTERNAL', 'UNSPECIFIED'].includes(row.kind) ? '' : row.kind.toLowerCase()}</span></td>
-      ${cell(first, row.first)}${cell(second, row.second)}<td class="number">${change(row)}</td></tr>`)}</tbody></table></div>
-    ${partial ? html`<p class="notice">Only the first ${rows.length} operations are compared.</p>` : ''}</section>`;
+  const head = (/** @type {any} */ trace) =>
+    html`<th>
+      <a href=${tracePath(trace.traceId)}>${clock(BigInt(trace.startUnixNano))}</a>:
+      ${duration(Number(trace.durationNano))}, ${counted(trace.spanCount, 'span')}
+    </th>`;
+  const cell = (/** @type {any} */ trace, /** @type {any} */ side) =>
+    html`<td>
+      ${side
+        ? html` <a href=${tracePath(trace.traceId, {span: side.spanId})}>${duration(Number(side.maxNano))}</a>
+            <span class="muted small">${side.node}${side.spanCount > 1 ? `, slowest of ${side.spanCount}` : ''}</span>
+            ${side.errorCount > 0 ? toned('failure', `${side.errorCount} failed`) : ''}
+            <div class="bar" .style=${`width:${(100 * side.maxNano) / longest}%`}></div>`
+        : html`<span class="muted">absent</span>`}
+    </td>`;
+  return html`<section class="panel">
+    <div class="scrolling" tabindex="0" role="group" aria-label="Differences">
+      <table>
+        <thead>
+          <tr>
+            <th>Operation</th>
+            ${head(first)}${head(second)}
+            <th class="number">In the second</th>
+          </tr>
+        </thead>
+        <tbody>
+          ${rows.map(
+            row =>
+              html`<tr class=${row.first?.spanCount === row.second?.spanCount ? '' : 'differs'}>
+                <td .style=${`padding-left:${8 + Math.min(row.depth, 14) * 12}px`}>
+                  ${row.name}
+                  <span class="muted small"
+                    >${['INTERNAL', 'UNSPECIFIED'].includes(row.kind) ? '' : row.kind.toLowerCase()}</span
+                  >
+                </td>
+                ${cell(first, row.first)}${cell(second, row.second)}
+                <td class="number">${change(row)}</td>
+              </tr>`,
+          )}
+        </tbody>
+      </table>
+    </div>
+    ${partial ? html`<p class="notice">Only the first ${rows.length} operations are compared.</p>` : ''}
+  </section>`;
 }
 
 /** @param {any} row */
@@ -86,6 +190,9 @@ function change({first, second}) {
   const [nanos, spans] = [second.maxNano - first.maxNano, second.spanCount - first.spanCount];
   const signed = (/** @type {number} */ number, /** @type {string} */ text) => `${number < 0 ? '−' : '+'}${text}`;
   const isLarge = Math.abs(nanos) > Math.max(1e6, Math.min(first.maxNano, second.maxNano));
-  return toned(isLarge ? 'strong' : 'usual', signed(nanos, duration(Math.abs(nanos))) + (spans ? `, ${signed(spans, counted(Math.abs(spans), 'span'))}` : ''));
+  return toned(
+    isLarge ? 'strong' : 'usual',
+    signed(nanos, duration(Math.abs(nanos))) + (spans ? `, ${signed(spans, counted(Math.abs(spans), 'span'))}` : ''),
+  );
 }
 customElements.define('compare-view', CompareView);

@@ -6,7 +6,23 @@ import {base, send} from '../parts/base.js';
 /** Opens a file of traces in place of the stored ones, and closes it. Sends `file-change` with its name, or ''. */
 class OpenFile extends LitElement {
   static properties = {name: {}};
-  static styles = [base, css`:host { display: flex; gap: var(--s2); align-items: center; min-width: 0; } strong { overflow-wrap: anywhere; } button { white-space: nowrap; }`];
+  static styles = [
+    base,
+    css`
+      :host {
+        display: flex;
+        gap: var(--s2);
+        align-items: center;
+        min-width: 0;
+      }
+      strong {
+        overflow-wrap: anywhere;
+      }
+      button {
+        white-space: nowrap;
+      }
+    `,
+  ];
 
   constructor() {
     super();
@@ -27,9 +43,16 @@ class OpenFile extends LitElement {
   }
 
   render() {
-    return html`${this.name ? html`<strong>${this.name}</strong><button @click=${() => this.use(null)}>Close the file</button>` : ''}
-      <button title="JSON of OTLP, Jaeger or Tempo. It is not stored." @click=${() => this.renderRoot.querySelector('input')?.click()}>Open a file</button>
-      <input type="file" hidden @change=${this.chosen}>`;
+    return html`${this.name
+        ? html`<strong>${this.name}</strong><button @click=${() => this.use(null)}>Close the file</button>`
+        : ''}
+      <button
+        title="JSON of OTLP, Jaeger or Tempo. It is not stored."
+        @click=${() => this.renderRoot.querySelector('input')?.click()}
+      >
+        Open a file
+      </button>
+      <input type="file" hidden @change=${this.chosen} />`;
   }
 }
 customElements.define('open-file', OpenFile);

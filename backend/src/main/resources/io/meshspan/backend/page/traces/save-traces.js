@@ -34,14 +34,20 @@ class SaveTraces extends LitElement {
     if (this.problem) this.problem += ` Saved ${lines.length} of ${ids.length}.`;
     if (lines.length === 0) return;
     const href = URL.createObjectURL(new Blob(lines, {type: 'application/jsonl'}));
-    Object.assign(document.createElement('a'), {href, download: ids.length === 1 ? `trace-${ids[0]}.jsonl` : 'traces.jsonl'}).click();
+    Object.assign(document.createElement('a'), {
+      href,
+      download: ids.length === 1 ? `trace-${ids[0]}.jsonl` : 'traces.jsonl',
+    }).click();
     setTimeout(() => URL.revokeObjectURL(href), 60_000);
   }
 
   render() {
-    return this.ids.length === 0 || this.ids.some(api.isInFile) ? '' : html`
-      <button title="Save as OTLP JSON" ?disabled=${Boolean(this.progress)} @click=${this.save}>${this.progress || 'Save'}</button>
-      <span class="error" role="alert">${this.problem}</span>`;
+    return this.ids.length === 0 || this.ids.some(api.isInFile)
+      ? ''
+      : html` <button title="Save as OTLP JSON" ?disabled=${Boolean(this.progress)} @click=${this.save}>
+            ${this.progress || 'Save'}
+          </button>
+          <span class="error" role="alert">${this.problem}</span>`;
   }
 }
 customElements.define('save-traces', SaveTraces);

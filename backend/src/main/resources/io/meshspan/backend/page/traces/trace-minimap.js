@@ -11,7 +11,18 @@ const HEIGHT = 48;
 /** The whole trace at a small scale. Dragging over it zooms, with `state-change`. */
 class TraceMinimap extends LitElement {
   static properties = {trace: {}, zoom: {}, drag: {state: true}};
-  static styles = [base, css`canvas { display: block; cursor: ew-resize; background: var(--panel); border-bottom: 1px solid var(--line); touch-action: none; }`];
+  static styles = [
+    base,
+    css`
+      canvas {
+        display: block;
+        cursor: ew-resize;
+        background: var(--panel);
+        border-bottom: 1px solid var(--line);
+        touch-action: none;
+      }
+    `,
+  ];
 
   constructor() {
     super();
@@ -33,7 +44,9 @@ class TraceMinimap extends LitElement {
   }
 
   /** @param {PointerEvent} event */
-  timeAt(event) { return Math.round(Math.min(1, Math.max(0, event.offsetX / this.clientWidth)) * this.trace.length); }
+  timeAt(event) {
+    return Math.round(Math.min(1, Math.max(0, event.offsetX / this.clientWidth)) * this.trace.length);
+  }
 
   /** @param {PointerEvent} event */
   down(event) {
@@ -52,12 +65,19 @@ class TraceMinimap extends LitElement {
     const {drag} = this;
     this.start = null;
     this.drag = null;
-    if (drag && drag.to - drag.from > this.trace.length / 500) send(this, 'state-change', {zoom: `${drag.from}-${drag.to}`});
+    if (drag && drag.to - drag.from > this.trace.length / 500)
+      send(this, 'state-change', {zoom: `${drag.from}-${drag.to}`});
   }
 
   render() {
-    return html`<canvas aria-hidden="true" title="Drag to zoom" @pointerdown=${this.down} @pointermove=${this.move}
-      @pointerup=${this.up} @pointercancel=${this.up}></canvas>`;
+    return html`<canvas
+      aria-hidden="true"
+      title="Drag to zoom"
+      @pointerdown=${this.down}
+      @pointermove=${this.move}
+      @pointerup=${this.up}
+      @pointercancel=${this.up}
+    ></canvas>`;
   }
 }
 customElements.define('trace-minimap', TraceMinimap);

@@ -1,0 +1,2 @@
+// Width and indentation come from .editorconfig.
+export default {singleQuote: true, bracketSpacing: false, arrowParens: 'avoid'};
