@@ -10,7 +10,6 @@ import {Loader} from './parts/loader.js';
 import {Shortcuts} from './parts/shortcuts.js';
 import {applyTheme, currentTheme, switchTheme} from './parts/theme.js';
 import './parts/page-state.js';
-import './parts/shortcut-help.js';
 
 /** The path that the navigation leads to. @param {import('./views.js').View} view */
 const entryOf = view => view.path.replace(':id', '');
@@ -110,7 +109,10 @@ class MeshspanApp extends LitElement {
     this.goTo({path: url.pathname + url.search});
   }
 
-  help() { /** @type {any} */ (this.renderRoot.querySelector('shortcut-help')).open(); }
+  async help() {
+    await import('./parts/shortcut-help.js');
+    /** @type {any} */ (this.renderRoot.querySelector('shortcut-help')).open();
+  }
 
   /** @param {Map<string, unknown>} changed */
   willUpdate(changed) {
