@@ -12,17 +12,13 @@ import '../parts/time-range.js';
 import '../traces/first-span.js';
 import {readCalls} from '../model/calls.js';
 import {pathOfQuery} from '../model/completion.js';
-import {incidents, period} from '../model/incidents.js';
-import {isOpenAt, pictureOf} from '../model/protocols.js';
-import {pathTo, readState, tracePath} from '../model/route.js';
+import {isOpenAt} from '../model/protocols.js';
+import {pathTo, readState} from '../model/route.js';
 import {counted, millis} from '../model/sums.js';
 import {interval, isLive, stored, timeProblems} from '../model/time-range.js';
-import {clock, duration} from '../model/time.js';
 import {familyRows} from './family-rows.js';
-
-const MOST_INCIDENTS = 4;
-const MOST_NODES = 12;
-const MOST_REQUESTS = 6;
+import {incidentPanel} from './incident-panel.js';
+import {nodeTable, requestTable} from './tables.js';
 
 /** @param {URL} url */
 export const view = url => html`<overview-view .state=${readState(url, {})}></overview-view>`;
@@ -218,95 +214,4 @@ class OverviewView extends LitElement {
   }
 }
 
-/** @param {any} diagnosis @param {import('../model/registry.js').Registry} registry */
-function incidentPanel({findings, forming, nodes}, registry) {
-  const all = incidents(findings);
-  const calm = forming
-    ? 'The mesh is forming'
-    : nodes === 0
-      ? 'No diagnosis: it reads only spans that have just ended'
-      : 'Nothing unusual in this time range';
-  return html`<section class="panel incidents ${all[0]?.isOpen ? 'open' : ''}">
-    <h2>${all.length === 0 ? calm : counted(all.length, 'incident')}</h2>
-    ${all.length === 0
-      ? ''
-      : html`<ul>
-            ${all.slice(0, MOST_INCIDENTS).map(
-              ({cause, isOpen, consequences}) =>
-                html` <li>
-                  <span class="state ${isOpen ? 'error' : 'muted'}">${isOpen ? 'Open' : 'Over'}</span
-                  ><a href=${pictureOf(cause, registry)}>${cause.sentence}</a>
-                  <span class="muted"
-                    >${period(cause, Date.now())}${consequences.length > 0
-                      ? `; ${counted(consequences.length, 'consequence')}`
-                      : ''}</span
-                  >
-                </li>`,
-            )}
-          </ul>
-          <p class="small"><a href="/diagnosis">All incidents, with their evidence</a></p>`}
-  </section>`;
-}
-
-/** @param {ReturnType<typeof withState>} nodes */
-function nodeTable(nodes) {
-  const shown = new Set(
-    nodes
-      .toSorted((a, b) => Number(Boolean(b.fault)) - Number(Boolean(a.fault)) || Number(b.leader) - Number(a.leader))
-      .slice(0, MOST_NODES),
-  );
-  return html`<table aria-label="Nodes">
-      <tbody>
-        ${nodes
-          .filter(node => shown.has(node))
-          .map(
-            node =>
-              html` <tr>
-                <td><a href=${pathTo('/traces', {service: node.name})}>${node.name}</a></td>
-                <td class="small">
-                  ${node.fault
-                    ? html`<strong class="error">${node.fault}</strong> `
-                    : node.stopped
-                      ? html`<strong>stopped</strong> `
-                      : ''}
-                  <span class="muted"
-                    >${node.roles.length > 0 && (node.isGone || node.stopped) ? 'was ' : ''}${node.roles.join(
-                      ' · ',
-                    )}</span
-                  >
-                </td>
-              </tr>`,
-          )}
-      </tbody>
-    </table>
-    ${nodes.length > shown.size
-      ? html`<p class="muted small">${nodes.length - shown.size} more are not shown.</p>`
-      : ''}`;
-}
-
-/** @param {any[]} requests */
-function requestTable(requests) {
-  return requests.length === 0
-    ? ''
-    : html`<h2>Newest requests</h2>
-        <div class="scrolling">
-          <table aria-label="Newest requests">
-            <tbody>
-              ${requests.slice(0, MOST_REQUESTS).map(
-                trace =>
-                  html` <tr class="family-${trace.family}">
-                    <td class="muted">${clock(BigInt(trace.startUnixNano))}</td>
-                    <td>
-                      <span class="mark"></span><a href=${tracePath(trace.traceId)}>${trace.firstName}</a>
-                      <span class="muted">${trace.firstService}</span> ${trace.errorCount > 0
-                        ? html`<span class="error">${counted(trace.errorCount, 'error')}</span>`
-                        : ''}
-                    </td>
-                    <td class="number">${duration(Number(trace.durationNano))}</td>
-                  </tr>`,
-              )}
-            </tbody>
-          </table>
-        </div>`;
-}
 customElements.define('overview-view', OverviewView);

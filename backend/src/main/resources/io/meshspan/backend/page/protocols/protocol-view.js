@@ -10,11 +10,11 @@ import {invalidFilters} from '../parts/invalid-filters.js';
 import {Loader} from '../parts/loader.js';
 import '../parts/query-line.js';
 import '../parts/time-range.js';
-import {period} from '../model/incidents.js';
-import {PROTOCOLS, concerns, pictureOf} from '../model/protocols.js';
-import {lastSegment, pathTo, readState, tracePath} from '../model/route.js';
+import {PROTOCOLS, concerns} from '../model/protocols.js';
+import {lastSegment, pathTo, readState} from '../model/route.js';
 import {counted, epochNanos, millis, readSpans, readSums} from '../model/sums.js';
 import {interval, isLive, stored, timeProblems} from '../model/time-range.js';
+import {findingsAbove, firstSpan} from './notices.js';
 
 /**
  * @typedef {{name: string[], by?: string[], value?: string[], steps?: number} | {q: string, limit: number}} Source
@@ -25,7 +25,6 @@ import {interval, isLive, stored, timeProblems} from '../model/time-range.js';
  * @typedef {{route: string, pathWith: (change: Record<string, string>) => string}} Selection
  */
 
-const MOST_FINDINGS = 4;
 const DEFAULTS = Object.freeze({route: '', filter: ''});
 
 /** @param {URL} url */
@@ -262,51 +261,4 @@ async function read(source, time, signal) {
   return {items: readSums(answer), readFrom: millis(answer.readFromUnixNano ?? '0'), isPartial: answer.partial};
 }
 
-/**
- * @param {import('../model/incidents.js').Finding[]} findings oldest first
- * @param {string} family
- * @param {import('../model/registry.js').Registry} registry
- */
-function findingsAbove(findings, family, registry) {
-  if (findings.length === 0) return '';
-  const weight = (/** @type {typeof findings[0]} */ {kind, until}) =>
-    2 * Number(until === null) + Number(registry.findings.get(kind)?.family === family);
-  return html`<ul class="notice ${findings.some(each => each.until === null) ? 'failure' : ''}" aria-label="Findings">
-    ${findings
-      .toSorted((a, b) => weight(a) - weight(b))
-      .slice(-MOST_FINDINGS)
-      .reverse()
-      .map(
-        each =>
-          html`<li>
-            ${each.until === null ? html`<strong>${each.sentence}</strong>` : each.sentence}
-            <a href=${pictureOf(each, registry)}>${period(each, Date.now())}</a>
-            ${each.traces.length > 0 ? html` · <a href=${tracePath(each.traces[0])}>Evidence</a>` : ''}
-          </li>`,
-      )}
-    ${findings.length > MOST_FINDINGS
-      ? html`<li><a href="/diagnosis">${findings.length - MOST_FINDINGS} more</a></li>`
-      : ''}
-  </ul>`;
-}
-
-/**
- * How to record a family's first span.
- * @param {string} family
- * @param {import('../model/registry.js').Registry} registry
- */
-function firstSpan(family, registry) {
-  const spans = [...registry.spans].filter(([name]) => name.startsWith(`${family}.`));
-  return html`<section class="panel">
-    <h2>No ${family} spans in this time range</h2>
-    <p>
-      ${registry.families.get(family)?.brief} Record these spans with
-      <code>meshspan.${family.replace('_k', 'K')}()</code>, or with any OpenTelemetry SDK.
-      <code>docs/guide/${family}.md</code> has an example, and <code>./meshspan demo</code> sends them.
-    </p>
-    <ul>
-      ${spans.map(([name, {brief}]) => html`<li><code>${name}</code> <span class="muted">${brief}</span></li>`)}
-    </ul>
-  </section>`;
-}
 customElements.define('protocol-view', ProtocolView);

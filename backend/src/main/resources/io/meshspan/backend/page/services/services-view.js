@@ -1,16 +1,16 @@
 // @ts-check
-import {LitElement, html, svg, css} from 'lit';
+import {LitElement, html, css} from 'lit';
 import * as api from '../api.js';
 import {base, detail, go} from '../parts/base.js';
 import {invalidFilters} from '../parts/invalid-filters.js';
 import {Loader} from '../parts/loader.js';
 import '../parts/time-range.js';
-import {HEIGHT, curve, readCalls, ring} from '../model/calls.js';
+import {readCalls, ring} from '../model/calls.js';
 import {pathTo, readState} from '../model/route.js';
 import {interval, timeProblems} from '../model/time-range.js';
 import {count} from '../model/time.js';
+import {SIZE, graph, tracesOf} from './call-graph.js';
 
-const SIZE = {width: 900, height: 420, margin: 90};
 const MOST_DRAWN = 16;
 
 /** @param {URL} url */
@@ -159,43 +159,6 @@ class ServicesView extends LitElement {
       </div>`;
   }
 }
-
-/** @param {import('../model/calls.js').Call[]} calls @param {Map<string, any>} places */
-function graph(calls, places) {
-  const most = calls[0].count;
-  return html`<svg
-    viewBox="0 0 ${SIZE.width} ${SIZE.height}"
-    role="group"
-    aria-label="Graph of the calls in the table below"
-  >
-    <defs>
-      <marker
-        id="head"
-        viewBox="0 0 8 8"
-        refX="7"
-        refY="4"
-        markerWidth="8"
-        markerHeight="8"
-        markerUnits="userSpaceOnUse"
-        orient="auto"
-      >
-        <path d="M 0 0 L 8 4 L 0 8 z"></path>
-      </marker>
-    </defs>
-    ${calls.map(
-      call => svg`<path d=${curve(places.get(call.from), places.get(call.to))} marker-end="url(#head)"
-      stroke-width=${(1 + (1.5 * Math.log1p(call.count)) / Math.log1p(most)).toFixed(1)}>
-      <title>${call.from} → ${call.to}: ${count(call.count)}</title></path>`,
-    )}
-    ${[...places.values()].map(
-      ({name, x, y, width}) => svg`<a href=${tracesOf(name)}>
-      <rect x=${x - width / 2} y=${y - HEIGHT / 2} width=${width} height=${HEIGHT} rx="6"></rect><text x=${x} y=${y}>${name}</text></a>`,
-    )}
-  </svg>`;
-}
-
-/** @param {string} service */
-const tracesOf = service => pathTo('/traces', {service});
 
 /** @param {string} service */
 const link = service => html`<a href=${tracesOf(service)}>${service}</a>`;

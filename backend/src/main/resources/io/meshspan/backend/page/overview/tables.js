@@ -1,0 +1,71 @@
+// @ts-check
+// The tables of nodes and of the newest requests.
+import {html} from 'lit';
+import {pathTo, tracePath} from '../model/route.js';
+import {counted} from '../model/sums.js';
+import {clock, duration} from '../model/time.js';
+
+const MOST_NODES = 12;
+const MOST_REQUESTS = 6;
+
+/** @param {ReturnType<typeof import('../charts/mesh-map.js').withState>} nodes */
+export function nodeTable(nodes) {
+  const shown = new Set(
+    nodes
+      .toSorted((a, b) => Number(Boolean(b.fault)) - Number(Boolean(a.fault)) || Number(b.leader) - Number(a.leader))
+      .slice(0, MOST_NODES),
+  );
+  return html`<table aria-label="Nodes">
+      <tbody>
+        ${nodes
+          .filter(node => shown.has(node))
+          .map(
+            node =>
+              html` <tr>
+                <td><a href=${pathTo('/traces', {service: node.name})}>${node.name}</a></td>
+                <td class="small">
+                  ${node.fault
+                    ? html`<strong class="error">${node.fault}</strong> `
+                    : node.stopped
+                      ? html`<strong>stopped</strong> `
+                      : ''}
+                  <span class="muted"
+                    >${node.roles.length > 0 && (node.isGone || node.stopped) ? 'was ' : ''}${node.roles.join(
+                      ' · ',
+                    )}</span
+                  >
+                </td>
+              </tr>`,
+          )}
+      </tbody>
+    </table>
+    ${nodes.length > shown.size
+      ? html`<p class="muted small">${nodes.length - shown.size} more are not shown.</p>`
+      : ''}`;
+}
+
+/** @param {any[]} requests */
+export function requestTable(requests) {
+  return requests.length === 0
+    ? ''
+    : html`<h2>Newest requests</h2>
+        <div class="scrolling">
+          <table aria-label="Newest requests">
+            <tbody>
+              ${requests.slice(0, MOST_REQUESTS).map(
+                trace =>
+                  html` <tr class="family-${trace.family}">
+                    <td class="muted">${clock(BigInt(trace.startUnixNano))}</td>
+                    <td>
+                      <span class="mark"></span><a href=${tracePath(trace.traceId)}>${trace.firstName}</a>
+                      <span class="muted">${trace.firstService}</span> ${trace.errorCount > 0
+                        ? html`<span class="error">${counted(trace.errorCount, 'error')}</span>`
+                        : ''}
+                    </td>
+                    <td class="number">${duration(Number(trace.durationNano))}</td>
+                  </tr>`,
+              )}
+            </tbody>
+          </table>
+        </div>`;
+}
