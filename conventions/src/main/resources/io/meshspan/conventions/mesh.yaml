@@ -16,6 +16,13 @@ groups:
           or the first sender of the message.
         examples: [node-1]
         stability: development
+      - id: mesh.source.address
+        type: string
+        brief: >-
+          Address of the discovering node. Peers that do not know its ID use this as
+          `mesh.peer.id`.
+        examples: ["shop@10.0.0.7:7355"]
+        stability: development
       - id: mesh.destination.id
         type: string
         brief: ID of the node at the end of the route, or that the message is addressed to.
@@ -36,6 +43,39 @@ groups:
         unit: "{node}"
         min: 0
         examples: [0, 1]
+        stability: development
+      - id: mesh.nodes.left
+        type: int
+        brief: Number of known nodes that left the mesh in an orderly way.
+        unit: "{node}"
+        min: 0
+        examples: [0, 1]
+        stability: development
+      - id: mesh.membership.reason
+        type:
+          members:
+            - id: joined
+              value: joined
+              brief: The member is new to this node.
+              stability: development
+            - id: reachable
+              value: reachable
+              brief: The member was unreachable, and answers again.
+              stability: development
+            - id: unreachable
+              value: unreachable
+              brief: The failure detector suspects the member.
+              stability: development
+            - id: downed
+              value: downed
+              brief: The member was declared dead while it seemed reachable.
+              stability: development
+            - id: removed
+              value: removed
+              brief: The member was removed while it seemed reachable.
+              stability: development
+        brief: Why a member was discovered or lost.
+        examples: [unreachable]
         stability: development
       - id: mesh.route.hops
         type: int
@@ -163,7 +203,12 @@ groups:
         requirement_level: recommended
       - ref: mesh.nodes.lost
         requirement_level: recommended
-    events: [mesh.node.discovered, mesh.node.lost]
+      - ref: mesh.nodes.left
+        requirement_level: recommended
+      - ref: mesh.source.address
+        requirement_level: recommended
+    events:
+      [mesh.node.discovered, mesh.node.lost, mesh.node.left, mesh.node.downed, mesh.node.removed]
 
   - id: span.mesh.routing
     type: span
@@ -269,12 +314,43 @@ groups:
     attributes:
       - ref: mesh.peer.id
         requirement_level: recommended
+      - ref: mesh.membership.reason
+        requirement_level: recommended
 
   - id: event.mesh.node.lost
     type: event
     name: mesh.node.lost
     stability: development
-    brief: A member that has left, or is unreachable.
+    brief: A member that is unreachable, or is gone without having left.
+    attributes:
+      - ref: mesh.peer.id
+        requirement_level: recommended
+      - ref: mesh.membership.reason
+        requirement_level: recommended
+
+  - id: event.mesh.node.left
+    type: event
+    name: mesh.node.left
+    stability: development
+    brief: A member that has left in an orderly way. Its silence is not a fault.
+    attributes:
+      - ref: mesh.peer.id
+        requirement_level: recommended
+
+  - id: event.mesh.node.downed
+    type: event
+    name: mesh.node.downed
+    stability: development
+    brief: A lost member that was declared dead, by an operator or a split-brain resolver.
+    attributes:
+      - ref: mesh.peer.id
+        requirement_level: recommended
+
+  - id: event.mesh.node.removed
+    type: event
+    name: mesh.node.removed
+    stability: development
+    brief: A member that was removed from the membership, after it left or was lost.
     attributes:
       - ref: mesh.peer.id
         requirement_level: recommended

@@ -283,6 +283,36 @@ final class NodeFaultsTest {
   }
 
   @Test
+  void aMemberThatPeersSawLeaveIsNoFault() {
+    scene.gossip(ALL, 0, 60);
+    scene.gossip(WITHOUT_OSLO, 60, 120);
+    scene
+        .span("bern", "mesh.node_discovery", 61)
+        .event("mesh.node.left", "mesh.peer.id", "oslo")
+        .add();
+
+    assertThat(scene.findings()).isEmpty();
+  }
+
+  @Test
+  void peersCanNameAMemberByItsAddress() {
+    scene.gossip(ALL, 0, 60);
+    scene.gossip(WITHOUT_OSLO, 60, 80);
+    scene
+        .span("oslo", "mesh.node_discovery", 1)
+        .with("mesh.source.address", "shop@oslo:7355")
+        .add();
+    scene
+        .span("bern", "mesh.node_discovery", 70)
+        .event("mesh.node.lost", "mesh.peer.id", "shop@oslo:7355")
+        .add();
+
+    assertThat(scene.findings())
+        .extracting(each -> each.report().sentence())
+        .containsExactly("oslo sends no spans, while its peers go on. bern cannot reach it.");
+  }
+
+  @Test
   void aReplicaThatBecomesSlowIsNamedWithTheOperation() {
     for (double time = 0; time < 120; time += 0.4) {
       for (String node : List.of("shop a", "shop b", "shop c")) {

@@ -28,7 +28,7 @@ public final class Rules {
   private final ContactFinder contacts = new ContactFinder(recent, this::onContact);
   private final List<Rule> rules = new ArrayList<>();
   private final Map<String, List<Rule.Handler>> handlers = new HashMap<>();
-  private final Set<String> events = new HashSet<>(Set.of(SilenceRule.LOST));
+  private final Set<String> events = new HashSet<>(Set.of(SilenceRule.LOST, SilenceRule.LEFT));
   private final SilenceRule silence;
   private final ElectionRule elections;
   private final SlowReplicaRule replicas;

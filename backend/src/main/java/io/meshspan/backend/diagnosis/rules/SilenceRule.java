@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  */
 final class SilenceRule implements Rule {
   static final String LOST = "mesh.node.lost";
+  static final String LEFT = "mesh.node.left";
 
   /** Replicas come and go with scaling; a member of a mesh is missed for longer. */
   private static final long REPLICA_RETIRES = 15 * 60 * SECOND;
@@ -56,12 +57,7 @@ final class SilenceRule implements Rule {
 
   @Override
   public void subscribe(Subscriptions spans) {
-    spans.add(
-        "mesh.node_stop",
-        (span, node, now) -> {
-          node.hasStopped = true;
-          stateOf(node).stoppedAt = now;
-        });
+    spans.add("mesh.node_stop", (span, node, now) -> onStop(node, now));
     spans.add(
         "mesh.node_start",
         (span, node, now) -> {
@@ -73,19 +69,7 @@ final class SilenceRule implements Rule {
           log.changed(
               new Change(span.endEpochNanos(), node.name, node.name + " started.", span.traceId()));
         });
-    spans.add(
-        "mesh.node_discovery",
-        (span, node, now) ->
-            span.events().stream()
-                .filter(event -> event.name().equals(LOST))
-                .flatMap(
-                    event ->
-                        nodes.find(Attributes.text(event.attributes(), "mesh.peer.id")).stream())
-                .forEach(
-                    peer ->
-                        peer.missedBy(
-                            node,
-                            new Node.Witness(now - span.durationNanos(), "", span.traceId()))));
+    spans.add("mesh.node_discovery", this::onDiscovery);
     spans.add(
         "raft.log_replicate",
         (span, node, now) -> {
@@ -96,6 +80,27 @@ final class SilenceRule implements Rule {
                 .ifPresent(peer -> peer.missedBy(node, new Node.Witness(now, "", span.traceId())));
           }
         });
+  }
+
+  private void onStop(Node node, long now) {
+    node.hasStopped = true;
+    stateOf(node).stoppedAt = now;
+  }
+
+  private void onDiscovery(Span span, Node node, long now) {
+    String address = Attributes.text(span, "mesh.source.address");
+    if (!address.isEmpty() && !address.equals(node.name)) {
+      nodes.alias(address, node);
+    }
+    Node.Witness witness = new Node.Witness(now - span.durationNanos(), "", span.traceId());
+    peersIn(span, LOST).forEach(peer -> peer.missedBy(node, witness));
+    peersIn(span, LEFT).forEach(peer -> onStop(peer, now));
+  }
+
+  private Stream<Node> peersIn(Span span, String eventName) {
+    return span.events().stream()
+        .filter(event -> event.name().equals(eventName))
+        .flatMap(event -> nodes.find(Attributes.text(event.attributes(), "mesh.peer.id")).stream());
   }
 
   private State stateOf(Node node) {

@@ -30,16 +30,28 @@ public final class NodeNames {
         span -> instances.computeIfAbsent(span.resource(), ServiceInstance::of);
     spans.forEach(span -> names.add(instanceOf.apply(span), span.startEpochNanos()));
     return span ->
-        span.attributes().stream()
-            .filter(each -> each.key().equals(NODE_ID))
-            .map(each -> each.value().text())
-            .findFirst()
-            .orElseGet(() -> names.name(instanceOf.apply(span)));
+        names.name(
+            instanceOf.apply(span),
+            span.attributes().stream()
+                .filter(each -> each.key().equals(NODE_ID))
+                .map(each -> each.value().text())
+                .findFirst()
+                .orElse(""));
   }
 
   /** Notes that a process ran at this time. All calls come before the first name. */
   void add(ServiceInstance instance, long time) {
     times.computeIfAbsent(instance, any -> new LongSummaryStatistics()).accept(time);
+  }
+
+  /**
+   * The node of a span. Start and stop spans have the service name as node id if none is set, and
+   * that does not tell replicas apart.
+   *
+   * @param nodeId the span's own; "" for none
+   */
+  String name(ServiceInstance instance, String nodeId) {
+    return nodeId.isEmpty() || nodeId.equals(instance.service()) ? name(instance) : nodeId;
   }
 
   String name(ServiceInstance instance) {

@@ -133,7 +133,7 @@ public record SpanSums(
           (key, steps) -> {
             Source source = byIndex.get(key.source());
             List<String> texts = key.texts();
-            String node = texts.get(0).isEmpty() ? names.name(source.instance()) : texts.get(0);
+            String node = names.name(source.instance(), texts.get(0));
             series.add(
                 new Series(
                     node, source.name(), source.kind(), texts.subList(1, texts.size()), steps));
