@@ -1,6 +1,7 @@
 package io.meshspan.agent;
 
 import io.meshspan.sdk.PipelineCustomizer;
+import io.meshspan.sdk.settings.Settings;
 import io.opentelemetry.javaagent.extension.AgentListener;
 import io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdk;
 import io.opentelemetry.sdk.autoconfigure.spi.AutoConfigurationCustomizer;
@@ -24,7 +25,9 @@ public final class AgentPipeline implements AutoConfigurationCustomizerProvider,
   @Override
   public void customize(AutoConfigurationCustomizer sdk) {
     PIPELINE.customize(sdk);
-    sdk.addPropertiesCustomizer(AgentPipeline::withoutThreadDetails)
+    // The application has no code that could announce its stop, so that would look like a crash.
+    sdk.addPropertiesSupplier(() -> Map.of(Settings.NODE_LIFECYCLE.property(), "on"))
+        .addPropertiesCustomizer(AgentPipeline::withoutThreadDetails)
         .addSpanProcessorCustomizer(
             (next, settings) ->
                 PIPELINE.isEngineWanted(settings)

@@ -1,30 +1,29 @@
 package io.meshspan.agent.pekko;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigValueFactory;
-import io.meshspan.instrumentation.pekko.PekkoTracing;
-import java.util.ArrayList;
-import java.util.List;
+import io.meshspan.api.Meshspan;
+import io.meshspan.instrumentation.pekko.internal.MembershipTracing;
+import io.meshspan.instrumentation.pekko.internal.SafeCallbacks;
+import org.apache.pekko.actor.ExtendedActorSystem;
 
 /** Called by Pekko's instrumented classes. The agent injects it into their class loader. */
 public final class PekkoHooks {
-  private static final String EXTENSIONS = "pekko.library-extensions";
-
-  private static final String NAME = ".PekkoTracingExtension";
-
   private PekkoHooks() {}
 
-  /**
-   * Adds Meshspan's extension to the configuration, unless the application has the instrumentation
-   * itself.
-   */
-  public static Config traced(Config config) {
-    List<String> extensions =
-        new ArrayList<>(config.hasPath(EXTENSIONS) ? config.getStringList(EXTENSIONS) : List.of());
-    if (extensions.stream().anyMatch(each -> each.endsWith(NAME))) {
-      return config;
-    }
-    extensions.add(PekkoTracing.class.getPackageName() + NAME);
-    return config.withValue(EXTENSIONS, ConfigValueFactory.fromIterable(extensions));
+  /** Traces the membership of a system, unless the application has the library itself. */
+  public static void onStarted(ExtendedActorSystem system) {
+    SafeCallbacks callbacks = new SafeCallbacks();
+    callbacks.run(
+        () -> {
+          if (!hasLibrary(system)) {
+            String nodeId = MembershipTracing.defaultNodeId(system);
+            MembershipTracing.start(system, Meshspan.global(), nodeId, callbacks);
+          }
+        });
+  }
+
+  /** Compares the simple name, since the build relocates package names in constants. */
+  private static boolean hasLibrary(ExtendedActorSystem system) {
+    return system.settings().config().getStringList("pekko.library-extensions").stream()
+        .anyMatch(name -> name.endsWith(".PekkoTracingExtension"));
   }
 }

@@ -1,10 +1,9 @@
 package io.meshspan.agent.pekko;
 
-import static net.bytebuddy.matcher.ElementMatchers.isConstructor;
+import static io.opentelemetry.javaagent.extension.matcher.AgentElementMatchers.hasClassesNamed;
 import static net.bytebuddy.matcher.ElementMatchers.named;
-import static net.bytebuddy.matcher.ElementMatchers.takesArgument;
+import static net.bytebuddy.matcher.ElementMatchers.takesNoArguments;
 
-import com.typesafe.config.Config;
 import io.meshspan.agent.InjectedClasses;
 import io.opentelemetry.javaagent.extension.instrumentation.InstrumentationModule;
 import io.opentelemetry.javaagent.extension.instrumentation.TypeInstrumentation;
@@ -13,20 +12,31 @@ import java.util.List;
 import net.bytebuddy.asm.Advice;
 import net.bytebuddy.description.type.TypeDescription;
 import net.bytebuddy.matcher.ElementMatcher;
+import org.apache.pekko.actor.ExtendedActorSystem;
 
 /**
  * Traces the membership of Pekko clusters. Replicated data must be wrapped in the application's
  * code, since its type changes.
  */
 public final class PekkoModule extends InstrumentationModule {
+  /** The library's public package needs Distributed Data, which a cluster may not have. */
+  private static final String NOT_INJECTED = ".*\\.instrumentation\\.pekko\\.[^.]+";
+
   /** For the entry class, which calls it by reflection. */
   public PekkoModule() {
     super("meshspan-pekko", "meshspan");
   }
 
   @Override
+  public ElementMatcher.Junction<ClassLoader> classLoaderMatcher() {
+    return hasClassesNamed("org.apache.pekko.cluster.Cluster");
+  }
+
+  @Override
   public List<String> getAdditionalHelperClassNames() {
-    return InjectedClasses.of("pekko");
+    return InjectedClasses.of("pekko").stream()
+        .filter(name -> !name.matches(NOT_INJECTED))
+        .toList();
   }
 
   @Override
@@ -48,20 +58,19 @@ public final class PekkoModule extends InstrumentationModule {
     @Override
     public void transform(TypeTransformer system) {
       system.applyAdviceToMethod(
-          isConstructor().and(takesArgument(1, named("com.typesafe.config.Config"))),
-          StartAdvice.class.getName());
+          named("start").and(takesNoArguments()), StartAdvice.class.getName());
     }
   }
 
-  /** Inlined at the start of the actor system's constructor. */
-  @SuppressWarnings({"unused", "ParameterReassignment"}) // used by the agent; assigned for Pekko
+  /** Inlined where the actor system's {@code start} returns. */
+  @SuppressWarnings("unused") // used by the agent
   public static final class StartAdvice {
     private StartAdvice() {}
 
-    /** Adds Meshspan's extension. */
-    @Advice.OnMethodEnter(suppress = Throwable.class)
-    public static void onEnter(@Advice.Argument(value = 1, readOnly = false) Config config) {
-      config = PekkoHooks.traced(config);
+    /** Starts the membership listener. */
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    public static void onExit(@Advice.This ExtendedActorSystem system) {
+      PekkoHooks.onStarted(system);
     }
   }
 }

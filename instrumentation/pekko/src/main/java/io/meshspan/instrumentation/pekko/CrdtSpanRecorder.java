@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.pekko.cluster.ddata.DeltaReplicatedData;
 import org.apache.pekko.cluster.ddata.ReplicatedData;
@@ -19,14 +21,15 @@ final class CrdtSpanRecorder {
   /** Records a local update. Returns the causes of the new value. */
   static <D extends ReplicatedData> Causes broadcast(
       TracedData<D> before, D changed, TraceContext cause) {
-    Broadcast broadcast = new Broadcast(before.causes());
-    before.tracing().callbacks().run(() -> broadcast.causes = broadcastOf(before, changed, cause));
-    return broadcast.causes;
+    return before
+        .tracing()
+        .callbacks()
+        .get(() -> broadcastOf(before, changed, cause), before.causes());
   }
 
   private static <D extends ReplicatedData> Causes broadcastOf(
       TracedData<D> before, D changed, TraceContext cause) {
-    if (isZero(Changes.between(before.data(), changed))) {
+    if (changed.equals(before.data()) || isZero(Changes.between(before.data(), changed))) {
       return before.causes();
     }
     PekkoTracing tracing = before.tracing();
@@ -34,14 +37,11 @@ final class CrdtSpanRecorder {
     CrdtBroadcastSpan span =
         tracing.meshspan().crdt().continuing(cause).detached().crdtBroadcast(typeOf(changed));
     span.nodeId(tracing.nodeId()).key(before.key());
-    int peers = tracing.members().others();
-    if (peers >= 0) {
-      span.peersCount(peers);
-    }
+    tracing.reachablePeers().ifPresent(span::peersCount);
     if (span.trace().isPresent()
         && changed instanceof DeltaReplicatedData deltas
         && deltas.delta().isDefined()) {
-      span.deltaSize(tracing.sizeOf(deltas.delta().get()));
+      tracing.callbacks().run(() -> span.deltaSize(tracing.sizeOf(deltas.delta().get())));
     }
     span.close();
     return span.trace().isPresent()
@@ -52,17 +52,30 @@ final class CrdtSpanRecorder {
   /**
    * Records a merge with a received state or delta.
    *
-   * @param isAsArrived whether the result equals the received state, so that there was no conflict
+   * @param receivedState empty for a delta
    */
   static <D extends ReplicatedData> void merged(
-      TracedData<D> held, Causes receivedCauses, D merged, boolean isAsArrived, Duration duration) {
+      TracedData<D> held,
+      Causes receivedCauses,
+      Optional<D> receivedState,
+      D merged,
+      long startNanos) {
+    Duration duration = Duration.ofNanos(System.nanoTime() - startNanos);
     held.tracing()
         .callbacks()
-        .run(() -> mergeOf(held, receivedCauses, merged, isAsArrived, duration));
+        .run(() -> mergeOf(held, receivedCauses, receivedState, merged, duration));
   }
 
   private static <D extends ReplicatedData> void mergeOf(
-      TracedData<D> held, Causes receivedCauses, D merged, boolean isAsArrived, Duration duration) {
+      TracedData<D> held,
+      Causes receivedCauses,
+      Optional<D> receivedState,
+      D merged,
+      Duration duration) {
+    if (merged.equals(held.data())) {
+      return;
+    }
+    boolean isAsArrived = receivedState.filter(merged::equals).isPresent();
     OptionalLong changes = Changes.between(held.data(), merged);
     if (isZero(changes)) {
       return; // a later write of the same value
@@ -106,15 +119,6 @@ final class CrdtSpanRecorder {
         .getSimpleName()
         .replaceAll("([A-Z]+)([A-Z][a-z])", "$1_$2")
         .replaceAll("([a-z0-9])([A-Z])", "$1_$2")
-        .toLowerCase(java.util.Locale.ROOT);
-  }
-
-  /** The result of the callback: the previous causes if tracing fails. */
-  private static final class Broadcast {
-    private Causes causes;
-
-    private Broadcast(Causes before) {
-      causes = before;
-    }
+        .toLowerCase(Locale.ROOT);
   }
 }

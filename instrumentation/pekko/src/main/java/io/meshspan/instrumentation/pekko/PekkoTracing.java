@@ -1,12 +1,13 @@
 package io.meshspan.instrumentation.pekko;
 
 import io.meshspan.api.Meshspan;
+import io.meshspan.instrumentation.pekko.internal.MembershipTracing;
+import io.meshspan.instrumentation.pekko.internal.SafeCallbacks;
 import java.util.Objects;
-import org.apache.pekko.actor.Address;
+import java.util.OptionalInt;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Extension;
-import org.apache.pekko.actor.Props;
 import org.apache.pekko.cluster.ddata.Key;
 import org.apache.pekko.cluster.ddata.ReplicatedData;
 import org.apache.pekko.cluster.ddata.ReplicatedDelta;
@@ -27,17 +28,22 @@ import org.apache.pekko.serialization.SerializationExtension;
  * <p>Thread-safe.
  */
 public final class PekkoTracing implements Extension {
-  private final SafeCallbacks callbacks = new SafeCallbacks();
+  private final SafeCallbacks callbacks;
   private final Meshspan meshspan;
   private final String nodeId;
-  private final MemberCount members = new MemberCount();
-
+  private final MembershipTracing membership;
   private final ExtendedActorSystem system;
 
-  private PekkoTracing(ExtendedActorSystem system, Meshspan meshspan, String nodeId) {
+  private PekkoTracing(
+      ExtendedActorSystem system,
+      PekkoTracingSetup setup,
+      MembershipTracing membership,
+      SafeCallbacks callbacks) {
     this.system = system;
-    this.meshspan = meshspan;
-    this.nodeId = nodeId;
+    this.meshspan = setup.meshspan();
+    this.nodeId = setup.nodeId();
+    this.membership = membership;
+    this.callbacks = callbacks;
   }
 
   /** The tracing of a typed or classic system. */
@@ -46,27 +52,19 @@ public final class PekkoTracing implements Extension {
   }
 
   static PekkoTracing start(ExtendedActorSystem system) {
-    PekkoTracing tracing =
+    PekkoTracingSetup setup =
         system
             .settings()
             .setup()
             .get(PekkoTracingSetup.class)
-            .map(setup -> new PekkoTracing(system, setup.meshspan(), setup.nodeId()))
-            .orElseGet(() -> new PekkoTracing(system, Meshspan.global(), nameOf(system)));
-    tracing.callbacks.run(tracing::traceMembership);
-    return tracing;
-  }
-
-  private static String nameOf(ExtendedActorSystem system) {
-    Address address = system.provider().getDefaultAddress();
-    return address.hasGlobalScope() ? address.hostPort() : address.system();
-  }
-
-  private void traceMembership() {
-    if (system.settings().config().getString("pekko.actor.provider").contains("luster")) {
-      system.systemActorOf(
-          Props.create(MembershipListener.class, meshspan, nodeId, members), "meshspan-membership");
-    }
+            .orElseGet(
+                () ->
+                    PekkoTracingSetup.of(
+                        Meshspan.global(), MembershipTracing.defaultNodeId(system)));
+    SafeCallbacks callbacks = new SafeCallbacks();
+    MembershipTracing membership =
+        MembershipTracing.start(system, setup.meshspan(), setup.nodeId(), callbacks);
+    return new PekkoTracing(system, setup, membership, callbacks);
   }
 
   /**
@@ -103,7 +101,7 @@ public final class PekkoTracing implements Extension {
     return nodeId;
   }
 
-  MemberCount members() {
-    return members;
+  OptionalInt reachablePeers() {
+    return membership.reachablePeers();
   }
 }

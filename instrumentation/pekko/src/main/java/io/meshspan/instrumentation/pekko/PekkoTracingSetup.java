@@ -25,8 +25,8 @@ public final class PekkoTracingSetup extends Setup {
   /**
    * Creates a setup for an {@code ActorSystemSetup}.
    *
-   * @param nodeId the node ID in this system's spans. Other members name this node by it if {@code
-   *     pekko.cluster.roles} contains {@code node-id-<nodeId>}.
+   * @param nodeId the node ID in this system's spans. Other members name this node by its address,
+   *     or by this ID if {@code pekko.cluster.roles} contains {@code node-id-<nodeId>}.
    */
   public static PekkoTracingSetup of(Meshspan meshspan, String nodeId) {
     return new PekkoTracingSetup(

@@ -1,7 +1,7 @@
 package io.meshspan.instrumentation.pekko;
 
 import io.meshspan.api.propagation.TraceContext;
-import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.cluster.UniqueAddress;
@@ -21,13 +21,15 @@ import scala.collection.immutable.Set;
  * there is no span. A merge is only known to be free of conflicts if one side had no changes of its
  * own.
  *
- * <p>Every node of the cluster must have this module on its class path.
+ * <p>The wrapper is part of the value on the wire and in durable storage. Every node of the cluster
+ * must have this module on its class path, and a key must never have held an unwrapped value.
+ * Equality is that of the key and the wrapped value.
  *
  * @param <D> the type of the wrapped value
  */
 public final class TracedData<D extends ReplicatedData>
     extends AbstractDeltaReplicatedData<TracedData<D>, TracedDelta<D>>
-    implements RemovedNodePruning {
+    implements RemovedNodePruning, TracedValue {
   private static final int MAX_ID_LENGTH = 255;
 
   private final PekkoTracing tracing;
@@ -84,13 +86,11 @@ public final class TracedData<D extends ReplicatedData>
   }
 
   private TracedData<D> changed(UnaryOperator<D> change, TraceContext cause) {
-    D changed = change.apply(data);
-    if (changed.equals(data)) {
-      return this;
-    }
+    // The result is kept even if it equals the value: it can have a delta, or a loose equals.
+    D changed = Objects.requireNonNull(change.apply(data), "the change returned null");
     Causes updated = CrdtSpanRecorder.broadcast(this, changed, cause);
     Causes added = Causes.of(updated.missingFrom(causes));
-    return new TracedData<>(tracing, key, changed, updated, added, Origin.HERE);
+    return new TracedData<>(tracing, key, changed, updated, ofDelta.join(added), Origin.HERE);
   }
 
   @Override
@@ -119,24 +119,22 @@ public final class TracedData<D extends ReplicatedData>
     if (that.origin == Origin.HERE) {
       return joined(merged, that.causes, origin);
     }
-    return afterMerge(merged, that.causes, merged.equals(that.data), startNanos);
+    CrdtSpanRecorder.merged(this, that.causes, Optional.of(that.data), merged, startNanos);
+    return joined(merged, that.causes, Origin.ARRIVED);
   }
 
   @Override
   @SuppressWarnings("unchecked") // merging a delta keeps the type
   public TracedData<D> mergeDeltaData(TracedDelta<D> that) {
-    long startNanos = System.nanoTime();
-    D merged = (D) ((DeltaReplicatedData) data).mergeDelta(that.delta());
-    return afterMerge(merged, that.causes(), false, startNanos);
-  }
-
-  private TracedData<D> afterMerge(
-      D merged, Causes received, boolean isAsArrived, long startNanos) {
-    if (!merged.equals(data)) {
-      Duration duration = Duration.ofNanos(System.nanoTime() - startNanos);
-      CrdtSpanRecorder.merged(this, received, merged, isAsArrived, duration);
+    if (!(data instanceof DeltaReplicatedData deltas)) {
+      // Pekko rejects a write on this exception, as it does without the wrapper.
+      throw new IllegalArgumentException(
+          "received a delta for " + key + ", but " + data.getClass().getName() + " has no deltas");
     }
-    return joined(merged, received, Origin.ARRIVED);
+    long startNanos = System.nanoTime();
+    D merged = (D) deltas.mergeDelta(that.delta());
+    CrdtSpanRecorder.merged(this, that.causes(), Optional.empty(), merged, startNanos);
+    return joined(merged, that.causes(), Origin.ARRIVED);
   }
 
   private TracedData<D> joined(D merged, Causes received, Origin from) {
@@ -164,35 +162,24 @@ public final class TracedData<D extends ReplicatedData>
     }
   }
 
-  // --- pruning of removed nodes
-  // ----------------------------------------------------------------------
-
   @Override
   public Set<UniqueAddress> modifiedByNodes() {
-    return data instanceof RemovedNodePruning pruned
-        ? pruned.modifiedByNodes()
-        : scala.collection.immutable.Set$.MODULE$.empty();
+    return new Pruning<>(data).modifiedByNodes();
   }
 
   @Override
   public boolean needPruningFrom(UniqueAddress removed) {
-    return data instanceof RemovedNodePruning pruned && pruned.needPruningFrom(removed);
+    return new Pruning<>(data).needPruningFrom(removed);
   }
 
   @Override
-  @SuppressWarnings("unchecked") // pruning keeps the type
   public TracedData<D> prune(UniqueAddress removed, UniqueAddress collapseInto) {
-    return data instanceof RemovedNodePruning pruned
-        ? withData((D) pruned.prune(removed, collapseInto))
-        : this;
+    return withData(new Pruning<>(data).prune(removed, collapseInto));
   }
 
   @Override
-  @SuppressWarnings("unchecked") // pruning keeps the type
   public TracedData<D> pruningCleanup(UniqueAddress removed) {
-    return data instanceof RemovedNodePruning pruned
-        ? withData((D) pruned.pruningCleanup(removed))
-        : this;
+    return withData(new Pruning<>(data).pruningCleanup(removed));
   }
 
   private TracedData<D> withData(D other) {
@@ -201,15 +188,12 @@ public final class TracedData<D extends ReplicatedData>
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof TracedData<?> that
-        && key.equals(that.key)
-        && data.equals(that.data)
-        && causes.equals(that.causes);
+    return other instanceof TracedData<?> that && key.equals(that.key) && data.equals(that.data);
   }
 
   @Override
   public int hashCode() {
-    return 31 * data.hashCode() + causes.hashCode();
+    return 31 * key.hashCode() + data.hashCode();
   }
 
   @Override

@@ -1,18 +1,21 @@
 package io.meshspan.instrumentation.pekko;
 
+import org.apache.pekko.cluster.UniqueAddress;
 import org.apache.pekko.cluster.ddata.AbstractReplicatedData;
 import org.apache.pekko.cluster.ddata.DeltaReplicatedData;
+import org.apache.pekko.cluster.ddata.RemovedNodePruning;
 import org.apache.pekko.cluster.ddata.ReplicatedData;
 import org.apache.pekko.cluster.ddata.ReplicatedDelta;
 import org.apache.pekko.cluster.ddata.ReplicatedDeltaSize;
 import org.apache.pekko.cluster.ddata.RequiresCausalDeliveryOfDeltas;
+import scala.collection.immutable.Set;
 
 /**
  * A delta with the updates that caused it. Pekko determines by the type of a delta whether it must
  * be delivered in order: see {@link Ordered}. Immutable.
  */
 class TracedDelta<D extends ReplicatedData> extends AbstractReplicatedData<TracedDelta<D>>
-    implements ReplicatedDelta, ReplicatedDeltaSize {
+    implements ReplicatedDelta, ReplicatedDeltaSize, RemovedNodePruning, TracedValue {
   private final PekkoTracing tracing;
   private final String key;
   private final ReplicatedDelta delta;
@@ -55,7 +58,28 @@ class TracedDelta<D extends ReplicatedData> extends AbstractReplicatedData<Trace
 
   @Override
   public int deltaSize() {
-    return delta instanceof ReplicatedDeltaSize sized ? sized.deltaSize() : 1;
+    return delta instanceof ReplicatedDeltaSize sized ? sized.deltaSize() : 0;
+  }
+
+  @Override
+  public Set<UniqueAddress> modifiedByNodes() {
+    return new Pruning<>(delta).modifiedByNodes();
+  }
+
+  @Override
+  public boolean needPruningFrom(UniqueAddress removed) {
+    return new Pruning<>(delta).needPruningFrom(removed);
+  }
+
+  @Override
+  public TracedDelta<D> prune(UniqueAddress removed, UniqueAddress collapseInto) {
+    return of(tracing, key, new Pruning<>(delta).prune(removed, collapseInto), causes);
+  }
+
+  /** Pekko cleans a late delta of a pruned node; a counter would otherwise count it twice. */
+  @Override
+  public TracedDelta<D> pruningCleanup(UniqueAddress removed) {
+    return of(tracing, key, new Pruning<>(delta).pruningCleanup(removed), causes);
   }
 
   String key() {
@@ -72,15 +96,12 @@ class TracedDelta<D extends ReplicatedData> extends AbstractReplicatedData<Trace
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof TracedDelta<?> that
-        && key.equals(that.key)
-        && delta.equals(that.delta)
-        && causes.equals(that.causes);
+    return other instanceof TracedDelta<?> that && key.equals(that.key) && delta.equals(that.delta);
   }
 
   @Override
   public int hashCode() {
-    return 31 * delta.hashCode() + causes.hashCode();
+    return 31 * key.hashCode() + delta.hashCode();
   }
 
   @Override

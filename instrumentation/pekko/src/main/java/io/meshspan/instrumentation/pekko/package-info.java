@@ -1,5 +1,5 @@
 /**
- * Instrumentation for Apache Pekko 1.7, through its extension points. Membership is traced if this
+ * Instrumentation for Apache Pekko 1.x, through its extension points. Membership is traced if this
  * jar is on the class path. A replicated value is traced if it is wrapped: it then carries the
  * trace contexts of its latest updates, so that merges link to them.
  *

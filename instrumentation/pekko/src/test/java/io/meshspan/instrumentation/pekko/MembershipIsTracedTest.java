@@ -8,6 +8,10 @@ import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.sdk.trace.data.EventData;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.Address;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -15,33 +19,56 @@ import org.junit.jupiter.api.Test;
 final class MembershipIsTracedTest {
   private static final String DISCOVERY = "mesh.node_discovery";
 
-  @Test
-  void recordsDiscoveredAndLostNodes() {
-    try (PekkoCluster cluster = PekkoCluster.of(3)) {
-      PekkoCluster.Node first = cluster.node(1);
-      await()
-          .atMost(PekkoCluster.PATIENCE)
-          .untilAsserted(() -> assertThat(sum(first, "mesh.nodes.discovered")).isEqualTo(2));
-      assertThat(sum(first, "mesh.nodes.lost")).isZero();
+  /** Without coordinated shutdown, a terminated system does not tell its peers. */
+  private static final String CRASHES =
+      """
+      pekko.coordinated-shutdown.run-by-actor-system-terminate = off
+      pekko.cluster.failure-detector.acceptable-heartbeat-pause = 1s
+      """;
 
-      PekkoCluster.Node leaving = cluster.nodes.remove(2);
+  @Test
+  void aMemberThatLeavesIsNotLost() {
+    try (PekkoCluster cluster = PekkoCluster.of(2)) {
+      PekkoCluster.Node first = cluster.node(1);
+      PekkoCluster.Node leaving = cluster.nodes.remove(1);
       long port = (Integer) leaving.cluster().selfAddress().port().get();
       leaving.stop();
 
-      await()
-          .atMost(PekkoCluster.PATIENCE)
-          .untilAsserted(() -> assertThat(sum(first, "mesh.nodes.lost")).isEqualTo(1));
+      awaitEvents(first, "discovered joined node-2", "left node-2", "removed node-2");
+      assertThat(sum(first, "mesh.nodes.discovered")).isEqualTo(1);
+      assertThat(sum(first, "mesh.nodes.left")).isEqualTo(1);
+      assertThat(sum(first, "mesh.nodes.lost")).isZero();
       SpanData round = last(first.recorded.spans(DISCOVERY));
       assertThat(Recorded.value(round, "mesh.source.id")).isEqualTo("node-1");
-      assertThat(Recorded.number(round, "mesh.nodes.discovered")).isZero();
-      assertThat(round.getEvents())
-          .singleElement()
-          .satisfies(event -> assertThat(event.getName()).isEqualTo("mesh.node.lost"))
-          .satisfies(
-              event ->
-                  assertThat(event.getAttributes().get(MeshAttributes.MESH_PEER_ID))
-                      .isEqualTo("node-3"))
-          .satisfies(event -> assertThat(portOf(event)).isEqualTo(port));
+      assertThat(round.getEvents()).extracting(MembershipIsTracedTest::portOf).containsOnly(port);
+      assertThat(events(leaving))
+          .as("the peers of a node that shuts down go on")
+          .containsExactly("discovered joined node-1");
+    }
+  }
+
+  @Test
+  void aMemberThatCrashesIsLostOnceAndNamedByItsAddress() {
+    try (PekkoCluster cluster = new PekkoCluster()) {
+      PekkoCluster.Node first = cluster.join("node-1", CRASHES);
+      PekkoCluster.Node crashing = cluster.join("node-2", CRASHES);
+      cluster.awaitWhole();
+      Address address = crashing.cluster().selfAddress();
+      String id = address.hostPort();
+      crashing.stop();
+
+      awaitEvents(first, "discovered joined " + id, "lost unreachable " + id);
+      first.cluster().down(address);
+      awaitEvents(
+          first,
+          "discovered joined " + id,
+          "lost unreachable " + id,
+          "downed " + id,
+          "removed " + id);
+      assertThat(sum(first, "mesh.nodes.lost")).isEqualTo(1);
+      assertThat(sum(first, "mesh.nodes.left")).isZero();
+      assertThat(Recorded.value(last(crashing.recorded.spans(DISCOVERY)), "mesh.source.address"))
+          .isEqualTo(id);
     }
   }
 
@@ -58,6 +85,27 @@ final class MembershipIsTracedTest {
       assertThat(joining.getEndEpochNanos()).isGreaterThan(joining.getStartEpochNanos());
       assertThat(joining.getEvents()).hasSize(1);
     }
+  }
+
+  private static void awaitEvents(PekkoCluster.Node node, String... expected) {
+    await()
+        .atMost(PekkoCluster.PATIENCE)
+        .untilAsserted(() -> assertThat(events(node)).containsExactly(expected));
+  }
+
+  /** Each as its short name, its reason and its peer. */
+  private static List<String> events(PekkoCluster.Node node) {
+    return node.recorded.spans(DISCOVERY).stream()
+        .flatMap(span -> span.getEvents().stream())
+        .map(
+            event ->
+                Stream.of(
+                        event.getName().replace("mesh.node.", ""),
+                        event.getAttributes().get(MeshAttributes.MESH_MEMBERSHIP_REASON),
+                        event.getAttributes().get(MeshAttributes.MESH_PEER_ID))
+                    .filter(Objects::nonNull)
+                    .collect(Collectors.joining(" ")))
+        .toList();
   }
 
   private static long sum(PekkoCluster.Node node, String attribute) {

@@ -42,7 +42,17 @@ final class PekkoCluster implements AutoCloseable {
 
   /** Starts a node that joins the first one. */
   Node join(String nodeId) {
-    Node node = new Node(nodeId);
+    return join(nodeId, "pekko.cluster.roles = [node-id-" + nodeId + "]");
+  }
+
+  /** Starts a node with settings in HOCON, and without a role unless they name one. */
+  Node join(String nodeId, String settings) {
+    return join(nodeId, settings, PekkoCluster.class.getClassLoader());
+  }
+
+  /** Starts a node that reads reference.conf files through a class loader. */
+  Node join(String nodeId, String settings, ClassLoader loader) {
+    Node node = new Node(nodeId, settings, loader);
     nodes.add(node);
     node.cluster().join(nodes.get(0).cluster().selfAddress());
     return node;
@@ -50,7 +60,9 @@ final class PekkoCluster implements AutoCloseable {
 
   void awaitWhole() {
     for (Node node : nodes) {
-      await().atMost(PATIENCE).until(() -> node.tracing().members().others() == nodes.size() - 1);
+      await()
+          .atMost(PATIENCE)
+          .until(() -> node.tracing().reachablePeers().orElse(-1) == nodes.size() - 1);
     }
   }
 
@@ -69,7 +81,7 @@ final class PekkoCluster implements AutoCloseable {
     final Recorded recorded = new Recorded();
     final ActorSystem system;
 
-    private Node(String nodeId) {
+    private Node(String nodeId, String settings, ClassLoader loader) {
       this.nodeId = nodeId;
       Meshspan meshspan = Meshspan.of(recorded.openTelemetry);
       system =
@@ -77,12 +89,12 @@ final class PekkoCluster implements AutoCloseable {
               "traced",
               ActorSystemSetup.create(
                   BootstrapSetup.create(
-                      ConfigFactory.parseString("pekko.cluster.roles = [node-id-" + nodeId + "]")
-                          .withFallback(config())),
+                          ConfigFactory.parseString(settings).withFallback(config(loader)))
+                      .withClassloader(loader),
                   PekkoTracingSetup.of(meshspan, nodeId)));
     }
 
-    private static Config config() {
+    private static Config config(ClassLoader loader) {
       return ConfigFactory.parseMap(
               Map.of(
                   "pekko.actor.provider", "cluster",
@@ -97,7 +109,7 @@ final class PekkoCluster implements AutoCloseable {
           .withFallback(
               ConfigFactory.parseMap(
                   Map.of("pekko.cluster.distributed-data.gossip-interval", "200ms")))
-          .withFallback(ConfigFactory.load());
+          .withFallback(ConfigFactory.load(loader));
     }
 
     Cluster cluster() {

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
 import java.io.NotSerializableException;
 import java.time.Instant;
 import java.util.Arrays;
@@ -128,6 +131,50 @@ final class TracedDataSerializerTest {
   }
 
   @Test
+  void invalidTraceContextsAreSkippedAndTheValueIsKept() throws IOException {
+    for (int length : new int[] {0, 26, 5_000}) {
+      TracedData<?> read = readWithCauses(1, 0, new byte[length]);
+
+      assertThat(read.data()).isEqualTo(traced.data());
+      assertThat(read.causes().newest()).isEmpty();
+    }
+  }
+
+  @Test
+  void tooManyCausesAreCutAndTheValueIsKept() throws IOException {
+    TracedData<?> read = readWithCauses(255, 0, CAUSE.trace().toBytes());
+
+    assertThat(read.data()).isEqualTo(traced.data());
+    assertThat(read.causes().newest()).hasSize(Causes.MOST);
+  }
+
+  @Test
+  void aValueWithAnyTimeCanBeWrittenAgain() throws IOException {
+    for (long micros : new long[] {Long.MIN_VALUE, -1, Long.MAX_VALUE}) {
+      TracedData<?> read = readWithCauses(1, micros, CAUSE.trace().toBytes());
+
+      assertThat(((TracedData<?>) again(read)).causes()).isEqualTo(read.causes());
+    }
+  }
+
+  /** Reads the test's value with other causes, which are a microsecond apart. */
+  private TracedData<?> readWithCauses(int count, long micros, byte[] context) throws IOException {
+    byte[] plain = serializer.toBinary(node.tracing().traced(NAMES, traced.data()));
+    int countOffset = 3 + NAMES.id().length();
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    DataOutputStream out = new DataOutputStream(bytes);
+    out.write(plain, 0, countOffset);
+    out.writeByte(count);
+    for (int i = 0; i < count; i++) {
+      out.writeLong(micros + i);
+      out.writeShort(context.length);
+      out.write(context);
+    }
+    out.write(plain, countOffset + 1, plain.length - countOffset - 1);
+    return (TracedData<?>) serializer.fromBinary(bytes.toByteArray(), "1");
+  }
+
+  @Test
   void damagedBytesAreReadOrRejected() {
     byte[] bytes = serializer.toBinary(traced);
     long seed = Long.getLong("test.seed", 20_261_127L);
@@ -144,7 +191,7 @@ final class TracedDataSerializerTest {
 
   private void readOrRefused(byte[] damaged) {
     try {
-      assertThat(serializer.fromBinary(damaged, "1")).isInstanceOf(TracedData.class);
+      assertThat(serializer.toBinary(serializer.fromBinary(damaged, "1"))).isNotEmpty();
     } catch (NotSerializableException e) {
       assertThat(e).hasMessageContaining("traced data");
     }

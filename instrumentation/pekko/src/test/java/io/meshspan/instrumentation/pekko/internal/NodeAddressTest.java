@@ -1,4 +1,4 @@
-package io.meshspan.instrumentation.pekko;
+package io.meshspan.instrumentation.pekko.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.meshspan.instrumentation.pekko;
+package io.meshspan.instrumentation.pekko.internal;
 
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
