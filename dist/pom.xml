@@ -21,6 +21,8 @@
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-cli</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-mesh</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <!-- only so that it is deployed before the tests look for it -->
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-agent-extension</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
 

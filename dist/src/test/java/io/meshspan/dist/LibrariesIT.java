@@ -29,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "its commands are those of a Unix shell")
 final class LibrariesIT {
   private static final Path PAGE = CommandResult.REPOSITORY.resolve("docs/start.md");
+  private static final String DEPENDENCY_PLUGIN =
+      "org.apache.maven.plugins:maven-dependency-plugin:3.11.0";
   private static final String THIRD_PARTIES =
       Path.of(System.getProperty("user.home"), ".m2", "repository").toString();
 
@@ -124,6 +126,36 @@ final class LibrariesIT {
     String home = folder.resolve("gradle").toString();
     run(List.of("gradle", "--no-daemon", "--gradle-user-home", home, "run"));
     theTraceIsThere();
+  }
+
+  @Test
+  void aMavenBuildGetsTheAgentExtensionThatWasTestedAndNothingElse() throws Exception {
+    write(
+        "pom.xml",
+        """
+        <project>
+          <modelVersion>4.0.0</modelVersion>
+          <groupId>example</groupId><artifactId>image</artifactId><version>1</version>
+          <dependencies>
+            <dependency>
+              <groupId>io.meshspan</groupId><artifactId>meshspan-agent-extension</artifactId>
+              <version>%s</version>
+            </dependency>
+          </dependencies>
+          %s
+        </project>
+        """
+            .formatted(
+                System.getProperty("meshspan.version"),
+                code("xml", "<repositories>").replace("file:///srv/maven", deployed())));
+    run(maven(DEPENDENCY_PLUGIN + ":copy-dependencies", "-DoutputDirectory=jars"));
+
+    Path tested = CommandResult.REPOSITORY.resolve("agent/target/meshspan-agent-extension.jar");
+    try (Stream<Path> jars = Files.list(folder.resolve("jars"))) {
+      assertThat(jars)
+          .singleElement()
+          .satisfies(jar -> assertThat(jar).hasSameBinaryContentAs(tested));
+    }
   }
 
   private static boolean hasGradle() {
