@@ -6,8 +6,9 @@ groups:
     stability: development
     brief: Log replication and leader election by the Raft consensus algorithm.
     note: >-
-      Log entries carry the trace context of their request. Spans that commit and apply an entry
-      link to it, on the leader and on followers, after a failover and on replay.
+      Spans that replicate and commit an entry link to the write that created it: on the leader and
+      on followers, after a failover and on replay. The link is an alias that each server computes
+      from the entry's identity, or a trace context that the application stored in the entry.
     source: >-
       Ongaro & Ousterhout, In Search of an Understandable Consensus Algorithm (extended version),
       2014
@@ -52,6 +53,26 @@ groups:
         examples: [won]
         outcome: true
         stability: development
+      - id: raft.pre_vote.outcome
+        type:
+          members:
+            - id: passed
+              value: passed
+              brief: A majority would vote for the server, so it starts an election.
+              stability: development
+            - id: rejected
+              value: rejected
+              brief: >-
+                No majority, and a server refused: it has a leader, a higher term or a newer log.
+              stability: development
+            - id: unanswered
+              value: unanswered
+              brief: No majority, and no server refused. Too few servers answered.
+              stability: development
+        brief: Outcome of the pre-vote.
+        examples: [unanswered]
+        outcome: true
+        stability: development
       - id: raft.follower.id
         type: string
         brief: ID of the server that receives the entries.
@@ -76,7 +97,7 @@ groups:
         stability: development
       - id: raft.log.index
         type: int
-        brief: Index of the last log entry sent.
+        brief: Index of the last log entry that was sent or written.
         unit: "{entry}"
         min: 0
         examples: [4182]
@@ -126,8 +147,9 @@ groups:
         stability: development
       - id: raft.group.id
         type: string
-        brief: ID of the Raft group, if a server is a member of several.
-        examples: [ledger, group-7c1f]
+        brief: ID of the Raft group. A server can be a member of several.
+        note: For Apache Ratis, the group's UUID.
+        examples: [ledger, 02511d47-d67c-49a3-9011-abb3109a44c1]
         stability: development
       - id: raft.vote.peer
         type: string
@@ -171,6 +193,8 @@ groups:
         requirement_level: recommended
       - ref: raft.replication.outcome
         requirement_level: recommended
+      - ref: raft.group.id
+        requirement_level: recommended
 
   - id: span.raft.leader_election
     type: span
@@ -195,6 +219,46 @@ groups:
         requirement_level: recommended
     events: [raft.vote]
 
+  - id: span.raft.pre_vote
+    type: span
+    java: preVote
+    span_kind: internal
+    stability: development
+    brief: >-
+      A server that has lost its leader asks whether a majority would elect it. The term does not
+      change.
+    note: A group without a majority has failed pre-votes and no elections.
+    source: "Ongaro, Consensus: Bridging Theory and Practice, 2014, §9.6"
+    attributes:
+      - ref: raft.term
+        requirement_level: required
+      - ref: raft.candidate.id
+        requirement_level: required
+      - ref: raft.votes.received
+        requirement_level: recommended
+      - ref: raft.pre_vote.outcome
+        requirement_level: recommended
+      - ref: raft.group.id
+        requirement_level: recommended
+    events: [raft.vote]
+
+  - id: span.raft.write
+    type: span
+    java: write
+    span_kind: internal
+    stability: development
+    brief: A client's write to the log, from its first attempt to the reply.
+    note: It is part of the request's trace, and leads to the entry's replication and commits.
+    source: >-
+      Ongaro & Ousterhout, In Search of an Understandable Consensus Algorithm (extended version),
+      2014, §8
+    links: The declaration of the entry's alias.
+    attributes:
+      - ref: raft.group.id
+        requirement_level: recommended
+      - ref: raft.log.index
+        requirement_level: recommended
+
   - id: span.raft.commit
     type: span
     java: commitEntries
@@ -206,7 +270,7 @@ groups:
     source: >-
       Ongaro & Ousterhout, In Search of an Understandable Consensus Algorithm (extended version),
       2014, §5.3 and §5.4.2
-    links: The spans of the requests in the entries; a batch has many.
+    links: The writes of the entries; a batch has many.
     attributes:
       - ref: raft.entries.count
         requirement_level: required

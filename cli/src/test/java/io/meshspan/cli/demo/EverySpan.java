@@ -49,6 +49,7 @@ final class EverySpan {
     return SpanCatalog.spans().stream()
         .filter(span -> !impossible.contains(span.name()))
         .filter(span -> !span.name().equals("mesh.node_stop")) // the demo is still running
+        .filter(span -> !span.name().equals("raft.write")) // its entries carry their trace
         .toList();
   }
 

@@ -5,9 +5,11 @@ import io.meshspan.api.raft.CommitEntriesSpan;
 import io.meshspan.api.raft.ElectionOutcome;
 import io.meshspan.api.raft.LeaderElectionSpan;
 import io.meshspan.api.raft.LogReplicationSpan;
+import io.meshspan.api.raft.PreVoteOutcome;
 import io.meshspan.api.raft.RaftRole;
 import io.meshspan.api.raft.RaftSpans;
 import io.meshspan.api.raft.ReplicationOutcome;
+import io.meshspan.api.raft.WriteSpan;
 import io.opentelemetry.api.trace.SpanKind;
 import java.util.List;
 
@@ -46,6 +48,13 @@ final class RaftScenarios extends Scenarios {
   void election() {
     SimulatedNode candidate = context.peerOf(context.leader());
     List<SimulatedNode> peers = context.peersOf(candidate);
+    candidate
+        .meshspan()
+        .raft()
+        .preVote(term, candidate.name())
+        .votesReceived(peers.size() + 1L)
+        .outcome(PreVoteOutcome.PASSED)
+        .close();
     term++;
     try (LeaderElectionSpan span =
         candidate.meshspan().raft().leaderElection(term, candidate.name())) {
@@ -74,8 +83,10 @@ final class RaftScenarios extends Scenarios {
         leader,
         "write_request",
         receiver -> {
-          context.take(receiver, 200);
-          writes.add(TraceContext.current());
+          try (WriteSpan write = receiver.meshspan().raft().write()) {
+            context.take(receiver, 200);
+            writes.add(write.groupId("ledger").trace());
+          }
         });
   }
 
