@@ -3,17 +3,25 @@ package io.meshspan.store;
 import static java.util.Objects.requireNonNull;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * A link to a span, as its target sees it.
  *
+ * @param targetTrace the trace that the link points to
  * @param target the span that the link points to
  * @param name of the span that has the link
  * @param service of the span that has the link
  */
 public record IncomingLink(
-    SpanId target, TraceId traceId, SpanId spanId, String name, String service) {
+    TraceId targetTrace,
+    SpanId target,
+    TraceId traceId,
+    SpanId spanId,
+    String name,
+    String service) {
   public IncomingLink {
+    requireNonNull(targetTrace, "targetTrace");
     requireNonNull(target, "target");
     requireNonNull(traceId, "traceId");
     requireNonNull(spanId, "spanId");
@@ -23,14 +31,19 @@ public record IncomingLink(
 
   static IncomingLink of(Span span, Link link) {
     return new IncomingLink(
-        link.spanId(), span.traceId(), span.spanId(), span.name(), span.service());
+        link.traceId(), link.spanId(), span.traceId(), span.spanId(), span.name(), span.service());
   }
 
-  /** The links of a span to a trace. */
-  public static List<IncomingLink> of(Span span, TraceId trace) {
+  /** The links of a span to these traces. */
+  public static List<IncomingLink> of(Span span, Set<TraceId> traces) {
     return span.links().stream()
-        .filter(link -> link.traceId().equals(trace))
+        .filter(link -> traces.contains(link.traceId()))
         .map(link -> of(span, link))
         .toList();
+  }
+
+  /** The same link with another target. */
+  public IncomingLink to(TraceId otherTrace, SpanId otherTarget) {
+    return new IncomingLink(otherTrace, otherTarget, traceId, spanId, name, service);
   }
 }

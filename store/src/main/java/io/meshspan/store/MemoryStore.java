@@ -185,8 +185,8 @@ final class MemoryStore implements SpanStore {
   }
 
   @Override
-  public List<IncomingLink> linksTo(TraceId id) {
-    return links.to(id);
+  public List<IncomingLink> linksTo(Set<TraceId> ids) {
+    return ids.stream().flatMap(id -> links.to(id).stream()).toList();
   }
 
   @Override

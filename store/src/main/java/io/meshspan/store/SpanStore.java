@@ -111,8 +111,8 @@ public interface SpanStore extends AutoCloseable {
   /** The operations of a service, sorted by name and kind. */
   List<Operation> operations(String service);
 
-  /** The links from stored spans to this trace, which may be unknown. */
-  List<IncomingLink> linksTo(TraceId id);
+  /** The links from stored spans to these traces, which may be unknown. */
+  List<IncomingLink> linksTo(Set<TraceId> ids);
 
   /** The sums of spans that started in the range. A minute and series may occur several times. */
   List<SpanRollup> rollups(TimeRange range);

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -164,15 +165,16 @@ public final class NaiveStore implements SpanStore {
   }
 
   @Override
-  public List<IncomingLink> linksTo(TraceId id) {
+  public List<IncomingLink> linksTo(Set<TraceId> ids) {
     return all()
         .flatMap(
             span ->
                 span.links().stream()
-                    .filter(link -> link.traceId().equals(id))
+                    .filter(link -> ids.contains(link.traceId()))
                     .map(
                         link ->
                             new IncomingLink(
+                                link.traceId(),
                                 link.spanId(),
                                 span.traceId(),
                                 span.spanId(),

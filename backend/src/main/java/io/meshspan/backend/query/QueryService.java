@@ -319,8 +319,8 @@ public final class QueryService implements SpanAccess {
   }
 
   /** Returns the links that point to spans of a trace. */
-  public List<IncomingLink> linksTo(TraceId id) {
-    return store.linksTo(id);
+  public List<IncomingLink> linksTo(Set<TraceId> ids) {
+    return store.linksTo(ids);
   }
 
   /** Returns the names of all services, sorted. */

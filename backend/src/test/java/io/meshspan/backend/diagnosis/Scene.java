@@ -3,6 +3,7 @@ package io.meshspan.backend.diagnosis;
 import io.meshspan.backend.diagnosis.finding.Finding;
 import io.meshspan.store.Attribute;
 import io.meshspan.store.Event;
+import io.meshspan.store.Link;
 import io.meshspan.store.Resource;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanId;
@@ -36,6 +37,7 @@ final class Scene {
     private final double start;
     private final List<Attribute> attributes = new ArrayList<>();
     private final List<Event> events = new ArrayList<>();
+    private final List<Link> links = new ArrayList<>();
     private double seconds = 0.002;
     private SpanKind kind = SpanKind.INTERNAL;
     private Optional<Span> parent = Optional.empty();
@@ -74,6 +76,11 @@ final class Scene {
       return this;
     }
 
+    Draft linkedTo(TraceId trace, SpanId span) {
+      links.add(Link.to(trace, span));
+      return this;
+    }
+
     Span add() {
       TraceId trace = parent.map(Span::traceId).orElseGet(() -> new TraceId(1, random.nextLong()));
       Span span =
@@ -83,6 +90,7 @@ final class Scene {
               .lasting(nanos(start), nanos(start + seconds))
               .attributes(attributes)
               .events(events)
+              .links(links)
               .traceState(traceStates.getOrDefault(node, ""))
               .resource(resources.computeIfAbsent(node, Scene.this::newProcess))
               .build();

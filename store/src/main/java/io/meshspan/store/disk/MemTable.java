@@ -297,9 +297,9 @@ final class MemTable implements TraceSource {
     return newestFirst.descendingMap().values();
   }
 
-  List<IncomingLink> linksTo(TraceId id) {
+  List<IncomingLink> linksTo(Set<TraceId> ids) {
     List<IncomingLink> found = new ArrayList<>();
-    forEachSpan(TimeRange.ALWAYS, span -> found.addAll(IncomingLink.of(span, id)));
+    forEachSpan(TimeRange.ALWAYS, span -> found.addAll(IncomingLink.of(span, ids)));
     return found;
   }
 

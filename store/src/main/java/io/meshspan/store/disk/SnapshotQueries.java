@@ -129,11 +129,11 @@ abstract class SnapshotQueries implements SpanStore {
   }
 
   @Override
-  public List<IncomingLink> linksTo(TraceId id) {
+  public List<IncomingLink> linksTo(Set<TraceId> ids) {
     Snapshot now = snapshot();
     Set<IncomingLink> all = new LinkedHashSet<>();
-    now.memTables().forEach(memTable -> all.addAll(memTable.linksTo(id)));
-    now.segments().forEach(segment -> all.addAll(segment.linksTo(id)));
+    now.memTables().forEach(memTable -> all.addAll(memTable.linksTo(ids)));
+    now.segments().forEach(segment -> all.addAll(segment.linksTo(ids)));
     return List.copyOf(all);
   }
 

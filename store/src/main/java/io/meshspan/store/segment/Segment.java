@@ -23,6 +23,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -356,33 +357,41 @@ public final class Segment implements TraceSource {
 
   public record ServiceOperation(String service, Operation operation) {}
 
-  /** The links to this trace. */
-  public List<IncomingLink> linksTo(TraceId id) {
+  /** The links to these traces. */
+  public List<IncomingLink> linksTo(Set<TraceId> ids) {
     List<IncomingLink> found = new ArrayList<>();
+    long[] lows = ids.stream().mapToLong(TraceId::low).sorted().toArray();
     forEachBlock(
         BlockBounds::hasLinks,
         block -> {
-          if (pointsAt(id, block)) {
+          if (pointsInside(ids, block) || mayPointOutside(lows, block)) {
             new BlockTraces(this, block)
                 .all()
-                .forEach(span -> found.addAll(IncomingLink.of(span, id)));
+                .forEach(span -> found.addAll(IncomingLink.of(span, ids)));
           }
         });
     return found;
   }
 
-  private boolean pointsAt(TraceId id, Block block) {
-    for (int part : parts.of(id)) {
-      long reference = LinkTarget.reference(block.firstTrace(), part);
-      for (long each : block.numbers(Section.LINK_TRACES)) {
-        if (each == reference) {
-          return true;
+  private boolean pointsInside(Set<TraceId> ids, Block block) {
+    for (TraceId id : ids) {
+      for (int part : parts.of(id)) {
+        long reference = LinkTarget.reference(block.firstTrace(), part);
+        for (long each : block.numbers(Section.LINK_TRACES)) {
+          if (each == reference) {
+            return true;
+          }
         }
       }
     }
+    return false;
+  }
+
+  /** Compares the sorted low halves of trace IDs. */
+  private static boolean mayPointOutside(long[] lows, Block block) {
     long[] foreign = block.numbers(Section.LINK_FOREIGN_TRACES);
-    for (int i = 0; i + 1 < foreign.length; i += 2) {
-      if (foreign[i + 1] == id.low() && foreign[i] == id.high()) {
+    for (int i = 1; i < foreign.length; i += 2) {
+      if (Arrays.binarySearch(lows, foreign[i]) >= 0) {
         return true;
       }
     }

@@ -26,6 +26,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
@@ -64,7 +65,7 @@ final class SegmentFuzzTest extends FuzzTarget {
           },
           segment -> {
             segment.addKeys(RANGE, new HashSet<>());
-            segment.linksTo(new TraceId(3, 4));
+            segment.linksTo(Set.of(new TraceId(3, 4)));
           },
           segment -> {
             segment.operations();

@@ -3,8 +3,11 @@ package io.meshspan.backend.api.mcp;
 import io.meshspan.backend.api.endpoint.NotFoundException;
 import io.meshspan.backend.query.analysis.CriticalPath;
 import io.meshspan.backend.query.analysis.TraceComparison;
+import io.meshspan.backend.query.analysis.TraceLinks;
 import io.meshspan.backend.query.protocols.NodeNames;
 import io.meshspan.backend.query.traceql.evaluate.TraceTree;
+import io.meshspan.store.IncomingLink;
+import io.meshspan.store.Link;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanId;
 import io.meshspan.store.Trace;
@@ -44,9 +47,7 @@ final class TraceTools {
             "span_details",
             "All attributes, events and links of one span.",
             List.of(TRACE, Tool.Parameter.required("span_id", "In hex.")),
-            (call, answer) ->
-                call.trace(
-                    TRACE.name(), trace -> details(trace, call.required("span_id"), answer))),
+            (call, answer) -> call.trace(TRACE.name(), trace -> details(trace, call, answer))),
         new Tool(
             "compare_traces",
             "How two traces differ in structure and timing, operation by operation. Compare a slow or failed trace with a usual one.",
@@ -133,8 +134,8 @@ final class TraceTools {
                     Answer.span(span, nodeOf), Answer.attributes(span.attributes())));
   }
 
-  private static void details(Trace trace, String id, Answer answer) {
-    Span span = find(trace, id);
+  private static void details(Trace trace, Call call, Answer answer) {
+    Span span = find(trace, call.required("span_id"));
     answer.line(
         "%s, from %s",
         Answer.span(span, NodeNames.of(trace.spans())), Answer.time(span.startEpochNanos()));
@@ -145,10 +146,17 @@ final class TraceTools {
         .forEach(
             event ->
                 answer.line("event %s: %s", event.name(), Answer.attributes(event.attributes())));
-    span.links()
-        .forEach(
-            link ->
-                answer.line("link: trace %s, span %s", link.traceId().hex(), link.spanId().hex()));
+    TraceLinks links = TraceLinks.of(trace, call.queries());
+    for (Link link : links.from(span)) {
+      answer.line("link: trace %s, span %s", link.traceId().hex(), link.spanId().hex());
+    }
+    for (IncomingLink link : links.incoming()) {
+      if (link.target().equals(span.spanId())) {
+        answer.line(
+            "linked from %s of %s: trace %s, span %s",
+            link.name(), link.service(), link.traceId().hex(), link.spanId().hex());
+      }
+    }
   }
 
   private static void compare(Trace first, Trace second, Answer answer) {

@@ -1,6 +1,7 @@
 package io.meshspan.backend.api.meshspan;
 
 import io.meshspan.backend.query.QueryService;
+import io.meshspan.backend.query.analysis.TraceLinks;
 import io.meshspan.store.Link;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanId;
@@ -20,10 +21,10 @@ final class LinkResolver {
 
   private final Map<TraceId, Map<SpanId, Target>> targets = new HashMap<>();
 
-  LinkResolver(Trace trace, QueryService queries) throws IOException {
+  LinkResolver(Trace trace, TraceLinks links, QueryService queries) throws IOException {
     Map<TraceId, Set<SpanId>> linked = new LinkedHashMap<>();
     for (Span span : trace.spans()) {
-      for (Link link : span.links()) {
+      for (Link link : links.from(span)) {
         if (linked.size() < MAX_TRACES || linked.containsKey(link.traceId())) {
           linked.computeIfAbsent(link.traceId(), any -> new HashSet<>()).add(link.spanId());
         }

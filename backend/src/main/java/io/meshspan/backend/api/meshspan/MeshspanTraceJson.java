@@ -6,6 +6,7 @@ import io.meshspan.backend.query.QueryService;
 import io.meshspan.backend.query.ServiceCount;
 import io.meshspan.backend.query.SharedSpanIds;
 import io.meshspan.backend.query.TraceSummary;
+import io.meshspan.backend.query.analysis.TraceLinks;
 import io.meshspan.store.Event;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.Link;
@@ -34,6 +35,7 @@ final class MeshspanTraceJson {
 
   private final Trace trace;
   private final QueryService queries;
+  private final TraceLinks links;
   private final LinkResolver targets;
   private final Map<SpanId, List<IncomingLink>> incoming = new HashMap<>();
   private final boolean isCompact;
@@ -57,13 +59,14 @@ final class MeshspanTraceJson {
     this.isCompact = isCompact;
     this.trace = SharedSpanIds.separate(trace);
     this.queries = queries;
-    this.targets = new LinkResolver(trace, queries);
+    this.links = TraceLinks.of(trace, queries);
+    this.targets = new LinkResolver(trace, links, queries);
     for (Span span : this.trace.spans()) {
       if (span.kind() == SpanKind.SERVER || span.kind() == SpanKind.CONSUMER) {
         span.parent().ifPresent(answered::add);
       }
     }
-    for (IncomingLink link : queries.linksTo(trace.id())) {
+    for (IncomingLink link : links.incoming()) {
       incoming.computeIfAbsent(link.target(), any -> new ArrayList<>()).add(link);
     }
   }
@@ -132,8 +135,9 @@ final class MeshspanTraceJson {
       writeEvents(span, json);
     }
     writeDropped("droppedEvents", span.dropped().events(), json);
-    if (isWritten(span.links())) {
-      writeLinks(span, json);
+    List<Link> outgoing = links.from(span);
+    if (isWritten(outgoing)) {
+      writeLinks(outgoing, json);
     }
     writeDropped("droppedLinks", span.dropped().links(), json);
     if (!isCompact || incoming.containsKey(span.spanId())) {
@@ -190,9 +194,9 @@ final class MeshspanTraceJson {
     json.writeEndArray();
   }
 
-  private void writeLinks(Span span, JsonGenerator json) throws IOException {
+  private void writeLinks(List<Link> outgoing, JsonGenerator json) throws IOException {
     json.writeArrayFieldStart("links");
-    for (Link link : span.links()) {
+    for (Link link : outgoing) {
       json.writeStartObject();
       json.writeStringField("traceId", link.traceId().hex());
       json.writeStringField("spanId", link.spanId().hex());

@@ -2,6 +2,8 @@ package io.meshspan.backend.diagnosis.rules;
 
 import static io.meshspan.backend.diagnosis.rules.Times.NEVER;
 
+import io.meshspan.store.Aliases;
+import io.meshspan.store.Link;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
 import io.meshspan.store.TraceId;
@@ -49,7 +51,8 @@ final class ContactFinder {
       parent = span.parent().get().bits();
     } else if (!span.links().isEmpty()
         && (span.kind() == SpanKind.SERVER || span.kind() == SpanKind.CONSUMER)) {
-      parent = span.links().get(0).spanId().bits(); // the sender of a batch
+      Link sender = span.links().get(0); // of a batch
+      parent = Aliases.isAlias(sender) ? sender.traceId().low() : sender.spanId().bits();
     } else {
       return;
     }

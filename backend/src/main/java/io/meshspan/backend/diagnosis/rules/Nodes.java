@@ -24,6 +24,10 @@ final class Nodes {
   private static final int MAX_NAME = 200;
   private static final int MAX_SERVICES = 16;
 
+  /** Typed spans that do not make their sender a member of the mesh. */
+  private static final Set<String> OF_ANY_SERVICE =
+      Set.of("mesh.node_start", "mesh.node_stop", "raft.write");
+
   /** Older spans were imported or spooled, and say nothing about the present. */
   private static final long MAX_AGE = 60 * SECOND;
 
@@ -82,10 +86,8 @@ final class Nodes {
       }
       node = ofResource;
     }
-    // Any service may announce its start and stop.
     if (node != null && isTyped && !node.isMember) {
-      node.isMember =
-          !span.name().equals("mesh.node_start") && !span.name().equals("mesh.node_stop");
+      node.isMember = !OF_ANY_SERVICE.contains(span.name());
     }
     return node;
   }

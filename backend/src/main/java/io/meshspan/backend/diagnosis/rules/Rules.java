@@ -5,9 +5,11 @@ import io.meshspan.backend.diagnosis.finding.FindingKind;
 import io.meshspan.backend.diagnosis.finding.FindingKinds;
 import io.meshspan.backend.diagnosis.finding.FindingLog;
 import io.meshspan.backend.diagnosis.finding.Report;
+import io.meshspan.store.Aliases;
 import io.meshspan.store.Resource;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
+import io.meshspan.store.TraceId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -106,6 +108,10 @@ public final class Rules {
     recent.put(span.spanId().bits(), node, span.startEpochNanos(), tag, now);
     if (span.parent().isEmpty()) {
       recent.put(RecentSpans.rootOf(span.traceId()), node, span.startEpochNanos(), tag, now);
+    }
+    Optional<TraceId> alias = Aliases.declaredBy(span);
+    if (alias.isPresent()) {
+      recent.put(alias.get().low(), node, span.startEpochNanos(), tag, now);
     }
     contacts.add(span, node, isHop, now);
     if (subscribed != null && Nodes.isCurrent(span, now)) {

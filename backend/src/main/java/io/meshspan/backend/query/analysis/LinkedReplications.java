@@ -1,9 +1,9 @@
 package io.meshspan.backend.query.analysis;
 
 import io.meshspan.backend.query.QueryService;
+import io.meshspan.store.Aliases;
 import io.meshspan.store.Attribute;
 import io.meshspan.store.IncomingLink;
-import io.meshspan.store.Link;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanId;
 import io.meshspan.store.SpanKind;
@@ -34,7 +34,7 @@ public final class LinkedReplications {
   /** The leader's spans become children of the linked span, and the followers' spans theirs. */
   public static Trace addTo(Trace trace, QueryService queries) throws IOException {
     List<IncomingLink> links =
-        queries.linksTo(trace.id()).stream()
+        TraceLinks.of(trace, queries).incoming().stream()
             .filter(
                 link ->
                     link.name().equals("raft.log_replicate") && !link.traceId().equals(trace.id()))
@@ -61,18 +61,26 @@ public final class LinkedReplications {
       Span span = added.get(link.spanId());
       if (span != null && own.add(span.spanId())) {
         Optional<SpanId> caller =
-            Stream.concat(span.parent().stream(), span.links().stream().map(Link::spanId))
-                .filter(id -> added.containsKey(id) && added.get(id).kind() == SpanKind.CLIENT)
+            added.values().stream()
+                .filter(other -> span.kind() == SpanKind.SERVER && isSender(other, span))
+                .map(Span::spanId)
                 .findFirst();
-        spans.add(
-            moved(
-                span,
-                trace.id(),
-                caller.filter(any -> span.kind() == SpanKind.SERVER).orElse(link.target())));
+        spans.add(moved(span, trace.id(), caller.orElse(link.target())));
       }
     }
     spans.sort(Trace.BY_START);
     return new Trace(trace.id(), spans);
+  }
+
+  private static boolean isSender(Span leaders, Span followers) {
+    Optional<TraceId> alias = Aliases.declaredBy(leaders);
+    return leaders.kind() == SpanKind.CLIENT
+        && (followers.parent().equals(Optional.of(leaders.spanId()))
+            || followers.links().stream()
+                .anyMatch(
+                    link ->
+                        link.spanId().equals(leaders.spanId())
+                            || alias.equals(Optional.of(link.traceId()))));
   }
 
   private static Span moved(Span span, TraceId into, SpanId parent) {

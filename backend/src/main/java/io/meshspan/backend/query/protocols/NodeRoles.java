@@ -130,7 +130,10 @@ public record NodeRoles(
       }
     }
     boolean isLeader = !roles.isEmpty();
-    if (!isLeader && families.contains("raft")) {
+    boolean isServer =
+        own.stream()
+            .anyMatch(sum -> sum.series().name().startsWith("raft.") && !sum.is("raft.write"));
+    if (!isLeader && isServer) {
       roles.add("Raft follower");
     }
     aggregation
