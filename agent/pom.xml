@@ -40,9 +40,10 @@
     <!-- the application's -->
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId><scope>provided</scope></dependency>
-    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster-typed_2.13</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-distributed-data_2.13</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-netty</artifactId><version>${ratis.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-backend</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
@@ -148,6 +149,66 @@
               <artifactItems>
                 <artifactItem><groupId>io.opentelemetry.javaagent</groupId><artifactId>opentelemetry-javaagent</artifactId><version>${opentelemetry-agent.oldest}</version></artifactItem>
                 <artifactItem><groupId>io.opentelemetry.javaagent</groupId><artifactId>opentelemetry-javaagent</artifactId><version>${opentelemetry-agent.newest}</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <!-- a Ratis that must be left alone, and the supported ones before ${ratis.version} -->
+          <execution>
+            <id>ratis-3.0</id>
+            <phase>process-test-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/ratis-3.0</outputDirectory>
+              <artifactItems>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId><version>3.0.1</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-common</artifactId><version>3.0.1</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>3.0.1</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-api</artifactId><version>3.0.1</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>3.0.1</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-proto</artifactId><version>3.0.1</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>3.0.1</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-server-api</artifactId><version>3.0.1</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-thirdparty-misc</artifactId><version>1.0.5</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
+            <id>ratis-3.1</id>
+            <phase>process-test-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/ratis-3.1</outputDirectory>
+              <artifactItems>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId><version>3.1.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-common</artifactId><version>3.1.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>3.1.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-api</artifactId><version>3.1.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>3.1.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-netty</artifactId><version>3.1.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-proto</artifactId><version>3.1.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>3.1.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-server-api</artifactId><version>3.1.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-thirdparty-misc</artifactId><version>1.0.6</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
+            <id>ratis-3.2</id>
+            <phase>process-test-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/ratis-3.2</outputDirectory>
+              <artifactItems>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId><version>3.2.2</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-common</artifactId><version>3.2.2</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>3.2.2</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-api</artifactId><version>3.2.2</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>3.2.2</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-netty</artifactId><version>3.2.2</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-proto</artifactId><version>3.2.2</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>3.2.2</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-server-api</artifactId><version>3.2.2</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-thirdparty-misc</artifactId><version>1.0.11</version></artifactItem>
               </artifactItems>
             </configuration>
           </execution>

@@ -44,12 +44,11 @@ final class AgentExtensionIT {
     assertThat(inference.traceId()).isEqualTo(request.traceId());
     assertThat(inference.attributes()).containsEntry("ml.model.name", "linear");
     assertThat(request.attributes().get("user_agent.original")).asString().startsWith("hmac:");
-    testBed.awaitSpan(
-        "raft.commit",
-        commit ->
-            commit.traceId().equals(request.traceId())
-                || commit.links().stream()
-                    .anyMatch(link -> link.traceId().equals(request.traceId())));
+    ReceivedSpan write = testBed.awaitSpan("raft.write");
+    assertThat(write.traceId()).isEqualTo(request.traceId());
+    assertThat(testBed.awaitSpan("raft.commit").links())
+        .extracting(ReceivedSpan.Link::traceId)
+        .containsExactly(write.links().get(0).traceId());
     prices.finish();
   }
 

@@ -1,16 +1,18 @@
 package io.meshspan.agent;
 
 import io.meshspan.agent.pekko.PekkoHooks;
-import io.meshspan.agent.ratis.RatisHooks;
 import io.meshspan.api.Meshspan;
-import io.meshspan.instrumentation.pekko.PekkoTracing;
-import io.meshspan.instrumentation.ratis.RatisTracing;
+import io.meshspan.instrumentation.ratis.RatisClientHooks;
+import io.meshspan.instrumentation.ratis.RatisEnvelopeHooks;
+import io.meshspan.instrumentation.ratis.RatisServerHooks;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,8 +20,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Writes the lists that {@link InjectedClasses} reads, as part of the build. Superclasses precede
- * their subclasses. Names are those in the packaged jar.
+ * Writes the lists that {@code LibraryModule} reads, as part of the build: the classes that a
+ * module's hooks need, superclasses first and named as in the packaged jar, and the classes,
+ * methods and fields of the library that these use.
  */
 final class HelperLists {
   private HelperLists() {}
@@ -27,20 +30,37 @@ final class HelperLists {
   /** The argument is the output directory. */
   public static void main(String[] arguments) throws Exception {
     Path folder = Files.createDirectories(Path.of(arguments[0]));
-    write(folder.resolve("ratis.helpers"), RatisTracing.class, RatisHooks.class);
-    write(folder.resolve("pekko.helpers"), PekkoTracing.class, PekkoHooks.class);
+    for (Class<?> hooks :
+        List.of(RatisServerHooks.class, RatisClientHooks.class, RatisEnvelopeHooks.class)) {
+      write(folder, hooks, "org.apache.ratis.");
+    }
+    write(folder, PekkoHooks.class, "org.apache.pekko.");
   }
 
-  private static void write(Path file, Class<?> library, Class<?> hooks) throws Exception {
-    Set<String> names = new TreeSet<>();
-    names.addAll(classesBeside(Meshspan.class));
-    names.addAll(classesBeside(library));
-    names.add(hooks.getName());
+  private static void write(Path folder, Class<?> hooks, String libraryPackage) throws Exception {
+    Set<String> names = new TreeSet<>(classesBeside(Meshspan.class)); // the API uses reflection
+    Set<String> references = new TreeSet<>();
+    Deque<String> pending = new ArrayDeque<>(List.of(hooks.getName()));
+    while (!pending.isEmpty()) {
+      String name = pending.remove();
+      if (names.add(name)) {
+        ClassReferences found = ClassReferences.of(name);
+        found.classes().stream()
+            .filter(each -> each.startsWith("io.meshspan."))
+            .forEach(pending::add);
+        Stream.concat(found.classes().stream(), found.members().stream())
+            .filter(each -> each.startsWith(libraryPackage))
+            .forEach(references::add);
+      }
+    }
+    Files.write(folder.resolve(hooks.getSimpleName() + ".references"), references);
     Set<String> ordered = new LinkedHashSet<>();
     for (String name : names) {
       add(Class.forName(name, false, HelperLists.class.getClassLoader()), names, ordered);
     }
-    Files.write(file, ordered.stream().map(HelperLists::packaged).toList());
+    Files.write(
+        folder.resolve(hooks.getSimpleName() + ".helpers"),
+        ordered.stream().map(HelperLists::packaged).toList());
   }
 
   private static String packaged(String name) {

@@ -25,11 +25,27 @@ public abstract class ModuleEntry extends InstrumentationModule {
     this.module = module;
   }
 
-  /** Entry point for {@code RatisModule}. */
-  public static final class Ratis extends ModuleEntry {
+  /** Entry point for Ratis's {@code ServerModule}. */
+  public static final class RatisServer extends ModuleEntry {
     /** For the service loader. */
-    public Ratis() {
-      super("io.meshspan.agent.ratis.RatisModule");
+    public RatisServer() {
+      super("io.meshspan.agent.ratis.ServerModule");
+    }
+  }
+
+  /** Entry point for Ratis's {@code ClientModule}. */
+  public static final class RatisClient extends ModuleEntry {
+    /** For the service loader. */
+    public RatisClient() {
+      super("io.meshspan.agent.ratis.ClientModule");
+    }
+  }
+
+  /** Entry point for Ratis's {@code EnvelopeModule}. */
+  public static final class RatisEnvelope extends ModuleEntry {
+    /** For the service loader. */
+    public RatisEnvelope() {
+      super("io.meshspan.agent.ratis.EnvelopeModule");
     }
   }
 

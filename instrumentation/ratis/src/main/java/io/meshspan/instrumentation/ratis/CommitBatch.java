@@ -3,7 +3,6 @@ package io.meshspan.instrumentation.ratis;
 import io.meshspan.api.propagation.TraceContext;
 import io.meshspan.api.raft.CommitEntriesSpan;
 import io.meshspan.api.raft.RaftRole;
-import io.meshspan.api.raft.RaftSpans;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.OptionalDouble;
@@ -15,9 +14,6 @@ import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
  * CommitRecorder}.
  */
 final class CommitBatch {
-  /** The number of links that OpenTelemetry's SDK keeps per span. */
-  static final int MAX_LINKS = 128;
-
   private final Instant startedAt = Instant.now();
   private final long term;
   private final RaftPeerRole role;
@@ -36,7 +32,7 @@ final class CommitBatch {
   }
 
   boolean accepts(long entryTerm, RaftPeerRole entryRole) {
-    return !sealed && term == entryTerm && role == entryRole && causes.size() < MAX_LINKS;
+    return !sealed && term == entryTerm && role == entryRole && causes.size() < Causes.MAX_LINKS;
   }
 
   void begin(long index, TraceContext cause, Replay replay) {
@@ -71,16 +67,16 @@ final class CommitBatch {
     return startedAt.isBefore(time);
   }
 
-  void record(RaftSpans raft, String nodeId, String groupId, OptionalDouble flushSeconds) {
+  void record(Member member, OptionalDouble flushSeconds) {
     CommitEntriesSpan span =
-        raft.root()
-            .detached()
+        member
+            .spans()
             .linkedTo(causes)
             .startedAt(startedAt)
             .commitEntries(entries, lastIndex)
-            .nodeId(nodeId)
+            .nodeId(member.nodeId())
             .term(term)
-            .groupId(groupId);
+            .groupId(member.groupId());
     if (role == RaftPeerRole.LEADER || role == RaftPeerRole.FOLLOWER) {
       span.role(role == RaftPeerRole.LEADER ? RaftRole.LEADER : RaftRole.FOLLOWER);
     }

@@ -1,6 +1,5 @@
 package io.meshspan.instrumentation.ratis;
 
-import io.meshspan.api.Meshspan;
 import io.meshspan.api.propagation.TraceContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,25 +9,20 @@ import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 
 /**
  * Records applied entries as {@code raft.commit} spans. Entries are combined until the server has
- * applied all committed ones; the span links to the request of each. Every entry with an envelope
- * is in exactly one span. A span is recorded when its last entry has been applied, without
- * blocking. Thread-safe.
+ * applied all committed ones; the span links to the write of each. Every entry is in exactly one
+ * span. A span is recorded when its last entry has been applied, without blocking. Thread-safe.
  */
 final class CommitRecorder {
   /** The maximum age of a batch, which is then recorded even if entries are still being applied. */
   private static final Duration MAX_AGE = Duration.ofSeconds(10);
 
-  private final Meshspan meshspan;
-  private final String nodeId;
-  private final String groupId;
+  private final Member member;
   private final FlushTimer flushes;
   private final List<CommitBatch> unfinished = new ArrayList<>(); // guarded by this
   private CommitBatch current; // guarded by this
 
-  CommitRecorder(Meshspan meshspan, String nodeId, String groupId, FlushTimer flushes) {
-    this.meshspan = meshspan;
-    this.nodeId = nodeId;
-    this.groupId = groupId;
+  CommitRecorder(Member member, FlushTimer flushes) {
+    this.member = member;
     this.flushes = flushes;
   }
 
@@ -111,7 +105,7 @@ final class CommitRecorder {
   /** Without the lock, since an exporter may be slow. */
   private void record(List<CommitBatch> batches) {
     for (CommitBatch batch : batches) {
-      batch.record(meshspan.raft(), nodeId, groupId, flushes.take());
+      batch.record(member, flushes.take());
     }
   }
 }

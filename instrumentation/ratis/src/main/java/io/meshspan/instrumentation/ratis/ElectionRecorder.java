@@ -1,6 +1,5 @@
 package io.meshspan.instrumentation.ratis;
 
-import io.meshspan.api.Meshspan;
 import io.meshspan.api.raft.ElectionOutcome;
 import io.meshspan.api.raft.LeaderElectionSpan;
 import java.time.Instant;
@@ -11,42 +10,46 @@ import org.apache.ratis.server.DivisionInfo;
 
 /**
  * Records the elections in which this server is a candidate as {@code raft.leader_election} spans,
- * from its first vote request in a term to the end of its candidacy. Pre-votes are not elections,
- * since they do not change the term (Ongaro 2014, §9.6). Thread-safe; at most one election is open.
+ * from its first vote request in a term to the end of its candidacy, and the pre-votes before them.
+ * Ratis sends each request on a thread of its own, so requests may be reported late. Thread-safe;
+ * at most one election is open.
  */
 final class ElectionRecorder {
-  private final Meshspan meshspan;
-  private final String nodeId;
-  private final String groupId;
+  private final Member member;
+  private final PreVoteRecorder preVotes; // guarded by this
   private final Set<String> granted = new HashSet<>(); // guarded by this
   private volatile LeaderElectionSpan span; // null if none is open; written under this
-  private long term; // guarded by this
+  private long term = -1; // of the latest election; guarded by this
   private Instant steppedDownAt; // null while a candidate; guarded by this
 
-  ElectionRecorder(Meshspan meshspan, String nodeId, String groupId) {
-    this.meshspan = meshspan;
-    this.nodeId = nodeId;
-    this.groupId = groupId;
+  ElectionRecorder(Member member) {
+    this.member = member;
+    this.preVotes = new PreVoteRecorder(member);
   }
 
   boolean isOpen() {
-    return span != null;
+    return span != null || preVotes.isOpen();
   }
 
   /** A vote request of this server. The first one in a term starts the election. */
   synchronized void voteRequested(String candidate, long electionTerm) {
-    if (span != null && term >= electionTerm) {
-      return;
+    if (electionTerm > term) {
+      end(ElectionOutcome.TIMED_OUT); // a new term without a winner in the last one
+      preVotes.passed();
+      start(candidate, electionTerm);
     }
-    end(ElectionOutcome.TIMED_OUT); // a new term without a winner in the last one
-    term = electionTerm;
-    span = meshspan.raft().root().detached().leaderElection(electionTerm, candidate);
-    span.nodeId(nodeId).groupId(groupId);
   }
 
   /** A pre-vote request: this server is still a candidate, so the election had no winner. */
-  synchronized void preVoteRequested() {
-    end(ElectionOutcome.TIMED_OUT);
+  synchronized void preVoteRequested(String candidate, String peer, long currentTerm) {
+    if (currentTerm >= term) {
+      end(ElectionOutcome.TIMED_OUT);
+      preVotes.requested(candidate, peer, currentTerm);
+    }
+  }
+
+  synchronized void preVoteReceived(String peer, Vote vote, long currentTerm, long peersTerm) {
+    preVotes.received(peer, vote, currentTerm, peersTerm);
   }
 
   synchronized void voteReceived(String peer, Vote vote, long electionTerm, long peersTerm) {
@@ -62,24 +65,44 @@ final class ElectionRecorder {
     }
   }
 
-  synchronized void won(long leadersTerm) {
-    if (term == leadersTerm) {
+  /**
+   * This server leads the term. If none of its vote requests was seen, as in a group of one, the
+   * election is recorded without duration and votes.
+   */
+  synchronized void won(String candidate, long leadersTerm) {
+    if (leadersTerm > term) {
+      end(ElectionOutcome.TIMED_OUT);
+      start(candidate, leadersTerm);
+      span.outcome(ElectionOutcome.WON).close();
+      span = null;
+    } else if (leadersTerm == term) {
       end(ElectionOutcome.WON);
     }
   }
 
   /**
-   * Ends an open election according to the server's role. A server that is no longer a candidate
-   * has lost once it knows another leader or a higher term. Until then, the election may have no
-   * winner.
+   * Ends an open election or pre-vote according to the server's role. A server that is no longer a
+   * candidate has lost once it knows another leader or a higher term. Until then, the election may
+   * have no winner.
    */
   synchronized void settle(DivisionInfo info) {
     RaftPeerRole role = info.getCurrentRole();
+    if (role == RaftPeerRole.CANDIDATE) {
+      return;
+    }
+    boolean hasLeader = info.getLeaderId() != null;
+    if (hasLeader) {
+      preVotes.abandoned();
+    } else {
+      preVotes.failed();
+    }
     if (role == RaftPeerRole.LEADER) {
-      won(info.getCurrentTerm());
-    } else if (role != RaftPeerRole.CANDIDATE) {
+      if (info.getCurrentTerm() == term) {
+        end(ElectionOutcome.WON);
+      }
+    } else if (span != null) {
       steppedDownAt = steppedDownAt == null ? Instant.now() : steppedDownAt;
-      if (info.getCurrentTerm() > term || info.getLeaderId() != null) {
+      if (info.getCurrentTerm() > term || hasLeader) {
         end(ElectionOutcome.LOST);
       }
     }
@@ -87,7 +110,14 @@ final class ElectionRecorder {
 
   /** The server stops, and the outcome is unknown. */
   synchronized void abandoned() {
+    preVotes.abandoned();
     end(null);
+  }
+
+  private void start(String candidate, long electionTerm) {
+    term = electionTerm;
+    span = member.spans().leaderElection(electionTerm, candidate);
+    span.nodeId(member.nodeId()).groupId(member.groupId());
   }
 
   private void end(ElectionOutcome outcome) {

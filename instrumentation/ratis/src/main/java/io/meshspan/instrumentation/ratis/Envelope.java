@@ -3,6 +3,8 @@ package io.meshspan.instrumentation.ratis;
 import io.meshspan.api.propagation.TraceContext;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
@@ -45,6 +47,16 @@ record Envelope(TraceContext cause, ByteString payload) {
         : TraceContext.none();
   }
 
+  /**
+   * The request that sent one of Ratis's own messages, which wrapped and received ones are. An
+   * application's class is not asked, since it may serialize its content at each call.
+   */
+  static TraceContext causeOfPlain(Message message) {
+    return message != null && message.getClass().getName().startsWith(Message.class.getName())
+        ? of(message.getContent()).cause
+        : TraceContext.none();
+  }
+
   static LogEntryProto unwrapped(LogEntryProto entry) {
     if (!entry.hasStateMachineLogEntry()) {
       return entry;
@@ -60,6 +72,28 @@ record Envelope(TraceContext cause, ByteString payload) {
   static StateMachineLogEntryProto unwrapped(StateMachineLogEntryProto entry) {
     Envelope envelope = of(entry.getLogData());
     return envelope.isPresent() ? entry.toBuilder().setLogData(envelope.payload).build() : entry;
+  }
+
+  static RaftClientRequest unwrapped(RaftClientRequest request) {
+    Message message = request.getMessage();
+    if (message == null || !of(message.getContent()).isPresent()) {
+      return request;
+    }
+    // Field by field, since only Ratis 3.3 can copy a request.
+    RaftClientRequest.Builder copy = RaftClientRequest.newBuilder();
+    return (request.isToLeader()
+            ? copy.setLeaderId(request.getServerId())
+            : copy.setServerId(request.getServerId()))
+        .setClientId(request.getClientId())
+        .setGroupId(request.getRaftGroupId())
+        .setCallId(request.getCallId())
+        .setRepliedCallIds(request.getRepliedCallIds())
+        .setType(request.getType())
+        .setSlidingWindowEntry(request.getSlidingWindowEntry())
+        .setRoutingTable(request.getRoutingTable())
+        .setTimeoutMs(request.getTimeoutMs())
+        .setMessage(TracedMessage.unwrap(message))
+        .build();
   }
 
   boolean isPresent() {

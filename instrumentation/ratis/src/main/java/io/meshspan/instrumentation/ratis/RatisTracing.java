@@ -2,60 +2,50 @@ package io.meshspan.instrumentation.ratis;
 
 import io.meshspan.api.Meshspan;
 import io.meshspan.api.propagation.TraceContext;
-import io.meshspan.api.raft.LogReplicationSpan;
-import io.opentelemetry.api.trace.SpanKind;
-import java.time.Duration;
-import java.util.Map;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.server.GrpcServices;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.rpc.SupportedRpcType;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.RaftServerConfigKeys;
-import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
  * Traces one Ratis server: elections in which it is a candidate, replication, and committed
- * entries.
+ * entries. It changes neither the log nor the requests between servers, so servers with and without
+ * it can be mixed.
  *
  * <pre>{@code
  * RatisTracing tracing = RatisTracing.of(meshspan, "node-1");
  * tracing.configure(properties, parameters);                       // elections, replication
  * RaftServer.newBuilder().setProperties(properties).setParameters(parameters)
  *     .setStateMachine(tracing.traced(stateMachine)) …             // commits
- * client.io().send(TracedMessage.wrap(message));                   // in the client
+ * TracedWrites.of(meshspan, client).send(message);                 // in the client
  * }</pre>
  *
  * <p>Create one instance per server, before the server is built. Thread-safe. Stops with the
  * server.
  */
 public final class RatisTracing {
-  private final Meshspan meshspan;
   private final String nodeId;
   private final SafeCallbacks callbacks = new SafeCallbacks();
-  private final ServerMonitor monitor = new ServerMonitor(this::sweep, this::poll);
-  private final Map<RaftGroupId, DivisionTracing> divisions = new ConcurrentHashMap<>();
-  private final Set<Replication> replications = ConcurrentHashMap.newKeySet();
-  private final AtomicReference<RaftServer> server = new AtomicReference<>();
+  private final Divisions divisions;
+  private final AtomicBoolean awaitsTransport = new AtomicBoolean();
+  private volatile boolean hasTransport;
 
   private RatisTracing(Meshspan meshspan, String nodeId) {
-    this.meshspan = meshspan;
     this.nodeId = nodeId;
+    this.divisions = new Divisions(meshspan, callbacks, "meshspan-ratis-" + nodeId);
   }
 
   /**
@@ -68,27 +58,43 @@ public final class RatisTracing {
   }
 
   /**
-   * Enables tracing of elections and replication. Sets Ratis's RPC type to a traced gRPC and adds a
-   * customizer of the gRPC services; an existing one is kept.
+   * Enables tracing of elections and replication. Call it after the RPC type is set: it replaces
+   * gRPC or Netty by a type that observes the same transport. Another transport, or a Ratis other
+   * than 3.1 to 3.3, is logged and left unchanged.
    *
    * @param properties the server's properties
    * @param parameters the server's parameters, which pass the tracing to Ratis
    */
   public void configure(RaftProperties properties, Parameters parameters) {
-    GrpcServices.Customizer existing = GrpcConfigKeys.Server.servicesCustomizer(parameters);
-    GrpcConfigKeys.Server.setServicesCustomizer(
-        parameters,
-        (builder, types) ->
-            (existing == null ? builder : existing.customize(builder, types))
-                .intercept(new FollowerInterceptor(this)));
-    TracedGrpc.put(parameters, this);
-    RaftConfigKeys.Rpc.setType(properties, new TracedGrpc());
+    String type = properties.get(RaftConfigKeys.Rpc.TYPE_KEY, RaftConfigKeys.Rpc.TYPE_DEFAULT);
+    Optional<RpcType> traced =
+        Stream.<RpcType>of(new TracedGrpc(), new TracedNetty())
+            .filter(each -> observes(each, type))
+            .findFirst();
+    Optional<String> problem =
+        traced.isEmpty()
+            ? Optional.of("its transport is " + type + ", and Meshspan supports gRPC and Netty")
+            : RatisVersion.problem(RaftServer.class.getClassLoader());
+    if (problem.isPresent()) {
+      SafeCallbacks.logger()
+          .log(Level.WARNING, "Ratis's elections and replication are not traced: " + problem.get());
+      return;
+    }
+    TracedFactory.put(parameters, this);
+    RaftConfigKeys.Rpc.setType(properties, traced.get());
+    awaitsTransport.set(true);
+  }
+
+  private static boolean observes(RpcType traced, String type) {
+    SupportedRpcType plain =
+        traced instanceof TracedGrpc ? SupportedRpcType.GRPC : SupportedRpcType.NETTY;
+    return type.equals(traced.name()) || type.equalsIgnoreCase(plain.name());
   }
 
   /**
-   * Wraps a state machine, which then receives messages and entries without the envelopes of {@link
-   * TracedMessage}. Pass the result to Ratis, and keep a reference to your own: Ratis's {@code
-   * Division.getStateMachine()} returns the wrapper.
+   * Wraps a state machine to record its commits. It receives messages and entries without the
+   * envelopes of {@link TracedMessage}. Pass the result to Ratis, and keep a reference to your own:
+   * Ratis's {@code Division.getStateMachine()} returns the wrapper.
    */
   public StateMachine traced(StateMachine stateMachine) {
     return new TracedStateMachine(stateMachine, this);
@@ -101,7 +107,7 @@ public final class RatisTracing {
 
   /**
    * The client's span around {@link TracedMessage#wrap} that wrote a transaction's entry; absent if
-   * the client was not traced. A state machine can link its own spans to it, like {@code
+   * the message was not wrapped. A state machine can link its own spans to it, like {@code
    * raft.commit}.
    *
    * @param transaction the argument of {@link StateMachine#applyTransaction}
@@ -110,163 +116,50 @@ public final class RatisTracing {
     return transaction instanceof TransactionView view ? view.cause() : TraceContext.none();
   }
 
-  // --- life cycle
-  // --------------------------------------------------------------------------------------
-
-  void serverStarting(RaftServer starting) {
-    divisions.clear(); // from an earlier server, if this instance is reused
-    server.set(starting);
-    monitor.start(nodeId);
+  void transportCreated() {
+    hasTransport = true;
+    awaitsTransport.set(false);
   }
 
-  void serverStopped() {
-    divisions.values().forEach(DivisionTracing::closed);
-    replications.forEach(Replication::stopped);
-    monitor.stop();
+  DivisionTracing.ReplayDetection replayDetection() {
+    return hasTransport ? DivisionTracing.ReplayDetection.ON : DivisionTracing.ReplayDetection.OFF;
   }
 
-  DivisionTracing division(RaftServer owner, RaftGroupId groupId) {
-    return divisions.computeIfAbsent(
-        groupId,
-        id ->
-            new DivisionTracing(
-                meshspan,
-                nodeId,
-                callbacks,
-                owner,
-                id,
-                server.get() == null
-                    ? DivisionTracing.ReplicationTracing.OFF
-                    : DivisionTracing.ReplicationTracing.ON));
+  /** A state machine starts. Returns null if it cannot be traced. */
+  DivisionTracing stateMachineStarts(RaftServer server, RaftGroupId groupId) {
+    if (awaitsTransport.getAndSet(false)) {
+      SafeCallbacks.logger()
+          .log(
+              Level.WARNING,
+              "Ratis's elections and replication are not traced: build the server with the properties"
+                  + " and the parameters that were passed to RatisTracing.configure, and set the RPC"
+                  + " type before that call.");
+    }
+    return callbacks.get(() -> divisions.open(server.getDivision(groupId), nodeId), null);
   }
 
+  void stateMachineClosed(DivisionTracing tracing) {
+    callbacks.run(() -> divisions.close(tracing.division()));
+  }
+
+  /** Returns null if the division cannot be traced. */
   DivisionTracing division(RaftServer.Division division) {
-    return division(division.getRaftServer(), division.getMemberId().getGroupId());
+    return callbacks.get(() -> divisions.open(division, nodeId), null);
   }
 
-  /** For a state machine that is not initialized yet. */
-  DivisionTracing noDivision() {
-    return new DivisionTracing(
-        meshspan, nodeId, callbacks, null, null, DivisionTracing.ReplicationTracing.OFF);
-  }
-
-  private Optional<DivisionTracing> division(RaftRpcRequestProto request) {
-    RaftServer running = server.get();
-    return running == null
-        ? Optional.empty()
-        : Optional.of(division(running, ProtoUtils.toRaftGroupId(request.getRaftGroupId())));
-  }
-
-  // --- elections ---------------------------------------------------------------------------------
-
-  void voteRequested(RequestVoteRequestProto request) {
-    callbacks.run(
-        () ->
-            division(request.getServerRequest())
-                .map(DivisionTracing::elections)
-                .ifPresent(
-                    elections -> {
-                      if (request.getPreVote()) {
-                        elections.preVoteRequested();
-                      } else {
-                        elections.voteRequested(
-                            request.getServerRequest().getRequestorId().toStringUtf8(),
-                            request.getCandidateTerm());
-                        monitor.startPolling();
-                      }
-                    }));
-  }
-
-  void voteReceived(RequestVoteRequestProto request, RequestVoteReplyProto reply) {
-    if (request.getPreVote()) {
-      return;
-    }
-    callbacks.run(
-        () ->
-            division(request.getServerRequest())
-                .map(DivisionTracing::elections)
-                .ifPresent(
-                    elections ->
-                        elections.voteReceived(
-                            request.getServerRequest().getReplyId().toStringUtf8(),
-                            reply.getServerReply().getSuccess()
-                                ? ElectionRecorder.Vote.GRANTED
-                                : ElectionRecorder.Vote.DENIED,
-                            request.getCandidateTerm(),
-                            reply.getTerm())));
-  }
-
-  // --- replication -------------------------------------------------------------------------------
-
-  Replication replication(RaftServer.Division division, FollowerInfo follower) {
-    long timeout =
-        RaftServerConfigKeys.Rpc.requestTimeout(division.getRaftServer().getProperties())
-            .toLong(TimeUnit.MILLISECONDS);
-    Replication replication =
-        new Replication(
-            meshspan,
-            callbacks,
-            nodeId,
-            follower.getId().toString(),
-            Duration.ofMillis(timeout),
-            replications::remove);
-    replications.add(replication);
-    return replication;
-  }
-
-  Optional<LogReplicationSpan> entriesReceived(AppendEntriesRequestProto request) {
-    AtomicReference<LogReplicationSpan> span = new AtomicReference<>();
-    callbacks.run(
+  /** The division that sends or receives a request; null if the server has none. */
+  DivisionTracing division(RaftServer server, RaftRpcRequestProto request) {
+    return callbacks.get(
         () -> {
-          division(request.getServerRequest()).ifPresent(DivisionTracing::entriesMayArrive);
-          span.set(startReceiving(request));
-        });
-    return Optional.ofNullable(span.get());
-  }
-
-  private LogReplicationSpan startReceiving(AppendEntriesRequestProto request) {
-    int count = request.getEntriesCount();
-    // A link instead of a parent, since the span of a killed leader is never exported.
-    return meshspan
-        .raft()
-        .root()
-        .as(SpanKind.SERVER)
-        .detached()
-        .linkedTo(AppendEntriesContext.leaderOf(request))
-        .linkedTo(
-            AppendEntriesContext.causesOf(request.getEntriesList(), CommitBatch.MAX_LINKS - 1))
-        .logReplication(request.getServerRequest().getReplyId().toStringUtf8())
-        .nodeId(nodeId)
-        .entriesCount(count)
-        .term(request.getLeaderTerm())
-        .logIndex(request.getEntries(count - 1).getIndex());
-  }
-
-  void entriesAnswered(LogReplicationSpan span, AppendEntriesReplyProto reply) {
-    callbacks.run(() -> span.outcome(Replication.outcomeOf(reply)).close());
-  }
-
-  // --- periodic tasks
-  // ----------------------------------------------------------------------------------
-
-  private void sweep() {
-    divisions.values().forEach(DivisionTracing::sweep);
-    replications.forEach(Replication::sweep);
-  }
-
-  void flushStarted(DivisionTracing division, long index) {
-    if (server.get() != null && division.flushStarted(index)) {
-      monitor.startPolling();
-    }
-  }
-
-  private ServerMonitor.Next poll() {
-    boolean open = false;
-    for (DivisionTracing division : divisions.values()) {
-      division.settleElection();
-      open |= division.pollFlush();
-      open |= division.elections().isOpen();
-    }
-    return open ? ServerMonitor.Next.AGAIN : ServerMonitor.Next.DONE;
+          RaftGroupId groupId = ProtoUtils.toRaftGroupId(request.getRaftGroupId());
+          DivisionTracing known =
+              divisions.find(RaftGroupMemberId.valueOf(server.getId(), groupId));
+          try {
+            return known != null ? known : divisions.open(server.getDivision(groupId), nodeId);
+          } catch (IOException e) { // Ratis rejects the request
+            return null;
+          }
+        },
+        null);
   }
 }

@@ -1,94 +1,55 @@
 package io.meshspan.instrumentation.ratis;
 
-import io.meshspan.api.Meshspan;
+import io.meshspan.api.propagation.SpanAlias;
+import io.meshspan.api.propagation.TraceContext;
 import io.meshspan.api.raft.LogReplicationSpan;
 import io.meshspan.api.raft.ReplicationOutcome;
+import io.opentelemetry.api.trace.SpanKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /**
- * Records a leader's replication to one follower: a {@code raft.log_replicate} span of kind CLIENT
- * for each AppendEntries request with entries. Ratis does not report abandoned requests; they are
- * detected when the same entries are sent again or the timeout has passed. Thread-safe.
+ * Records a leader's replication to one follower in one term: a {@code raft.log_replicate} span of
+ * kind CLIENT for each AppendEntries request with entries. Ratis does not report abandoned
+ * requests; they are detected when the same entries are sent again or the timeout has passed.
+ * Thread-safe.
  */
 final class Replication {
   /** Exceeds Ratis's limit of requests in flight; bounds the memory in any case. */
   private static final int MAX_OPEN = 1024;
 
-  private final Meshspan meshspan;
-  private final SafeCallbacks callbacks;
-  private final String nodeId;
-  private final String follower;
+  private final Member member;
+  private final long term;
   private final Duration timeout;
-  private final Consumer<Replication> onStop;
   private final Map<Long, OpenRequest> open = new ConcurrentHashMap<>();
 
-  Replication(
-      Meshspan meshspan,
-      SafeCallbacks callbacks,
-      String nodeId,
-      String follower,
-      Duration timeout,
-      Consumer<Replication> onStop) {
-    this.meshspan = meshspan;
-    this.callbacks = callbacks;
-    this.nodeId = nodeId;
-    this.follower = follower;
+  Replication(Member member, long term, Duration timeout) {
+    this.member = member;
+    this.term = term;
     this.timeout = timeout;
-    this.onStop = onStop;
   }
 
-  /** Starts the span of a request. Returns the request to send instead. */
-  AppendEntriesRequestProto sending(AppendEntriesRequestProto request) {
-    if (request == null || request.getEntriesCount() == 0) {
-      return request;
-    }
-    Sending sending = new Sending(request);
-    callbacks.run(() -> sending.traced = begin(request));
-    return sending.traced;
-  }
-
-  private AppendEntriesRequestProto begin(AppendEntriesRequestProto request) {
-    LogEntryProto first = request.getEntries(0);
-    LogEntryProto last = request.getEntries(request.getEntriesCount() - 1);
-    open.values().stream()
-        .filter(sent -> sent.lastIndex >= first.getIndex())
-        .forEach(OpenRequest::abandon);
-    if (open.size() >= MAX_OPEN) {
-      return request;
-    }
-    LogReplicationSpan span =
-        meshspan
-            .raft()
-            .root()
-            .detached()
-            .linkedTo(
-                AppendEntriesContext.causesOf(request.getEntriesList(), CommitBatch.MAX_LINKS))
-            .logReplication(follower)
-            .nodeId(nodeId)
-            .entriesCount(request.getEntriesCount())
-            .term(request.getLeaderTerm())
-            .logIndex(last.getIndex());
-    open.put(request.getServerRequest().getCallId(), new OpenRequest(span, last.getIndex()));
-    return AppendEntriesContext.with(request, span.trace());
-  }
-
-  void responseReceived(AppendEntriesReplyProto reply) {
-    callbacks.run(
-        () -> {
-          OpenRequest sent = open.remove(reply.getServerReply().getCallId());
-          if (sent != null) {
-            sent.span.outcome(outcomeOf(reply)).close();
-          }
-        });
+  /** Starts the span of a request with entries: CLIENT at the leader, SERVER at the follower. */
+  static LogReplicationSpan start(Member member, SpanKind kind, AppendEntriesRequestProto request) {
+    // A link instead of a parent, since the span of a killed leader is never exported.
+    SpanAlias alias = Causes.replication(request);
+    TraceContext first = kind == SpanKind.CLIENT ? alias.declaration() : alias.reference();
+    return member
+        .spans()
+        .as(kind)
+        .linkedTo(Causes.of(first, request))
+        .logReplication(request.getServerRequest().getReplyId().toStringUtf8())
+        .nodeId(member.nodeId())
+        .groupId(member.groupId())
+        .entriesCount(request.getEntriesCount())
+        .term(request.getLeaderTerm())
+        .logIndex(lastIndex(request));
   }
 
   static ReplicationOutcome outcomeOf(AppendEntriesReplyProto reply) {
@@ -97,44 +58,63 @@ final class Replication {
         : ReplicationOutcome.REJECTED;
   }
 
+  private static long lastIndex(AppendEntriesRequestProto request) {
+    return request.getEntries(request.getEntriesCount() - 1).getIndex();
+  }
+
+  long term() {
+    return term;
+  }
+
+  /** Starts the span of a request with entries. */
+  void sending(AppendEntriesRequestProto request) {
+    long firstIndex = request.getEntries(0).getIndex();
+    for (OpenRequest sent : open.values()) {
+      if (sent.lastIndex >= firstIndex) {
+        sent.abandon();
+      }
+    }
+    if (open.size() < MAX_OPEN) {
+      OpenRequest replaced =
+          open.put(
+              request.getServerRequest().getCallId(),
+              new OpenRequest(start(member, SpanKind.CLIENT, request), lastIndex(request)));
+      if (replaced != null) { // a restarted appender counts its calls again
+        replaced.end(null);
+      }
+    }
+  }
+
+  void responseReceived(AppendEntriesReplyProto reply) {
+    OpenRequest sent = open.remove(reply.getServerReply().getCallId());
+    if (sent != null) {
+      sent.span.outcome(outcomeOf(reply)).close();
+    }
+  }
+
   /** The follower has a higher term and rejects everything from this leader. */
   void deposed() {
-    callbacks.run(() -> endWhere(sent -> true, ReplicationOutcome.REJECTED));
+    endWhere(sent -> true, ReplicationOutcome.REJECTED);
   }
 
   /** Ends requests that have exceeded Ratis's timeout. */
   void sweep() {
     Instant before = Instant.now().minus(timeout);
-    callbacks.run(
-        () -> endWhere(sent -> sent.startedAt.isBefore(before), ReplicationOutcome.UNREACHABLE));
+    endWhere(sent -> sent.startedAt.isBefore(before), ReplicationOutcome.UNREACHABLE);
   }
 
   /** Replication has stopped; the outcome of open requests is unknown. */
   void stopped() {
-    callbacks.run(() -> endWhere(sent -> true, null));
-    onStop.accept(this);
+    endWhere(sent -> true, null);
   }
 
   private void endWhere(Predicate<OpenRequest> filter, ReplicationOutcome outcome) {
     open.forEach(
         (callId, sent) -> {
           if (filter.test(sent) && open.remove(callId, sent)) {
-            if (outcome != null) {
-              sent.span.outcome(outcome);
-            }
-            Instant end = sent.abandonedAt;
-            sent.span.closeAt(end == null ? Instant.now() : end);
+            sent.end(outcome);
           }
         });
-  }
-
-  /** The request to send: the original one if tracing fails. */
-  private static final class Sending {
-    private AppendEntriesRequestProto traced;
-
-    private Sending(AppendEntriesRequestProto request) {
-      traced = request;
-    }
   }
 
   /** A request without a response. */
@@ -153,6 +133,14 @@ final class Replication {
       if (abandonedAt == null) {
         abandonedAt = Instant.now();
       }
+    }
+
+    /** The outcome is null if it is unknown. */
+    private void end(ReplicationOutcome outcome) {
+      if (outcome != null) {
+        span.outcome(outcome);
+      }
+      span.closeAt(abandonedAt);
     }
   }
 }

@@ -2,23 +2,46 @@ package io.meshspan.instrumentation.ratis;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Runs tracing code so that its exceptions never reach Ratis. The first one is logged. Thread-safe.
+ * Runs tracing code so that nothing it throws reaches Ratis. The first failure is logged.
+ * Thread-safe.
  */
 final class SafeCallbacks {
-  private static final Logger LOG = System.getLogger(RatisTracing.class.getName());
-
   private final AtomicBoolean isLogged = new AtomicBoolean();
+
+  /** Looked up when it is needed, since that may initialize the application's logging. */
+  static Logger logger() {
+    return System.getLogger("io.meshspan.instrumentation.ratis.RatisTracing");
+  }
 
   void run(Callback action) {
     try {
       action.run();
-    } catch (Exception | LinkageError e) {
-      if (isLogged.compareAndSet(false, true)) {
-        LOG.log(Level.WARNING, "Tracing of Ratis failed; Ratis is not affected: " + e);
-      }
+    } catch (Throwable e) {
+      failed(e);
+    }
+  }
+
+  /** Returns the fallback if the action fails. */
+  <T> T get(Callable<T> action, T fallback) {
+    try {
+      return action.call();
+    } catch (Throwable e) {
+      failed(e);
+      return fallback;
+    }
+  }
+
+  private void failed(Throwable failure) {
+    if (isLogged.compareAndSet(false, true)) {
+      logger()
+          .log(
+              Level.WARNING,
+              "Raft spans may be missing: tracing of Ratis failed. Later failures are not logged.",
+              failure);
     }
   }
 

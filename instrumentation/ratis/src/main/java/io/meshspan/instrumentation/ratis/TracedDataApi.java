@@ -46,7 +46,7 @@ final class TracedDataApi implements StateMachine.DataApi {
 
   @Override
   public CompletableFuture<StateMachine.DataStream> stream(RaftClientRequest request) {
-    return application.stream(TransactionView.unwrapped(request));
+    return application.stream(Envelope.unwrapped(request));
   }
 
   @Override
@@ -71,6 +71,6 @@ final class TracedDataApi implements StateMachine.DataApi {
   }
 
   private static TransactionContext viewOf(TransactionContext context) {
-    return context == null ? null : new TransactionView(context);
+    return context == null ? null : TransactionView.of(context);
   }
 }

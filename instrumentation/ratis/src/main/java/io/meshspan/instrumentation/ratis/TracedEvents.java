@@ -22,7 +22,11 @@ final class TracedEvents implements StateMachine.EventApi {
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId newLeader) {
     application.notifyLeaderChanged(member, newLeader);
-    division.leaderChanged();
+    if (member.getPeerId().equals(newLeader)) {
+      division.becameLeader();
+    } else {
+      division.settleElection();
+    }
   }
 
   @Override

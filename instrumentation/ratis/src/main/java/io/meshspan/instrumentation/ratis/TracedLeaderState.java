@@ -14,23 +14,27 @@ import org.apache.ratis.server.protocol.TermIndex;
  */
 final class TracedLeaderState implements LeaderState {
   private final LeaderState ratis;
-  private final Replication replication;
+  private final DivisionTracing division;
 
-  TracedLeaderState(LeaderState ratis, Replication replication) {
+  TracedLeaderState(LeaderState ratis, DivisionTracing division) {
     this.ratis = ratis;
-    this.replication = replication;
+    this.division = division;
   }
 
   @Override
   public AppendEntriesRequestProto newAppendEntriesRequestProto(
       FollowerInfo follower, List<LogEntryProto> entries, TermIndex previous, long callId) {
-    return replication.sending(
-        ratis.newAppendEntriesRequestProto(follower, entries, previous, callId));
+    AppendEntriesRequestProto request =
+        ratis.newAppendEntriesRequestProto(follower, entries, previous, callId);
+    if (!entries.isEmpty()) {
+      division.sending(request);
+    }
+    return request;
   }
 
   @Override
   public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {
-    replication.responseReceived(reply);
+    division.responseReceived(reply);
     ratis.onAppendEntriesReply(appender, reply);
   }
 
@@ -38,7 +42,7 @@ final class TracedLeaderState implements LeaderState {
   public boolean onFollowerTerm(FollowerInfo follower, long followerTerm) {
     boolean stepsDown = ratis.onFollowerTerm(follower, followerTerm);
     if (stepsDown) {
-      replication.deposed();
+      division.deposedBy(follower.getId());
     }
     return stepsDown;
   }

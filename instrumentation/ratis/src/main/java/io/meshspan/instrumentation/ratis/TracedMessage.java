@@ -5,14 +5,16 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * Adds the trace context of a request to the replicated message, so that every server that applies
- * it can link to the request, also after retries and failovers.
+ * Stores the trace context of a request in the replicated message, in an envelope. A state machine
+ * can then continue the request's trace with {@link RatisTracing#requestOf}. To follow a request to
+ * its commits, {@link TracedWrites} is enough and stores nothing.
  *
  * <pre>{@code
  * client.io().send(TracedMessage.wrap(Message.valueOf("transfer 7 from a to b")));
  * }</pre>
  *
- * <p>The servers must use {@link RatisTracing#traced}, which removes the envelope.
+ * <p><b>The envelope stays in the Raft log.</b> Every server must remove it with {@link
+ * RatisTracing#traced}, from before the first wrapped message until a snapshot covers the last one.
  */
 public final class TracedMessage {
   private TracedMessage() {}

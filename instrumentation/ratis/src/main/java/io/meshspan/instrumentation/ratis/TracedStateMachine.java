@@ -1,7 +1,9 @@
 package io.meshspan.instrumentation.ratis;
 
+import io.meshspan.api.propagation.TraceContext;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
@@ -19,24 +21,23 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
 import org.apache.ratis.util.LifeCycle;
 
 /**
- * Wraps the application's state machine: removes envelopes from requests and entries, keeps them in
- * the log, and records applied entries.
+ * Wraps the application's state machine: records applied entries, and removes envelopes from
+ * requests and entries, while the log keeps them. Everything without an envelope passes unchanged.
  */
 final class TracedStateMachine implements StateMachine {
   private final StateMachine application;
   private final RatisTracing tracing;
-  private volatile DivisionTracing division;
+  private volatile DivisionTracing division; // null before the start, or if tracing failed
 
   TracedStateMachine(StateMachine application, RatisTracing tracing) {
     this.application = application;
     this.tracing = tracing;
-    this.division = tracing.noDivision();
   }
 
   @Override
   public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage)
       throws IOException {
-    division = tracing.division(server, groupId);
+    division = tracing.stateMachineStarts(server, groupId);
     application.initialize(server, groupId, storage);
   }
 
@@ -45,14 +46,15 @@ final class TracedStateMachine implements StateMachine {
 
   @Override
   public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
-    TransactionContext own = application.startTransaction(TransactionView.unwrapped(request));
+    Message message = request.getMessage();
+    TraceContext cause = message == null ? TraceContext.none() : TracedMessage.causeOf(message);
+    TransactionContext own = application.startTransaction(Envelope.unwrapped(request));
+    if (!cause.isPresent()) {
+      return own;
+    }
     StateMachineLogEntryProto data = own.getStateMachineLogEntry();
-    Envelope envelope = Envelope.of(request.getMessage().getContent());
-    if (data != null && envelope.isPresent()) {
-      data =
-          data.toBuilder()
-              .setLogData(new Envelope(envelope.cause(), data.getLogData()).toBytes())
-              .build();
+    if (data != null) {
+      data = data.toBuilder().setLogData(new Envelope(cause, data.getLogData()).toBytes()).build();
     }
     return TransactionContext.newBuilder()
         .setStateMachine(this) // Ratis calls the state machine of the context
@@ -67,6 +69,9 @@ final class TracedStateMachine implements StateMachine {
   @Override
   public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
     TransactionContext own = application.startTransaction(Envelope.unwrapped(entry), role);
+    if (!Envelope.causeOf(entry).isPresent()) {
+      return own;
+    }
     return TransactionContext.newBuilder()
         .setStateMachine(this)
         .setLogEntry(entry)
@@ -80,12 +85,12 @@ final class TracedStateMachine implements StateMachine {
   public TransactionContext preAppendTransaction(TransactionContext transaction)
       throws IOException {
     return TransactionView.ratisOf(
-        application.preAppendTransaction(new TransactionView(transaction)));
+        application.preAppendTransaction(TransactionView.of(transaction)));
   }
 
   @Override
   public TransactionContext cancelTransaction(TransactionContext transaction) throws IOException {
-    return TransactionView.ratisOf(application.cancelTransaction(new TransactionView(transaction)));
+    return TransactionView.ratisOf(application.cancelTransaction(TransactionView.of(transaction)));
   }
 
   // --- once the entry is committed
@@ -95,27 +100,26 @@ final class TracedStateMachine implements StateMachine {
   public TransactionContext applyTransactionSerial(TransactionContext transaction)
       throws InvalidProtocolBufferException {
     return TransactionView.ratisOf(
-        application.applyTransactionSerial(new TransactionView(transaction)));
+        application.applyTransactionSerial(TransactionView.of(transaction)));
   }
 
   @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // the application's future is returned
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+    DivisionTracing traced = division;
     LogEntryProto entry = transaction.getLogEntry();
-    DivisionTracing.Apply apply = division.applying(entry, transaction.getServerRole());
+    if (traced == null || entry == null) {
+      return application.applyTransaction(TransactionView.of(transaction));
+    }
+    BiConsumer<Object, Throwable> callback = traced.applying(entry, tracing.replayDetection());
     CompletableFuture<Message> reply;
     try {
-      reply = application.applyTransaction(new TransactionView(transaction));
+      reply = application.applyTransaction(TransactionView.of(transaction));
     } catch (RuntimeException | Error e) {
-      apply.ended(e);
+      callback.accept(null, e);
       throw e;
     }
-    if (reply == null) {
-      apply.ended(null);
-    } else {
-      reply.whenComplete((message, failure) -> apply.ended(failure));
-    }
-    division.appliedUpTo(entry.getIndex());
+    Outcomes.report(reply, null, callback);
+    traced.appliedUpTo(entry.getIndex());
     return reply;
   }
 
@@ -124,12 +128,20 @@ final class TracedStateMachine implements StateMachine {
 
   @Override
   public DataApi data() {
-    return new TracedDataApi(application.data(), index -> tracing.flushStarted(division, index));
+    return new TracedDataApi(application.data(), this::flushStarted);
+  }
+
+  private void flushStarted(long index) {
+    DivisionTracing traced = division;
+    if (traced != null) {
+      traced.flushStarted(index);
+    }
   }
 
   @Override
   public EventApi event() {
-    return new TracedEvents(application.event(), division);
+    DivisionTracing traced = division;
+    return traced == null ? application.event() : new TracedEvents(application.event(), traced);
   }
 
   @Override
@@ -144,12 +156,16 @@ final class TracedStateMachine implements StateMachine {
 
   @Override
   public CompletableFuture<Message> query(Message request) {
-    return application.query(TracedMessage.unwrap(request));
+    return application.query(unwrapped(request));
   }
 
   @Override
   public CompletableFuture<Message> queryStale(Message request, long minIndex) {
-    return application.queryStale(TracedMessage.unwrap(request), minIndex);
+    return application.queryStale(unwrapped(request), minIndex);
+  }
+
+  private static Message unwrapped(Message query) {
+    return Envelope.causeOfPlain(query).isPresent() ? TracedMessage.unwrap(query) : query;
   }
 
   @Override
@@ -194,7 +210,9 @@ final class TracedStateMachine implements StateMachine {
 
   @Override
   public void close() throws IOException {
-    division.closed();
+    if (division != null) {
+      tracing.stateMachineClosed(division);
+    }
     application.close();
   }
 

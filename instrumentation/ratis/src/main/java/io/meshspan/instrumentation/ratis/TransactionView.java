@@ -5,7 +5,6 @@ import java.io.IOException;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
-import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.statemachine.TransactionContext;
 
@@ -16,23 +15,19 @@ import org.apache.ratis.statemachine.TransactionContext;
 final class TransactionView implements TransactionContext {
   private final TransactionContext ratis;
 
-  TransactionView(TransactionContext ratis) {
+  private TransactionView(TransactionContext ratis) {
     this.ratis = ratis;
+  }
+
+  /** The transaction itself if it has no envelope. */
+  static TransactionContext of(TransactionContext transaction) {
+    TransactionView view = new TransactionView(transaction);
+    return view.cause().isPresent() ? view : transaction;
   }
 
   /** The underlying transaction of a state machine's result. */
   static TransactionContext ratisOf(TransactionContext context) {
     return context instanceof TransactionView view ? view.ratis : context;
-  }
-
-  static RaftClientRequest unwrapped(RaftClientRequest request) {
-    Message message = request.getMessage();
-    return message != null && TracedMessage.causeOf(message).isPresent()
-        ? RaftClientRequest.newBuilder()
-            .set(request)
-            .setMessage(TracedMessage.unwrap(message))
-            .build()
-        : request;
   }
 
   /** The request that wrote the transaction; absent without an envelope. */
@@ -53,7 +48,7 @@ final class TransactionView implements TransactionContext {
   @Override
   public RaftClientRequest getClientRequest() {
     RaftClientRequest request = ratis.getClientRequest();
-    return request == null ? null : unwrapped(request);
+    return request == null ? null : Envelope.unwrapped(request);
   }
 
   @Override

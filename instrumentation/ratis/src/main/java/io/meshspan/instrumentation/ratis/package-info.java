@@ -1,11 +1,11 @@
 /**
- * Instrumentation for Apache Ratis 3.3, through its extension points. The trace context is part of
- * the replicated entry, so that commits link to the client's request on every server, also after a
- * failover or a replay.
+ * Instrumentation for Apache Ratis 3.1 to 3.3. Commits link to the client's write on every server,
+ * also after a failover or a replay, by the IDs that Ratis itself stores in each entry.
  *
- * <p>The application's state machine behaves as without tracing. Nothing here throws into Ratis,
- * blocks its threads, or keeps an unbounded number of open spans.
+ * <p>Only {@link io.meshspan.instrumentation.ratis.TracedMessage} changes data. Nothing here throws
+ * into Ratis, blocks its threads, or keeps an unbounded number of open spans.
  *
- * <p>Start at {@link io.meshspan.instrumentation.ratis.RatisTracing}.
+ * <p>Start at {@link io.meshspan.instrumentation.ratis.RatisTracing}. Its wrappers, and the hooks
+ * of the Java agent, report to {@code DivisionTracing}.
  */
 package io.meshspan.instrumentation.ratis;

@@ -32,7 +32,11 @@ final class ArchitectureTest {
           .haveSimpleName("TracedMessage")
           .orShould()
           .haveSimpleName("TracedGrpc")
-          .because("Ratis makes TracedGrpc by its name; users need the other two");
+          .orShould()
+          .haveSimpleName("TracedNetty")
+          .orShould()
+          .haveSimpleName("TracedWrites")
+          .because("Ratis makes the RPC types by their names; users need the others");
 
   @ArchTest static final ArchRule noMutableStatics = fields().that().areStatic().should().beFinal();
 

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.meshspan.api.Meshspan;
 import io.meshspan.api.propagation.TraceContext;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.StatusCode;
+import io.opentelemetry.context.Context;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -62,9 +64,34 @@ final class CommitsLinkToRequestsTest {
       assertThat(Recorded.number(commit, "raft.term"))
           .isEqualTo(member.division().getInfo().getCurrentTerm());
       assertThat(Recorded.value(commit, "raft.group.id"))
-          .isEqualTo(cluster.group.getGroupId().toString());
+          .isEqualTo(cluster.group.getGroupId().getUuid().toString());
       assertThat(Recorded.value(commit, "mesh.node.id")).isEqualTo("node-" + member.id());
       assertThat(commit.getParentSpanContext().isValid()).isFalse();
+    }
+  }
+
+  @Test
+  void anUnwrappedWriteDeclaresTheAliasToWhichItsCommitsLink() throws Exception {
+    TracedWrites writes = TracedWrites.of(Meshspan.of(application.openTelemetry), client);
+    writes.send(Message.valueOf("outside a span"));
+    Span request = application.request("transfer");
+    RaftClientReply reply =
+        Context.current().with(request).wrap(() -> writes.send(Message.valueOf("transfer"))).call();
+
+    assertThat(application.spans("raft.write")).hasSize(1);
+    SpanData write = application.spans("raft.write").get(0);
+    assertThat(write.getParentSpanId()).isEqualTo(request.getSpanContext().getSpanId());
+    assertThat(Recorded.number(write, "raft.log.index")).isEqualTo(reply.getLogIndex());
+    String alias = write.getLinks().get(0).getSpanContext().getTraceId();
+    for (Cluster.Member member : cluster.members) {
+      await()
+          .atMost(Cluster.PATIENCE)
+          .untilAsserted(
+              () ->
+                  assertThat(member.recorded.spans(COMMIT))
+                      .flatMap(SpanData::getLinks)
+                      .filteredOn(link -> link.getSpanContext().getTraceId().equals(alias))
+                      .hasSize(1));
     }
   }
 

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class ElectionsAreRecordedTest {
   private static final String ELECTION = "raft.leader_election";
 
+  private static final String PRE_VOTE = "raft.pre_vote";
+
   @TempDir Path directory;
 
   @Test
@@ -37,7 +39,7 @@ final class ElectionsAreRecordedTest {
           .isEqualTo(leader.division().getInfo().getCurrentTerm());
       assertThat(Recorded.value(won, "raft.candidate.id")).isEqualTo(leader.id());
       assertThat(Recorded.value(won, "raft.group.id"))
-          .isEqualTo(leader.division().getGroup().getGroupId().toString());
+          .isEqualTo(leader.division().getGroup().getGroupId().getUuid().toString());
       assertThat(Recorded.value(won, "mesh.node.id")).isEqualTo("node-" + leader.id());
       assertThat(Recorded.number(won, "raft.votes.received")).isBetween(2L, 3L);
       assertThat(won.getKind()).isEqualTo(SpanKind.INTERNAL);
@@ -126,6 +128,29 @@ final class ElectionsAreRecordedTest {
       SpanData lost = lastOf(behind.recorded.spans(ELECTION));
       assertThat(termOf(lost)).isLessThanOrEqualTo(term); // there may be two candidates in a term
       assertThat(lost.getEndEpochNanos()).isGreaterThan(lost.getStartEpochNanos());
+    }
+  }
+
+  @Test
+  void aServerWithoutAMajorityRecordsItsPreVotesAndNoElection() throws IOException {
+    try (Cluster cluster = new Cluster(directory, 3, Cluster.Tracing.WHOLE)) {
+      Cluster.Member alone = cluster.members.get(0);
+      alone.start();
+
+      await().atMost(Cluster.PATIENCE).until(() -> alone.recorded.spans(PRE_VOTE).size() >= 2);
+
+      assertThat(alone.recorded.spans(ELECTION)).isEmpty();
+      assertThat(alone.recorded.spans(PRE_VOTE))
+          .allMatch(span -> "unanswered".equals(Recorded.value(span, "raft.pre_vote.outcome")))
+          .allMatch(span -> Recorded.number(span, "raft.votes.received") == 1)
+          .allMatch(span -> termOf(span) == 0);
+    }
+  }
+
+  @Test
+  void theOnlyServerOfAGroupWinsWithoutVoteRequests() throws IOException {
+    try (Cluster cluster = new Cluster(directory, 1, Cluster.Tracing.WHOLE).started()) {
+      assertThat(wonBy(cluster.leader())).singleElement().matches(span -> termOf(span) == 1);
     }
   }
 

@@ -55,9 +55,9 @@ final class ReplicationIsRecordedTest {
         assertThat(Recorded.value(taken, "raft.replication.outcome")).isEqualTo("matched");
         assertThat(Recorded.number(taken, "raft.entries.count"))
             .isEqualTo(Recorded.number(sent, "raft.entries.count"));
-        assertThat(taken.getLinks())
-            .as("the follower's span links to the leader's")
-            .anyMatch(link -> link.getSpanContext().getSpanId().equals(sent.getSpanId()));
+        assertThat(taken.getLinks().get(0).getSpanContext().getTraceId())
+            .as("the alias of the leader's span")
+            .isEqualTo(sent.getLinks().get(0).getSpanContext().getTraceId());
       }
     }
   }

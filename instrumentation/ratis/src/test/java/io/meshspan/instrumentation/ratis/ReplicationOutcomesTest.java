@@ -4,24 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.meshspan.api.Meshspan;
-import io.meshspan.api.propagation.TraceContext;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.SpanContextProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 
 /** Tests the outcomes that a leader can derive from Ratis's appender. */
 final class ReplicationOutcomesTest {
   private final Recorded recorded = new Recorded();
-  private final AtomicBoolean stopped = new AtomicBoolean();
 
   @Test
   void theOutcomeIsThatOfTheFollowersResponse() {
@@ -83,37 +80,18 @@ final class ReplicationOutcomesTest {
 
     assertThat(recorded.spans("raft.log_replicate")).hasSize(1);
     assertThat(outcomes()).isEmpty();
-    assertThat(stopped).isTrue();
   }
 
   @Test
-  void heartbeatsAreUnchanged() {
-    AppendEntriesRequestProto heartbeat = request(1, 10).toBuilder().clearEntries().build();
-
-    assertThat(replication(Duration.ofMinutes(1)).sending(heartbeat)).isSameAs(heartbeat);
-    assertThat(recorded.spans("raft.log_replicate")).isEmpty();
-  }
-
-  @Test
-  void theContextIsSentBesideThatOfRatissTracing() {
-    AppendEntriesRequestProto request =
-        request(1, 10).toBuilder()
-            .setServerRequest(
-                RaftRpcRequestProto.newBuilder()
-                    .setCallId(1)
-                    .setSpanContext(
-                        SpanContextProto.newBuilder().putContext("traceparent", "Ratis's")))
-            .build();
+  void aReusedCallIdEndsTheEarlierRequest() {
     Replication replication = replication(Duration.ofMinutes(1));
+    replication.sending(request(1, 10));
+    replication.sending(request(1, 10));
 
-    AppendEntriesRequestProto sent = replication.sending(request);
     replication.responseReceived(reply(1, AppendResult.SUCCESS));
 
-    assertThat(sent.getServerRequest().getSpanContext().getContextMap())
-        .containsEntry("traceparent", "Ratis's");
-    assertThat(sent.getEntriesList()).isEqualTo(request.getEntriesList());
-    TraceContext carried = AppendEntriesContext.leaderOf(sent);
-    assertThat(carried.spanId()).isEqualTo(recorded.spans("raft.log_replicate").get(0).getSpanId());
+    assertThat(recorded.spans("raft.log_replicate")).hasSize(2);
+    assertThat(outcomes()).containsExactly("matched");
   }
 
   private boolean sweepsAway(Replication replication) {
@@ -127,12 +105,7 @@ final class ReplicationOutcomesTest {
 
   private Replication replication(Duration timeout) {
     return new Replication(
-        Meshspan.of(recorded.openTelemetry),
-        new SafeCallbacks(),
-        "node-n1",
-        "n2",
-        timeout,
-        replication -> stopped.set(true));
+        new Member(Meshspan.of(recorded.openTelemetry), "node-n1", "g"), 3, timeout);
   }
 
   private List<Object> outcomes() {
@@ -144,7 +117,10 @@ final class ReplicationOutcomesTest {
 
   private static AppendEntriesRequestProto request(long callId, long index) {
     return AppendEntriesRequestProto.newBuilder()
-        .setServerRequest(RaftRpcRequestProto.newBuilder().setCallId(callId))
+        .setServerRequest(
+            RaftRpcRequestProto.newBuilder()
+                .setCallId(callId)
+                .setReplyId(ByteString.copyFromUtf8("n2")))
         .setLeaderTerm(3)
         .addEntries(LogEntryProto.newBuilder().setTerm(3).setIndex(index))
         .build();

@@ -104,12 +104,18 @@ record Comparison(List<SpanLine> spans, Set<Apply> applies) {
     spans.stream()
         .filter(span -> span.scope().equals("application"))
         .forEach(write -> writeOfTrace.put(write.trace(), write.id()));
+    Map<String, String> writeOfAlias = new HashMap<>();
+    spans.stream()
+        .filter(span -> span.name().equals("raft.write"))
+        .forEach(write -> write.links().forEach(alias -> writeOfAlias.put(alias, write.parent())));
     Set<Apply> known = new HashSet<>();
     for (SpanLine span : own) {
       if (writeOfTrace.containsKey(span.trace())) {
         known.add(new Apply(span.node(), writeOfTrace.get(span.trace())));
       }
-      span.links().forEach(link -> known.add(new Apply(span.node(), link)));
+      span.links().stream()
+          .filter(writeOfAlias::containsKey)
+          .forEach(alias -> known.add(new Apply(span.node(), writeOfAlias.get(alias))));
     }
     return known;
   }

@@ -1,7 +1,8 @@
 package io.meshspan.instrumentation.ratis.failover;
 
 import io.meshspan.api.FreePorts;
-import io.meshspan.instrumentation.ratis.TracedMessage;
+import io.meshspan.api.Meshspan;
+import io.meshspan.instrumentation.ratis.TracedWrites;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
@@ -91,7 +92,10 @@ final class Failover {
       replies.add(
           Context.current()
               .with(span)
-              .wrapSupplier(() -> client.async().send(TracedMessage.wrap(Message.valueOf(payload))))
+              .wrapSupplier(
+                  () ->
+                      TracedWrites.of(Meshspan.global(), client)
+                          .sendAsync(Message.valueOf(payload)))
               .get()
               .whenComplete((reply, failure) -> span.end()));
     }

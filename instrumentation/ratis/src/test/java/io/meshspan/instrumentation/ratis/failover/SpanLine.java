@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  *
  * @param process the process that exported it, for example {@code n1.0} for n1's first start
  * @param parent empty for a root
- * @param links the IDs of linked spans
+ * @param links the trace IDs of its links
  */
 record SpanLine(
     String process,
@@ -31,7 +31,7 @@ record SpanLine(
         span.getTraceId(),
         span.getSpanId(),
         SpanId.isValid(parent) ? parent : "",
-        span.getLinks().stream().map(link -> link.getSpanContext().getSpanId()).toList());
+        span.getLinks().stream().map(link -> link.getSpanContext().getTraceId()).toList());
   }
 
   static SpanLine parse(String line) {

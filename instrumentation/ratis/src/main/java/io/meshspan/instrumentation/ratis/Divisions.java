@@ -1,0 +1,108 @@
+package io.meshspan.instrumentation.ratis;
+
+import io.meshspan.api.Meshspan;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.LifeCycle;
+
+/**
+ * The traced divisions of one or more servers. While there are any, a daemon thread looks for
+ * overdue spans five times per second, and every few milliseconds during an election or a measured
+ * flush: Ratis reports neither a lost election nor the end of a flush. Thread-safe.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // the tasks handle their exceptions
+final class Divisions {
+  private static final long SWEEP_MILLIS = 200;
+  private static final long POLL_MILLIS = 3;
+
+  private final Meshspan meshspan;
+  private final SafeCallbacks callbacks;
+  private final String threadName;
+  private final Map<RaftGroupMemberId, DivisionTracing> byId = new ConcurrentHashMap<>();
+  private final Set<DivisionTracing> polled = ConcurrentHashMap.newKeySet();
+  private ScheduledThreadPoolExecutor executor; // null without divisions; guarded by this
+
+  Divisions(Meshspan meshspan, SafeCallbacks callbacks, String threadName) {
+    this.meshspan = meshspan;
+    this.callbacks = callbacks;
+    this.threadName = threadName;
+  }
+
+  /** Starts to trace a division, unless it is traced already. */
+  synchronized DivisionTracing open(RaftServer.Division division, String nodeId) {
+    RaftGroupMemberId id = division.getMemberId();
+    DivisionTracing known = byId.get(id);
+    if (known != null && known.division().equals(division)) {
+      return known;
+    }
+    Member member = new Member(meshspan, nodeId, Member.name(id.getGroupId()));
+    DivisionTracing tracing = new DivisionTracing(member, division, callbacks, this::startPolling);
+    byId.put(id, tracing);
+    if (known != null) { // of a server that was replaced
+      known.closed();
+    }
+    if (executor == null) {
+      executor = new ScheduledThreadPoolExecutor(1, this::newThread);
+      executor.scheduleWithFixedDelay(
+          () -> callbacks.run(this::sweep), SWEEP_MILLIS, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
+    }
+    return tracing;
+  }
+
+  /** Returns null if the division is not traced. */
+  DivisionTracing find(RaftGroupMemberId id) {
+    return byId.get(id);
+  }
+
+  /** Ends a division's spans. Idempotent. */
+  void close(RaftServer.Division division) {
+    DivisionTracing tracing = byId.get(division.getMemberId());
+    if (tracing != null && tracing.division().equals(division) && remove(tracing)) {
+      tracing.closed();
+    }
+  }
+
+  private synchronized boolean remove(DivisionTracing tracing) {
+    boolean isRemoved = byId.remove(tracing.division().getMemberId(), tracing);
+    polled.remove(tracing);
+    if (byId.isEmpty() && executor != null) {
+      executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+      executor.shutdown();
+      executor = null;
+    }
+    return isRemoved;
+  }
+
+  private void sweep() {
+    for (DivisionTracing tracing : byId.values()) {
+      if (tracing.division().getInfo().getLifeCycleState() == LifeCycle.State.CLOSED) {
+        close(tracing.division());
+      } else {
+        tracing.sweep();
+      }
+    }
+  }
+
+  private synchronized void startPolling(DivisionTracing tracing) {
+    if (executor != null && polled.add(tracing)) {
+      executor.schedule(() -> poll(tracing), POLL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void poll(DivisionTracing tracing) {
+    if (polled.remove(tracing) && callbacks.get(tracing::poll, false)) {
+      startPolling(tracing);
+    }
+  }
+
+  private Thread newThread(Runnable task) {
+    Thread thread = new Thread(task, threadName);
+    thread.setDaemon(true);
+    return thread;
+  }
+}

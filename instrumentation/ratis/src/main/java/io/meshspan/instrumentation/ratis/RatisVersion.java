@@ -1,0 +1,43 @@
+package io.meshspan.instrumentation.ratis;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.regex.Pattern;
+
+/** Which versions of Ratis are traced. Loads no class of Ratis. */
+final class RatisVersion {
+  private static final Pattern SUPPORTED = Pattern.compile("3\\.[123]([.-].*)?");
+  private static final List<String> FILES =
+      List.of(
+          "META-INF/maven/org.apache.ratis/ratis-common/pom.properties",
+          "ratis-version.properties");
+
+  private RatisVersion() {}
+
+  /**
+   * Says why the Ratis of a class loader is not traced. Empty if it is supported, or if its jars
+   * were repackaged without their version.
+   */
+  static Optional<String> problem(ClassLoader loader) {
+    return FILES.stream()
+        .flatMap(file -> versionIn(loader, file).stream())
+        .findFirst()
+        .filter(version -> !SUPPORTED.matcher(version).matches())
+        .map(version -> "its version is " + version + ", and Meshspan supports 3.1 to 3.3");
+  }
+
+  private static Optional<String> versionIn(ClassLoader loader, String file) {
+    try (InputStream content = loader.getResourceAsStream(file)) {
+      Properties properties = new Properties();
+      if (content != null) {
+        properties.load(content);
+      }
+      return Optional.ofNullable(properties.getProperty("version"));
+    } catch (IOException | IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+}
