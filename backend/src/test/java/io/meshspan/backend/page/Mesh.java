@@ -12,10 +12,14 @@ import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.exporter.otlp.trace.OtlpGrpcSpanExporter;
 import io.opentelemetry.sdk.resources.Resource;
+import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
 import io.opentelemetry.sdk.trace.IdGenerator;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
-import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
+import io.opentelemetry.sdk.trace.data.SpanData;
+import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
+import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -40,14 +44,16 @@ final class Mesh implements AutoCloseable {
     }
   }
 
-  private static final int MOST_SPANS = 100_000;
+  private static final int BATCH_SIZE = 2_000;
 
-  private final String endpoint;
+  private final SpanExporter exporter;
+  private final InMemorySpanExporter ended = InMemorySpanExporter.create();
   private final ScriptedIds ids = new ScriptedIds();
   private final Map<String, SdkTracerProvider> nodes = new HashMap<>();
 
   Mesh(Backend backend) {
-    this.endpoint = "http://localhost:" + backend.otlpGrpcPort();
+    String endpoint = "http://localhost:" + backend.otlpGrpcPort();
+    this.exporter = OtlpGrpcSpanExporter.builder().setEndpoint(endpoint).build();
   }
 
   void send(TraceScript trace) {
@@ -58,10 +64,16 @@ final class Mesh implements AutoCloseable {
     }
   }
 
-  /** Waits until the backend has taken all that was sent. */
+  /**
+   * Exports the spans so far, and waits until the backend has them. Not by a batch processor, whose
+   * flush can return the result of the one just before it.
+   */
   void arrives() {
-    for (SdkTracerProvider node : nodes.values()) {
-      assertThat(node.forceFlush().join(30, TimeUnit.SECONDS).isSuccess())
+    List<SpanData> spans = ended.getFinishedSpanItems();
+    ended.reset();
+    for (int from = 0; from < spans.size(); from += BATCH_SIZE) {
+      List<SpanData> batch = spans.subList(from, Math.min(from + BATCH_SIZE, spans.size()));
+      assertThat(exporter.export(batch).join(30, TimeUnit.SECONDS).isSuccess())
           .as("the backend took the spans")
           .isTrue();
     }
@@ -69,6 +81,7 @@ final class Mesh implements AutoCloseable {
 
   @Override
   public void close() {
+    exporter.close();
     nodes.values().forEach(SdkTracerProvider::close);
   }
 
@@ -106,12 +119,7 @@ final class Mesh implements AutoCloseable {
             SdkTracerProvider.builder()
                 .setResource(resource(name))
                 .setIdGenerator(ids)
-                .addSpanProcessor(
-                    BatchSpanProcessor.builder(
-                            OtlpGrpcSpanExporter.builder().setEndpoint(endpoint).build())
-                        .setMaxQueueSize(MOST_SPANS)
-                        .setMaxExportBatchSize(2_000)
-                        .build())
+                .addSpanProcessor(SimpleSpanProcessor.create(ended))
                 .build());
   }
 

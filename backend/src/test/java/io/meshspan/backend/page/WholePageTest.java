@@ -120,15 +120,14 @@ class WholePageTest {
   void allOfItsJavaScriptIsUnder150KilobytesAndFromThisServer() {
     person.opens("/trace/" + MeshTraces.HEALING + "?span=0000000000000005");
     person.sees("mape_k.execute");
-    long bytes =
-        ((Number)
-                person.ask(
-                    "performance.getEntriesByType('resource').filter(e =>"
-                        + " e.name.endsWith('.js')).reduce((sum, e) => sum + e.decodedBodySize,"
-                        + " 0)"))
-            .longValue();
+    // Fetched again, since the browser reports no size for a module from its cache.
+    String sizes =
+        "Promise.all(performance.getEntriesByType('resource').filter(e => e.name.endsWith('.js'))"
+            + ".map(e => fetch(e.name).then(response => response.blob())))"
+            + ".then(files => files.reduce((sum, file) => sum + file.size, 0))";
+    long bytes = ((Number) person.ask(sizes)).longValue();
     System.out.printf("JavaScript of the page: %d bytes%n", bytes);
-    assertThat(bytes).isBetween(10_000L, 150_000L);
+    assertThat(bytes).isBetween(100_000L, 150_000L);
     assertThat(
             person.ask(
                 "performance.getEntriesByType('resource').every(e =>"
