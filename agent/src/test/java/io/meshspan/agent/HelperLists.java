@@ -1,7 +1,7 @@
 package io.meshspan.agent;
 
-import io.meshspan.agent.pekko.PekkoHooks;
 import io.meshspan.api.Meshspan;
+import io.meshspan.instrumentation.pekko.PekkoHooks;
 import io.meshspan.instrumentation.ratis.RatisClientHooks;
 import io.meshspan.instrumentation.ratis.RatisEnvelopeHooks;
 import io.meshspan.instrumentation.ratis.RatisServerHooks;

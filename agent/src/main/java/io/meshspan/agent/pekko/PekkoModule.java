@@ -2,6 +2,7 @@ package io.meshspan.agent.pekko;
 
 import io.meshspan.agent.library.Hook;
 import io.meshspan.agent.library.LibraryModule;
+import io.meshspan.instrumentation.pekko.PekkoHooks;
 import java.util.List;
 import net.bytebuddy.asm.Advice;
 import org.apache.pekko.actor.ExtendedActorSystem;

@@ -104,7 +104,7 @@ final class PekkoIT {
   @ParameterizedTest
   @EnumSource
   @Tag("soak")
-  void aHookThatThrowsIsLoggedOnceAndTheNodeGoesOn(Tracing tracing) throws Exception {
+  void aPekkoThatLacksAMethodIsLoggedOnceAndTheNodeGoesOn(Tracing tracing) throws Exception {
     // Only Java code uses this class; Pekko itself calls ClusterEvent$.
     String withoutMethods = "package org.apache.pekko.cluster; public final class ClusterEvent {}";
     Path source = Files.writeString(folder.resolve("ClusterEvent.java"), withoutMethods);
@@ -124,9 +124,15 @@ final class PekkoIT {
     assertThat(node.ask("add apple")).isEqualTo("added");
     node.finish();
 
-    assertThat(node.log())
-        .containsOnlyOnce("Tracing of Pekko failed")
-        .contains("NoSuchMethodError");
+    if (tracing == Tracing.AGENT) { // checked before the first hook
+      assertThat(node.log())
+          .containsOnlyOnce("Apache Pekko is not traced")
+          .contains("this version lacks org.apache.pekko.cluster.ClusterEvent.");
+    } else {
+      assertThat(node.log())
+          .containsOnlyOnce("Tracing of Pekko failed")
+          .contains("NoSuchMethodError");
+    }
   }
 
   @ParameterizedTest

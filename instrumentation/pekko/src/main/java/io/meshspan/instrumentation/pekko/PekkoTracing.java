@@ -1,8 +1,6 @@
 package io.meshspan.instrumentation.pekko;
 
 import io.meshspan.api.Meshspan;
-import io.meshspan.instrumentation.pekko.internal.MembershipTracing;
-import io.meshspan.instrumentation.pekko.internal.SafeCallbacks;
 import java.util.Objects;
 import java.util.OptionalInt;
 import org.apache.pekko.actor.ClassicActorSystemProvider;

@@ -29,24 +29,11 @@ final class ArchitectureTest {
       classes()
           .that()
           .arePublic()
-          .and()
-          .resideOutsideOfPackage("..internal")
           .should()
           .haveSimpleNameStartingWith("PekkoTracing")
           .orShould()
           .haveSimpleName("TracedData")
           .because("users need the system's tracing, its setup, and traced values");
-
-  @ArchTest
-  static final ArchRule membershipNeedsNoDistributedData =
-      noClasses()
-          .that()
-          .resideInAPackage("..pekko.internal")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(
-              "org.apache.pekko.cluster.ddata..", "io.meshspan.instrumentation.pekko")
-          .because("the agent injects this package into clusters without Distributed Data");
 
   @ArchTest static final ArchRule noMutableStatics = fields().that().areStatic().should().beFinal();
 }

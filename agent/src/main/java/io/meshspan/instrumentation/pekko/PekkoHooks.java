@@ -1,8 +1,6 @@
-package io.meshspan.agent.pekko;
+package io.meshspan.instrumentation.pekko;
 
 import io.meshspan.api.Meshspan;
-import io.meshspan.instrumentation.pekko.internal.MembershipTracing;
-import io.meshspan.instrumentation.pekko.internal.SafeCallbacks;
 import org.apache.pekko.actor.ExtendedActorSystem;
 
 /** Called by Pekko's instrumented classes. The agent injects it into their class loader. */

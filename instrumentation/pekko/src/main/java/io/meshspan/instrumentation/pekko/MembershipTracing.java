@@ -1,4 +1,4 @@
-package io.meshspan.instrumentation.pekko.internal;
+package io.meshspan.instrumentation.pekko;
 
 import io.meshspan.api.Meshspan;
 import java.util.OptionalInt;
@@ -10,9 +10,10 @@ import org.apache.pekko.actor.Props;
 
 /**
  * Traces the membership of one actor system with a system actor that subscribes to cluster events.
- * It changes no setting and sends nothing to other nodes. Thread-safe.
+ * It changes no setting and sends nothing to other nodes. The agent uses it too, also in clusters
+ * without Distributed Data. Thread-safe.
  */
-public final class MembershipTracing {
+final class MembershipTracing {
   private static final String CLUSTER_PROVIDER = "org.apache.pekko.cluster.ClusterActorRefProvider";
 
   private final AtomicInteger reachablePeers = new AtomicInteger(-1);
@@ -20,7 +21,7 @@ public final class MembershipTracing {
   private MembershipTracing() {}
 
   /** Starts the listener if the system is a cluster node. Failures are logged, not thrown. */
-  public static MembershipTracing start(
+  static MembershipTracing start(
       ExtendedActorSystem system, Meshspan meshspan, String nodeId, SafeCallbacks callbacks) {
     MembershipTracing tracing = new MembershipTracing();
     callbacks.run(
@@ -37,7 +38,7 @@ public final class MembershipTracing {
   }
 
   /** The system's address, such as {@code shop@10.0.0.7:7355}; its name if it has no address. */
-  public static String defaultNodeId(ExtendedActorSystem system) {
+  static String defaultNodeId(ExtendedActorSystem system) {
     Address address = system.provider().getDefaultAddress();
     return address.hasGlobalScope() ? address.hostPort() : address.system();
   }
@@ -53,7 +54,7 @@ public final class MembershipTracing {
   }
 
   /** The number of other reachable members; empty if the listener does not run. */
-  public OptionalInt reachablePeers() {
+  OptionalInt reachablePeers() {
     int count = reachablePeers.get();
     return count < 0 ? OptionalInt.empty() : OptionalInt.of(count);
   }

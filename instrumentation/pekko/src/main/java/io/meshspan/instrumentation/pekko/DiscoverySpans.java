@@ -1,9 +1,9 @@
-package io.meshspan.instrumentation.pekko.internal;
+package io.meshspan.instrumentation.pekko;
 
 import io.meshspan.api.Meshspan;
 import io.meshspan.api.mesh.MeshAttributes;
 import io.meshspan.api.mesh.NodeDiscoverySpan;
-import io.meshspan.instrumentation.pekko.internal.Membership.Change;
+import io.meshspan.instrumentation.pekko.Membership.Change;
 import io.opentelemetry.api.common.Attributes;
 import java.time.Instant;
 import java.util.List;

@@ -1,9 +1,9 @@
-package io.meshspan.instrumentation.pekko.internal;
+package io.meshspan.instrumentation.pekko;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.instrumentation.pekko.internal.Membership.Change;
-import io.meshspan.instrumentation.pekko.internal.Membership.Kind;
+import io.meshspan.instrumentation.pekko.Membership.Change;
+import io.meshspan.instrumentation.pekko.Membership.Kind;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.meshspan.instrumentation.pekko.internal;
+package io.meshspan.instrumentation.pekko;
 
 import java.lang.System.Logger.Level;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -9,16 +9,13 @@ import java.util.function.Supplier;
  * LinkageError} in an actor. The first failure is logged. Only failures of the JVM itself, such as
  * an {@link OutOfMemoryError}, are rethrown. Thread-safe.
  */
-public final class SafeCallbacks {
+final class SafeCallbacks {
   private static final String LOGGER = "io.meshspan.instrumentation.pekko.PekkoTracing";
 
   private final AtomicBoolean isLogged = new AtomicBoolean();
 
-  /** Creates an instance that has logged nothing yet. */
-  public SafeCallbacks() {}
-
   /** Runs an action. */
-  public void run(Runnable action) {
+  void run(Runnable action) {
     try {
       action.run();
     } catch (Throwable e) {
@@ -27,7 +24,7 @@ public final class SafeCallbacks {
   }
 
   /** Returns the result of an action, or the fallback if the action fails. */
-  public <T> T get(Supplier<T> action, T fallback) {
+  <T> T get(Supplier<T> action, T fallback) {
     try {
       return action.get();
     } catch (Throwable e) {

@@ -1,4 +1,4 @@
-package io.meshspan.instrumentation.pekko.internal;
+package io.meshspan.instrumentation.pekko;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

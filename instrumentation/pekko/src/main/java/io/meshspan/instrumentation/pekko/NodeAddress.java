@@ -1,4 +1,4 @@
-package io.meshspan.instrumentation.pekko.internal;
+package io.meshspan.instrumentation.pekko;
 
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;

@@ -1,9 +1,8 @@
-package io.meshspan.instrumentation.pekko.internal;
+package io.meshspan.instrumentation.pekko;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.meshspan.instrumentation.pekko.PekkoTracing;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.meshspan.instrumentation.pekko.internal;
+package io.meshspan.instrumentation.pekko;
 
 import java.time.Duration;
 import java.time.Instant;
