@@ -199,7 +199,7 @@ class FailingEngineTest {
   private static final class Speechless extends RuntimeException {
     @Override
     public String getMessage() {
-      throw new IllegalStateException("no words");
+      throw new NoClassDefFoundError("no words");
     }
   }
 

@@ -59,7 +59,7 @@ final class JavaTypes {
   private static String text(Object value) {
     try {
       return value == null ? null : value.toString();
-    } catch (RuntimeException | StackOverflowError e) { // toString() may fail
+    } catch (Throwable e) { // toString() may fail
       return null;
     }
   }

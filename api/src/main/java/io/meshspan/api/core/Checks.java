@@ -71,7 +71,7 @@ final class Checks {
           copy.add(truncate(telemetry, where, text.toString()));
         }
       }
-    } catch (RuntimeException | StackOverflowError e) {
+    } catch (Throwable e) {
       telemetry.reject(Rejection.UNREADABLE, where);
     }
     return copy;

@@ -44,7 +44,7 @@ final class ExceptionRecorder {
     try {
       String message = failure.getMessage();
       return message == null ? "" : message;
-    } catch (RuntimeException | StackOverflowError e) {
+    } catch (Throwable e) {
       return "";
     }
   }

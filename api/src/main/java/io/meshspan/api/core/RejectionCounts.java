@@ -33,7 +33,7 @@ final class RejectionCounts {
   private static String describe(Throwable thrown) {
     try {
       return thrown == null ? "" : " [" + thrown + "]";
-    } catch (RuntimeException | StackOverflowError e) { // toString() may fail
+    } catch (Throwable e) { // toString() may fail
       return " [" + thrown.getClass().getName() + "]";
     }
   }
@@ -41,7 +41,7 @@ final class RejectionCounts {
   private static void log(String line) {
     try {
       LOGGER.log(Level.WARNING, "{0} (further ones are counted, not logged)", line);
-    } catch (RuntimeException | StackOverflowError e) {
+    } catch (Throwable e) {
       // The application's log handler failed; the rejection is still counted.
       return;
     }

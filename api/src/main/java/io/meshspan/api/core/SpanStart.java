@@ -62,7 +62,7 @@ public final class SpanStart {
           all.add(cause);
         }
       }
-    } catch (RuntimeException | StackOverflowError e) { // such as a concurrent modification
+    } catch (Throwable e) { // such as a concurrent modification
       telemetry.reject(Rejection.UNREADABLE, "links");
     }
     return new SpanStart(telemetry, parent, List.copyOf(all), startedAt, kind, detached);
