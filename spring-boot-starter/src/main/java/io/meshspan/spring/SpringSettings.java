@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.Environment;
 
 /**
@@ -53,6 +55,8 @@ final class SpringSettings {
         .flatMap(setting -> Stream.concat(Stream.of(setting), setting.ofSignals()))
         .map(Setting::property)
         .forEach(property -> value(property).ifPresent(value -> settings.put(property, value)));
+    unknownProperties()
+        .forEach(property -> value(property).ifPresent(value -> settings.put(property, value)));
     if (!settings.containsKey(Settings.SAMPLER.property())) {
       value("management.tracing.sampling.probability")
           .ifPresent(
@@ -70,6 +74,22 @@ final class SpringSettings {
       settings.put(Settings.DISABLED.property(), "true");
     }
     return settings;
+  }
+
+  /** Names that are not settings, for the SDK to report. It reads system properties itself. */
+  private Stream<String> unknownProperties() {
+    if (!(environment instanceof ConfigurableEnvironment configurable)) {
+      return Stream.empty();
+    }
+    return configurable.getPropertySources().stream()
+        .flatMap(
+            source ->
+                source instanceof EnumerablePropertySource<?> names
+                    ? Stream.of(names.getPropertyNames())
+                    : Stream.empty())
+        .filter(name -> name.startsWith("meshspan.") && System.getProperty(name) == null)
+        .map(name -> name.replaceFirst("\\[\\d+]$", ""))
+        .filter(name -> Catalogue.named(name).isEmpty());
   }
 
   private boolean isFalse(String property) {

@@ -40,6 +40,15 @@ class SpringSettingsTest {
   }
 
   @Test
+  void aMistypedListOfSensitiveAttributesSendsNothing() {
+    environment.setProperty("meshspan.redcat[0]", "card");
+    try (MeshspanSdk sdk = SdkFactory.start(environment)) {
+      assertThat(sdk.isTracing()).isFalse();
+      assertThat(sdk.status().toString()).contains("meshspan.redcat is not a setting");
+    }
+  }
+
+  @Test
   void allTracesAreKeptUnlessTheApplicationSetsAProbability() {
     assertThat(settings()).isEmpty();
     environment.setProperty("management.tracing.sampling.probability", "0.1");
