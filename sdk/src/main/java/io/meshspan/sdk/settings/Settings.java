@@ -44,7 +44,8 @@ public final class Settings {
   public static final Setting<String> NODE_LIFECYCLE =
       Setting.of("meshspan.node.lifecycle", SettingFormat.oneOf("on", "off"))
           .describedAs(
-              "records start and shutdown, so the diagnosis can tell a restart from a crash")
+              "records start and shutdown, so the diagnosis can tell a restart from a crash; on by"
+                  + " default with the Java agent")
           .withDefault("off");
   public static final Setting<Map<String, String>> RESOURCE_ATTRIBUTES =
       Setting.of(
