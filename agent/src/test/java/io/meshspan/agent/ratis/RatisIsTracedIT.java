@@ -100,6 +100,9 @@ final class RatisIsTracedIT {
 
     awaitCommits(local, List.of("n0"));
     awaitCommits(testBed.awaitSpan("raft.write", ReceivedSpan::isError).traceId(), List.of("n0"));
+    assertThat(testBed.query("/api/meshspan/nodes").path("nodes").findValuesAsText("name"))
+        .as("the process is not listed beside its server")
+        .containsExactly("n0");
   }
 
   @Test

@@ -22,6 +22,9 @@ public final class NodeNames {
   private final Map<ServiceInstance, LongSummaryStatistics> times = new HashMap<>();
   private final Map<ServiceInstance, String> names = new HashMap<>();
 
+  /** The node that a process's spans name; empty if they name several. */
+  private final Map<ServiceInstance, String> hosted = new HashMap<>();
+
   /** The names of the processes of these spans. */
   public static Function<Span, String> of(Collection<Span> spans) {
     NodeNames names = new NodeNames();
@@ -45,13 +48,29 @@ public final class NodeNames {
   }
 
   /**
-   * The node of a span. Start and stop spans have the service name as node id if none is set, and
-   * that does not tell replicas apart.
+   * Notes a span's own node id. A process with one such node gets its name, as in the diagnosis.
+   */
+  void addNode(ServiceInstance instance, String nodeId) {
+    if (isOwn(instance, nodeId)) {
+      hosted.merge(instance, nodeId, (one, other) -> one.equals(other) ? one : "");
+    }
+  }
+
+  /**
+   * The node of a span.
    *
    * @param nodeId the span's own; "" for none
    */
   String name(ServiceInstance instance, String nodeId) {
-    return nodeId.isEmpty() || nodeId.equals(instance.service()) ? name(instance) : nodeId;
+    return isOwn(instance, nodeId) ? nodeId : name(instance);
+  }
+
+  /**
+   * Start and stop spans have the service name as node id if none is set, and that does not tell
+   * replicas apart.
+   */
+  private static boolean isOwn(ServiceInstance instance, String nodeId) {
+    return !nodeId.isEmpty() && !nodeId.equals(instance.service());
   }
 
   String name(ServiceInstance instance) {
@@ -61,6 +80,9 @@ public final class NodeNames {
   private String choose(ServiceInstance instance) {
     if (!instance.node().isEmpty()) {
       return instance.node();
+    }
+    if (!hosted.getOrDefault(instance, "").isEmpty()) {
+      return hosted.get(instance);
     }
     boolean isNeeded = instance.id().length() < GENERATED_LENGTH || hasReplica(instance);
     return isNeeded && !instance.label().isEmpty() && !instance.label().equals(instance.service())

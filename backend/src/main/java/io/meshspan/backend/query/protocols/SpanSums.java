@@ -128,6 +128,9 @@ public record SpanSums(
                         names.add(byIndex.get(key.source()).instance(), cell.first());
                         names.add(byIndex.get(key.source()).instance(), cell.last());
                       }));
+      for (Key key : cells.keySet()) {
+        names.addNode(byIndex.get(key.source()).instance(), key.texts().get(0));
+      }
       List<Series> series = new ArrayList<>();
       cells.forEach(
           (key, steps) -> {

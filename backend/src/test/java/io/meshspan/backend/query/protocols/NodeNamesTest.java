@@ -15,4 +15,17 @@ final class NodeNamesTest {
     assertThat(names.name(replica, "")).isEqualTo("carts n2");
     assertThat(names.name(replica, "oslo")).isEqualTo("oslo");
   }
+
+  @Test
+  void aProcessWhoseSpansNameOneNodeIsThatNode() {
+    ServiceInstance simulator = new ServiceInstance("carts", "n3", "n3", "");
+    names.addNode(replica, "carts");
+    names.addNode(replica, "oslo");
+    names.addNode(simulator, "lima");
+    names.addNode(simulator, "riga");
+    names.addNode(simulator, "lima");
+
+    assertThat(names.name(replica, "")).isEqualTo("oslo");
+    assertThat(names.name(simulator, "")).isEqualTo("carts n3");
+  }
 }
