@@ -1,68 +1,75 @@
 package io.meshspan.spring;
 
-import io.meshspan.sdk.MeshspanSdk;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.instrumentation.jdbc.datasource.JdbcTelemetry;
-import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
-import org.aopalliance.intercept.MethodInterceptor;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
-import org.springframework.aop.framework.AopConfigException;
-import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.scope.ScopedProxyUtils;
-import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
+import org.springframework.util.ClassUtils;
 
-/**
- * Traces the statements of {@link DataSource} beans. The beans keep their type, so that a pool can
- * be injected by its class.
- */
-final class DataSourcePostProcessor implements BeanPostProcessor {
+/** Traces the statements of {@link DataSource} beans. */
+final class DataSourcePostProcessor implements SmartInstantiationAwareBeanPostProcessor {
   private static final Log LOG = LogFactory.getLog(DataSourcePostProcessor.class);
+  private static final boolean HAS_POOL_METADATA =
+      ClassUtils.isPresent(
+          "org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider",
+          DataSourcePostProcessor.class.getClassLoader());
 
-  private final Optional<JdbcTelemetry> jdbc;
+  private final DataSourceTracing tracing; // null if SQL is not traced
 
-  DataSourcePostProcessor(MeshspanSdk sdk) {
-    jdbc = sdk.isTracing() ? telemetry(sdk.openTelemetry()) : Optional.empty();
+  /** Beans in a circular reference, which were traced before their initialization. */
+  private final Set<String> tracedEarly = ConcurrentHashMap.newKeySet();
+
+  DataSourcePostProcessor(OpenTelemetry openTelemetry, boolean isTracing) {
+    tracing = isTracing ? tracing(openTelemetry) : null;
   }
 
-  private static Optional<JdbcTelemetry> telemetry(OpenTelemetry openTelemetry) {
+  private static DataSourceTracing tracing(OpenTelemetry openTelemetry) {
     try {
-      return Optional.of(
+      return new DataSourceTracing(
           JdbcTelemetry.builder(openTelemetry).setDataSourceInstrumenterEnabled(false).build());
     } catch (LinkageError e) {
       LOG.warn(
           "SQL is not traced: opentelemetry-jdbc is incompatible with OpenTelemetry's version", e);
-      return Optional.empty();
+      return null;
     }
   }
 
   @Override
-  public Object postProcessAfterInitialization(Object bean, String name) {
-    return bean instanceof DataSource dataSource && !ScopedProxyUtils.isScopedTarget(name)
-        ? jdbc.map(telemetry -> proxy(dataSource, telemetry.wrap(dataSource))).orElse(bean)
-        : bean;
+  public Object getEarlyBeanReference(Object bean, String name) {
+    tracedEarly.add(name);
+    return process(bean, name);
   }
 
-  private static Object proxy(DataSource original, DataSource traced) {
-    ProxyFactory proxy = new ProxyFactory(original);
-    proxy.setProxyTargetClass(true);
-    proxy.addAdvice(
-        (MethodInterceptor)
-            call -> {
-              if (!call.getMethod().getName().equals("getConnection")) {
-                return call.proceed();
-              }
-              Object[] login = call.getArguments();
-              return login.length == 0
-                  ? traced.getConnection()
-                  : traced.getConnection((String) login[0], (String) login[1]);
-            });
-    try {
-      return proxy.getProxy(original.getClass().getClassLoader());
-    } catch (AopConfigException e) { // a class that cannot be extended
-      proxy.setProxyTargetClass(false);
-      return proxy.getProxy(original.getClass().getClassLoader());
+  @Override
+  public Object postProcessAfterInitialization(Object bean, String name) {
+    return tracedEarly.remove(name) ? bean : process(bean, name);
+  }
+
+  private Object process(Object bean, String name) {
+    if (tracing == null || ScopedProxyUtils.isScopedTarget(name)) {
+      return bean;
+    }
+    if (bean instanceof DataSource dataSource) {
+      return tracing.trace(dataSource, name);
+    }
+    return HAS_POOL_METADATA ? PoolMetadata.withoutProxies(bean) : bean;
+  }
+
+  /** Spring Boot's pool metrics read a private field of the pool, which is empty in a proxy. */
+  private static final class PoolMetadata {
+    /** Replaces only lambdas, such as Spring Boot's providers, whose class nobody can name. */
+    static Object withoutProxies(Object bean) {
+      return bean instanceof DataSourcePoolMetadataProvider provider
+              && ClassUtils.isLambdaClass(bean.getClass())
+          ? (DataSourcePoolMetadataProvider)
+              dataSource -> provider.getDataSourcePoolMetadata(DataSourceTracing.pool(dataSource))
+          : bean;
     }
   }
 }

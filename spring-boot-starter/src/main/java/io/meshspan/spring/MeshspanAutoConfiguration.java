@@ -72,7 +72,9 @@ public class MeshspanAutoConfiguration {
     @Bean(destroyMethod = "")
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static OpenTelemetry openTelemetry(MeshspanSdk sdk) {
-      return sdk.openTelemetry();
+      return sdk.isTracing()
+          ? new SanitizingOpenTelemetry(sdk.openTelemetry())
+          : sdk.openTelemetry();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.meshspan.spring;
 
+import io.meshspan.api.Meshspan;
 import io.meshspan.api.core.Rejection;
 import io.meshspan.sdk.MeshspanSdk;
 import io.meshspan.sdk.TracingStatus;
@@ -16,9 +17,11 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 @Endpoint(id = "meshspan")
 public final class MeshspanEndpoint {
   private final MeshspanSdk sdk;
+  private final Meshspan meshspan;
 
-  MeshspanEndpoint(MeshspanSdk sdk) {
+  MeshspanEndpoint(MeshspanSdk sdk, Meshspan meshspan) {
     this.sdk = sdk;
+    this.meshspan = meshspan;
   }
 
   /**
@@ -41,10 +44,6 @@ public final class MeshspanEndpoint {
   @ReadOperation
   public Pipeline pipeline() {
     return new Pipeline(
-        sdk.status(),
-        sdk.health(),
-        sdk.notKept(),
-        sdk.inFlight(0).open(),
-        sdk.meshspan().rejections());
+        sdk.status(), sdk.health(), sdk.notKept(), sdk.inFlight(0).open(), meshspan.rejections());
   }
 }

@@ -4,9 +4,9 @@ import io.meshspan.api.Meshspan;
 import io.meshspan.api.annotation.Traced;
 import io.meshspan.api.annotation.TracedCall;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
-import java.lang.reflect.Proxy;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -20,13 +20,15 @@ import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Traces methods of beans with {@link Traced}, on the class or on an interface. */
 @SuppressWarnings("serial") // never serialized, like Spring's own post-processors
 final class TracedMethodPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor {
   private static final Log LOG = LogFactory.getLog(TracedMethodPostProcessor.class);
+
+  /** Beans in a circular reference, which got their proxy before their initialization. */
+  private final Set<String> tracedEarly = ConcurrentHashMap.newKeySet();
 
   TracedMethodPostProcessor(ObjectProvider<Meshspan> meshspan) {
     setProxyTargetClass(true);
@@ -36,20 +38,32 @@ final class TracedMethodPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
   }
 
   @Override
-  protected boolean isEligible(Class<?> type) {
-    if (!super.isEligible(type)) {
+  public Object getEarlyBeanReference(Object bean, String name) {
+    tracedEarly.add(name);
+    return super.postProcessAfterInitialization(bean, name);
+  }
+
+  @Override
+  public Object postProcessAfterInitialization(Object bean, String name) {
+    return tracedEarly.remove(name) ? bean : super.postProcessAfterInitialization(bean, name);
+  }
+
+  /** Not asked for a bean that has a proxy already, such as one with transactions. */
+  @Override
+  protected boolean isEligible(Object bean, String name) {
+    if (!super.isEligible(bean, name)) {
       return false;
     }
-    if (Modifier.isFinal(type.getModifiers())
-        && !Proxy.isProxyClass(type)
-        && !ClassUtils.isLambdaClass(type)) { // Spring uses interfaces for those
-      LOG.warn(
-          "@Traced has no effect on "
-              + type.getName()
-              + ": Spring cannot extend a final class. Make the class non-final.");
-      return false;
-    }
-    return true;
+    Optional<String> obstacle = Subclassing.obstacle(bean.getClass());
+    obstacle.ifPresent(
+        reason ->
+            LOG.warn(
+                "@Traced has no effect on the bean '"
+                    + name
+                    + "', since a proxy cannot replace it: "
+                    + reason
+                    + ". Change the class, or create the span with the Meshspan bean."));
+    return obstacle.isEmpty();
   }
 
   private static final class Interceptor implements MethodInterceptor {

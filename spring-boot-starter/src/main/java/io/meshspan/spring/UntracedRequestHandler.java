@@ -1,67 +1,61 @@
 package io.meshspan.spring;
 
-import io.micrometer.common.KeyValue;
 import io.micrometer.observation.Observation;
-import io.micrometer.observation.transport.ReceiverContext;
 import io.micrometer.tracing.TraceContext;
 import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.handler.TracingObservationHandler;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Stream;
+import io.opentelemetry.api.trace.SpanContext;
+import java.util.function.Predicate;
 
 /**
- * Excludes requests below a path, such as health probes, and everything they cause from traces.
- * Their metrics are kept.
+ * Excludes requests such as health probes, and everything they cause, from traces. Their metrics
+ * are kept.
  */
-final class UntracedRequestHandler implements TracingObservationHandler<ReceiverContext<?>> {
+final class UntracedRequestHandler implements TracingObservationHandler<Observation.Context> {
   private final Tracer tracer;
-  private final String path;
+  private final Predicate<Observation.Context> isExcluded;
 
-  /**
-   * Creates a handler.
-   *
-   * @param path starts with a slash; {@code /} excludes nothing, since it does not identify such
-   *     requests
-   */
-  UntracedRequestHandler(Tracer tracer, String path) {
+  UntracedRequestHandler(Tracer tracer, Predicate<Observation.Context> isExcluded) {
     this.tracer = tracer;
-    this.path = path;
+    this.isExcluded = isExcluded;
   }
 
-  /** Uses the URL that Spring's conventions record, for servlet and reactive requests. */
+  /** Asked before each callback. The answer must not change once a handler has started a span. */
   @Override
   public boolean supportsContext(Observation.Context context) {
-    return context instanceof ReceiverContext
-        && Stream.of("http.url", "url.path")
-            .map(context::getHighCardinalityKeyValue)
-            .anyMatch(url -> url != null && isBelow(url));
+    TracingContext tracing = context.get(TracingContext.class);
+    return (tracing != null && tracing.getSpan() != null)
+        ? context.containsKey(UntracedRequestHandler.class)
+        : isSecurityWithoutRequest(context) || isExcluded.test(context);
   }
 
-  private boolean isBelow(KeyValue url) {
-    String requested = url.getValue();
-    return path.length() > 1 && (requested.equals(path) || requested.startsWith(path + "/"));
+  /**
+   * Spring Security's filters run again for an error page, after the request's span has ended. Each
+   * of their observations would be a trace.
+   */
+  private boolean isSecurityWithoutRequest(Observation.Context context) {
+    return context.getName() != null
+        && context.getName().startsWith("spring.security.")
+        && getParentSpan(context) == null
+        && tracer.currentSpan() == null;
   }
 
-  /** Starts the span with an unsampled parent, so that samplers drop everything below it. */
   @Override
-  public void onStart(ReceiverContext<?> context) {
-    ThreadLocalRandom random = ThreadLocalRandom.current();
-    TraceContext unsampled =
+  public void onStart(Observation.Context context) {
+    SpanContext untraced = UntracedContext.create();
+    TraceContext parent =
         tracer
             .traceContextBuilder()
-            .traceId(hex(random) + hex(random))
-            .spanId(hex(random))
+            .traceId(untraced.getTraceId())
+            .spanId(untraced.getSpanId())
             .sampled(false)
             .build();
-    getTracingContext(context).setSpan(tracer.spanBuilder().setParent(unsampled).start());
-  }
-
-  private static String hex(ThreadLocalRandom random) {
-    return String.format("%016x", random.nextLong(1, Long.MAX_VALUE));
+    context.put(UntracedRequestHandler.class, true);
+    getTracingContext(context).setSpan(tracer.spanBuilder().setParent(parent).start());
   }
 
   @Override
-  public void onStop(ReceiverContext<?> context) {
+  public void onStop(Observation.Context context) {
     endSpan(context, getRequiredSpan(context));
   }
 

@@ -13,22 +13,19 @@ import io.meshspan.sdk.MeshspanSdk;
 import io.meshspan.sdk.TracingStatus;
 import io.micrometer.tracing.otel.bridge.OtelTracer;
 import io.opentelemetry.api.OpenTelemetry;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.time.Duration;
-import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.micrometer.tracing.opentelemetry.autoconfigure.OpenTelemetryTracingAutoConfiguration;
 import org.springframework.boot.opentelemetry.autoconfigure.OpenTelemetrySdkAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.AbstractDataSource;
+import reactor.core.publisher.Hooks;
 
 @Tag("slow")
 class MeshspanAutoConfigurationTest {
@@ -185,25 +182,50 @@ class MeshspanAutoConfigurationTest {
             });
   }
 
-  static final class Pool extends AbstractDataSource {
-    @Override
-    public Connection getConnection() throws SQLException {
-      return DriverManager.getConnection("jdbc:h2:mem:");
-    }
+  static class NodeWithField extends Node {
+    public final String id = String.valueOf(1);
+  }
 
-    @Override
-    public Connection getConnection(String user, String password) throws SQLException {
-      return getConnection();
+  static class NodeWithFinalMethod extends Node {
+    private final String id = String.valueOf(1);
+
+    final String id() {
+      return id;
     }
   }
 
   @Test
-  void aDataSourceOfAFinalClassIsTraced() {
+  void aBeanThatAProxyWouldBreakStaysAsItIs() {
     application
-        .withBean("pool", DataSource.class, Pool::new)
+        .withBean(FinalNode.class)
+        .withBean(NodeWithField.class)
+        .withBean(NodeWithFinalMethod.class)
         .run(
             context -> {
-              new JdbcTemplate(context.getBean(DataSource.class)).execute("select 1");
+              assertThat(context.getBean(FinalNode.class).elect(7, "a")).isEqualTo("a in 7");
+              assertThat(context.getBean(NodeWithField.class).id).isEqualTo("1");
+              assertThat(context.getBean(NodeWithFinalMethod.class).id()).isEqualTo("1");
+            });
+  }
+
+  static class NodeInCycle extends Node {
+    @Autowired private NodeInCycle self;
+
+    NodeInCycle self() {
+      return self;
+    }
+  }
+
+  @Test
+  void aBeanInACircularReferenceIsTraced() {
+    application
+        .withAllowCircularReferences(true)
+        .withBean(NodeInCycle.class)
+        .run(
+            context -> {
+              NodeInCycle node = context.getBean(NodeInCycle.class);
+              assertThat(node.self()).isSameAs(node);
+              node.self().elect(7, "node-1");
               MeshspanSdk sdk = context.getBean(MeshspanSdk.class);
               sdk.flush(Duration.ofSeconds(30));
               assertThat(sdk.delivered().exported()).isEqualTo(1);
@@ -211,12 +233,37 @@ class MeshspanAutoConfigurationTest {
   }
 
   @Test
-  void aBeanThatCannotBeProxiedWorks() {
+  void aTypedSpanRecordsAnExceptionWithoutTheSecretsOfItsUrl() {
     application
-        .withBean(FinalNode.class)
+        .withPropertyValues("otel.service.name=client")
         .run(
-            context ->
-                assertThat(context.getBean(FinalNode.class).elect(7, "node-1"))
-                    .isEqualTo("node-1 in 7"));
+            context -> {
+              context
+                  .getBean(Meshspan.class)
+                  .raft()
+                  .leaderElection(7, "node-1")
+                  .failed(new IllegalStateException("GET http://ann:HIDDEN@h/?sig=HIDDEN failed"))
+                  .close();
+              context.getBean(MeshspanSdk.class).flush(Duration.ofSeconds(30));
+              assertThat(new ReceivedSpans(BACKEND).of("client").toString())
+                  .contains("GET http://REDACTED:REDACTED@h/?sig=REDACTED failed")
+                  .doesNotContain("HIDDEN");
+            });
+  }
+
+  @Test
+  void reactorsPropertyOverridesTheStartersDefault() {
+    new ReactiveWebApplicationContextRunner()
+        .withPropertyValues(
+            "spring.reactor.context-propagation=limited",
+            "otel.exporter.otlp.endpoint=http://127.0.0.1:" + BACKEND.otlpHttpPort())
+        .withConfiguration(
+            AutoConfigurations.of(
+                MeshspanAutoConfiguration.class, SpringTracingAutoConfiguration.class))
+        .run(
+            context -> {
+              assertThat(context).hasSingleBean(SpringTracingAutoConfiguration.Reactor.class);
+              assertThat(Hooks.isAutomaticContextPropagationEnabled()).isFalse();
+            });
   }
 }

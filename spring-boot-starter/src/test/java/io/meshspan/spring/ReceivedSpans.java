@@ -27,6 +27,7 @@ public final class ReceivedSpans {
    *
    * @param parent the name of its parent; empty for a root
    * @param references the trace IDs of its parent and links
+   * @param types the types of its attributes, such as {@code int64}
    */
   public record Received(
       String trace,
@@ -34,6 +35,8 @@ public final class ReceivedSpans {
       String parent,
       List<String> references,
       Map<String, String> attributes,
+      Map<String, String> types,
+      List<Map<String, String>> events,
       Map<String, String> resource) {}
 
   public List<Received> of(String service) {
@@ -52,6 +55,8 @@ public final class ReceivedSpans {
                 names.getOrDefault(span.path("references").path(0).path("spanID").asText(), ""),
                 span.path("references").findValuesAsText("traceID"),
                 values(span.path("tags")),
+                byKey(span.path("tags"), "type"),
+                span.path("logs").findValues("fields").stream().map(ReceivedSpans::values).toList(),
                 values(
                     trace.path("processes").path(span.path("processID").asText()).path("tags"))));
       }
@@ -60,8 +65,12 @@ public final class ReceivedSpans {
   }
 
   private static Map<String, String> values(JsonNode tags) {
+    return byKey(tags, "value");
+  }
+
+  private static Map<String, String> byKey(JsonNode tags, String field) {
     Map<String, String> values = new HashMap<>();
-    tags.forEach(tag -> values.put(tag.path("key").asText(), tag.path("value").asText()));
+    tags.forEach(tag -> values.put(tag.path("key").asText(), tag.path(field).asText()));
     return values;
   }
 

@@ -12,6 +12,7 @@ import io.meshspan.sdk.MeshspanSdk;
 import io.meshspan.spring.ReceivedSpans.Received;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,7 +90,9 @@ class Boot3ServiceTest {
       mail.confirm(id);
       return client
           .get()
-          .uri("http://127.0.0.1:" + request.getLocalPort() + "/prices/{id}", id)
+          .uri(
+              "http://ann:HIDDEN@127.0.0.1:" + request.getLocalPort() + "/prices/{id}?sig=HIDDEN",
+              id)
           .retrieve()
           .body(String.class);
     }
@@ -141,5 +144,11 @@ class Boot3ServiceTest {
                       tuple("GET /prices/{id}", "GET /orders/{id}"),
                       tuple("GET /prices/{id}", "GET /prices/{id}"));
             });
+    List<Received> spans = new ReceivedSpans(BACKEND).of("shop");
+    assertThat(spans.toString()).contains("url.query=sig=REDACTED").doesNotContain("HIDDEN");
+    assertThat(spans)
+        .filteredOn(span -> span.name().startsWith("GET"))
+        .extracting(span -> span.types().get("http.response.status_code"))
+        .containsOnly("int64");
   }
 }
