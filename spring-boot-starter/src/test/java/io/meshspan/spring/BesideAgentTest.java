@@ -6,8 +6,6 @@ import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.spring.ReceivedSpans.Received;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,8 +17,6 @@ import org.springframework.web.client.RestClient;
 @Timeout(180) // s
 @Tag("slow")
 class BesideAgentTest {
-  private static final Path AGENT = Path.of("target", "agent", "opentelemetry-javaagent.jar");
-
   /** Requests one order from itself, and ends. */
   static final class Application {
     public static void main(String[] arguments) {
@@ -39,24 +35,8 @@ class BesideAgentTest {
   @Test
   void onlyTheAgentTraces() throws Exception {
     try (Backend backend = Backend.start(BackendConfig.onFreePorts())) {
-      ProcessBuilder command =
-          new ProcessBuilder(
-              Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-              "-XX:TieredStopAtLevel=1",
-              "-XX:+UseSerialGC",
-              "-javaagent:" + AGENT,
-              "-cp",
-              System.getProperty("java.class.path"),
-              Application.class.getName());
-      command
-          .environment()
-          .putAll(
-              Map.of(
-                  "OTEL_SERVICE_NAME", "shop",
-                  "OTEL_EXPORTER_OTLP_ENDPOINT", "http://127.0.0.1:" + backend.otlpHttpPort(),
-                  "OTEL_METRICS_EXPORTER", "none",
-                  "OTEL_LOGS_EXPORTER", "none"));
-      Process application = command.redirectErrorStream(true).start();
+      Process application =
+          AgentJvm.command(backend, Application.class).redirectErrorStream(true).start();
       String log = new String(application.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
       assertThat(log).containsOnlyOnce("OpenTelemetry's Java agent traces this application.");
