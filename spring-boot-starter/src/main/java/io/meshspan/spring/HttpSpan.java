@@ -1,5 +1,6 @@
 package io.meshspan.spring;
 
+import io.meshspan.spring.ServletRouteHandler.FirstRoute;
 import io.micrometer.common.KeyValue;
 import io.micrometer.observation.Observation;
 import io.opentelemetry.api.trace.Span;
@@ -137,7 +138,8 @@ final class HttpSpan {
   }
 
   private String route() {
-    return value("uri", "http.route");
+    FirstRoute first = context.get(FirstRoute.class);
+    return first != null && first.isReplaced() ? first.pattern() : value("uri", "http.route");
   }
 
   /** Returns 0 without a response, for which Spring records a word. */

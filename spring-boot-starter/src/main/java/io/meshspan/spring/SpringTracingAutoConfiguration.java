@@ -63,6 +63,16 @@ public class SpringTracingAutoConfiguration {
         tracer, context -> actuator != null && actuator.contains(context));
   }
 
+  /** In a servlet container. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+  static class Servlet {
+    @Bean
+    static ServletRouteHandler meshspanServletRouteHandler() {
+      return new ServletRouteHandler();
+    }
+  }
+
   /** With Actuator. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)

@@ -29,10 +29,7 @@ final class UntracedRequestHandler implements TracingObservationHandler<Observat
         : isSecurityWithoutRequest(context) || isExcluded.test(context);
   }
 
-  /**
-   * Spring Security's filters run again for an error page, after the request's span has ended. Each
-   * of their observations would be a trace.
-   */
+  /** Without a request's span, each of Spring Security's observations would be a trace. */
   private boolean isSecurityWithoutRequest(Observation.Context context) {
     return context.getName() != null
         && context.getName().startsWith("spring.security.")

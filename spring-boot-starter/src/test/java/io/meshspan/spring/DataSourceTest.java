@@ -71,16 +71,16 @@ class DataSourceTest {
 
   @Test
   void aPoolKeepsItsTypeAndIsClosedWithTheContext() {
-    HikariDataSource pool = pool("shop");
+    HikariDataSource pool = pool("stock");
     application
         .withBean(DataSource.class, () -> pool)
         .run(
             context -> {
               HikariDataSource bean = context.getBean(HikariDataSource.class);
-              assertThat(database(bean)).isEqualTo("shop");
+              assertThat(database(bean)).isEqualTo("stock");
               assertThat(bean.unwrap(HikariDataSource.class).getMaximumPoolSize()).isEqualTo(2);
               assertThat(bean.getHikariPoolMXBean()).isSameAs(pool.getHikariPoolMXBean());
-              assertThat(traced(context)).containsExactly("shop");
+              assertThat(traced(context)).containsExactly("stock");
             });
     assertThat(pool.isClosed()).isTrue();
   }
@@ -109,7 +109,7 @@ class DataSourceTest {
 
   @Test
   void theBeanJoinsATransactionOfTheOriginalPool() {
-    HikariDataSource pool = pool("shop");
+    HikariDataSource pool = pool("stock");
     application
         .withBean(DataSource.class, () -> pool)
         .run(
@@ -185,7 +185,7 @@ class DataSourceTest {
 
   @Test
   void thePropertyTurnsTheProxyOff() {
-    HikariDataSource pool = pool("shop");
+    HikariDataSource pool = pool("stock");
     application
         .withPropertyValues("otel.instrumentation.jdbc.enabled=false")
         .withBean(DataSource.class, () -> pool)

@@ -74,6 +74,12 @@ class HttpService {
     throw new ResponseStatusException(HttpStatus.CONFLICT);
   }
 
+  /** Fails an asynchronous request. */
+  @GetMapping("/later/{code}")
+  Mono<String> later(@PathVariable int code) {
+    return Mono.error(new ResponseStatusException(HttpStatus.valueOf(code)));
+  }
+
   @GetMapping("/handled")
   String handled() {
     throw new ArithmeticException("handled");

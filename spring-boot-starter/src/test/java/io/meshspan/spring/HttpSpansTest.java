@@ -41,6 +41,13 @@ class HttpSpansTest {
     }
 
     @Test
+    void springSecurityStartsNoTrace() {
+      Observation.start("spring.security.filterchains", service.bean(ObservationRegistry.class))
+          .stop();
+      assertThat(service.spans()).noneMatch(span -> span.name().contains("security"));
+    }
+
+    @Test
     void anyObservationHasIntegerPortsAndRedactedUrls() {
       Observation.createNotStarted("connect", service.bean(ObservationRegistry.class))
           .lowCardinalityKeyValue("net.sock.peer.port", "6379")
@@ -115,7 +122,9 @@ class HttpSpansTest {
       "/rejected, /rejected, 409,",
       "/status/503, /status/{code}, 503, 503",
       "/handled, /handled, 500, 500",
-      "/thrown, /thrown, 500, 500"
+      "/thrown, /thrown, 500, 500",
+      "/later/409, /later/{code}, 409,",
+      "/later/503, /later/{code}, 503, 503"
     })
     void onlyA5xxIsAnErrorOfAServer(String path, String route, String status, String errorType) {
       Received span = service.trace(service.get("/api" + path), 1).get(0);

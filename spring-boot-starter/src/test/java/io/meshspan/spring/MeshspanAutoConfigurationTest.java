@@ -208,27 +208,35 @@ class MeshspanAutoConfigurationTest {
             });
   }
 
-  static class NodeInCycle extends Node {
-    @Autowired private NodeInCycle self;
+  static class Leader extends Node {
+    @Autowired private Follower follower;
 
-    NodeInCycle self() {
-      return self;
+    Follower follower() {
+      return follower;
+    }
+  }
+
+  static class Follower extends Node {
+    @Autowired private Leader leader;
+
+    Leader leader() {
+      return leader;
     }
   }
 
   @Test
-  void aBeanInACircularReferenceIsTraced() {
+  void beansInACircularReferenceAreTraced() {
     application
         .withAllowCircularReferences(true)
-        .withBean(NodeInCycle.class)
+        .withBean("leader", Leader.class)
+        .withBean("follower", Follower.class)
         .run(
             context -> {
-              NodeInCycle node = context.getBean(NodeInCycle.class);
-              assertThat(node.self()).isSameAs(node);
-              node.self().elect(7, "node-1");
+              context.getBean(Leader.class).follower().elect(7, "node-1");
+              context.getBean(Follower.class).leader().elect(7, "node-2");
               MeshspanSdk sdk = context.getBean(MeshspanSdk.class);
               sdk.flush(Duration.ofSeconds(30));
-              assertThat(sdk.delivered().exported()).isEqualTo(1);
+              assertThat(sdk.delivered().exported()).isEqualTo(2);
             });
   }
 
