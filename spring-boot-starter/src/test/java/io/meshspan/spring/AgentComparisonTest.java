@@ -58,7 +58,39 @@ class AgentComparisonTest {
               ".* thread.(id|name): .* starter=null", "opt-in attributes that the agent adds"),
           new Difference(
               ".* network.peer.(address|port): .* starter=null",
-              "behind a proxy, Spring's request has the client's address and not the peer's"));
+              "behind a proxy, Spring's request has the client's address and not the peer's"),
+          new Difference(
+              "(reactive .*|servlet .* client) network.protocol.version: .* starter=null",
+              "only the servlet API tells the protocol's version"),
+          new Difference(
+              "reactive .* (name|http.route): agent=(GET |string:)(\\S+) starter=\\2/api\\3",
+              "the conventions put the application's root in the route; the agent omits WebFlux's"),
+          new Difference(
+              ".*/template/.* client (name: agent=GET|url.template: agent=null) .*/status/\\{code}",
+              "the conventions allow a template, which only Spring's clients know"),
+          new Difference(
+              ".*/(thrown|refused/\\w+|template/Rest\\w+/[45]..) \\w+ otel.status_description:"
+                  + " agent=null .*",
+              "Spring describes an error by its exception's message"),
+          new Difference(
+              "reactive .* server event: agent=null .*Exception",
+              "Spring also records the exceptions that WebFlux turns into responses"),
+          new Difference(
+              "servlet .*/template/.*/[45].. client event: agent=null .*ErrorException.*",
+              "the agent traces the JDK's client, below the code that throws for a status"),
+          new Difference(
+              "servlet .*/refused/.* event: .* starter=.*\\.(ResourceAccess|Servlet)Exception",
+              "Spring records its own wrapper, whose stack trace has the agent's exception"),
+          new Difference(
+              "reactive .*/refused/.* client error.type: .* starter=string:java.net.ConnectException",
+              "the starter names the cause for all clients; the agent names WebClient's wrapper"),
+          new Difference(
+              "servlet (GET/missing|GET/rejected|POST\\S+|PURGE\\S+)"
+                  + " (internal .* starter=null|trace spans: agent=2 starter=1)",
+              "the agent adds a span for sendError"),
+          new Difference(
+              "servlet (POST|PURGE)\\S+ server (name|http.route): agent=.*/api/error starter=\\w+",
+              "without a route, the agent takes that of the error page"));
 
   private static final Path LOG = Path.of("target", "agent-comparison.log");
   private static final Pattern PORTS = Pattern.compile("ports (\\d+) (\\d+)\\R");
@@ -136,7 +168,6 @@ class AgentComparisonTest {
             .filter(field -> !Objects.equals(agent.get(field), starter.get(field)))
             .map(field -> field + ": agent=" + agent.get(field) + " starter=" + starter.get(field))
             .toList();
-    System.out.println(fields.size() + " fields; these differ:\n" + String.join("\n", found));
     assertThat(found)
         .filteredOn(line -> DIFFERENCES.stream().noneMatch(listed -> listed.matches(line)))
         .as("differences that are not listed")
