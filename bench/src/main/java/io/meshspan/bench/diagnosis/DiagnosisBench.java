@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -170,8 +169,6 @@ public final class DiagnosisBench implements Callable<Integer> {
   }
 
   private static ProcessBuilder command(String... arguments) {
-    List<String> command = new ArrayList<>(List.of("-Xmx4g", "-jar", "cli/target/meshspan.jar"));
-    command.addAll(List.of(arguments));
-    return JavaProcess.builder(command);
+    return JavaProcess.meshspan(List.of(arguments));
   }
 }

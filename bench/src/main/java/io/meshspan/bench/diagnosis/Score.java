@@ -14,92 +14,143 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Compares findings with injected faults, over any number of runs. */
+/**
+ * Compares findings with injected faults, over any number of runs.
+ *
+ * <p>A <em>cause</em> is a finding that the diagnosis does not attribute to another one; all others
+ * are <em>consequences</em>. Only a cause can name a fault. A fault without effect is left out,
+ * named or not, and so are the findings about it.
+ */
 final class Score {
   private final Map<String, List<OptionalDouble>> delays = new TreeMap<>();
   private final List<String> remarks = new ArrayList<>();
-  private int withoutEffect;
-  private int findings;
-  private int wrong;
-  private int wrongWhileHealthy;
+  private int faultsWithoutEffect;
+  private int findingsLeftOut;
+  private int causes;
+  private int rightCauses;
+  private int consequences;
+  private int consequencesOfRightCauses;
+  private int findingsWhileHealthy;
   private Duration healthy = Duration.ZERO;
 
-  /** A finding is right if it names a fault, or is a consequence of one that does. */
   void add(String run, List<InjectedFault> faults, List<JsonNode> found, int nodes, Duration time) {
     Set<Long> right = new HashSet<>();
+    Set<Long> leftOut = new HashSet<>();
     for (InjectedFault fault : faults) {
-      List<JsonNode> naming = found.stream().filter(each -> fault.isNamedBy(each, nodes)).toList();
-      naming.forEach(each -> right.add(each.path("id").asLong()));
-      if (!fault.hadEffect() && naming.isEmpty()) {
-        withoutEffect++;
-        continue;
-      }
-      OptionalDouble delay =
-          naming.stream()
-              .map(each -> Instant.parse(each.path("foundAt").asText()))
-              .mapToDouble(at -> Math.max(0, Duration.between(fault.begin(), at).toMillis() / 1e3))
-              .min();
-      delays.computeIfAbsent(fault.kind(), any -> new ArrayList<>()).add(delay);
-      if (delay.isEmpty()) {
-        remarks.add(
-            "missed  %s %s %s %s"
-                .formatted(
-                    run,
-                    fault.begin().truncatedTo(ChronoUnit.SECONDS),
-                    fault.kind(),
-                    fault.target()));
+      List<JsonNode> naming =
+          found.stream().filter(each -> isCause(each) && fault.isNamedBy(each, nodes)).toList();
+      naming.forEach(each -> (fault.hadEffect() ? right : leftOut).add(id(each)));
+      if (fault.hadEffect()) {
+        addFault(run, fault, naming);
+      } else {
+        faultsWithoutEffect++;
       }
     }
-    for (boolean hasGrown = true; hasGrown; ) {
-      hasGrown =
-          right.addAll(
-              found.stream()
-                  .filter(each -> right.contains(each.path("cause").asLong()))
-                  .map(each -> each.path("id").asLong())
-                  .toList());
+    addConsequences(right, found);
+    addConsequences(leftOut, found);
+    for (JsonNode finding : found) {
+      if (leftOut.contains(id(finding)) && !right.contains(id(finding))) {
+        findingsLeftOut++;
+      } else {
+        addFinding(run, finding, right.contains(id(finding)));
+      }
     }
-    List<JsonNode> others =
-        found.stream().filter(each -> !right.contains(each.path("id").asLong())).toList();
-    others.forEach(
-        each ->
-            remarks.add(
-                "other   %s %s %s: %s"
-                    .formatted(
-                        run,
-                        each.path("foundAt").asText(),
-                        each.path("kind").asText(),
-                        each.path("sentence").asText())));
-    findings += found.size();
-    wrong += others.size();
     if (faults.isEmpty()) {
       healthy = healthy.plus(time);
-      wrongWhileHealthy += others.size();
+      findingsWhileHealthy += found.size();
     }
+  }
+
+  private void addFault(String run, InjectedFault fault, List<JsonNode> naming) {
+    OptionalDouble delay =
+        naming.stream()
+            .map(each -> Instant.parse(each.path("foundAt").asText()))
+            .mapToDouble(at -> Math.max(0, Duration.between(fault.begin(), at).toMillis() / 1e3))
+            .min();
+    delays.computeIfAbsent(fault.kind(), any -> new ArrayList<>()).add(delay);
+    if (delay.isEmpty()) {
+      remarks.add(
+          "missed  %s %s %s %s"
+              .formatted(
+                  run,
+                  fault.begin().truncatedTo(ChronoUnit.SECONDS),
+                  fault.kind(),
+                  fault.target()));
+    }
+  }
+
+  private void addFinding(String run, JsonNode finding, boolean isRight) {
+    if (isCause(finding)) {
+      causes++;
+      rightCauses += isRight ? 1 : 0;
+    } else {
+      consequences++;
+      consequencesOfRightCauses += isRight ? 1 : 0;
+    }
+    if (!isRight) {
+      remarks.add(
+          "other   %s %s %s: %s"
+              .formatted(
+                  run,
+                  finding.path("foundAt").asText(),
+                  finding.path("kind").asText(),
+                  finding.path("sentence").asText()));
+    }
+  }
+
+  /** Adds the ids of the findings that follow from those in the set, directly or not. */
+  private static void addConsequences(Set<Long> ids, List<JsonNode> found) {
+    for (boolean hasGrown = true; hasGrown; ) {
+      hasGrown =
+          ids.addAll(
+              found.stream()
+                  .filter(each -> !isCause(each) && ids.contains(each.path("cause").asLong()))
+                  .map(Score::id)
+                  .toList());
+    }
+  }
+
+  private static boolean isCause(JsonNode finding) {
+    return !finding.hasNonNull("cause");
+  }
+
+  private static long id(JsonNode finding) {
+    return finding.path("id").asLong();
   }
 
   /** The kinds with most misses come first. */
   String table() {
     List<String> lines = new ArrayList<>(remarks.stream().sorted().toList());
     lines.add("");
-    lines.add("| kind | named | seconds, median | 9 of 10 |");
+    lines.add("| kind | named as cause | seconds, p50 | p90 |");
     lines.add("|---|---|---|---|");
     delays.entrySet().stream()
         .sorted(
             Comparator.comparingLong(
                 each -> -each.getValue().stream().filter(OptionalDouble::isEmpty).count()))
         .forEach(each -> lines.add(row(each.getKey(), each.getValue())));
+    for (Detection detection : Detection.values()) {
+      lines.add(
+          row(
+              "all " + detection.text(),
+              delays.entrySet().stream()
+                  .filter(each -> Detection.of(each.getKey()) == detection)
+                  .flatMap(each -> each.getValue().stream())
+                  .toList()));
+    }
     lines.add(row("all", delays.values().stream().flatMap(List::stream).toList()));
     lines.add("");
+    lines.add("Causes that name an injected fault: %d of %d".formatted(rightCauses, causes));
     lines.add(
-        "%d of %d findings name an injected fault or its consequence."
-            .formatted(findings - wrong, findings));
-    if (withoutEffect > 0) {
-      lines.add("%d more faults met no operation, and had no effect.".formatted(withoutEffect));
-    }
+        "Consequences that the diagnosis attributes to such a cause: %d of %d"
+            .formatted(consequencesOfRightCauses, consequences));
+    lines.add(
+        "Faults without effect, left out: %d; findings about them, left out: %d"
+            .formatted(faultsWithoutEffect, findingsLeftOut));
     if (!healthy.isZero()) {
       lines.add(
-          "%d findings in %d minutes without faults."
-              .formatted(wrongWhileHealthy, healthy.toMinutes()));
+          "Findings in %d minutes without faults: %d"
+              .formatted(healthy.toMinutes(), findingsWhileHealthy));
     }
     return String.join(System.lineSeparator(), lines);
   }

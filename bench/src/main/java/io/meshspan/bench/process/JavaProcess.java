@@ -26,6 +26,22 @@ public final class JavaProcess {
       command.add("--sun-misc-unsafe-memory-access=allow");
     }
     command.addAll(arguments);
+    return withoutSettings(command);
+  }
+
+  /**
+   * Returns the {@code meshspan} command as users start it. The launcher sets the heap and the
+   * JVM's flags, and is then replaced by the JVM, so the process's id is that of the JVM.
+   */
+  public static ProcessBuilder meshspan(List<String> arguments) {
+    List<String> command = new ArrayList<>(List.of("./meshspan"));
+    command.addAll(arguments);
+    ProcessBuilder builder = withoutSettings(command);
+    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    return builder;
+  }
+
+  private static ProcessBuilder withoutSettings(List<String> command) {
     ProcessBuilder builder = new ProcessBuilder(command);
     Map<String, String> environment = builder.environment();
     environment
