@@ -7,7 +7,6 @@ import io.meshspan.bench.process.JavaProcess;
 import io.meshspan.bench.process.TemporaryDirectory;
 import io.meshspan.cli.command.DurationConverter;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Scanner;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -27,7 +25,6 @@ import picocli.CommandLine.Spec;
 /** Puts each backend under the same load and queries it meanwhile. */
 @Command(name = "backend")
 public final class BackendBench implements Callable<Integer> {
-  private static final Path JAR = Path.of("cli", "target", "meshspan.jar").toAbsolutePath();
   private static final long WARM_UP_SEED = 41;
   private static final long SEED = 42;
 
@@ -77,23 +74,22 @@ public final class BackendBench implements Callable<Integer> {
         results.add(result);
         report.withArray("backends").add(result.json());
       }
+      if (json != null) { // after each backend, since a later one may fail
+        Files.writeString(json, report.toPrettyString() + "\n");
+      }
     }
     System.out.println();
     System.out.print(Ratios.of(results));
-    if (json != null) {
-      Files.writeString(json, report.toPrettyString() + "\n");
-    }
     return 0;
   }
 
   private List<BackendUnderTest> backends() {
     List<BackendUnderTest> backends = new ArrayList<>();
     if (durability == Durability.BOTH) {
-      backends.add(new MeshspanBackend(JAR, "sync", "Meshspan, sync"));
-      backends.add(new MeshspanBackend(JAR, "interval", "Meshspan, interval"));
+      backends.add(new MeshspanBackend("sync", "Meshspan, sync"));
+      backends.add(new MeshspanBackend("interval", "Meshspan, interval"));
     } else {
-      backends.add(
-          new MeshspanBackend(JAR, durability.name().toLowerCase(Locale.ROOT), "Meshspan"));
+      backends.add(new MeshspanBackend(durability.name().toLowerCase(Locale.ROOT), "Meshspan"));
     }
     if (peers != null) {
       Path jaeger = peers.resolve("jaeger").toAbsolutePath();
@@ -102,11 +98,11 @@ public final class BackendBench implements Callable<Integer> {
         throw new ParameterException(
             spec.commandLine(), "--peers: no executable jaeger or tempo in " + peers);
       }
-      if (Files.isExecutable(jaeger)) {
-        backends.add(new JaegerBackend(jaeger));
-      }
       if (Files.isExecutable(tempo)) {
         backends.add(new TempoBackend(tempo));
+      }
+      if (Files.isExecutable(jaeger)) {
+        backends.add(new JaegerBackend(jaeger));
       }
     }
     return backends;
@@ -130,14 +126,16 @@ public final class BackendBench implements Callable<Integer> {
       long received = awaitSpans(launch.received(), expected) - warmUpSpans;
       double cpuSeconds = process.cpuSeconds() - cpuBefore;
       long peakMemory = process.peakMemory();
-      process.stop();
+      long temporaryBytes = DiskUsage.of(backend, data).temporary();
+      backend.flushAndStop(launch, process, data);
       return new BackendResult(
           backend.name(),
           load,
           received,
           warmUpSpans,
           cpuSeconds,
-          diskUsage(data),
+          DiskUsage.of(backend, data).kept(),
+          temporaryBytes,
           peakMemory,
           timings,
           queries.failures());
@@ -150,12 +148,12 @@ public final class BackendBench implements Callable<Integer> {
     Path report = directory.resolve("load.json");
     Path log = directory.resolve("load.log");
     Files.deleteIfExists(report);
-    List<String> arguments = new ArrayList<>(List.of("-jar", JAR.toString(), "load"));
+    List<String> arguments = new ArrayList<>(List.of("load"));
     arguments.addAll(List.of("--endpoint", "http://127.0.0.1:" + port, "--seed", "" + seed));
     arguments.addAll(List.of("--rate", "" + rate, "--for", time.toSeconds() + "s"));
     arguments.addAll(List.of("--report", report.toString()));
     Process load =
-        JavaProcess.builder(arguments)
+        JavaProcess.meshspan(arguments)
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
@@ -178,13 +176,5 @@ public final class BackendBench implements Callable<Integer> {
       now = counter.read();
     }
     return now;
-  }
-
-  /** Returns the allocated bytes, since some backends reserve larger files than they write. */
-  private static long diskUsage(Path directory) throws IOException {
-    Process du = new ProcessBuilder("du", "-sk", directory.toString()).start();
-    try (Scanner output = new Scanner(du.getInputStream(), StandardCharsets.UTF_8)) {
-      return 1_024 * output.nextLong();
-    }
   }
 }

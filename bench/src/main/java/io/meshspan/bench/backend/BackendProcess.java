@@ -67,6 +67,11 @@ final class BackendProcess implements AutoCloseable {
     process.destroyForcibly();
   }
 
+  /** Ends the backend at once. */
+  void kill() {
+    process.destroyForcibly().onExit().join();
+  }
+
   @Override
   public void close() {
     stop();

@@ -12,7 +12,9 @@ import java.util.Map;
  * @param received spans of this load that the backend has received
  * @param warmUpSpans spans that it received before
  * @param cpuSeconds its processor time from the start of the load until all spans were processed
- * @param diskBytes the size of all its data after its end
+ * @param diskBytes the size of its data after a flush, without temporary files
+ * @param temporaryBytes the size of its write-ahead and other temporary files at the end of the
+ *     load
  * @param peakMemory its largest resident memory, in bytes
  */
 record BackendResult(
@@ -22,6 +24,7 @@ record BackendResult(
     long warmUpSpans,
     double cpuSeconds,
     long diskBytes,
+    long temporaryBytes,
     long peakMemory,
     Map<String, QueryTimings> queries,
     int failedQueries) {
@@ -32,6 +35,11 @@ record BackendResult(
 
   long lost() {
     return created() - received;
+  }
+
+  /** The lost spans that the sender gave up, for example because its queue was full. */
+  long droppedBySender() {
+    return load.path("dropped").longValue();
   }
 
   double spansPerCpuSecond() {
@@ -49,9 +57,11 @@ record BackendResult(
     json.put("received", received);
     json.put("warmUpSpans", warmUpSpans);
     json.put("lost", lost());
+    json.put("droppedBySender", droppedBySender());
     json.put("cpuSeconds", cpuSeconds);
     json.put("spansPerCpuSecond", spansPerCpuSecond());
     json.put("diskBytes", diskBytes);
+    json.put("temporaryBytes", temporaryBytes);
     json.put("bytesPerSpan", bytesPerSpan());
     json.put("peakMemoryBytes", peakMemory);
     json.put("failedQueries", failedQueries);

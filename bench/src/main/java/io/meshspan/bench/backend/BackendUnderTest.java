@@ -14,15 +14,24 @@ interface BackendUnderTest {
   /** Configures the backend with free ports and this directory for its data. */
   Launch launch(Path data) throws IOException;
 
+  /** Whether a file is a write-ahead file or another copy that the backend deletes later. */
+  boolean isTemporary(Path data, Path file);
+
+  /** Stops the backend, with all its spans in the files that it keeps. */
+  void flushAndStop(Launch launch, BackendProcess process, Path data)
+      throws IOException, InterruptedException;
+
   /**
    * A configured backend.
    *
    * @param otlpPort the port for OTLP/gRPC
+   * @param url where its HTTP API is
    * @param readyUrl a URL that returns 200 when the backend takes and shows spans
    */
   record Launch(
       ProcessBuilder process,
       int otlpPort,
+      String url,
       String readyUrl,
       SpanCounter received,
       List<BenchQuery> queries) {}

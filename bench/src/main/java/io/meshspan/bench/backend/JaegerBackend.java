@@ -58,10 +58,26 @@ record JaegerBackend(Path executable) implements BackendUnderTest {
     return new Launch(
         new ProcessBuilder(executable.toString(), "--config", config.toString()),
         otlp,
+        base,
         base + "/api/services",
         new SpanCounter(
             "http://127.0.0.1:" + metrics + "/metrics",
             "^otelcol_exporter_sent_spans[^ ]* ([0-9.e+]+)$"),
         BenchQuery.jaeger(base));
+  }
+
+  /** Badger logs each memtable in such a file. */
+  @Override
+  public boolean isTemporary(Path data, Path file) {
+    return file.toString().endsWith(".mem");
+  }
+
+  /** Badger writes its memtables as tables when it is closed. */
+  @Override
+  public void flushAndStop(Launch launch, BackendProcess process, Path data) throws IOException {
+    process.stop();
+    if (DiskUsage.of(this, data).temporary() > 0) {
+      throw new IOException("Jaeger ended before it had written its memtables");
+    }
   }
 }

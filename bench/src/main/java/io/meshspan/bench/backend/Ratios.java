@@ -30,10 +30,12 @@ final class Ratios {
     table.append("|---".repeat(header.size())).append("|\n");
     row("spans created", "%,.0f", BackendResult::created);
     row("spans lost", "%,.0f", BackendResult::lost);
+    row("of these, dropped by the sender", "%,.0f", BackendResult::droppedBySender);
     row("CPU seconds", "%.1f", BackendResult::cpuSeconds);
     row("spans per CPU second", "%,.0f", BackendResult::spansPerCpuSecond);
     row("bytes on disk per span", "%.0f", BackendResult::bytesPerSpan);
-    row("most memory, MB", "%.0f", result -> result.peakMemory() / 1e6);
+    row("temporary files, MB", "%.0f", result -> result.temporaryBytes() / 1e6);
+    row("peak resident memory, MB", "%.0f", result -> result.peakMemory() / 1e6);
     row("batch acknowledged, p50 ms", "%.1f", result -> acknowledgementMillis(result, "p50"));
     row("batch acknowledged, p99 ms", "%.1f", result -> acknowledgementMillis(result, "p99"));
     row("failed queries", "%.0f", BackendResult::failedQueries);

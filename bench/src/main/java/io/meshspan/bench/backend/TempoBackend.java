@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Tempo 3 as one process with local blocks. */
 record TempoBackend(Path executable) implements BackendUnderTest {
@@ -44,6 +45,9 @@ record TempoBackend(Path executable) implements BackendUnderTest {
             wal: {path: "%s/wal"}
         live_store:
           wal: {path: "%s/live"}
+          shutdown_marker_dir: "%s/marker"
+        backend_scheduler:
+          local_work_path: "%s/scheduler"
         block_builder:
           wal: {path: "%s/builder"}
         overrides:
@@ -52,16 +56,63 @@ record TempoBackend(Path executable) implements BackendUnderTest {
         usage_report:
           reporting_enabled: false
         """
-            .formatted(http, ports.get(2), ports.get(3), otlp, data, data, data, data));
+            .formatted(http, ports.get(2), ports.get(3), otlp, data, data, data, data, data, data));
     String base = "http://127.0.0.1:" + http;
     List<BenchQuery> queries = new ArrayList<>(BenchQuery.traceQl(base));
     queries.add(0, new BenchQuery(BenchQuery.TRACE_BY_ID, base + "/api/v2/traces/{traceId}"));
     return new Launch(
         new ProcessBuilder(executable.toString(), "-config.file=" + config),
         otlp,
+        base,
         base + "/ready",
-        new SpanCounter(
-            base + "/metrics", "^tempo_distributor_spans_received_total[^ ]* ([0-9.e+]+)$"),
+        metric(base, "tempo_distributor_spans_received_total"),
         queries);
+  }
+
+  /** Only {@code blocks} stays, without the blocks that compaction has replaced. */
+  @Override
+  public boolean isTemporary(Path data, Path file) {
+    return !file.startsWith(data.resolve("blocks"))
+        || Files.exists(file.resolveSibling("meta.compacted.json"));
+  }
+
+  /** Tempo has no command to flush, and does not flush when it stops: this waits for its timers. */
+  @Override
+  public void flushAndStop(Launch launch, BackendProcess process, Path data)
+      throws IOException, InterruptedException {
+    String base = launch.url();
+    SpanCounter liveTraces = metric(base, "tempo_live_store_live_traces");
+    Await.until("Tempo did not log its live traces", () -> liveTraces.read() == 0);
+    Await.until("Tempo did not flush its blocks", () -> isFlushed(data));
+    long discarded = metric(base, "tempo_discarded_spans_total").read();
+    if (discarded > 0) {
+      System.out.println("  Tempo discarded " + discarded + " spans; they count as received");
+    }
+    process.kill(); // an orderly stop waits 30 s for a compaction job
+  }
+
+  /** Whether each write-ahead block with spans, {@code ID+TENANT+FORMAT}, is also in blocks. */
+  static boolean isFlushed(Path data) throws IOException {
+    try (Stream<Path> live = Files.list(data.resolve("live"))) {
+      for (Path block : live.toList()) {
+        String[] name = block.getFileName().toString().split("\\+", -1);
+        if (name.length == 3 && hasFile(block, "meta.json", "meta.deleted.json")) {
+          Path flushed = data.resolve("blocks").resolve(name[1]).resolve(name[0]);
+          if (!hasFile(flushed, "meta.json", "meta.compacted.json")) {
+            return false;
+          }
+        }
+      }
+      return true;
+    }
+  }
+
+  /** Tempo renames a file from the first name to the second, so they are tried in this order. */
+  private static boolean hasFile(Path directory, String name, String laterName) {
+    return Files.exists(directory.resolve(name)) || Files.exists(directory.resolve(laterName));
+  }
+
+  private static SpanCounter metric(String base, String name) {
+    return new SpanCounter(base + "/metrics", "^" + name + "(?:\\{.*})? ([0-9.e+]+)$");
   }
 }

@@ -13,7 +13,8 @@ class RatiosTest {
       new ObjectMapper()
           .createObjectNode()
           .put("created", 1_010)
-          .put("exported", 1_000)
+          .put("exported", 1_003)
+          .put("dropped", 7)
           .set("batchAnswerNanos", new ObjectMapper().createObjectNode().put("p50", 2_500_000));
 
   @Test
@@ -23,6 +24,8 @@ class RatiosTest {
     assertThat(table)
         .startsWith("|  | Ours | Theirs | ratio to Theirs |\n|---|---|---|---|\n")
         .contains("| spans lost | 10 | 10 | 1.00x |\n")
+        .contains("| of these, dropped by the sender | 7 | 7 | 1.00x |\n")
+        .contains("| temporary files, MB | 9 | 9 | 1.00x |\n")
         .contains("| spans per CPU second | 500 | 250 | 2.00x |\n")
         .contains("| bytes on disk per span | 25 | 100 | 0.25x |\n")
         .contains("| batch acknowledged, p50 ms | 2.5 | 2.5 | 1.00x |\n")
@@ -32,7 +35,8 @@ class RatiosTest {
 
   @Test
   void showsADashForAQueryThatWasNotSent() {
-    BackendResult without = new BackendResult("Silent", LOAD, 1_000, 1_000, 4, 0, 0, Map.of(), 0);
+    BackendResult without =
+        new BackendResult("Silent", LOAD, 1_000, 1_000, 4, 0, 0, 0, Map.of(), 0);
 
     assertThat(Ratios.of(List.of(result("Ours", 2, 50), without)))
         .contains("| by id, p50 ms | 3.0 | – | – |\n");
@@ -50,6 +54,6 @@ class RatiosTest {
     timings.add(3_000_000, 100);
     Map<String, QueryTimings> queries = Map.of("by id", timings);
     return new BackendResult(
-        name, LOAD, 1_000, 1_000, cpuSeconds, kilobytes * 1_000, 0, queries, 0);
+        name, LOAD, 1_000, 1_000, cpuSeconds, kilobytes * 1_000, 9_000_000, 0, queries, 0);
   }
 }
