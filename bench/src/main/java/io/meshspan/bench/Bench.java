@@ -2,6 +2,7 @@ package io.meshspan.bench;
 
 import io.meshspan.bench.agent.AgentStart;
 import io.meshspan.bench.backend.BackendBench;
+import io.meshspan.bench.backend.DiskBench;
 import io.meshspan.bench.diagnosis.DiagnosisBench;
 import io.meshspan.bench.export.ExportBench;
 import io.meshspan.bench.requests.RequestBench;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.profile.GCProfiler;
 import org.openjdk.jmh.results.Result;
@@ -38,6 +40,7 @@ import picocli.CommandLine.Parameters;
       DayOfSpans.class,
       DiagnosisBench.class,
       DiagnosisCost.class,
+      DiskBench.class,
       StoreBench.class
     })
 public final class Bench {
@@ -52,18 +55,26 @@ public final class Bench {
   }
 
   @Command
-  void spans(@Option(names = "--quick") boolean isQuick, @Option(names = "--json") Path json)
+  void spans(
+      @Option(names = "--quick") boolean isQuick,
+      @Option(names = "--skip") Pattern skipped,
+      @Option(names = "--json") Path json)
       throws RunnerException, IOException {
-    Map<String, Measurement> results = measure(SpanBenchmarks.class, isQuick);
+    List<ResultRow> rows =
+        SpanBenchmarks.COMPARISONS.stream()
+            .filter(row -> skipped == null || !skipped.matcher(row.what()).find())
+            .toList();
+    Map<String, Measurement> results = measure(SpanBenchmarks.class, rows, isQuick);
     SpanBenchmarks.retainedBytes()
         .forEach((benchmark, bytes) -> results.put(benchmark, new Measurement(0, 0, bytes)));
-    report(SpanBenchmarks.COMPARISONS, results, json);
+    report(rows, results, json);
   }
 
   @Command
   void sampling(@Option(names = "--quick") boolean isQuick, @Option(names = "--json") Path json)
       throws RunnerException, IOException {
-    report(SamplingBenchmarks.COMPARISONS, measure(SamplingBenchmarks.class, isQuick), json);
+    List<ResultRow> rows = SamplingBenchmarks.COMPARISONS;
+    report(rows, measure(SamplingBenchmarks.class, rows, isQuick), json);
   }
 
   @Command
@@ -92,17 +103,23 @@ public final class Bench {
   }
 
   /** Repeats a fixed number of operations, since other load on the machine changes the time. */
-  private static Map<String, Measurement> measure(Class<?> benchmarks, boolean isQuick)
-      throws RunnerException {
+  private static Map<String, Measurement> measure(
+      Class<?> benchmarks, List<ResultRow> rows, boolean isQuick) throws RunnerException {
+    String methods =
+        rows.stream().map(row -> row.ours() + "|" + row.others()).collect(Collectors.joining("|"));
     int operations = isQuick ? 200_000 : 1_000_000;
     ChainedOptionsBuilder options =
         new OptionsBuilder()
-            .include(Pattern.quote(benchmarks.getName()) + "\\..*")
+            .include(Pattern.quote(benchmarks.getName()) + ".*\\.(" + methods + ")$")
+            .shouldFailOnError(true)
             .addProfiler(GCProfiler.class)
             .addProfiler(ProcessorTime.class)
             .mode(Mode.SingleShotTime)
             .forks(isQuick ? 1 : 2)
-            .warmupIterations(8)
+            // Otherwise a benchmark that allocates more also waits for the system to provide
+            // memory.
+            .jvmArgsAppend("-Xms512m", "-Xmx512m", "-XX:+AlwaysPreTouch")
+            .warmupIterations(5)
             .warmupBatchSize(operations)
             .measurementIterations(5)
             .measurementBatchSize(operations);

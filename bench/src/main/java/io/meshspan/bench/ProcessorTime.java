@@ -5,6 +5,7 @@ import java.lang.management.ThreadMXBean;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.profile.InternalProfiler;
@@ -14,13 +15,14 @@ import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.ScalarResult;
 
 /**
- * Measures the processor time of the benchmark's threads per operation. Other load on the machine
- * changes it less than the elapsed time.
+ * Measures the processor time per operation of the benchmark's threads and those of the SDK under
+ * test. Other load on the machine changes it less than the elapsed time.
  */
 public final class ProcessorTime implements InternalProfiler {
   static final String NAME = "processor time";
 
-  private static final String WORKER = "-jmh-worker-"; // part of JMH's thread names
+  private static final Pattern THREAD_NAMES =
+      Pattern.compile("-jmh-worker-|^meshspan-|^BatchSpanProcessor");
 
   private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
   private long before;
@@ -35,20 +37,20 @@ public final class ProcessorTime implements InternalProfiler {
 
   @Override
   public void beforeIteration(BenchmarkParams benchmark, IterationParams iteration) {
-    before = workerNanos();
+    before = cpuNanos();
   }
 
   @Override
   public Collection<? extends Result<?>> afterIteration(
       BenchmarkParams benchmark, IterationParams iteration, IterationResult result) {
     double operations = (double) iteration.getBatchSize() * benchmark.getThreads();
-    double nanos = (workerNanos() - before) / operations;
+    double nanos = (cpuNanos() - before) / operations;
     return List.of(new ScalarResult(NAME, nanos, "ns/op", AggregationPolicy.AVG));
   }
 
-  private long workerNanos() {
+  private long cpuNanos() {
     return Arrays.stream(threads.getThreadInfo(threads.getAllThreadIds()))
-        .filter(thread -> thread != null && thread.getThreadName().contains(WORKER))
+        .filter(thread -> thread != null && THREAD_NAMES.matcher(thread.getThreadName()).find())
         .mapToLong(thread -> Math.max(0, threads.getThreadCpuTime(thread.getThreadId())))
         .sum();
   }

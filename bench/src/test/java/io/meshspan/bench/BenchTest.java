@@ -16,6 +16,9 @@ class BenchTest {
     "backend --for 5, '\"5\" is not a time'",
     "backend --durability never, 'expected one of [SYNC, INTERVAL, BOTH]'",
     "backend --peers nowhere/at/all, 'no executable jaeger or tempo'",
+    "spans --skip (, --skip",
+    "disk, FILE",
+    "disk nowhere.jsonl, 'nowhere.jsonl is not a file'",
     "store --spans 5;6, 'is not a long'",
     "pears, pears"
   })

@@ -55,9 +55,7 @@ class TableTest {
     List<String> measured =
         Stream.concat(
                 retained.keySet().stream(),
-                Stream.of(SpanBenchmarks.class, SpanBenchmarks.WhileOpen.class)
-                    .flatMap(benchmarks -> Arrays.stream(benchmarks.getMethods()))
-                    .map(Method::getName))
+                Arrays.stream(SpanBenchmarks.class.getMethods()).map(Method::getName))
             .toList();
     for (ResultRow row : SpanBenchmarks.COMPARISONS) {
       assertThat(measured).contains(row.ours(), row.others());

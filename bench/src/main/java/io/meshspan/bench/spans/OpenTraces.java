@@ -10,6 +10,9 @@ final class OpenTraces {
   private static final int TRACES = 20_000;
   private static final int SPANS = 5;
 
+  /** The number of spans that {@link #bytes} creates. */
+  static final int COUNT = 2 * TRACES * SPANS;
+
   private OpenTraces() {}
 
   /**

@@ -4,7 +4,6 @@ import io.meshspan.api.Meshspan;
 import io.meshspan.api.raft.RaftAttributes;
 import io.meshspan.api.raft.ReplicationOutcome;
 import io.meshspan.bench.ResultRow;
-import io.meshspan.sdk.inflight.OpenSpans;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
@@ -12,7 +11,7 @@ import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.Scope;
-import io.opentelemetry.sdk.trace.SpanProcessor;
+import io.opentelemetry.sdk.trace.samplers.Sampler;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -31,74 +30,63 @@ import org.openjdk.jmh.annotations.Threads;
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class SpanBenchmarks {
-  /** The rows of the results. */
+  /** The rows of the results. Unless a row says otherwise, ours is {@code MeshspanSdk}. */
   public static final List<ResultRow> COMPARISONS =
       List.of(
           new ResultRow("off", "typedOff", "rawOff", "≤ 2 ns, 0 B"),
           new ResultRow("no global OpenTelemetry yet", "typedUnset", "rawOff", "≤ 2 ns, 0 B"),
-          new ResultRow("not sampled", "engineNotSampled", "rawNotSampled", "≤ 0.5x, ≤ 0.3x"),
+          new ResultRow("not sampled", "sdkNotSampled", "rawNotSampled", "≤ 0.5x, ≤ 0.3x"),
+          new ResultRow("recorded", "sdkRecorded", "rawRecorded", "≤ 0.4x, ≤ 0.25x"),
+          new ResultRow("recorded and encoded as OTLP", "sdkEncoded", "rawEncoded", "≤ 0.3x"),
+          new ResultRow("three nested spans", "sdkNested", "rawNested", "none"),
+          new ResultRow("recorded by 2 threads", "sdkByTwo", "rawByTwo", "none"),
+          new ResultRow("recorded by 8 threads", "sdkByEight", "rawByEight", "none"),
+          new ResultRow("recorded, without the typed API", "sdkUntyped", "rawRecorded", "none"),
           new ResultRow(
-              "not sampled, over its SDK", "typedNotSampled", "rawNotSampled", "≤ 1.05x, ≤ +64 B"),
-          new ResultRow("recorded", "engineRecorded", "rawRecorded", "≤ 0.4x, ≤ 0.25x"),
-          new ResultRow(
-              "recorded, without the typed API", "rawEngineRecorded", "rawRecorded", "none"),
-          new ResultRow(
-              "recorded, and known while it is open", "engineKnown", "rawRecorded", "none"),
-          new ResultRow(
-              "recorded, over its SDK", "typedRecorded", "rawRecorded", "≤ 1.05x, ≤ +64 B"),
-          new ResultRow(
-              "recorded and measured, over its SDK",
-              "typedRecordedAndMeasured",
+              "recorded, with OpenTelemetry's span engine",
+              "sdkTheirEngine",
               "rawRecorded",
-              "none: the histogram is on top"),
-          new ResultRow("recorded and written as OTLP", "engineEncoded", "rawEncoded", "≤ 0.3x"),
-          new ResultRow("three, one in the other", "engineNested", "rawNested", "none"),
-          new ResultRow("recorded by 2 threads", "engineByTwo", "rawByTwo", "none"),
-          new ResultRow("recorded by 8 threads", "engineByEight", "rawByEight", "none"),
-          new ResultRow("while it waits to be sent", "engineWaiting", "rawWaiting", "none"),
-          new ResultRow("a trace of five open spans", "engineOpen", "rawOpen", "≤ 1 KB"));
+              "none"),
+          new ResultRow(
+              "typed API on OpenTelemetry's SDK, not sampled",
+              "typedNotSampled",
+              "rawNotSampled",
+              "≤ 1.05x, ≤ +64 B"),
+          new ResultRow(
+              "typed API on OpenTelemetry's SDK, recorded",
+              "typedRecorded",
+              "rawRecorded",
+              "≤ 1.05x, ≤ +64 B"),
+          new ResultRow(
+              "typed API on OpenTelemetry's SDK, with metrics",
+              "typedWithMetrics",
+              "rawRecorded",
+              "none: only ours records a histogram"),
+          new ResultRow("waiting to be sent", "sdkWaiting", "rawWaiting", "none"),
+          new ResultRow("a trace of five open spans", "sdkOpen", "rawOpen", "≤ 1 KB"));
 
   /** Returns the memory, in bytes, of a span that waits to be sent and of an open trace. */
   public static Map<String, Double> retainedBytes() {
     Log log = new Log();
-    Meshspan typed = Meshspan.of(Subjects.engine(true, WaitingSpans.ours()));
-    Tracer raw = Subjects.sdk(true, WaitingSpans.openTelemetrys()).getTracer("bench");
-    Tracer rawKeepingNone = Subjects.sdk(true, new LastSpan()).getTracer("bench");
+    int queueSize = 2 * (WaitingSpans.COUNT + OpenTraces.COUNT);
+    Map<String, String> neverDropping =
+        Map.of("otel.bsp.max.queue.size", "" + queueSize, "otel.bsp.export.timeout", "0");
+    Meshspan typed =
+        Meshspan.of(Subject.meshspan(BenchExporter.Mode.HANG, neverDropping).openTelemetry());
+    Tracer raw =
+        Subject.openTelemetry(BenchExporter.Mode.HANG, queueSize, Sampler.alwaysOn(), false)
+            .openTelemetry()
+            .getTracer("bench");
     return Map.of(
-        "engineWaiting", WaitingSpans.bytes(() -> typed(typed, log)),
+        "sdkWaiting", WaitingSpans.bytes(() -> typed(typed, log)),
         "rawWaiting", WaitingSpans.bytes(() -> raw(raw, log)),
-        "engineOpen", bytesOfOpenTrace(log),
-        "rawOpen", OpenTraces.bytes(parent -> rawOpen(rawKeepingNone, parent, log)));
-  }
-
-  /** Keeps a list of open spans, like {@code MeshspanSdk}. */
-  private static double bytesOfOpenTrace(Log log) {
-    SpanProcessor processor = new OpenSpans().before(new LastSpan());
-    Meshspan meshspan = Meshspan.of(Subjects.engine(true, processor));
-    try {
-      return OpenTraces.bytes(parent -> typedOpen(meshspan, parent, log));
-    } finally {
-      processor.close();
-    }
+        "sdkOpen", OpenTraces.bytes(parent -> typedOpen(typed, parent, log)),
+        "rawOpen", OpenTraces.bytes(parent -> rawOpen(raw, parent, log)));
   }
 
   private final Meshspan off = Meshspan.of(OpenTelemetry.noop());
   private final Meshspan unset = Meshspan.global();
-  private final OpenTelemetry never = Subjects.sdk(false, new LastSpan());
-  private final OpenTelemetry always = Subjects.sdk(true, new LastSpan());
-  private final OpenTelemetry engine = Subjects.engine(true, new LastSpan());
-  private final Meshspan engineNever = Meshspan.of(Subjects.engine(false, new LastSpan()));
-  private final Meshspan engineAlways = Meshspan.of(engine);
-  private final Meshspan engineEncoding = Meshspan.of(Subjects.engine(true, Encoding.ours()));
-  private final Tracer rawEncoding =
-      Subjects.sdk(true, Encoding.openTelemetrys()).getTracer("bench");
-  private final Meshspan typedNever = Meshspan.of(never);
-  private final Meshspan typedAlways = Meshspan.of(always);
-  private final Meshspan typedMeasured = Meshspan.of(Subjects.measuredSdk(new LastSpan()));
   private final Tracer rawNoop = OpenTelemetry.noop().getTracer("bench");
-  private final Tracer rawNever = never.getTracer("bench");
-  private final Tracer rawAlways = always.getTracer("bench");
-  private final Tracer rawEngine = engine.getTracer("bench");
 
   /** For JMH. */
   public SpanBenchmarks() {}
@@ -107,6 +95,9 @@ public class SpanBenchmarks {
   @State(org.openjdk.jmh.annotations.Scope.Thread)
   public static class Log {
     private long index = 1L << 20;
+
+    /** The spans that this thread has ended since it waited for the exporter. */
+    int unflushed;
 
     /** For JMH. */
     public Log() {}
@@ -128,122 +119,121 @@ public class SpanBenchmarks {
   }
 
   @Benchmark
-  public void engineNotSampled(Log log) {
-    typed(engineNever, log);
+  public void sdkNotSampled(Tracing.OursNotSampled sdk, Log log) {
+    typed(sdk.typed, log);
   }
 
   @Benchmark
-  public void typedNotSampled(Log log) {
-    typed(typedNever, log);
+  public void typedNotSampled(Tracing.TheirsNotSampled sdk, Log log) {
+    typed(sdk.typed, log);
   }
 
   @Benchmark
-  public void rawNotSampled(Log log) {
-    raw(rawNever, log);
+  public void rawNotSampled(Tracing.TheirsNotSampled sdk, Log log) {
+    raw(sdk.tracer, log);
   }
 
   @Benchmark
-  public void engineRecorded(Log log) {
-    typed(engineAlways, log);
-  }
-
-  /**
-   * Keeps a list of open spans, like {@code MeshspanSdk}; a state of its own, as it affects all
-   * scopes.
-   */
-  @State(org.openjdk.jmh.annotations.Scope.Benchmark)
-  @BenchmarkMode(Mode.AverageTime)
-  @OutputTimeUnit(TimeUnit.NANOSECONDS)
-  public static class WhileOpen {
-    private final SpanProcessor processor = new OpenSpans().before(new LastSpan());
-    private final Meshspan engine = Meshspan.of(Subjects.engine(true, processor));
-
-    /** For JMH. */
-    public WhileOpen() {}
-
-    @Benchmark
-    public void engineKnown(Log log) {
-      typed(engine, log);
-    }
+  public void sdkRecorded(Tracing.Ours sdk, Log log) {
+    typed(sdk.typed, log);
+    sdk.ended(1, log);
   }
 
   @Benchmark
-  public void rawEngineRecorded(Log log) {
-    raw(rawEngine, log);
+  public void sdkUntyped(Tracing.Ours sdk, Log log) {
+    raw(sdk.tracer, log);
+    sdk.ended(1, log);
   }
 
   @Benchmark
-  public void typedRecorded(Log log) {
-    typed(typedAlways, log);
+  public void sdkTheirEngine(Tracing.OursWithTheirEngine sdk, Log log) {
+    typed(sdk.typed, log);
+    sdk.ended(1, log);
   }
 
   @Benchmark
-  public void rawRecorded(Log log) {
-    raw(rawAlways, log);
+  public void typedRecorded(Tracing.Theirs sdk, Log log) {
+    typed(sdk.typed, log);
+    sdk.ended(1, log);
   }
 
   @Benchmark
-  public void typedRecordedAndMeasured(Log log) {
-    typed(typedMeasured, log);
+  public void typedWithMetrics(Tracing.TheirsWithMetrics sdk, Log log) {
+    typed(sdk.typed, log);
+    sdk.ended(1, log);
   }
 
   @Benchmark
-  public void engineEncoded(Log log) {
-    typed(engineEncoding, log);
+  public void rawRecorded(Tracing.Theirs sdk, Log log) {
+    raw(sdk.tracer, log);
+    sdk.ended(1, log);
   }
 
   @Benchmark
-  public void rawEncoded(Log log) {
-    raw(rawEncoding, log);
+  public void sdkEncoded(Tracing.OursEncoding sdk, Log log) {
+    typed(sdk.typed, log);
+    sdk.ended(1, log);
+  }
+
+  @Benchmark
+  public void rawEncoded(Tracing.TheirsEncoding sdk, Log log) {
+    raw(sdk.tracer, log);
+    sdk.ended(1, log);
   }
 
   @Benchmark
   @SuppressWarnings("try") // as with a scope
-  public void engineNested(Log log) {
-    try (var cycle = engineAlways.mapeK().cycle("node-4");
-        var phase = engineAlways.mapeK().monitorPhase("node-4")) {
-      typed(engineAlways, log);
+  public void sdkNested(Tracing.Ours sdk, Log log) {
+    try (var cycle = sdk.typed.mapeK().cycle("node-4");
+        var phase = sdk.typed.mapeK().monitorPhase("node-4")) {
+      typed(sdk.typed, log);
     }
+    sdk.ended(3, log);
   }
 
   @Benchmark
   @SuppressWarnings("try") // a scope is opened to be closed
-  public void rawNested(Log log) {
-    Span cycle = rawAlways.spanBuilder("mape_k.cycle").startSpan();
+  public void rawNested(Tracing.Theirs sdk, Log log) {
+    Span cycle = sdk.tracer.spanBuilder("mape_k.cycle").startSpan();
     try (Scope inCycle = cycle.makeCurrent()) {
-      Span phase = rawAlways.spanBuilder("mape_k.monitor").startSpan();
+      Span phase = sdk.tracer.spanBuilder("mape_k.monitor").startSpan();
       try (Scope inPhase = phase.makeCurrent()) {
-        raw(rawAlways, log);
+        raw(sdk.tracer, log);
       } finally {
         phase.end();
       }
     } finally {
       cycle.end();
     }
+    sdk.ended(3, log);
   }
 
   @Benchmark
   @Threads(2)
-  public void engineByTwo(Log log) {
-    typed(engineAlways, log);
+  public void sdkByTwo(Tracing.Ours sdk, Log log) {
+    typed(sdk.typed, log);
+    sdk.ended(1, log);
   }
 
   @Benchmark
   @Threads(2)
-  public void rawByTwo(Log log) {
-    raw(rawAlways, log);
+  public void rawByTwo(Tracing.Theirs sdk, Log log) {
+    raw(sdk.tracer, log);
+    sdk.ended(1, log);
   }
 
   @Benchmark
   @Threads(8)
-  public void engineByEight(Log log) {
-    typed(engineAlways, log);
+  public void sdkByEight(Tracing.Ours sdk, Log log) {
+    typed(sdk.typed, log);
+    sdk.ended(1, log);
   }
 
   @Benchmark
   @Threads(8)
-  public void rawByEight(Log log) {
-    raw(rawAlways, log);
+  public void rawByEight(Tracing.Theirs sdk, Log log) {
+    raw(sdk.tracer, log);
+    sdk.ended(1, log);
   }
 
   private static void typed(Meshspan meshspan, Log log) {
