@@ -90,7 +90,7 @@ final class SanitizingSpan implements Span {
       StringWriter stack = new StringWriter();
       thrown.printStackTrace(new PrintWriter(stack));
       return texts.put(STACK, UrlRedactor.redact(stack.toString()));
-    } catch (RuntimeException | StackOverflowError e) { // from the exception's own code
+    } catch (Throwable e) { // from the exception's own code
       return texts.put(STACK, "");
     }
   }
