@@ -29,7 +29,7 @@ class RegistryOfMeshspanTest {
                 Map.entry("dao", 4),
                 Map.entry("ebpf", 4),
                 Map.entry("fl", 4),
-                Map.entry("raft", 3),
+                Map.entry("raft", 5),
                 Map.entry("crdt", 2),
                 Map.entry("contract", 2)));
     assertThat(registry.spans()).hasSizeGreaterThanOrEqualTo(38);

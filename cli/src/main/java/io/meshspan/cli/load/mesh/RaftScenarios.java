@@ -6,6 +6,7 @@ import io.meshspan.api.raft.ElectionOutcome;
 import io.meshspan.api.raft.LeaderElectionSpan;
 import io.meshspan.api.raft.LogReplicationSpan;
 import io.meshspan.api.raft.PreVoteOutcome;
+import io.meshspan.api.raft.PreVoteSpan;
 import io.meshspan.api.raft.RaftRole;
 import io.meshspan.api.raft.RaftSpans;
 import io.meshspan.api.raft.ReplicationOutcome;
@@ -48,13 +49,10 @@ final class RaftScenarios extends Scenarios {
   void election() {
     SimulatedNode candidate = context.peerOf(context.leader());
     List<SimulatedNode> peers = context.peersOf(candidate);
-    candidate
-        .meshspan()
-        .raft()
-        .preVote(term, candidate.name())
-        .votesReceived(peers.size() + 1L)
-        .outcome(PreVoteOutcome.PASSED)
-        .close();
+    try (PreVoteSpan span = candidate.meshspan().raft().preVote(term, candidate.name())) {
+      context.travel();
+      span.votesReceived(peers.size() + 1L).outcome(PreVoteOutcome.PASSED);
+    }
     term++;
     try (LeaderElectionSpan span =
         candidate.meshspan().raft().leaderElection(term, candidate.name())) {
