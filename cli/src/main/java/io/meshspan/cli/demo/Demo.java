@@ -17,7 +17,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /** A running demo: the backend in this process, and child processes for nodes and identity. */
@@ -36,7 +35,7 @@ final class Demo implements AutoCloseable {
   private Optional<ControlSocket> control = Optional.empty();
   private OptionalLong allReadyAt = OptionalLong.empty();
   private final CountDownLatch closing = new CountDownLatch(1);
-  private final AtomicBoolean closed = new AtomicBoolean();
+  private boolean isClosed; // guarded by this
 
   private Demo(Plan plan, Backend backend) {
     this.plan = plan;
@@ -236,13 +235,17 @@ final class Demo implements AutoCloseable {
     return nodes.stream().map(MeshProcess::status).toList();
   }
 
-  /** Stops all processes and kills those that do not end within 5 s. Idempotent. */
+  /**
+   * Stops all processes and kills those that do not end within 5 s. Idempotent; a second caller
+   * waits for the first, since the JVM halts when the shutdown hook returns.
+   */
   @Override
-  public void close() {
+  public synchronized void close() {
     closing.countDown();
-    if (!closed.compareAndSet(false, true)) {
+    if (isClosed) {
       return;
     }
+    isClosed = true;
     control.ifPresent(ControlSocket::close);
     faults.stopAll();
     nodes.forEach(MeshProcess::stop);
