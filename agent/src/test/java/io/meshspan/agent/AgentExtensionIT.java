@@ -50,6 +50,7 @@ final class AgentExtensionIT {
         .extracting(ReceivedSpan.Link::traceId)
         .containsExactly(write.links().get(0).traceId());
     prices.finish();
+    assertThat(prices.log()).containsOnlyOnce("Meshspan traces Apache Ratis.");
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.util.Set;
  * @param target the span that the link points to
  * @param name of the span that has the link
  * @param service of the span that has the link
+ * @param nodeId that span's attribute {@code mesh.node.id}; "" for none
  */
 public record IncomingLink(
     TraceId targetTrace,
@@ -19,7 +20,8 @@ public record IncomingLink(
     TraceId traceId,
     SpanId spanId,
     String name,
-    String service) {
+    String service,
+    String nodeId) {
   public IncomingLink {
     requireNonNull(targetTrace, "targetTrace");
     requireNonNull(target, "target");
@@ -27,11 +29,24 @@ public record IncomingLink(
     requireNonNull(spanId, "spanId");
     requireNonNull(name, "name");
     requireNonNull(service, "service");
+    requireNonNull(nodeId, "nodeId");
   }
 
   static IncomingLink of(Span span, Link link) {
+    String nodeId =
+        span.attributes().stream()
+            .filter(attribute -> attribute.key().equals("mesh.node.id"))
+            .map(attribute -> attribute.value().text())
+            .findFirst()
+            .orElse("");
     return new IncomingLink(
-        link.traceId(), link.spanId(), span.traceId(), span.spanId(), span.name(), span.service());
+        link.traceId(),
+        link.spanId(),
+        span.traceId(),
+        span.spanId(),
+        span.name(),
+        span.service(),
+        nodeId);
   }
 
   /** The links of a span to these traces. */
@@ -44,6 +59,6 @@ public record IncomingLink(
 
   /** The same link with another target. */
   public IncomingLink to(TraceId otherTrace, SpanId otherTarget) {
-    return new IncomingLink(otherTrace, otherTarget, traceId, spanId, name, service);
+    return new IncomingLink(otherTrace, otherTarget, traceId, spanId, name, service, nodeId);
   }
 }

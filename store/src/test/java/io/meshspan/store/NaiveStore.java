@@ -171,15 +171,7 @@ public final class NaiveStore implements SpanStore {
             span ->
                 span.links().stream()
                     .filter(link -> ids.contains(link.traceId()))
-                    .map(
-                        link ->
-                            new IncomingLink(
-                                link.traceId(),
-                                link.spanId(),
-                                span.traceId(),
-                                span.spanId(),
-                                span.name(),
-                                span.service())))
+                    .map(link -> IncomingLink.of(span, link)))
         .distinct()
         .toList();
   }

@@ -37,7 +37,7 @@ public abstract class LibraryModule extends InstrumentationModule {
 
   private static final Logger LOGGER = Logger.getLogger("io.meshspan.agent");
 
-  /** A library may have several modules and class loaders, but gets one line in the log. */
+  /** A library may have several modules and class loaders, but gets each line only once. */
   private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
 
   private final Map<ClassLoader, Boolean> verdicts =
@@ -91,9 +91,13 @@ public abstract class LibraryModule extends InstrumentationModule {
       Optional<String> problem = problem(loader);
       verdict = problem.isEmpty();
       verdicts.put(loader, verdict);
-      if (!verdict && REPORTED.add(library.name())) {
-        LOGGER.warning(
-            library.name() + " is not traced and runs unchanged: " + problem.get() + ".");
+      if (REPORTED.add(library.name() + verdict)) {
+        if (verdict) {
+          LOGGER.info("Meshspan traces " + library.name() + ".");
+        } else {
+          LOGGER.warning(
+              library.name() + " is not traced and runs unchanged: " + problem.get() + ".");
+        }
       }
     }
     return verdict;

@@ -139,7 +139,7 @@ final class RatisIsTracedIT {
                 if (link.path("name").asText().equals("raft.commit")) {
                   JsonNode commit = only(spansOf(link.path("traceId").asText()), "raft.commit");
                   assertThat(commit.path("links").findValuesAsText("traceId")).contains(request);
-                  committed.add(commit.path("nodeId").asText());
+                  committed.add(link.path("nodeId").asText());
                 }
               }
               assertThat(committed).containsExactlyElementsOf(servers);

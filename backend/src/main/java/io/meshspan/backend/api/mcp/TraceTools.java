@@ -154,7 +154,10 @@ final class TraceTools {
       if (link.target().equals(span.spanId())) {
         answer.line(
             "linked from %s of %s: trace %s, span %s",
-            link.name(), link.service(), link.traceId().hex(), link.spanId().hex());
+            link.name(),
+            link.nodeId().isEmpty() ? link.service() : link.nodeId(),
+            link.traceId().hex(),
+            link.spanId().hex());
       }
     }
   }

@@ -221,6 +221,7 @@ final class MeshspanTraceJson {
       json.writeStringField("spanId", link.spanId().hex());
       json.writeStringField("name", link.name());
       json.writeStringField("service", link.service());
+      writeText("nodeId", link.nodeId(), json);
       json.writeEndObject();
     }
     json.writeEndArray();

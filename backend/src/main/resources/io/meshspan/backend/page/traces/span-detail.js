@@ -116,11 +116,11 @@ class SpanDetail extends LitElement {
   }
 
   /** @param {any} link */
-  link({traceId, spanId, name, service, attributes = []}) {
+  link({traceId, spanId, name, service, nodeId, attributes = []}) {
     const here = traceId === this.trace.id ? this.trace.rowOf.get(spanId) : undefined;
     const title = name ?? (here === undefined ? '' : this.trace.spans[here].name);
     return html`<li class="link"><a href=${tracePath(traceId, {span: spanId})}>${title || html`<span class="mono">${spanId}</span>`}</a>
-      <span class="muted small">${service ?? ''}
+      <span class="muted small">${nodeId ?? service ?? ''}
         ${here === undefined ? html`in trace <span class="mono">${traceId.slice(0, 16)}…</span>` : 'in this trace'}</span>
       ${attributes.map((/** @type {Attribute} */ attribute) => this.attribute(attribute))}</li>`;
   }
