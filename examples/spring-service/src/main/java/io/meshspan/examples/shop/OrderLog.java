@@ -4,7 +4,7 @@ import io.meshspan.api.Meshspan;
 import io.meshspan.api.annotation.SpanAttribute;
 import io.meshspan.api.annotation.Traced;
 import io.meshspan.instrumentation.ratis.RatisTracing;
-import io.meshspan.instrumentation.ratis.TracedMessage;
+import io.meshspan.instrumentation.ratis.TracedWrites;
 import jakarta.annotation.PreDestroy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ import org.springframework.stereotype.Component;
 class OrderLog {
   private final RaftServer server;
   private final RaftClient client;
-  private final boolean isTraced;
+  private final TracedWrites writes; // null without the starter
 
   /**
    * Starts the server.
@@ -57,8 +57,7 @@ class OrderLog {
     Parameters parameters = new Parameters();
     StateMachine orders = new BaseStateMachine();
     Meshspan spans = meshspan.getIfAvailable();
-    isTraced = spans != null;
-    if (isTraced) {
+    if (spans != null) {
       RatisTracing tracing = RatisTracing.of(spans, "shop-1");
       tracing.configure(properties, parameters);
       orders = tracing.traced(orders);
@@ -81,6 +80,7 @@ class OrderLog {
                 RetryPolicies.retryUpToMaximumCountWithFixedSleep(
                     100, TimeDuration.valueOf(100, TimeUnit.MILLISECONDS)))
             .build();
+    writes = spans == null ? null : TracedWrites.of(spans, client);
   }
 
   /** Returns the entry's index once it is committed. */
@@ -91,7 +91,7 @@ class OrderLog {
       String content)
       throws IOException {
     Message message = Message.valueOf(String.join(" ", type, id, content));
-    RaftClientReply reply = client.io().send(isTraced ? TracedMessage.wrap(message) : message);
+    RaftClientReply reply = writes == null ? client.io().send(message) : writes.send(message);
     if (!reply.isSuccess()) {
       throw new IOException("The log rejected the order", reply.getException());
     }

@@ -65,16 +65,24 @@ class ShopTest {
                         tuple("GET /prices/{item}", "PUT /orders/{id}"), // client span
                         tuple("GET /prices/{item}", "GET /prices/{item}"), // server span
                         tuple("ledger.transaction_commit", "PUT /orders/{id}"),
+                        tuple("raft.write", "ledger.transaction_commit"),
                         tuple("INSERT postgres.orders", "PUT /orders/{id}"),
                         tuple("SET", "PUT /orders/{id}"));
-                assertThat(spans)
-                    .anySatisfy(
-                        span -> {
-                          assertThat(span.name()).isEqualTo("raft.commit");
-                          assertThat(span.references()).contains(trace);
-                        });
+                assertTheCommitLinksToTheWrite(spans);
               });
     }
+  }
+
+  /** Both link to the alias of the entry. */
+  static void assertTheCommitLinksToTheWrite(List<Received> spans) {
+    List<String> aliases =
+        spans.stream()
+            .filter(span -> span.name().equals("raft.write"))
+            .flatMap(span -> span.references().stream().filter(each -> !each.equals(span.trace())))
+            .toList();
+    assertThat(spans)
+        .filteredOn(span -> span.name().equals("raft.commit"))
+        .anySatisfy(commit -> assertThat(commit.references()).containsAnyElementsOf(aliases));
   }
 
   private static String trace(List<Received> spans, String name) {

@@ -115,10 +115,9 @@ class ShopWithAgentIT {
             tuple("GET", "PUT /orders/{id}"),
             tuple("GET /prices/{item}", "GET"),
             tuple("ledger.transaction_commit", "PUT /orders/{id}"),
+            tuple("raft.write", "ledger.transaction_commit"),
             tuple("INSERT postgres.orders", "PUT /orders/{id}"),
             tuple("SET", "PUT /orders/{id}"));
-    assertThat(spans)
-        .filteredOn(span -> span.name().equals("raft.commit"))
-        .anySatisfy(commit -> assertThat(commit.references()).contains(trace));
+    ShopTest.assertTheCommitLinksToTheWrite(spans);
   }
 }
