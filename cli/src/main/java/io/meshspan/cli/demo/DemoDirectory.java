@@ -68,9 +68,12 @@ final class DemoDirectory implements AutoCloseable {
     kept = true;
   }
 
-  /** Deletes a temporary folder, unless it is kept. Idempotent. */
+  /**
+   * Deletes a temporary folder, unless it is kept. Idempotent; a second caller waits for the first,
+   * since the JVM halts when the shutdown hook returns.
+   */
   @Override
-  public void close() {
+  public synchronized void close() {
     if (!temporary || kept || !Files.isDirectory(path)) {
       return;
     }

@@ -2,27 +2,37 @@ package io.meshspan.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.FileOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.RepeatedTest;
 
 final class DemoDirectoryTest {
-  @Test
-  void deletesWhatItCanDespiteOpenFiles() throws IOException {
-    DemoDirectory folder = DemoDirectory.temporary();
-    Path before = Files.createFile(folder.of("node-1").resolve("node.log"));
-    Path open = folder.of("node-2").resolve("node.log");
-    Path after = Files.createFile(folder.of("node-3").resolve("node.log"));
-    try (OutputStream held = new FileOutputStream(open.toFile())) {
-      held.write(1);
-      folder.close();
-      assertThat(before).doesNotExist();
-      assertThat(after).doesNotExist();
+  /** After a signal, the main thread and the shutdown hook both close it. */
+  @RepeatedTest(3)
+  void isGoneWhenEitherOfTwoCallersReturns() throws Exception {
+    DemoDirectory directory = DemoDirectory.temporary();
+    for (int i = 0; i < 300; i++) {
+      Files.writeString(directory.of("node-" + i).resolve("node.log"), "");
     }
-    folder.close();
-    assertThat(folder.path()).doesNotExist();
+    CyclicBarrier together = new CyclicBarrier(2);
+    Callable<Boolean> existsAfterClose =
+        () -> {
+          together.await();
+          directory.close();
+          return Files.exists(directory.path());
+        };
+    ExecutorService threads = Executors.newFixedThreadPool(2);
+    try {
+      for (Future<Boolean> each : threads.invokeAll(List.of(existsAfterClose, existsAfterClose))) {
+        assertThat(each.get()).isFalse();
+      }
+    } finally {
+      threads.shutdown();
+    }
   }
 }
