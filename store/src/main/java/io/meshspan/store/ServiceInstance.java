@@ -46,7 +46,8 @@ public record ServiceInstance(String service, String id, String label, String no
         resource.text("mesh.node.id").orElse(""));
   }
 
-  private static String label(String id, String service) {
+  /** Shortens an instance id, or the name of a pod or host, for display beside its service. */
+  public static String label(String id, String service) {
     Matcher ofDeployment = OF_DEPLOYMENT.matcher(id);
     if (ofDeployment.matches()) {
       return ofDeployment.group(1);

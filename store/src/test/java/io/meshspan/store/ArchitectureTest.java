@@ -28,7 +28,8 @@ final class ArchitectureTest {
               "java.nio",
               "java.util..",
               "io.meshspan.store",
-              "io.meshspan.store.bytes")
+              "io.meshspan.store.bytes",
+              "io.meshspan.store.node")
           .because("who sends spans and who asks for them is not the store's business");
 
   @ArchTest

@@ -1,0 +1,46 @@
+package io.meshspan.store.node;
+
+import static java.util.Objects.requireNonNull;
+
+import io.meshspan.store.Resource;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The nodes that share names and may be compared.
+ *
+ * @param name environment, Kubernetes cluster and service namespace, as far as they are set, such
+ *     as {@code production/eu}
+ */
+public record MeshId(String name) implements Comparable<MeshId> {
+  /** The mesh of resources that name none. */
+  public static final MeshId DEFAULT = new MeshId("default");
+
+  public MeshId {
+    requireNonNull(name, "name");
+  }
+
+  public static MeshId of(Resource resource) {
+    String environment = ResourceText.of(resource, "deployment.environment.name");
+    String name =
+        Stream.of(
+                environment.isEmpty()
+                    ? ResourceText.of(resource, "deployment.environment")
+                    : environment,
+                ResourceText.of(resource, "k8s.cluster.name"),
+                ResourceText.of(resource, "service.namespace"))
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining("/"));
+    return name.isEmpty() ? DEFAULT : new MeshId(name);
+  }
+
+  /** A name among those of several meshes: {@code node-1@eu}. The default mesh adds nothing. */
+  public String qualify(String local) {
+    return equals(DEFAULT) ? local : local + "@" + name;
+  }
+
+  @Override
+  public int compareTo(MeshId other) {
+    return name.compareTo(other.name);
+  }
+}

@@ -1,0 +1,87 @@
+package io.meshspan.store.node;
+
+import io.meshspan.store.Resource;
+import io.meshspan.store.ServiceInstance;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One run of a program, as far as its resource tells. Absent texts are "".
+ *
+ * @param nodeId the resource's {@code mesh.node.id}
+ * @param replica its pod, else its instance id, else its host
+ * @param label a short form of {@code replica} for display; see {@link NodeLabels}
+ * @param run tells the processes of one node apart
+ * @param showsRestarts whether {@code run} is known to change with each process
+ * @param release changes when the node is deployed again, and stays when its process restarts
+ */
+public record ProcessIdentity(
+    MeshId mesh,
+    String service,
+    String nodeId,
+    String replica,
+    String label,
+    Workload workload,
+    String run,
+    boolean showsRestarts,
+    String release) {
+  /** The attribute, of a resource or a span, that names a member. */
+  public static final String NODE_ID = "mesh.node.id";
+
+  public static ProcessIdentity of(Resource resource) {
+    String pod = ResourceText.of(resource, "k8s.pod.name");
+    String shown =
+        Stream.of("k8s.pod.name", "service.instance.id", "host.name")
+            .map(key -> ResourceText.of(resource, key))
+            .filter(id -> !id.isEmpty())
+            .findFirst()
+            .orElse("");
+    String namespace = pod.isEmpty() ? "" : ResourceText.of(resource, "k8s.namespace.name");
+    String start = join(resource, "process.creation.time", "k8s.container.restart_count");
+    return new ProcessIdentity(
+        MeshId.of(resource),
+        resource.service(),
+        ResourceText.of(resource, NODE_ID),
+        namespace.isEmpty() ? shown : namespace + "/" + shown,
+        ServiceInstance.label(shown, resource.service()),
+        Workload.of(resource),
+        join(resource, "service.instance.id", "host.name", "container.id", "process.pid") + start,
+        // A container's process has the same pid each time.
+        !start.isBlank() || (pod.isEmpty() && !join(resource, "process.pid").isBlank()),
+        join(resource, "service.version", "container.image.tags", "k8s.pod.uid").strip());
+  }
+
+  private static String join(Resource resource, String... keys) {
+    return Stream.of(keys)
+        .map(key -> ResourceText.of(resource, key) + "\n")
+        .collect(Collectors.joining());
+  }
+
+  /** The node of this process's spans that name none themselves. */
+  public NodeKey key() {
+    return nodeId.isEmpty()
+        ? new NodeKey(mesh, service, replica, false)
+        : new NodeKey(mesh, "", nodeId, true);
+  }
+
+  /**
+   * The node of a span. An id that only spans have, such as a Raft peer's {@code n0}, is unique in
+   * its service alone.
+   *
+   * @param spanNodeId the span's own {@code mesh.node.id}; "" for none
+   */
+  public NodeKey key(String spanNodeId) {
+    return namesOtherNode(spanNodeId)
+        ? new NodeKey(mesh, service, spanNodeId.strip(), true)
+        : key();
+  }
+
+  /**
+   * Whether a span's own id says more than the resource. Start and stop spans have the service's
+   * name as their id if none is set.
+   */
+  public boolean namesOtherNode(String spanNodeId) {
+    String id = spanNodeId.strip();
+    return !id.isEmpty() && !id.equals(nodeId) && !id.equals(service);
+  }
+}
