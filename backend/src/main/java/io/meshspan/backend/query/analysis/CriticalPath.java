@@ -4,6 +4,7 @@ import io.meshspan.backend.query.traceql.evaluate.TraceTree;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
 import io.meshspan.store.Trace;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,6 +28,8 @@ import java.util.stream.Collectors;
  *   <li>A request ends with its response. Other work lasts until its last message is handled.
  *   <li>A Raft leader waits for the acknowledgement that completes its majority, not for slower
  *       followers. The size of the group is taken from the followers in the trace.
+ *   <li>Clocks are rounded or slightly wrong. A child that ends just after its parent, or just
+ *       after the next step has started, was waited for. It is clipped.
  * </ul>
  *
  * @param sections in order of time, without gaps
@@ -43,6 +46,13 @@ public record CriticalPath(List<Section> sections, List<Span> beyondQuorum) {
 
   /** Without recursion: a trace may be 50,000 spans deep. */
   private static final class Walk {
+    private static final long MILLISECOND = Duration.ofMillis(1).toNanos();
+
+    /** The clock error that is tolerated: this time, or this share of a span if that is more. */
+    private static final long SKEW_NANOS = 2 * MILLISECOND;
+
+    private static final double SKEW_SHARE = 0.05;
+
     private final TraceTree tree;
     private final Map<Integer, List<Integer>> children = new HashMap<>();
 
@@ -53,7 +63,14 @@ public record CriticalPath(List<Section> sections, List<Span> beyondQuorum) {
     private final List<Span> beyondQuorum = new ArrayList<>();
     private final Deque<Wait> waits = new ArrayDeque<>();
 
-    private record Wait(int span, long from, long to) {}
+    /**
+     * A span on the path.
+     *
+     * @param end when it was done by its own clock, which decides the children that it waited for
+     * @param from start of its part of the path, to which its sections are clipped
+     * @param to end of that part
+     */
+    private record Wait(int span, long end, long from, long to) {}
 
     Walk(TraceTree tree) {
       this.tree = tree;
@@ -85,7 +102,7 @@ public record CriticalPath(List<Section> sections, List<Span> beyondQuorum) {
               Comparator.<Integer, Boolean>comparing(i -> tree.span(i).parent().isEmpty())
                   .thenComparingLong(i -> reach[i] - tree.span(i).startEpochNanos()));
       followLastMessage(root);
-      waits.push(new Wait(root, tree.span(root).startEpochNanos(), reach[root]));
+      waits.push(new Wait(root, reach[root], tree.span(root).startEpochNanos(), reach[root]));
       while (!waits.isEmpty()) {
         explain(waits.pop());
       }
@@ -114,36 +131,53 @@ public record CriticalPath(List<Section> sections, List<Span> beyondQuorum) {
       Span span = tree.span(wait.span());
       Map<Integer, Long> ends = new LinkedHashMap<>();
       for (int child : awaited(wait.span())) {
-        // A server may seem to end after its client, since their clocks differ.
-        boolean isAnswer =
-            span.kind() == SpanKind.CLIENT && tree.span(child).kind() == SpanKind.SERVER;
-        ends.put(
-            child,
-            reach[child] <= wait.to()
-                ? reach[child]
-                : isAnswer ? Math.min(end(child), wait.to()) : end(child));
+        ends.put(child, endsBy(child, reach[child], wait.end()) ? reach[child] : end(child));
       }
-      long cursor = wait.to();
+      long cursor = wait.end();
       for (int child :
           ends.keySet().stream()
               .sorted(Comparator.comparingLong(each -> -ends.get(each)))
               .toList()) {
-        long from = Math.max(wait.from(), tree.span(child).startEpochNanos());
-        long to = ends.get(child);
+        SpanKind kind = tree.span(child).kind();
+        // A server may seem to end long after its client, since their clocks differ.
+        boolean isAnswer = span.kind() == SpanKind.CLIENT && kind == SpanKind.SERVER;
+        long end = isAnswer ? Math.min(ends.get(child), wait.end()) : ends.get(child);
         // Receivers do not wait for each other.
-        boolean isBlocking = cursor == wait.to() || tree.span(child).kind() != SpanKind.CONSUMER;
-        if (to <= cursor && from < to && isBlocking) {
-          add(span, to, cursor);
-          waits.push(new Wait(child, from, to));
+        boolean isBlocking = cursor == wait.end() || kind != SpanKind.CONSUMER;
+        long from = tree.span(child).startEpochNanos();
+        long to = Math.min(end, cursor);
+        if (from < to && isBlocking && endsBy(child, end, cursor)) {
+          add(wait, to, cursor);
+          Wait next =
+              new Wait(
+                  child, ends.get(child), Math.max(from, wait.from()), Math.min(to, wait.to()));
+          if (next.from() < next.to()) {
+            waits.push(next);
+          }
           cursor = from;
         }
       }
-      add(span, wait.from(), cursor);
+      add(wait, wait.from(), cursor);
     }
 
-    private void add(Span span, long start, long end) {
-      if (start < end) {
-        sections.add(new Section(span, start, end));
+    /**
+     * Whether a span with this end was done by a deadline, as far as clocks can tell. Half of it
+     * must be before the deadline, or short spans that run in parallel would count. A start that is
+     * rounded to milliseconds, as in JavaScript's SDK, can move even a short span by one.
+     */
+    private boolean endsBy(int i, long end, long deadline) {
+      long start = tree.span(i).startEpochNanos();
+      long skew = Math.max(SKEW_NANOS, (long) (SKEW_SHARE * (double) (end - start)));
+      long rounding = start % MILLISECOND == 0 ? MILLISECOND : 0;
+      return end - deadline <= Math.max(rounding, Math.min(skew, (end - start) / 2));
+    }
+
+    /** Adds a time in which a span waited for no child. */
+    private void add(Wait wait, long start, long end) {
+      long from = Math.max(start, wait.from());
+      long to = Math.min(end, wait.to());
+      if (from < to) {
+        sections.add(new Section(tree.span(wait.span()), from, to));
       }
     }
 
@@ -164,7 +198,7 @@ public record CriticalPath(List<Section> sections, List<Span> beyondQuorum) {
               .flatMapToLong(
                   ofFollower ->
                       ofFollower.stream()
-                          .filter(i -> isAcknowledged(i) && end(i) <= reach[parent])
+                          .filter(i -> isAcknowledged(i) && endsBy(i, end(i), reach[parent]))
                           .mapToLong(this::end)
                           .max()
                           .stream())

@@ -14,7 +14,9 @@ import io.meshspan.store.SpanKind;
 import io.meshspan.store.Trace;
 import io.meshspan.store.TraceId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -22,6 +24,9 @@ import org.junit.jupiter.api.Test;
 final class CriticalPathTest {
   private static final TraceId TRACE = new TraceId(1, 2);
   private static final long START = 1_790_000_000_000_000_000L;
+
+  private static final long MICRO = 1_000;
+  private static final long MILLI = 1_000_000;
 
   private final List<Span> spans = new ArrayList<>();
 
@@ -128,6 +133,110 @@ final class CriticalPathTest {
     add(add(null, "call", CLIENT, 0, 50), "serve", SERVER, 20, 60);
 
     assertThat(sections()).containsExactly("call 0-20", "serve 20-50");
+  }
+
+  @Test
+  void aChildThatStartsJustBeforeItsParentAndEndsJustAfterIsClipped() {
+    Span root = add(null, "root", SERVER, MILLI, 1_000 * MILLI);
+    Span query = add(root, "query", CLIENT, 600 * MICRO, 1_000 * MILLI + 400 * MICRO);
+
+    assertThat(path().sections())
+        .containsExactly(new CriticalPath.Section(query, START + MILLI, START + 1_000 * MILLI));
+  }
+
+  @Test
+  void stepsThatOverlapByAFractionBothCount() {
+    Span root = add(null, "root", SERVER, 0, 1_000 * MILLI);
+    Span first = add(root, "first", CLIENT, 1, 900 * MILLI + 400 * MICRO);
+    Span second = add(root, "second", CLIENT, 900 * MILLI, 1_000 * MILLI);
+
+    assertThat(nanosOnPath())
+        .containsEntry(first.spanId(), 900 * MILLI - 1)
+        .containsEntry(second.spanId(), 100 * MILLI);
+  }
+
+  @Test
+  void workThatGoesOnWellAfterTheResponseDoesNotCount() {
+    Span root = add(null, "root", SERVER, 0, 100 * MILLI);
+    add(root, "audit", INTERNAL, 10 * MILLI, 120 * MILLI);
+    add(root, "log", INTERNAL, 99 * MILLI + 900 * MICRO, 100 * MILLI + 500 * MICRO);
+
+    assertThat(nanosOnPath()).containsOnlyKeys(root.spanId());
+  }
+
+  @Test
+  void theChildrenOfAClippedServerStillCount() {
+    Span serve = add(add(null, "call", CLIENT, 0, 50), "serve", SERVER, 30, 78);
+    add(serve, "query", CLIENT, 32, 76);
+
+    assertThat(sections()).containsExactly("call 0-30", "serve 30-32", "query 32-50");
+  }
+
+  @Test
+  void anAcknowledgementJustAfterTheWriteStillCompletesTheMajority() {
+    Span write = add(null, "write", SERVER, 0, 100 * MILLI);
+    Span first = replicate(write, "a", 100 * MILLI + 300 * MICRO, "matched");
+    Span slow = replicate(write, "b", 103 * MILLI, "matched");
+
+    assertThat(nanosOnPath()).containsOnlyKeys(first.spanId());
+    assertThat(path().beyondQuorum()).containsExactly(slow);
+  }
+
+  @Test
+  void roundingStartsToMillisecondsMovesOnlyALittleOfThePath() {
+    Random random = new Random(Long.getLong("test.seed", 20_261_226L));
+    for (int round = 0; round < 500; round++) {
+      spans.clear();
+      long start = random.nextLong(MILLI);
+      addSteps(add(null, "root", SERVER, start, start + 1_000 * MILLI), 3, random);
+      Map<SpanId, Long> exact = nanosOnPath();
+      long half = random.nextBoolean() ? 0 : MILLI / 2;
+      spans.replaceAll(
+          span -> {
+            long rounded = (span.startEpochNanos() + half) / MILLI * MILLI;
+            return Span.builder(TRACE, span.spanId(), span.name())
+                .parent(span.parent())
+                .kind(span.kind())
+                .lasting(rounded, rounded + span.durationNanos())
+                .build();
+          });
+      Map<SpanId, Long> rounded = nanosOnPath();
+
+      for (Span span : spans) {
+        long children =
+            spans.stream().filter(each -> each.parent().equals(Optional.of(span.spanId()))).count();
+        // Each of its own bounds and of its children's moves by less than a millisecond.
+        assertThat(
+                Math.abs(
+                    exact.getOrDefault(span.spanId(), 0L)
+                        - rounded.getOrDefault(span.spanId(), 0L)))
+            .as("round %d, span %s", round, span.spanId())
+            .isLessThanOrEqualTo(2 * (children + 1) * MILLI);
+      }
+    }
+  }
+
+  /** Fills a span with steps in a row, microseconds apart. Some have a faster one beside them. */
+  private void addSteps(Span parent, int depth, Random random) {
+    long end = parent.endEpochNanos() - START - random.nextLong(200 * MICRO);
+    long at = parent.startEpochNanos() - START + random.nextLong(200 * MICRO);
+    for (int left = 1 + random.nextInt(4); depth > 0 && left > 0 && at < end; left--) {
+      long length = left == 1 ? end - at : 1 + random.nextLong(end - at);
+      Span step = add(parent, "step", parent.kind() == CLIENT ? SERVER : CLIENT, at, at + length);
+      addSteps(step, depth - 1, random);
+      if (length > 20 * MILLI && random.nextBoolean()) {
+        add(parent, "faster", INTERNAL, at + 20 * MICRO, at + length / 2);
+      }
+      at += length + random.nextLong(200 * MICRO);
+    }
+  }
+
+  private Map<SpanId, Long> nanosOnPath() {
+    Map<SpanId, Long> nanos = new HashMap<>();
+    path()
+        .sections()
+        .forEach(each -> nanos.merge(each.span().spanId(), each.end() - each.start(), Long::sum));
+    return nanos;
   }
 
   @Test
