@@ -4,16 +4,23 @@ import io.meshspan.backend.file.FileReport;
 import io.meshspan.backend.file.FileReport.Kind;
 import io.meshspan.backend.file.FileReport.Problem;
 import io.meshspan.backend.file.SpanFileReader;
+import io.meshspan.backend.file.SpanInFile;
+import io.meshspan.cli.command.ProgramName;
 import io.meshspan.cli.command.UserErrorException;
 import io.meshspan.cli.command.VersionProvider;
 import io.meshspan.cli.remote.RemoteOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
+import java.io.PushbackInputStream;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,6 +48,11 @@ import picocli.CommandLine.Spec;
       "  meshspan import --endpoint https://backend:4318 --token-file token a.jsonl"
     })
 public final class ImportCommand implements Callable<Integer> {
+  /** The live diagnosis skips older spans. */
+  private static final Duration MAX_LIVE_AGE = Duration.ofMinutes(1);
+
+  private static final String PARQUET_MAGIC = "PAR1";
+
   @Spec private CommandSpec spec;
 
   @Option(
@@ -58,14 +70,24 @@ public final class ImportCommand implements Callable<Integer> {
   @Parameters(paramLabel = "FILE", description = "Input file; - for standard input.")
   private String file;
 
+  private boolean hasOldSpans;
+
   ImportCommand() {}
 
   @Override
   public Integer call() {
     FileReport report = new FileReport();
     SpanSender sender = new SpanSender(remoteOptions.connect(endpoint), report);
-    try (InputStream in = open()) {
-      SpanFileReader.forImport().read(in, sender::add, report);
+    try (PushbackInputStream in = new PushbackInputStream(open(), PARQUET_MAGIC.length())) {
+      rejectParquet(in);
+      SpanFileReader.forImport()
+          .read(
+              in,
+              span -> {
+                hasOldSpans |= isOld(span);
+                sender.add(span);
+              },
+              report);
     } catch (IOException e) {
       throw new UserErrorException("cannot read " + name() + ": " + e.getMessage(), e);
     }
@@ -77,8 +99,38 @@ public final class ImportCommand implements Callable<Integer> {
     for (Problem each : report.problems(Kind.OTHER_SIGNAL)) {
       out.printf("%s with %s skipped.%n", count(each.count(), "document"), each.text());
     }
+    if (hasOldSpans && sender.accepted() > 0) {
+      out.printf(
+          "The live diagnosis skips spans that are older than a minute. To diagnose them, %srun: %s%n",
+          file.equals("-") ? "save them to a file and " : "",
+          ProgramName.commandLine("findings " + fileInCommand()));
+    }
     out.flush();
     return report.isComplete() && sender.accepted() > 0 ? 0 : 1;
+  }
+
+  private void rejectParquet(PushbackInputStream in) throws IOException {
+    byte[] start = in.readNBytes(PARQUET_MAGIC.length());
+    if (Arrays.equals(start, PARQUET_MAGIC.getBytes(StandardCharsets.US_ASCII))) {
+      throw new UserErrorException(
+          name()
+              + " is Parquet, which cannot be imported: export the spans again as JSON ("
+              + ProgramName.commandLine("export --format otlp-json")
+              + "), or query the file with a tool such as DuckDB");
+    }
+    in.unread(start);
+  }
+
+  private static boolean isOld(SpanInFile span) {
+    long endMillis = TimeUnit.NANOSECONDS.toMillis(span.span().getEndTimeUnixNano());
+    return System.currentTimeMillis() - endMillis > MAX_LIVE_AGE.toMillis();
+  }
+
+  private String fileInCommand() {
+    if (file.equals("-")) {
+      return "FILE";
+    }
+    return file.contains(" ") ? '"' + file + '"' : file;
   }
 
   private void printProblems(FileReport report, long accepted) {

@@ -122,6 +122,20 @@ final class ImportCommandTest {
   }
 
   @Test
+  void oldSpansComeWithTheCommandThatDiagnosesThem() throws IOException {
+    assertThat(run(0, LINE)).contains("live diagnosis skips spans", " findings FILE");
+    assertThat(run(0, LINE.replace("1700000000000", "" + System.currentTimeMillis())))
+        .contains("1 span taken")
+        .doesNotContain("diagnosis");
+  }
+
+  @Test
+  void parquetIsNamedWithWhatToDo() throws IOException {
+    assertThat(run(1, "PAR1\u0015\u0004\0"))
+        .contains("FILE is Parquet, which cannot be imported", "export --format otlp-json");
+  }
+
+  @Test
   void aFileWithoutSpansIsAFailure() throws IOException {
     assertThat(run(1, "")).contains("the file is empty");
     assertThat(run(1, " \r\n")).contains("the file is empty");
