@@ -23,6 +23,7 @@ import io.meshspan.backend.query.MemoryLimiter;
 import io.meshspan.backend.query.QueryService;
 import io.meshspan.backend.query.ServerAddresses;
 import io.meshspan.backend.query.TraceArchive;
+import io.meshspan.backend.query.nodes.NodeDirectory;
 import io.meshspan.backend.receive.Receivers;
 import io.meshspan.backend.receive.ingest.ReceiveCounts;
 import io.meshspan.backend.sampling.SamplingApi;
@@ -59,6 +60,7 @@ public final class Backend implements AutoCloseable {
   private final MemoryLimiter memoryLimiter;
   private final BackendMetrics metrics;
   private final ServerAddresses addresses = new ServerAddresses(MAX_ADDRESSES);
+  private final NodeDirectory nodes = new NodeDirectory();
   private final LiveDiagnosis diagnosis;
   private final FindingsApi findings;
   private final Receivers receivers;
@@ -103,6 +105,7 @@ public final class Backend implements AutoCloseable {
             batch -> {
               metrics.record(batch);
               addresses.observe(batch);
+              nodes.observe(batch);
               diagnosis.observe(batch);
             });
     metrics.addReceivers(receivers::countsByProtocol);
@@ -156,6 +159,7 @@ public final class Backend implements AutoCloseable {
     return QueryService.of(stores.store())
         .withArchive(archive)
         .withLimiter(memoryLimiter)
+        .withNodes(nodes)
         .withAddresses(addresses);
   }
 

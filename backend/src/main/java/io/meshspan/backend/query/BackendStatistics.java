@@ -2,7 +2,7 @@ package io.meshspan.backend.query;
 
 import static java.util.Objects.requireNonNull;
 
-import io.meshspan.store.ServiceInstance;
+import io.meshspan.store.Resource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +37,7 @@ public record BackendStatistics(
 
   /** What an application has last reported: the spans that wait, and those lost by reason. */
   public record Exporter(
-      ServiceInstance sender, long atEpochNanos, long pending, Map<String, Long> lost) {}
+      Resource sender, long atEpochNanos, long pending, Map<String, Long> lost) {}
 
   public BackendStatistics {
     spansRefused = Map.copyOf(spansRefused);

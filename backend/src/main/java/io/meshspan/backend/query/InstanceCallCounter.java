@@ -1,22 +1,28 @@
 package io.meshspan.backend.query;
 
+import io.meshspan.backend.query.nodes.NodeDirectory;
 import io.meshspan.store.CallObserver;
 import io.meshspan.store.Resource;
-import io.meshspan.store.ServiceInstance;
 import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.node.MeshId;
+import io.meshspan.store.node.NodeKey;
+import io.meshspan.store.node.ProcessIdentity;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Optional;
 
-/** Counts calls between processes within a time limit. Ignores calls within a process. */
+/** Counts calls between instances within a time limit. An instance is a service on a node. */
 final class InstanceCallCounter implements CallObserver {
   private final DependencyCounter count;
+  private final NodeDirectory directory;
   private final IdentityHashMap<Resource, String> names = new IdentityHashMap<>();
-  private final Map<String, ServiceInstance> instances = new HashMap<>();
+  private final Map<String, Resource> instances = new HashMap<>();
 
-  InstanceCallCounter(Deadline deadline) {
+  InstanceCallCounter(Deadline deadline, NodeDirectory directory) {
     this.count = new DependencyCounter(deadline);
+    this.directory = directory;
   }
 
   @Override
@@ -25,9 +31,10 @@ final class InstanceCallCounter implements CallObserver {
   }
 
   private String register(Resource resource) {
-    ServiceInstance instance = ServiceInstance.of(resource);
-    String name = String.join("\n", instance.service(), instance.id(), instance.node());
-    instances.put(name, instance);
+    ProcessIdentity process = directory.processOf(resource);
+    NodeKey node = directory.keyOf(process, "");
+    String name = process.service() + "\n" + node;
+    instances.put(name, resource);
     return name;
   }
 
@@ -36,7 +43,8 @@ final class InstanceCallCounter implements CallObserver {
     return count.see(caller, callee);
   }
 
-  InstanceCalls result() {
+  /** Without calls within an instance. With a mesh, only calls that begin or end in it. */
+  InstanceCalls result(Optional<MeshId> mesh) {
     Dependencies all = count.result();
     return new InstanceCalls(
         all.sorted().stream()
@@ -46,7 +54,12 @@ final class InstanceCallCounter implements CallObserver {
                 each ->
                     new InstanceCalls.Edge(
                         instances.get(each.parent()), instances.get(each.child()), each.calls()))
+            .filter(edge -> mesh.map(each -> touches(edge, each)).orElse(true))
             .toList(),
         all.completeness());
+  }
+
+  private static boolean touches(InstanceCalls.Edge edge, MeshId mesh) {
+    return MeshId.of(edge.caller()).equals(mesh) || MeshId.of(edge.callee()).equals(mesh);
   }
 }

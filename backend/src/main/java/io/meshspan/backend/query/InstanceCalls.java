@@ -2,7 +2,7 @@ package io.meshspan.backend.query;
 
 import static java.util.Objects.requireNonNull;
 
-import io.meshspan.store.ServiceInstance;
+import io.meshspan.store.Resource;
 import java.util.List;
 
 /** Calls between processes, most frequent first. */
@@ -12,5 +12,6 @@ public record InstanceCalls(List<Edge> sorted, Completeness completeness) {
     requireNonNull(completeness, "coverage");
   }
 
-  public record Edge(ServiceInstance caller, ServiceInstance callee, long calls) {}
+  /** Each end is one of the processes of a service on a node. */
+  public record Edge(Resource caller, Resource callee, long calls) {}
 }

@@ -5,16 +5,19 @@ import io.meshspan.backend.query.calls.CallFilter;
 import io.meshspan.backend.query.calls.CallSeries;
 import io.meshspan.backend.query.calls.ChartSteps;
 import io.meshspan.backend.query.names.RenamedAttributes;
+import io.meshspan.backend.query.nodes.NodeDirectory;
+import io.meshspan.backend.query.nodes.ResourcePredicates;
 import io.meshspan.backend.query.traceql.plan.SpanAccess;
 import io.meshspan.store.AttributeKey;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.Operation;
-import io.meshspan.store.ServiceInstance;
+import io.meshspan.store.SeriesKey;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanProjection;
 import io.meshspan.store.SpanRollup;
+import io.meshspan.store.SpanRollups;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.StoreCounts;
 import io.meshspan.store.TimeRange;
@@ -23,6 +26,7 @@ import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TraceId;
 import io.meshspan.store.TraceQuery;
 import io.meshspan.store.TraceVisitor;
+import io.meshspan.store.node.MeshId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -47,6 +51,8 @@ public final class QueryService implements SpanAccess {
   private final Duration scanTime;
   private final Optional<QueryContext> context;
   private final ServerAddresses addresses;
+  private final NodeDirectory nodes;
+  private final Optional<MeshId> mesh;
 
   private QueryService(
       SpanStore store,
@@ -54,13 +60,17 @@ public final class QueryService implements SpanAccess {
       MemoryLimiter limiter,
       Duration scanTime,
       Optional<QueryContext> context,
-      ServerAddresses addresses) {
+      ServerAddresses addresses,
+      NodeDirectory nodes,
+      Optional<MeshId> mesh) {
     this.store = store;
     this.archive = archive;
     this.limiter = limiter;
     this.scanTime = scanTime;
     this.context = context;
     this.addresses = addresses;
+    this.nodes = nodes;
+    this.mesh = mesh;
   }
 
   /** Creates a service for a store, which the caller closes. */
@@ -71,27 +81,66 @@ public final class QueryService implements SpanAccess {
         MemoryLimiter.unlimited(),
         SCAN_TIME,
         Optional.empty(),
-        new ServerAddresses(0));
+        new ServerAddresses(0),
+        new NodeDirectory(),
+        Optional.empty());
   }
 
   /** Also finds traces in this archive if the store no longer has them. */
   public QueryService withArchive(TraceArchive other) {
-    return new QueryService(store, Optional.of(other), limiter, scanTime, context, addresses);
+    return new QueryService(
+        store, Optional.of(other), limiter, scanTime, context, addresses, nodes, mesh);
   }
 
   /** Limits the number of concurrent queries that read whole traces. */
   public QueryService withLimiter(MemoryLimiter other) {
-    return new QueryService(store, archive, other, scanTime, context, addresses);
+    return new QueryService(store, archive, other, scanTime, context, addresses, nodes, mesh);
   }
 
   /** Uses these addresses to name called processes. */
   public QueryService withAddresses(ServerAddresses others) {
-    return new QueryService(store, archive, limiter, scanTime, context, others);
+    return new QueryService(store, archive, limiter, scanTime, context, others, nodes, mesh);
+  }
+
+  /** Uses this directory to name nodes. */
+  public QueryService withNodes(NodeDirectory others) {
+    return new QueryService(store, archive, limiter, scanTime, context, addresses, others, mesh);
+  }
+
+  /**
+   * Restricts searches, scans, rollups and calls between instances to one mesh. A trace that has a
+   * matching span in the mesh is read whole. Rollups then read each span.
+   */
+  public QueryService inMesh(MeshId only) {
+    return new QueryService(
+        store, archive, limiter, scanTime, context, addresses, nodes, Optional.of(only));
+  }
+
+  /** Undoes {@link #inMesh}. */
+  public QueryService inAllMeshes() {
+    return new QueryService(
+        store, archive, limiter, scanTime, context, addresses, nodes, Optional.empty());
+  }
+
+  /** The mesh of {@link #inMesh}; empty for all. */
+  public Optional<MeshId> mesh() {
+    return mesh;
+  }
+
+  /** Restricts a condition to the spans of {@link #mesh}. */
+  public SpanPredicate withinMesh(SpanPredicate test) {
+    return mesh.map(
+            only -> test.and(ResourcePredicates.cached(each -> MeshId.of(each).equals(only))))
+        .orElse(test);
+  }
+
+  public NodeDirectory nodes() {
+    return nodes;
   }
 
   /** Sets the time limit of scans, 20 s by default. */
   public QueryService withScanTime(Duration limit) {
-    return new QueryService(store, archive, limiter, limit, context, addresses);
+    return new QueryService(store, archive, limiter, limit, context, addresses, nodes, mesh);
   }
 
   /**
@@ -106,7 +155,9 @@ public final class QueryService implements SpanAccess {
         limiter,
         scanTime,
         Optional.of(new QueryContext(client, limiter)),
-        addresses);
+        addresses,
+        nodes,
+        mesh);
   }
 
   /** The time limit of a scan. */
@@ -182,7 +233,9 @@ public final class QueryService implements SpanAccess {
     QueryContext current = context();
     current.enter();
     try {
-      store.scan(filter, current.checkingTraces(visitor));
+      store.scan(
+          new TraceFilter(filter.range(), withinMesh(filter.test())),
+          current.checkingTraces(visitor));
     } finally {
       current.leave();
     }
@@ -227,17 +280,36 @@ public final class QueryService implements SpanAccess {
   /** Passes single spans to the observer, in any order. */
   @Override
   public void observe(SpanProjection projection, SpanObserver observer) {
-    store.observe(projection, context().checkingSpans(observer));
+    store.observe(
+        new SpanProjection(projection.range(), withinMesh(projection.test()), projection.keys()),
+        context().checkingSpans(observer));
   }
 
   @Override
   public List<SpanRollup> rollups(TimeRange range) {
-    return store.rollups(range);
+    return mesh.isEmpty() ? store.rollups(range) : sumSpans(range, name -> true);
   }
 
   /** The sums of the spans with some names, without their services and kinds. */
   public List<SpanRollup> rollupsByName(TimeRange range, Predicate<String> names) {
-    return store.rollupsByName(range, names);
+    return mesh.isEmpty() ? store.rollupsByName(range, names) : sumSpans(range, names);
+  }
+
+  /** The store's sums do not tell meshes apart. */
+  private List<SpanRollup> sumSpans(TimeRange range, Predicate<String> names) {
+    SpanRollups sums = new SpanRollups();
+    observe(
+        SpanProjection.of(range, new SpanPredicate.OnName(names)),
+        span -> {
+          SeriesKey series = span.series();
+          sums.add(
+              new SpanRollups.Key(
+                  series.resource().service(), series.name(), series.kind(), series.status()),
+              span.startEpochNanos(),
+              span.durationNanos());
+          return TraceVisitor.Next.GO_ON;
+        });
+    return sums.toList();
   }
 
   /** The earliest start of a stored span, in nanoseconds since 1970. */
@@ -351,9 +423,9 @@ public final class QueryService implements SpanAccess {
 
   /** Counts calls between processes, within the time limit. */
   public InstanceCalls callsBetweenInstances(TimeRange range) {
-    InstanceCallCounter count = new InstanceCallCounter(new Deadline(scanTime));
+    InstanceCallCounter count = new InstanceCallCounter(new Deadline(scanTime), nodes);
     store.calls(range, context().checkingCalls(count));
-    return count.result();
+    return count.result(mesh);
   }
 
   /**
@@ -365,7 +437,7 @@ public final class QueryService implements SpanAccess {
   }
 
   /** Returns the process that a client span called, if its address is known. */
-  public Optional<ServiceInstance> calledBy(Span client) {
+  public Optional<ServerAddresses.Server> calledBy(Span client) {
     return addresses.calledBy(client);
   }
 

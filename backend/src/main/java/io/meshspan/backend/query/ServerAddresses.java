@@ -2,9 +2,9 @@ package io.meshspan.backend.query;
 
 import io.meshspan.store.Attribute;
 import io.meshspan.store.Resource;
-import io.meshspan.store.ServiceInstance;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
+import io.meshspan.store.node.ProcessIdentity;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +17,13 @@ import java.util.Optional;
 public final class ServerAddresses {
   /** Attribute keys of an address and its port. The current conventions come first. */
   private record Keys(String address, String port) {}
+
+  /**
+   * Who answers at an address.
+   *
+   * @param hasReplicas whether other processes of the service do too
+   */
+  public record Server(Resource process, boolean hasReplicas) {}
 
   private static final List<Keys> SERVERS =
       List.of(
@@ -31,14 +38,14 @@ public final class ServerAddresses {
           new Keys("net.peer.name", "net.peer.port"),
           new Keys("net.sock.peer.addr", "net.sock.peer.port"));
 
-  private final Map<String, Optional<ServiceInstance>> instances;
+  private final Map<String, Optional<Server>> instances;
 
   /** Creates an empty map that drops its oldest entries beyond this size. */
   public ServerAddresses(int capacity) {
     this.instances =
         new LinkedHashMap<>() {
           @Override
-          protected boolean removeEldestEntry(Map.Entry<String, Optional<ServiceInstance>> eldest) {
+          protected boolean removeEldestEntry(Map.Entry<String, Optional<Server>> eldest) {
             return size() > capacity;
           }
         };
@@ -59,31 +66,33 @@ public final class ServerAddresses {
   }
 
   private synchronized void register(String address, Resource resource) {
-    Optional<ServiceInstance> known = instances.get(address);
+    Optional<Server> known = instances.get(address);
     if (known == null) {
-      instances.put(address, Optional.of(ServiceInstance.of(resource)));
-    } else if (known.isPresent() && !isSame(resource, known.get())) {
+      instances.put(address, Optional.of(new Server(resource, false)));
+    } else if (known.isPresent() && !isKnown(resource, known.get())) {
       // An address with several instances of a service stands for the service. With several
       // services, it is a proxy and stands for none.
-      boolean isReplica = known.get().service().equals(resource.service());
+      Resource other = known.get().process();
+      boolean isRestart =
+          ProcessIdentity.of(other).key().equals(ProcessIdentity.of(resource).key());
       instances.put(
           address,
-          isReplica
-              ? Optional.of(new ServiceInstance(resource.service(), "", "", ""))
+          other.service().equals(resource.service())
+              ? Optional.of(new Server(resource, !isRestart))
               : Optional.empty());
     }
   }
 
-  private static boolean isSame(Resource resource, ServiceInstance known) {
-    return known.service().equals(resource.service())
-        && (known.id().isEmpty()
-            || known.id().equals(resource.text("service.instance.id").orElse("")));
+  private static boolean isKnown(Resource resource, Server known) {
+    return known.hasReplicas()
+        ? known.process().service().equals(resource.service())
+        : known.process().equals(resource);
   }
 
   /** Returns the process that a client span called, if its address is known. */
-  public synchronized Optional<ServiceInstance> calledBy(Span client) {
+  public synchronized Optional<Server> calledBy(Span client) {
     for (Keys keys : CLIENTS) {
-      Optional<ServiceInstance> called =
+      Optional<Server> called =
           address(client, keys)
               .flatMap(address -> instances.getOrDefault(address, Optional.empty()));
       if (called.isPresent()) {

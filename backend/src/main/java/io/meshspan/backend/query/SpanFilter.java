@@ -26,6 +26,11 @@ public record SpanFilter(
         query.requiredPredicate(), span -> true, trace -> query.match(trace).isPresent());
   }
 
+  /** With a further condition that the store evaluates. */
+  public SpanFilter requiring(SpanPredicate other) {
+    return new SpanFilter(required.and(other), matches, matchesTrace);
+  }
+
   boolean matchesSpanOf(Trace trace, TimeRange range) {
     return matchesTrace.test(trace)
         && trace.spans().stream()

@@ -28,7 +28,6 @@ public record TraceSummary(
     int spans,
     int errors,
     List<ServiceCount> services,
-    List<NodeCount> nodes,
     Map<String, Integer> families) {
 
   public static TraceSummary of(Trace trace) {
@@ -48,7 +47,6 @@ public record TraceSummary(
         trace.spans().size(),
         errors,
         ServiceCount.of(trace),
-        NodeCount.of(trace),
         families);
   }
 

@@ -176,9 +176,13 @@ final class ConventionsApiTest {
     Span.Builder served = span(1, "KV/Range", server).setKind(SpanKind.SPAN_KIND_SERVER);
     send("etcd", "n2", served.setTraceId(SentSpans.bytes(0, 1)));
     send("apiserver", "", span(2, "KV/Txn", caller).setKind(SpanKind.SPAN_KIND_CLIENT));
-    assertThat(called()).isEqualTo("{\"service\":\"etcd\",\"instance\":\"n2\"}");
+    assertThat(called())
+        .isEqualTo(
+            "{\"service\":\"etcd\",\"instance\":\"n2\",\"node\":\"etcd\",\"mesh\":\"default\"}");
     send("etcd", "n3", served.setTraceId(SentSpans.bytes(0, 2)));
-    assertThat(called()).as("several replicas behind it").isEqualTo("{\"service\":\"etcd\"}");
+    assertThat(called())
+        .as("several replicas behind it")
+        .isEqualTo("{\"service\":\"etcd\",\"node\":\"etcd\",\"mesh\":\"default\"}");
     send("proxy", "", served.setTraceId(SentSpans.bytes(0, 3)));
     assertThat(called()).as("different services behind it").isEmpty();
   }

@@ -123,8 +123,17 @@ final class Mesh implements AutoCloseable {
                 .build());
   }
 
-  /** A node of a mesh by its name, or an instance of a service by "service/instance". */
+  /**
+   * A node of a mesh by its name, or an instance of a service by "service/instance"; each may end
+   * in "@mesh".
+   */
   private static Resource resource(String name) {
+    int at = name.lastIndexOf('@');
+    if (at >= 0) {
+      return resource(name.substring(0, at)).toBuilder()
+          .put("service.namespace", name.substring(at + 1))
+          .build();
+    }
     int slash = name.indexOf('/');
     return slash < 0
         ? Resource.builder().put("service.name", name).put("mesh.node.id", name).build()

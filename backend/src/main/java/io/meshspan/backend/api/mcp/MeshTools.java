@@ -127,7 +127,7 @@ final class MeshTools {
 
   private void nodes(Call call, Answer answer) {
     long end = call.range().endEpochNanos();
-    List<NodeRoles> nodes = NodeRoles.of(call.queries(), call.range());
+    List<NodeRoles> nodes = NodeRoles.of(call.queries(), call.range()).nodes();
     answer.line("Nodes with recent spans at %s: %d", Answer.time(end), nodes.size());
     for (NodeRoles node : nodes) {
       answer.line(

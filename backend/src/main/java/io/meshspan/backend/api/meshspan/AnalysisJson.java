@@ -3,6 +3,7 @@ package io.meshspan.backend.api.meshspan;
 import static io.meshspan.backend.api.meshspan.ProtocolJson.writeNanos;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.meshspan.backend.query.QueryService;
 import io.meshspan.backend.query.TraceSummary;
 import io.meshspan.backend.query.analysis.CriticalPath;
 import io.meshspan.backend.query.analysis.TraceComparison;
@@ -37,10 +38,12 @@ final class AnalysisJson {
         json);
   }
 
-  static void writeComparison(Trace first, Trace second, JsonGenerator json) throws IOException {
+  static void writeComparison(Trace first, Trace second, QueryService queries, JsonGenerator json)
+      throws IOException {
     TraceComparison comparison = TraceComparison.of(first, second);
     Function<Span, String> nodeOf =
-        NodeNames.of(Stream.concat(first.spans().stream(), second.spans().stream()).toList());
+        NodeNames.of(
+            queries, Stream.concat(first.spans().stream(), second.spans().stream()).toList());
     json.writeStartObject();
     writeTrace("first", first, json);
     writeTrace("second", second, json);

@@ -72,8 +72,9 @@ public final class MeshspanApi {
 
   private ResponseBody calls(ApiRequest request) {
     TimeRange range = range(request);
+    QueryService asked = MeshParameter.queriesOf(request, queries);
     return JsonResponse.of(
-        json -> StatisticsJson.writeCalls(queries.callsBetweenInstances(range), json));
+        json -> StatisticsJson.writeCalls(asked.callsBetweenInstances(range), asked, json));
   }
 
   private ResponseBody status(ApiRequest request) {

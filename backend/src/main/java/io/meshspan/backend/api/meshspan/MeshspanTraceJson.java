@@ -7,6 +7,8 @@ import io.meshspan.backend.query.ServiceCount;
 import io.meshspan.backend.query.SharedSpanIds;
 import io.meshspan.backend.query.TraceSummary;
 import io.meshspan.backend.query.analysis.TraceLinks;
+import io.meshspan.backend.query.nodes.NodeDirectory;
+import io.meshspan.backend.query.protocols.NodeNames;
 import io.meshspan.store.Event;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.Link;
@@ -31,10 +33,9 @@ import java.util.Set;
 
 /** Writes a trace with the targets of its links, and the links that point to its spans. */
 final class MeshspanTraceJson {
-  private static final String NODE = "mesh.node.id";
-
   private final Trace trace;
   private final QueryService queries;
+  private final NodeNames names;
   private final TraceLinks links;
   private final LinkResolver targets;
   private final Map<SpanId, List<IncomingLink>> incoming = new HashMap<>();
@@ -50,7 +51,13 @@ final class MeshspanTraceJson {
 
   /** The fields that many spans share. */
   private record Source(
-      String name, SpanKind kind, String node, String family, Scope scope, Sender sender) {}
+      String name,
+      SpanKind kind,
+      String nodeId,
+      String node,
+      String family,
+      Scope scope,
+      Sender sender) {}
 
   /**
    * @param isCompact whether spans refer to shared fields by index, and omit what is empty
@@ -59,6 +66,7 @@ final class MeshspanTraceJson {
     this.isCompact = isCompact;
     this.trace = SharedSpanIds.separate(trace);
     this.queries = queries;
+    this.names = NodeNames.of(queries, trace.spans());
     this.links = TraceLinks.of(trace, queries);
     this.targets = new LinkResolver(trace, links, queries);
     for (Span span : this.trace.spans()) {
@@ -114,7 +122,7 @@ final class MeshspanTraceJson {
       writeSource(source, json);
     }
     if (!answered.contains(span.spanId())) {
-      SearchResultJson.writeCalled(span, queries, json);
+      ProcessJson.writeCalled(span, queries, names, json);
     }
     json.writeStringField("startUnixNano", Long.toString(span.startEpochNanos()));
     json.writeStringField("durationNano", Long.toString(span.durationNanos()));
@@ -158,14 +166,15 @@ final class MeshspanTraceJson {
                 new Sender(
                     resources.computeIfAbsent(each, any -> resources.size()),
                     ServiceInstance.of(each)));
-    String node =
-        span.attributes().stream()
-            .filter(attribute -> attribute.key().equals(NODE))
-            .map(attribute -> attribute.value().text())
-            .findFirst()
-            .orElse(sender.instance().node());
+    String nodeId = NodeDirectory.nodeIdOf(span);
     return new Source(
-        span.name(), span.kind(), node, FamilyClassifier.of(span), span.scope(), sender);
+        span.name(),
+        span.kind(),
+        nodeId.isEmpty() ? sender.instance().node() : nodeId,
+        names.apply(span),
+        FamilyClassifier.of(span),
+        span.scope(),
+        sender);
   }
 
   private static void writeSource(Source source, JsonGenerator json) throws IOException {
@@ -174,7 +183,8 @@ final class MeshspanTraceJson {
       json.writeStringField("kind", source.kind().name());
     }
     json.writeStringField("service", source.sender().instance().service());
-    writeText("nodeId", source.node(), json);
+    json.writeStringField("node", source.node());
+    writeText("nodeId", source.nodeId(), json);
     writeText("instance", source.sender().instance().label(), json);
     json.writeStringField("family", source.family());
     writeScope(source.scope(), json);

@@ -10,6 +10,8 @@ import io.meshspan.backend.api.parameters.QueryParameters;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.backend.query.QueryService;
 import io.meshspan.backend.query.protocols.Completion;
+import io.meshspan.backend.query.protocols.Meshes;
+import io.meshspan.backend.query.protocols.NodeNames;
 import io.meshspan.backend.query.protocols.NodeRoles;
 import io.meshspan.backend.query.protocols.Rates;
 import io.meshspan.backend.query.protocols.SpanSearch;
@@ -50,6 +52,8 @@ final class ProtocolApi {
             this::rates,
             "nodes",
             this::nodes,
+            "meshes",
+            this::meshes,
             "spans",
             this::spans,
             "completion",
@@ -57,6 +61,10 @@ final class ProtocolApi {
         .forEach(
             (path, handler) ->
                 server.service("/api/meshspan/" + path, Endpoint.get(PlainText::of, handler)));
+  }
+
+  private QueryService queriesOf(ApiRequest request) {
+    return MeshParameter.queriesOf(request, queries);
   }
 
   private ResponseBody sums(ApiRequest request) {
@@ -71,7 +79,7 @@ final class ProtocolApi {
             number(parameters, "steps", 1, SumsQuery.MAX_STEPS),
             number(parameters, "spans", SumsQuery.MAX_SPANS, SumsQuery.MAX_SPANS));
     return JsonResponse.of(
-        json -> ProtocolJson.write(SpanSums.of(queries.askedBy(request), query), query, json));
+        json -> ProtocolJson.write(SpanSums.of(queriesOf(request), query), query, json));
   }
 
   private static List<String> attributes(QueryParameters parameters, String name) {
@@ -103,18 +111,24 @@ final class ProtocolApi {
     if (!List.of("family", "service").contains(by)) {
       throw new InvalidParameterException("param 'by' must be family or service, not " + by);
     }
+    TimeRange range = ranges.apply(request);
     Rates rates =
         Rates.of(
-            queries,
-            ranges.apply(request),
+            queriesOf(request),
+            range,
             Rates.By.valueOf(by.toUpperCase(Locale.ROOT)),
             request.parameters().text("family"));
-    return JsonResponse.of(json -> ProtocolJson.write(rates, json));
+    return JsonResponse.of(json -> ProtocolJson.write(rates, range, json));
   }
 
   private ResponseBody nodes(ApiRequest request) {
-    List<NodeRoles> nodes = NodeRoles.of(queries.askedBy(request), ranges.apply(request));
+    NodeRoles.Result nodes = NodeRoles.of(queriesOf(request), ranges.apply(request));
     return JsonResponse.of(json -> ProtocolJson.write(nodes, json));
+  }
+
+  private ResponseBody meshes(ApiRequest request) {
+    Meshes meshes = Meshes.of(queries.askedBy(request), ranges.apply(request));
+    return JsonResponse.of(json -> ProtocolJson.write(meshes, json));
   }
 
   private ResponseBody spans(ApiRequest request) {
@@ -122,11 +136,11 @@ final class ProtocolApi {
     SpanPredicate filter = filter(request.parameters());
     int limit = number(request.parameters(), "limit", 100, MAX_FOUND_SPANS);
     return JsonResponse.of(
-        json ->
-            ProtocolJson.write(
-                SpanSearch.of(
-                    queries.askedBy(request), query, filter, ranges.apply(request), limit),
-                json));
+        json -> {
+          QueryService asked = queriesOf(request);
+          SpanSearch found = SpanSearch.of(asked, query, filter, ranges.apply(request), limit);
+          ProtocolJson.write(found, NodeNames.of(asked, found.spans()), json);
+        });
   }
 
   private static SpanPredicate filter(QueryParameters parameters) {
@@ -153,7 +167,7 @@ final class ProtocolApi {
     try {
       List<String> found =
           name.isPresent()
-              ? Completion.values(queries.askedBy(request), range, name.get())
+              ? Completion.values(queriesOf(request), range, name.get())
               : Completion.names(queries, range, "");
       return JsonResponse.of(
           json -> {

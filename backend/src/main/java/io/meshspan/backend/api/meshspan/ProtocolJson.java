@@ -2,6 +2,7 @@ package io.meshspan.backend.api.meshspan;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.meshspan.backend.query.protocols.Cell;
+import io.meshspan.backend.query.protocols.Meshes;
 import io.meshspan.backend.query.protocols.NodeNames;
 import io.meshspan.backend.query.protocols.NodeRoles;
 import io.meshspan.backend.query.protocols.Rates;
@@ -10,14 +11,15 @@ import io.meshspan.backend.query.protocols.SpanSums;
 import io.meshspan.backend.query.protocols.SumsQuery;
 import io.meshspan.store.Event;
 import io.meshspan.store.Span;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.node.MeshId;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
-/** Writes sums, rates, nodes and found spans. */
+/** Writes sums, rates, nodes, meshes and found spans. */
 final class ProtocolJson {
   private ProtocolJson() {}
 
@@ -31,7 +33,8 @@ final class ProtocolJson {
     json.writeArrayFieldStart("series");
     for (SpanSums.Series series : sums.series()) {
       json.writeStartObject();
-      json.writeStringField("node", series.node());
+      ProcessJson.writeNode(series.node(), series.mesh(), json);
+      json.writeStringField("service", series.service());
       json.writeStringField("name", series.name());
       json.writeStringField("kind", series.kind().name());
       json.writeObjectFieldStart("by");
@@ -80,10 +83,13 @@ final class ProtocolJson {
     json.writeEndObject();
   }
 
-  static void write(Rates rates, JsonGenerator json) throws IOException {
+  static void write(Rates rates, TimeRange range, JsonGenerator json) throws IOException {
     json.writeStartObject();
     writeNanos("startUnixNano", rates.start(), json);
     writeNanos("stepNano", rates.stepNanos(), json);
+    if (rates.readFrom() > range.startEpochNanos()) {
+      writeNanos("readFromUnixNano", rates.readFrom(), json);
+    }
     json.writeArrayFieldStart("groups");
     for (Map.Entry<String, Rates.Step[]> group : rates.groups().entrySet()) {
       json.writeStartObject();
@@ -107,12 +113,13 @@ final class ProtocolJson {
     json.writeEndObject();
   }
 
-  static void write(List<NodeRoles> nodes, JsonGenerator json) throws IOException {
+  static void write(NodeRoles.Result found, JsonGenerator json) throws IOException {
     json.writeStartObject();
     json.writeArrayFieldStart("nodes");
-    for (NodeRoles node : nodes) {
+    for (NodeRoles node : found.nodes()) {
       json.writeStartObject();
       json.writeStringField("name", node.name());
+      json.writeStringField("mesh", node.mesh().name());
       writeNanos("lastHeardUnixNano", node.lastHeard(), json);
       json.writeBooleanField("stopped", node.hasStopped());
       json.writeBooleanField("leader", node.isLeader());
@@ -121,11 +128,27 @@ final class ProtocolJson {
       json.writeEndObject();
     }
     json.writeEndArray();
+    if (found.isPartial()) {
+      writeNanos("readFromUnixNano", found.readFrom(), json);
+    }
+    json.writeBooleanField("partial", found.isPartial());
     json.writeEndObject();
   }
 
-  static void write(SpanSearch found, JsonGenerator json) throws IOException {
-    Function<Span, String> nodeOf = NodeNames.of(found.spans());
+  static void write(Meshes meshes, JsonGenerator json) throws IOException {
+    json.writeStartObject();
+    json.writeArrayFieldStart("meshes");
+    for (MeshId mesh : meshes.sorted()) {
+      json.writeStartObject();
+      json.writeStringField("name", mesh.name());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+    json.writeBooleanField("partial", meshes.isPartial());
+    json.writeEndObject();
+  }
+
+  static void write(SpanSearch found, NodeNames names, JsonGenerator json) throws IOException {
     json.writeStartObject();
     json.writeArrayFieldStart("spans");
     for (Span span : found.spans()) {
@@ -134,7 +157,7 @@ final class ProtocolJson {
       json.writeStringField("spanId", span.spanId().hex());
       json.writeStringField("name", span.name());
       json.writeStringField("kind", span.kind().name());
-      json.writeStringField("node", nodeOf.apply(span));
+      ProcessJson.writeNode(names.apply(span), names.mesh(span.resource()), json);
       writeNanos("startUnixNano", span.startEpochNanos(), json);
       writeNanos("durationNano", span.durationNanos(), json);
       if (span.failed()) {

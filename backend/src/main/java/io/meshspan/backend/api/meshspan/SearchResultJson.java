@@ -9,9 +9,8 @@ import io.meshspan.backend.query.ServiceCount;
 import io.meshspan.backend.query.SpanFilter;
 import io.meshspan.backend.query.TraceLimit;
 import io.meshspan.backend.query.TraceSummary;
-import io.meshspan.store.ServiceInstance;
+import io.meshspan.backend.query.protocols.NodeNames;
 import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
 import io.meshspan.store.Trace;
 import io.meshspan.store.TraceQuery;
 import java.io.IOException;
@@ -49,6 +48,7 @@ final class SearchResultJson {
       Trace trace, Optional<String> by, QueryService queries, JsonGenerator json)
       throws IOException {
     TraceSummary summary = TraceSummary.of(trace);
+    NodeNames names = NodeNames.of(queries, trace.spans());
     json.writeStartObject();
     Optional<String> value = by.flatMap(key -> valueOf(key, summary.first(), trace));
     if (value.isPresent()) {
@@ -68,14 +68,14 @@ final class SearchResultJson {
     json.writeStringField("family", FamilyClassifier.of(summary.first()));
     json.writeStringField("group", summary.group().name().toLowerCase(Locale.ROOT));
     if (summary.spans() == 1) {
-      writeCalled(summary.first(), queries, json);
+      ProcessJson.writeCalled(summary.first(), queries, names, json);
     }
     json.writeStringField("startUnixNano", Long.toString(summary.startEpochNanos()));
     json.writeStringField("durationNano", Long.toString(summary.durationNanos()));
     json.writeNumberField("spanCount", summary.spans());
     json.writeNumberField("errorCount", summary.errors());
     writeServices(summary.services(), json);
-    writeNodes(summary.nodes(), json);
+    writeNodes(NodeCount.of(trace, names), json);
     json.writeObjectFieldStart("families");
     for (Map.Entry<String, Integer> family : summary.families().entrySet()) {
       json.writeNumberField(family.getKey(), family.getValue());
@@ -110,35 +110,12 @@ final class SearchResultJson {
     json.writeArrayFieldStart("nodes");
     for (NodeCount node : nodes) {
       json.writeStartObject();
-      writeInstance(node.instance(), json);
+      ProcessJson.write(node.process(), node.node(), json);
       json.writeNumberField("spanCount", node.spans());
       json.writeNumberField("errorCount", node.errors());
       json.writeEndObject();
     }
     json.writeEndArray();
-  }
-
-  /** Writes the process that a client span has called, if its address is known. */
-  static void writeCalled(Span span, QueryService queries, JsonGenerator json) throws IOException {
-    if (span.kind() == SpanKind.CLIENT) {
-      Optional<ServiceInstance> called = queries.calledBy(span);
-      if (called.isPresent()) {
-        json.writeObjectFieldStart("called");
-        writeInstance(called.get(), json);
-        json.writeEndObject();
-      }
-    }
-  }
-
-  /** Writes the fields that identify a process into the current object. */
-  static void writeInstance(ServiceInstance instance, JsonGenerator json) throws IOException {
-    json.writeStringField("service", instance.service());
-    if (!instance.label().isEmpty()) {
-      json.writeStringField("instance", instance.label());
-    }
-    if (!instance.node().isEmpty()) {
-      json.writeStringField("nodeId", instance.node());
-    }
   }
 
   static void writeServices(List<ServiceCount> services, JsonGenerator json) throws IOException {

@@ -8,6 +8,7 @@ import io.meshspan.backend.query.FamilyCount;
 import io.meshspan.backend.query.FamilyCounts;
 import io.meshspan.backend.query.InstanceCalls;
 import io.meshspan.backend.query.QueryService;
+import io.meshspan.backend.query.protocols.NodeNames;
 import io.meshspan.store.Operation;
 import io.meshspan.store.SpanKind;
 import io.meshspan.store.StoreCounts;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Writes services, families, calls and the status of the backend. */
 final class StatisticsJson {
@@ -82,16 +84,23 @@ final class StatisticsJson {
     json.writeEndObject();
   }
 
-  static void writeCalls(InstanceCalls calls, JsonGenerator json) throws IOException {
+  static void writeCalls(InstanceCalls calls, QueryService queries, JsonGenerator json)
+      throws IOException {
+    NodeNames names =
+        NodeNames.ofProcesses(
+            queries,
+            calls.sorted().stream()
+                .flatMap(edge -> Stream.of(edge.caller(), edge.callee()))
+                .toList());
     json.writeStartObject();
     json.writeArrayFieldStart("calls");
     for (InstanceCalls.Edge edge : calls.sorted()) {
       json.writeStartObject();
       json.writeObjectFieldStart("caller");
-      SearchResultJson.writeInstance(edge.caller(), json);
+      ProcessJson.write(edge.caller(), names.name(edge.caller()), json);
       json.writeEndObject();
       json.writeObjectFieldStart("callee");
-      SearchResultJson.writeInstance(edge.callee(), json);
+      ProcessJson.write(edge.callee(), names.name(edge.callee()), json);
       json.writeEndObject();
       json.writeNumberField("callCount", edge.calls());
       json.writeEndObject();
@@ -131,7 +140,7 @@ final class StatisticsJson {
       json.writeNumberField("retentionSeconds", statistics.retention().get().toSeconds());
     }
     writeActivity(statistics, json);
-    writeExporters(statistics.exporters(), json);
+    writeExporters(statistics.exporters(), queries, json);
     if (statistics.disk().isPresent()) {
       DiskStatistics disk = statistics.disk().get();
       json.writeObjectFieldStart("disk");
@@ -144,12 +153,16 @@ final class StatisticsJson {
     json.writeEndObject();
   }
 
-  private static void writeExporters(List<BackendStatistics.Exporter> exporters, JsonGenerator json)
+  private static void writeExporters(
+      List<BackendStatistics.Exporter> exporters, QueryService queries, JsonGenerator json)
       throws IOException {
+    NodeNames names =
+        NodeNames.ofProcesses(
+            queries, exporters.stream().map(BackendStatistics.Exporter::sender).toList());
     json.writeArrayFieldStart("exporters");
     for (BackendStatistics.Exporter each : exporters) {
       json.writeStartObject();
-      SearchResultJson.writeInstance(each.sender(), json);
+      ProcessJson.write(each.sender(), names.name(each.sender()), json);
       ProtocolJson.writeNanos("reportedUnixNano", each.atEpochNanos(), json);
       json.writeNumberField("spansPending", each.pending());
       json.writeObjectFieldStart("spansLost");

@@ -16,9 +16,12 @@ import io.meshspan.backend.query.SpanFilter;
 import io.meshspan.backend.query.TraceLimit;
 import io.meshspan.backend.query.TraceReader;
 import io.meshspan.backend.query.analysis.LinkedReplications;
+import io.meshspan.backend.query.protocols.NodeSearch;
 import io.meshspan.store.TimeRange;
+import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TraceId;
 import io.meshspan.store.TraceQuery;
+import io.meshspan.store.TraceVisitor;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -85,11 +88,22 @@ final class TraceApi {
           "The file has no spans in the JSON of OTLP, Jaeger or Tempo. "
               + String.join(" ", file.problems()));
     }
+    learnNodes(file.queries());
     json.writeStartObject();
     ProtocolJson.writeTexts("problems", file.problems(), json);
     json.writeFieldName("answer");
     answer.write(file.queries().askedBy(request), json);
     json.writeEndObject();
+  }
+
+  /** So that a node has the same name in all traces of a file. */
+  private static void learnNodes(QueryService file) {
+    file.scan(
+        TraceFilter.of(new TimeRange(0, Long.MAX_VALUE)),
+        trace -> {
+          file.nodes().observe(trace.spans());
+          return TraceVisitor.Next.GO_ON;
+        });
   }
 
   private Answer search(ApiRequest request) {
@@ -102,7 +116,28 @@ final class TraceApi {
             ? TraceLimit.newestOfEachGroup(query.limit())
             : TraceLimit.newest(query.limit());
     Optional<String> by = parameters.text("by");
-    return (queries, json) -> SearchResultJson.write(queries, query, filter, limit, by, json);
+    return (all, json) -> {
+      QueryService queries = MeshParameter.queriesOf(request, all);
+      Optional<String> node = query.service().filter(name -> !queries.services().contains(name));
+      SearchResultJson.write(
+          queries,
+          node.isEmpty() ? query : ofAnyService(query),
+          node.map(name -> filter.requiring(NodeSearch.spansOf(name, queries))).orElse(filter),
+          limit,
+          by,
+          json);
+    };
+  }
+
+  private static TraceQuery ofAnyService(TraceQuery query) {
+    return new TraceQuery(
+        Optional.empty(),
+        query.operation(),
+        query.tags(),
+        query.minDurationNanos(),
+        query.maxDurationNanos(),
+        query.range(),
+        query.limit());
   }
 
   private static Answer trace(ApiRequest request) {
@@ -132,7 +167,7 @@ final class TraceApi {
                 read(
                     queries.whileReading(first),
                     secondId,
-                    second -> AnalysisJson.writeComparison(first, second, json)));
+                    second -> AnalysisJson.writeComparison(first, second, queries, json)));
   }
 
   private static TraceId traceId(ApiRequest request, String name) {

@@ -13,7 +13,6 @@ public final class Cell {
   private long errors;
   private double totalNanos;
   private long maxNanos;
-  private long first = Long.MAX_VALUE;
   private long last;
   private TraceId trace;
   private long nanosOfTrace = -1;
@@ -49,7 +48,6 @@ public final class Cell {
     errors += isFailed ? 1 : 0;
     totalNanos += (double) nanos;
     maxNanos = Math.max(maxNanos, nanos);
-    first = Math.min(first, start);
     last = Math.max(last, start);
     for (int i = 0; i < values.length; i++) {
       double number = span.attribute(firstValue + i).map(Cell::number).orElse(Double.NaN);
@@ -61,7 +59,7 @@ public final class Cell {
   }
 
   /** Zipkin has numbers as text. */
-  private static double number(AttributeValue value) {
+  static double number(AttributeValue value) {
     if (value instanceof AttributeValue.Whole whole) {
       return (double) whole.value();
     }
@@ -88,11 +86,6 @@ public final class Cell {
 
   public long maxNanos() {
     return maxNanos;
-  }
-
-  /** The start of the oldest span. */
-  public long first() {
-    return first;
   }
 
   /** The start of the newest span. */

@@ -1,103 +1,193 @@
 package io.meshspan.backend.query.protocols;
 
+import io.meshspan.backend.query.QueryService;
+import io.meshspan.backend.query.nodes.NodeDirectory;
 import io.meshspan.store.Resource;
-import io.meshspan.store.ServiceInstance;
 import io.meshspan.store.Span;
+import io.meshspan.store.node.MeshId;
+import io.meshspan.store.node.NodeKey;
+import io.meshspan.store.node.NodeLabels;
+import io.meshspan.store.node.ProcessIdentity;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.LongSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Names the processes of one result. A generated instance id is part of a name only if replicas run
- * at the same time, so that a node keeps its name across restarts.
+ * Names the nodes of one result, so that no two share a name. A name has its mesh, as in {@code
+ * node-1@eu}, if the result has several and the query did not choose this one. Add all nodes before
+ * you ask for a name. Not thread-safe.
  */
-public final class NodeNames {
-  static final String NODE_ID = "mesh.node.id";
+public final class NodeNames implements Function<Span, String> {
+  private final NodeDirectory directory;
+  private final Optional<MeshId> chosen;
+  private final Map<ProcessIdentity, Map<String, Sender>> byProcess = new LinkedHashMap<>();
+  private final IdentityHashMap<Resource, Map<String, Sender>> byResource = new IdentityHashMap<>();
+  private final Set<MeshId> meshes = new HashSet<>();
+  private final Map<Service, Set<NodeKey>> replicas = new HashMap<>();
+  private final Map<NodeKey, String> names = new HashMap<>();
+  private final Set<String> taken = new HashSet<>();
+  private boolean isComplete;
 
-  private static final int GENERATED_LENGTH = 24;
+  private record Service(MeshId mesh, String name) {}
 
-  private final Map<ServiceInstance, LongSummaryStatistics> times = new HashMap<>();
-  private final Map<ServiceInstance, String> names = new HashMap<>();
+  /** The spans of a process that have the same {@code mesh.node.id}. Compared by identity. */
+  static final class Sender {
+    private final ProcessIdentity process;
+    private final String nodeId;
+    private long first = Long.MAX_VALUE;
+    private long last = Long.MIN_VALUE;
+    private NodeKey key;
 
-  /** The node that a process's spans name; empty if they name several. */
-  private final Map<ServiceInstance, String> hosted = new HashMap<>();
+    private Sender(ProcessIdentity process, String nodeId) {
+      this.process = process;
+      this.nodeId = nodeId;
+    }
 
-  /** The names of the processes of these spans. */
-  public static Function<Span, String> of(Collection<Span> spans) {
-    NodeNames names = new NodeNames();
-    IdentityHashMap<Resource, ServiceInstance> instances = new IdentityHashMap<>();
-    Function<Span, ServiceInstance> instanceOf =
-        span -> instances.computeIfAbsent(span.resource(), ServiceInstance::of);
-    spans.forEach(span -> names.add(instanceOf.apply(span), span.startEpochNanos()));
-    return span ->
-        names.name(
-            instanceOf.apply(span),
-            span.attributes().stream()
-                .filter(each -> each.key().equals(NODE_ID))
-                .map(each -> each.value().text())
-                .findFirst()
-                .orElse(""));
-  }
-
-  /** Notes that a process ran at this time. All calls come before the first name. */
-  void add(ServiceInstance instance, long time) {
-    times.computeIfAbsent(instance, any -> new LongSummaryStatistics()).accept(time);
-  }
-
-  /**
-   * Notes a span's own node id. A process with one such node gets its name, as in the diagnosis.
-   */
-  void addNode(ServiceInstance instance, String nodeId) {
-    if (isOwn(instance, nodeId)) {
-      hosted.merge(instance, nodeId, (one, other) -> one.equals(other) ? one : "");
+    ProcessIdentity process() {
+      return process;
     }
   }
 
+  private NodeNames(NodeDirectory directory, Optional<MeshId> chosen) {
+    this.directory = directory;
+    this.chosen = chosen;
+  }
+
+  /** The names of the nodes of these spans, as all results of this service have them. */
+  public static NodeNames of(QueryService queries, Collection<Span> spans) {
+    return new NodeNames(queries.nodes(), queries.mesh()).with(spans);
+  }
+
+  /** The names that these spans give by themselves; a replica among others may lack its label. */
+  public static NodeNames of(Collection<Span> spans) {
+    return new NodeNames(new NodeDirectory(), Optional.empty()).with(spans);
+  }
+
+  /** The names of the nodes of these processes. */
+  public static NodeNames ofProcesses(QueryService queries, Collection<Resource> processes) {
+    NodeNames names = of(queries, List.of());
+    processes.forEach(process -> names.sender(process, ""));
+    return names;
+  }
+
+  private NodeNames with(Collection<Span> spans) {
+    for (Span span : spans) {
+      add(span.resource(), NodeDirectory.nodeIdOf(span), span.startEpochNanos());
+    }
+    return this;
+  }
+
   /**
-   * The node of a span.
+   * Adds the node of a span.
    *
    * @param nodeId the span's own; "" for none
    */
-  String name(ServiceInstance instance, String nodeId) {
-    return isOwn(instance, nodeId) ? nodeId : name(instance);
+  Sender add(Resource resource, String nodeId, long start) {
+    Sender sender = sender(resource, nodeId);
+    sender.first = Math.min(sender.first, start);
+    sender.last = Math.max(sender.last, start);
+    return sender;
   }
 
-  /**
-   * Start and stop spans have the service name as node id if none is set, and that does not tell
-   * replicas apart.
-   */
-  private static boolean isOwn(ServiceInstance instance, String nodeId) {
-    return !nodeId.isEmpty() && !nodeId.equals(instance.service());
+  private Sender sender(Resource resource, String nodeId) {
+    Map<String, Sender> senders =
+        byResource.computeIfAbsent(
+            resource,
+            any ->
+                byProcess.computeIfAbsent(directory.processOf(resource), all -> new HashMap<>()));
+    return senders.computeIfAbsent(
+        nodeId, any -> new Sender(directory.processOf(resource), nodeId));
   }
 
-  String name(ServiceInstance instance) {
-    return names.computeIfAbsent(instance, this::choose);
+  /** The name of the node of a span. */
+  @Override
+  public String apply(Span span) {
+    complete();
+    return name(sender(span.resource(), NodeDirectory.nodeIdOf(span)));
   }
 
-  private String choose(ServiceInstance instance) {
-    if (!instance.node().isEmpty()) {
-      return instance.node();
+  /** The name of the node of a process, which need not have been added. */
+  public String name(Resource process) {
+    complete();
+    return name(sender(process, ""));
+  }
+
+  /** The mesh of a process. */
+  public MeshId mesh(Resource process) {
+    complete();
+    return sender(process, "").process.mesh();
+  }
+
+  String name(Sender sender) {
+    return names.computeIfAbsent(key(sender), key -> choose(key, sender.process));
+  }
+
+  NodeKey key(Sender sender) {
+    complete();
+    if (sender.key == null) {
+      sender.key = directory.keyOf(sender.process, sender.nodeId);
     }
-    if (!hosted.getOrDefault(instance, "").isEmpty()) {
-      return hosted.get(instance);
-    }
-    boolean isNeeded = instance.id().length() < GENERATED_LENGTH || hasReplica(instance);
-    return isNeeded && !instance.label().isEmpty() && !instance.label().equals(instance.service())
-        ? instance.service() + " " + instance.label()
-        : instance.service();
+    return sender.key;
   }
 
-  private boolean hasReplica(ServiceInstance instance) {
-    LongSummaryStatistics own = times.get(instance);
-    return times.entrySet().stream()
-        .anyMatch(
-            other ->
-                other.getKey().service().equals(instance.service())
-                    && !other.getKey().equals(instance)
-                    && other.getValue().getMin() <= own.getMax()
-                    && own.getMin() <= other.getValue().getMax());
+  /** Names all nodes in the order of their first spans, as the diagnosis does. */
+  private void complete() {
+    if (isComplete) {
+      return;
+    }
+    isComplete = true;
+    List<Sender> senders =
+        byProcess.values().stream()
+            .flatMap(each -> each.values().stream())
+            .sorted(Comparator.comparingLong(sender -> sender.first))
+            .toList();
+    for (Sender sender : senders) {
+      if (sender.first <= sender.last) {
+        directory.add(sender.process, sender.nodeId, sender.first, sender.last);
+      }
+    }
+    for (Sender sender : senders) {
+      NodeKey key = key(sender);
+      meshes.add(key.mesh());
+      if (!key.isNamed()) {
+        replicas.computeIfAbsent(serviceOf(key), any -> new HashSet<>()).add(key);
+      }
+    }
+    senders.forEach(this::name);
+  }
+
+  private static Service serviceOf(NodeKey key) {
+    return new Service(key.mesh(), key.service());
+  }
+
+  private String choose(NodeKey key, ProcessIdentity process) {
+    boolean isAlone =
+        replicas.getOrDefault(serviceOf(key), Set.of()).stream().allMatch(key::equals)
+            && directory.isAlone(key);
+    String local =
+        NodeLabels.name(
+            key,
+            process,
+            isAlone,
+            name -> taken.contains(qualify(name, key.mesh())) || directory.isTaken(name, key));
+    String name = qualify(local, key.mesh());
+    taken.add(name);
+    return name;
+  }
+
+  private String qualify(String local, MeshId mesh) {
+    if (chosen.isPresent()) {
+      // The default mesh needs its name here, since the chosen one has the plain names.
+      return chosen.get().equals(mesh) ? local : local + "@" + mesh.name();
+    }
+    return meshes.stream().allMatch(mesh::equals) ? local : mesh.qualify(local);
   }
 }

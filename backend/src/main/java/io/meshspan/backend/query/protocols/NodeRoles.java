@@ -1,159 +1,151 @@
 package io.meshspan.backend.query.protocols;
 
+import static java.util.stream.Collectors.collectingAndThen;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toCollection;
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toMap;
+
 import io.meshspan.backend.query.FamilyClassifier;
 import io.meshspan.backend.query.QueryService;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
-import java.time.Duration;
+import io.meshspan.store.node.MeshId;
+import io.meshspan.store.node.NodeKey;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.function.BinaryOperator;
 
 /**
- * Who is who at the end of a time range, by its newest spans.
+ * A node and its roles at the end of a time range.
  *
+ * @param name see {@link NodeNames}
  * @param lastHeard the start of the node's newest span
  * @param hasStopped whether it announced a stop, and no later start
+ * @param isLeader whether it leads a Raft group; see {@link RaftGroup}
  * @param roles such as {@code Raft leader, term 7}
  */
 public record NodeRoles(
     String name,
+    MeshId mesh,
     long lastHeard,
     boolean hasStopped,
     boolean isLeader,
     List<String> roles,
     Set<String> families) {
-  /** Spans that end while a node shuts down. */
-  private static final long STOPPING = Duration.ofSeconds(10).toNanos();
+  static final String AGGREGATION = "fl.aggregation";
+  static final String TRAINING = "fl.local_training";
+  static final String BLOCK = "ledger.block_create";
+  static final String VOTE = "dao.vote_cast";
 
-  private static final int SPANS = 20_000;
-  private static final List<String> BY =
-      List.of("raft.role", "raft.election.outcome", "raft.group.id");
-  private static final int TERM = 0;
-  private static final int HEIGHT = 1;
-  private static final int ROUND = 2;
-  private static final List<String> VALUES =
-      List.of("raft.term", "ledger.block.height", "fl.round");
+  /**
+   * The nodes that have spans in a time range.
+   *
+   * @param nodes sorted by name
+   * @param readFrom nodes and roles whose last spans are older may be missing
+   * @param isPartial whether a limit was reached, so that {@code readFrom} is within the range
+   */
+  public record Result(List<NodeRoles> nodes, long readFrom, boolean isPartial) {}
 
-  private record Sum(SpanSums.Series series, Cell cell) {
-    boolean is(String name) {
-      return series.name().equals(name);
-    }
-
-    double value(int index) {
-      return cell.value(index).map(Cell.Value::last).orElse(0.0);
-    }
-
-    boolean claimsToLead() {
-      return series.by().get(0).equals("leader") || series.by().get(1).equals("won");
-    }
-
-    String group() {
-      return series.by().get(2);
-    }
+  public static Result of(QueryService queries, TimeRange range) {
+    ActivityScan.Result scan = ActivityScan.of(queries, range);
+    Map<NodeKey, NodeHistory> histories =
+        scan.activities().stream()
+            .collect(groupingBy(Activity::node, collectingAndThen(toList(), NodeHistory::new)));
+    Map<NodeKey, List<String>> leaders = leaders(RaftGroup.of(histories), scan.readFrom());
+    Map<MeshId, Activity> aggregations =
+        scan.activities().stream()
+            .filter(each -> each.is(AGGREGATION))
+            .collect(
+                toMap(
+                    each -> each.node().mesh(),
+                    each -> each,
+                    BinaryOperator.maxBy(Comparator.comparingLong(Activity::last))));
+    List<NodeRoles> nodes = new ArrayList<>();
+    histories.forEach(
+        (key, history) -> {
+          List<String> roles = new ArrayList<>(leaders.getOrDefault(key, raftRole(history)));
+          Optional.ofNullable(aggregations.get(key.mesh()))
+              .filter(each -> each.node().equals(key))
+              .ifPresent(each -> roles.add("aggregator" + numbered(", round", each)));
+          roles.addAll(otherRoles(history));
+          nodes.add(
+              new NodeRoles(
+                  scan.names().get(key),
+                  key.mesh(),
+                  history.lastHeard(),
+                  history.hasStopped(),
+                  leaders.containsKey(key),
+                  roles,
+                  families(history)));
+        });
+    nodes.sort(Comparator.comparing(NodeRoles::name));
+    return new Result(nodes, scan.readFrom(), scan.readFrom() > range.startEpochNanos());
   }
 
-  /** Sorted by name. */
-  public static List<NodeRoles> of(QueryService queries, TimeRange range) {
-    List<Sum> sums =
-        SpanSums.of(
-                queries,
-                new SumsQuery(range, Set.of(), SpanPredicate.anything(), BY, VALUES, 1, SPANS))
-            .series()
-            .stream()
-            .map(series -> new Sum(series, series.cells().get(0)))
-            .sorted(Comparator.comparingLong(sum -> sum.cell().last()))
-            .toList();
-    Collection<Sum> leaders = leaders(sums);
-    Optional<Sum> aggregation = newest(sums, "fl.aggregation");
-    Map<String, List<Sum>> byNode =
-        sums.stream()
-            .collect(
-                Collectors.groupingBy(
-                    sum -> sum.series().node(), TreeMap::new, Collectors.toList()));
-    return byNode.entrySet().stream()
-        .map(each -> of(each.getKey(), each.getValue(), leaders, aggregation))
+  /** What has ended a claim from before {@code readFrom} may not have been read. */
+  private static Map<NodeKey, List<String>> leaders(List<RaftGroup> groups, long readFrom) {
+    Map<MeshId, Long> counts =
+        groups.stream()
+            .filter(group -> !group.name().isEmpty())
+            .collect(groupingBy(RaftGroup::mesh, counting()));
+    Map<NodeKey, List<String>> roles = new HashMap<>();
+    for (RaftGroup group : groups) {
+      boolean namesGroup = !group.name().isEmpty() && counts.get(group.mesh()) > 1;
+      group
+          .leader()
+          .filter(claim -> claim.last() >= readFrom)
+          .ifPresent(
+              claim ->
+                  roles
+                      .computeIfAbsent(claim.node(), any -> new ArrayList<>())
+                      .add(
+                          "Raft leader"
+                              + (namesGroup ? " of " + group.name() : "")
+                              + (claim.term() == Activity.NO_TERM
+                                  ? ""
+                                  : ", term " + claim.term())));
+    }
+    return roles;
+  }
+
+  /** Of a node that leads no group. After a claim has ended, its role is unknown. */
+  private static List<String> raftRole(NodeHistory history) {
+    return history.oldestFirst().stream()
+        .filter(Activity::isOfRaftServer)
+        .reduce((older, newer) -> newer)
+        .map(
+            newest ->
+                newest.claimsToLead()
+                    ? "Raft server"
+                    : newest.isFailedCandidacy() ? "Raft candidate" : "Raft follower")
+        .stream()
         .toList();
   }
 
-  /**
-   * Of each group, the claim with the highest term: an old leader may not know that it was
-   * replaced.
-   */
-  private static Collection<Sum> leaders(List<Sum> sums) {
-    List<Sum> claims = sums.stream().filter(Sum::claimsToLead).toList();
-    if (claims.isEmpty()) {
-      claims =
-          sums.stream()
-              .filter(sum -> sum.is("raft.log_replicate") && sum.series().kind() == SpanKind.CLIENT)
-              .toList();
-    }
-    boolean hasSeveralGroups =
-        claims.stream().map(Sum::group).filter(group -> !group.isEmpty()).distinct().count() > 1;
-    Map<String, Sum> byGroup = new TreeMap<>();
-    for (Sum claim : claims) {
-      if (!hasSeveralGroups || !claim.group().isEmpty()) {
-        byGroup.merge(
-            hasSeveralGroups ? claim.group() : "",
-            claim,
-            (older, newer) -> older.value(TERM) > newer.value(TERM) ? older : newer);
-      }
-    }
-    return byGroup.values();
-  }
-
-  private static Optional<Sum> newest(List<Sum> oldestFirst, String name) {
-    return oldestFirst.stream().filter(sum -> sum.is(name)).reduce((older, newer) -> newer);
-  }
-
-  private static NodeRoles of(
-      String name, List<Sum> own, Collection<Sum> leaders, Optional<Sum> aggregation) {
-    Set<String> families =
-        own.stream()
-            .flatMap(sum -> FamilyClassifier.ofName(sum.series().name()).stream())
-            .collect(Collectors.toCollection(TreeSet::new));
+  private static List<String> otherRoles(NodeHistory history) {
     List<String> roles = new ArrayList<>();
-    for (Sum leader : leaders) {
-      if (own.contains(leader)) {
-        roles.add(
-            "Raft leader"
-                + (leaders.size() > 1 ? " of " + leader.group() : "")
-                + numbered(", term", leader, TERM));
-      }
-    }
-    boolean isLeader = !roles.isEmpty();
-    boolean isServer =
-        own.stream()
-            .anyMatch(sum -> sum.series().name().startsWith("raft.") && !sum.is("raft.write"));
-    if (!isLeader && isServer) {
-      roles.add("Raft follower");
-    }
-    aggregation
-        .filter(own::contains)
-        .ifPresent(sum -> roles.add("aggregator" + numbered(", round", sum, ROUND)));
-    newest(own, "fl.local_training")
-        .ifPresent(sum -> roles.add("learning client" + numbered(", round", sum, ROUND)));
-    newest(own, "ledger.block_create")
-        .ifPresent(sum -> roles.add("ledger" + numbered(" at block", sum, HEIGHT)));
-    newest(own, "dao.vote_cast").ifPresent(sum -> roles.add("voter"));
-    Cell last = own.get(own.size() - 1).cell();
-    long startedAt = newest(own, "mesh.node_start").map(sum -> sum.cell().last()).orElse(0L);
-    boolean hasStopped =
-        newest(own, "mesh.node_stop")
-            .filter(stop -> stop.cell().last() > Math.max(startedAt, last.last() - STOPPING))
-            .isPresent();
-    return new NodeRoles(name, last.last(), hasStopped, isLeader, roles, families);
+    history
+        .newest(TRAINING)
+        .ifPresent(each -> roles.add("learning client" + numbered(", round", each)));
+    history.newest(BLOCK).ifPresent(each -> roles.add("ledger" + numbered(" at block", each)));
+    history.newest(VOTE).ifPresent(each -> roles.add("voter"));
+    return roles;
   }
 
-  private static String numbered(String label, Sum sum, int index) {
-    return sum.cell().value(index).map(value -> label + " " + (long) value.last()).orElse("");
+  private static Set<String> families(NodeHistory history) {
+    return history.oldestFirst().stream()
+        .flatMap(each -> FamilyClassifier.ofName(each.type().name()).stream())
+        .collect(toCollection(TreeSet::new));
+  }
+
+  private static String numbered(String label, Activity activity) {
+    return activity.number().isPresent() ? label + " " + activity.number().getAsLong() : "";
   }
 }

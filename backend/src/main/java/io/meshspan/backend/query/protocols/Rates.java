@@ -17,9 +17,11 @@ import java.util.function.Predicate;
  * Spans, errors and durations over time, from the store's sums by minute.
  *
  * @param start of the first step, at a full minute
+ * @param readFrom later than the start of the range if it has too many spans to read those of a
+ *     mesh
  * @param groups the steps of each family or service; null for a step without spans
  */
-public record Rates(long start, long stepNanos, Map<String, Step[]> groups) {
+public record Rates(long start, long stepNanos, long readFrom, Map<String, Step[]> groups) {
   private static final int MAX_STEPS = 120;
   private static final int MAX_GROUPS = 200;
 
@@ -75,10 +77,15 @@ public record Rates(long start, long stepNanos, Map<String, Step[]> groups) {
                 name, any -> FamilyClassifier.ofName(name).orElse(FamilyClassifier.OTHER));
     Predicate<String> isWanted =
         name -> family.isEmpty() || family.get().equals(familyOf.apply(name));
+    long readFrom =
+        queries.mesh().isEmpty()
+            ? range.startEpochNanos()
+            : ScanBudget.readFrom(queries, range, isWanted, ScanBudget.MAX_PASSED);
+    TimeRange read = new TimeRange(readFrom, range.endEpochNanos());
     List<SpanRollup> rollups =
         by == By.FAMILY
-            ? queries.rollupsByName(range, isWanted)
-            : queries.rollups(range).stream().filter(each -> isWanted.test(each.name())).toList();
+            ? queries.rollupsByName(read, isWanted)
+            : queries.rollups(read).stream().filter(each -> isWanted.test(each.name())).toList();
     for (SpanRollup each : rollups) {
       String name = by == By.FAMILY ? familyOf.apply(each.name()) : each.service();
       Step[] steps =
@@ -93,6 +100,7 @@ public record Rates(long start, long stepNanos, Map<String, Step[]> groups) {
       }
       steps[index].add(each);
     }
-    return new Rates(first * SpanRollup.MINUTE_NANOS, perStep * SpanRollup.MINUTE_NANOS, groups);
+    return new Rates(
+        first * SpanRollup.MINUTE_NANOS, perStep * SpanRollup.MINUTE_NANOS, readFrom, groups);
   }
 }

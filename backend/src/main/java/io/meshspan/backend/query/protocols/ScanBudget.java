@@ -8,11 +8,12 @@ import io.meshspan.store.TimeRange;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** How far back a query can read within its budget of spans, by the store's sums. */
 final class ScanBudget {
   /** Spans of other names are in the same blocks, so rare spans are not free either. */
-  private static final long MAX_PASSED = 1_000_000;
+  static final long MAX_PASSED = 1_000_000;
 
   private ScanBudget() {}
 
@@ -22,10 +23,15 @@ final class ScanBudget {
     }
   }
 
-  /** Counts back in growing windows, until the budget is spent or the range ends. */
-  static long readFrom(QueryService queries, SumsQuery query) {
-    long start = query.range().startEpochNanos();
-    long end = query.range().endEpochNanos();
+  /**
+   * Counts back in growing windows, until the budget is spent or the range ends. Spans of all
+   * meshes count, since the store's sums do not tell them apart.
+   *
+   * @param spans the budget of spans with these names
+   */
+  static long readFrom(QueryService queries, TimeRange range, Predicate<String> names, long spans) {
+    long start = range.startEpochNanos();
+    long end = range.endEpochNanos();
     Minute spent = new Minute(0, 0);
     for (long width = 4 * MINUTE_NANOS;
         end >= start;
@@ -33,11 +39,11 @@ final class ScanBudget {
       long from =
           Math.max(start, SpanRollup.minuteOf(end - Math.min(width, end)) * MINUTE_NANOS + 1);
       for (Map.Entry<Long, Minute> each :
-          newestFirst(queries, query, new TimeRange(from, end)).entrySet()) {
+          newestFirst(queries.inAllMeshes(), names, new TimeRange(from, end)).entrySet()) {
         Minute minute = each.getValue();
         double share =
             Math.min(
-                (double) (query.spans() - spent.wanted()) / (double) minute.wanted(),
+                (double) (spans - spent.wanted()) / (double) minute.wanted(),
                 (double) (MAX_PASSED - spent.all()) / (double) minute.all());
         if (share < 1) {
           long first = Math.max(start, each.getKey() * MINUTE_NANOS);
@@ -56,12 +62,12 @@ final class ScanBudget {
 
   /** The minutes that have wanted spans. */
   private static Map<Long, Minute> newestFirst(
-      QueryService queries, SumsQuery query, TimeRange range) {
+      QueryService queries, Predicate<String> names, TimeRange range) {
     Map<Long, Minute> minutes = new TreeMap<>(Comparator.reverseOrder());
     for (SpanRollup each : queries.rollupsByName(range, name -> true)) {
       minutes.merge(
           each.epochMinute(),
-          new Minute(query.accepts(each.name()) ? each.spans() : 0, each.spans()),
+          new Minute(names.test(each.name()) ? each.spans() : 0, each.spans()),
           Minute::plus);
     }
     minutes.values().removeIf(minute -> minute.wanted() == 0);

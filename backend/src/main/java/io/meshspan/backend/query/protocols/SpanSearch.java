@@ -24,17 +24,18 @@ public record SpanSearch(List<Span> spans, boolean isPartial) {
       QueryService queries, TraceQl query, SpanPredicate filter, TimeRange range, int limit)
       throws IOException {
     List<Span> found = new ArrayList<>();
+    SpanPredicate wanted = queries.withinMesh(filter);
     Completeness completeness =
         queries.search(
             TraceQuery.newest(limit, range),
             new SpanFilter(
                 query.requiredPredicate().and(filter),
-                filter::passes,
+                wanted::passes,
                 SpanFilter.of(query).matchesTrace()),
             trace -> found.size() < limit ? TraceLimit.Choice.SHOW : TraceLimit.Choice.STOP,
             trace ->
                 query.spans(trace).stream()
-                    .filter(span -> range.contains(span.startEpochNanos()) && filter.passes(span))
+                    .filter(span -> range.contains(span.startEpochNanos()) && wanted.passes(span))
                     .forEach(found::add));
     found.sort(Comparator.comparingLong(Span::startEpochNanos).reversed());
     return new SpanSearch(

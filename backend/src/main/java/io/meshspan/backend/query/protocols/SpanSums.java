@@ -2,9 +2,7 @@ package io.meshspan.backend.query.protocols;
 
 import io.meshspan.backend.query.QueryService;
 import io.meshspan.store.AttributeValue;
-import io.meshspan.store.Resource;
 import io.meshspan.store.SeriesKey;
-import io.meshspan.store.ServiceInstance;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanKind;
 import io.meshspan.store.SpanObserver;
@@ -12,12 +10,12 @@ import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanProjection;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceVisitor;
+import io.meshspan.store.node.MeshId;
+import io.meshspan.store.node.ProcessIdentity;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,12 +40,15 @@ public record SpanSums(
    * @param cells by step
    */
   public record Series(
-      String node, String name, SpanKind kind, List<String> by, Map<Integer, Cell> cells) {}
+      String node,
+      MeshId mesh,
+      String service,
+      String name,
+      SpanKind kind,
+      List<String> by,
+      Map<Integer, Cell> cells) {}
 
-  private record Source(ServiceInstance instance, String name, SpanKind kind) {}
-
-  /** The source is an index; the first text is the span's own node id. */
-  private record Key(int source, List<String> texts) {}
+  private record Key(NodeNames.Sender sender, String name, SpanKind kind, List<String> by) {}
 
   public static SpanSums of(QueryService queries, SumsQuery query) {
     TimeRange range = query.range();
@@ -55,10 +56,10 @@ public record SpanSums(
     long step = Math.min(length / query.steps(), Long.MAX_VALUE - 1) + 1;
     long start =
         range.startEpochNanos() - (query.steps() == 1 ? 0 : range.startEpochNanos() % step);
-    long readFrom = ScanBudget.readFrom(queries, query);
-    Collector collector = new Collector(query, start, step);
+    long readFrom = ScanBudget.readFrom(queries, range, query::accepts, query.spans());
+    Collector collector = new Collector(query, NodeNames.of(queries, List.of()), start, step);
     List<String> keys =
-        Stream.of(List.of(NodeNames.NODE_ID), query.by(), query.values())
+        Stream.of(List.of(ProcessIdentity.NODE_ID), query.by(), query.values())
             .flatMap(List::stream)
             .toList();
     queries.observe(
@@ -72,17 +73,17 @@ public record SpanSums(
 
   private static final class Collector implements SpanObserver {
     private final SumsQuery query;
+    private final NodeNames names;
     private final long start;
     private final long step;
 
-    private final IdentityHashMap<Resource, ServiceInstance> instances = new IdentityHashMap<>();
-    private final Map<Source, Integer> sources = new LinkedHashMap<>();
     private final Map<Key, Map<Integer, Cell>> cells = new HashMap<>();
     private int size;
     private boolean isFull;
 
-    Collector(SumsQuery query, long start, long step) {
+    Collector(SumsQuery query, NodeNames names, long start, long step) {
       this.query = query;
+      this.names = names;
       this.start = start;
       this.step = step;
     }
@@ -94,7 +95,13 @@ public record SpanSums(
         String text = span.attribute(i).map(AttributeValue::text).orElse("");
         texts[i] = text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) : text;
       }
-      Key key = new Key(indexOf(span.series()), Arrays.asList(texts));
+      SeriesKey series = span.series();
+      Key key =
+          new Key(
+              names.add(series.resource(), texts[0], span.startEpochNanos()),
+              series.name(),
+              series.kind(),
+              Arrays.asList(texts).subList(1, texts.length));
       Cell cell =
           cells
               .computeIfAbsent(key, any -> new TreeMap<>())
@@ -107,39 +114,20 @@ public record SpanSums(
       return isFull ? TraceVisitor.Next.STOP : TraceVisitor.Next.GO_ON;
     }
 
-    private int indexOf(SeriesKey series) {
-      Source source =
-          new Source(
-              instances.computeIfAbsent(series.resource(), ServiceInstance::of),
-              series.name(),
-              series.kind());
-      return sources.computeIfAbsent(source, any -> sources.size());
-    }
-
     List<Series> series() {
-      List<Source> byIndex = List.copyOf(sources.keySet());
-      NodeNames names = new NodeNames();
-      cells.forEach(
-          (key, steps) ->
-              steps
-                  .values()
-                  .forEach(
-                      cell -> {
-                        names.add(byIndex.get(key.source()).instance(), cell.first());
-                        names.add(byIndex.get(key.source()).instance(), cell.last());
-                      }));
-      for (Key key : cells.keySet()) {
-        names.addNode(byIndex.get(key.source()).instance(), key.texts().get(0));
-      }
       List<Series> series = new ArrayList<>();
       cells.forEach(
           (key, steps) -> {
-            Source source = byIndex.get(key.source());
-            List<String> texts = key.texts();
-            String node = names.name(source.instance(), texts.get(0));
+            ProcessIdentity process = key.sender().process();
             series.add(
                 new Series(
-                    node, source.name(), source.kind(), texts.subList(1, texts.size()), steps));
+                    names.name(key.sender()),
+                    process.mesh(),
+                    process.service(),
+                    key.name(),
+                    key.kind(),
+                    key.by(),
+                    steps));
           });
       series.sort(
           Comparator.comparing(Series::node)

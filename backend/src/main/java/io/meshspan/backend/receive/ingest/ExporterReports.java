@@ -1,6 +1,6 @@
 package io.meshspan.backend.receive.ingest;
 
-import io.meshspan.store.ServiceInstance;
+import io.meshspan.store.Resource;
 import io.meshspan.store.Span;
 import java.time.Clock;
 import java.time.Instant;
@@ -32,7 +32,7 @@ public final class ExporterReports {
    * @param pending spans in its queue and its spool
    * @param lost spans since its start, by reason
    */
-  public record Report(ServiceInstance sender, Instant at, long pending, Map<String, Long> lost) {}
+  public record Report(Resource sender, Instant at, long pending, Map<String, Long> lost) {}
 
   public ExporterReports(Clock clock) {
     this.clock = clock;
@@ -56,11 +56,7 @@ public final class ExporterReports {
     if (pending != null) {
       put(
           id.group(1),
-          new Report(
-              ServiceInstance.of(batch.get(batch.size() - 1).resource()),
-              clock.instant(),
-              pending,
-              counts));
+          new Report(batch.get(batch.size() - 1).resource(), clock.instant(), pending, counts));
     }
   }
 

@@ -97,7 +97,7 @@ final class ProtocolApiTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"100, bern, 3", "123, bern, 3", "230, lima, 5"})
+  @CsvSource({"100, bern, 3", "121, bern, 3", "230, lima, 5"})
   void theLeaderIsThatOfTheHighestTermUntilThen(int second, String leader, int term) {
     assertThat(
             get("nodes?", 0, second)
@@ -107,6 +107,11 @@ final class ProtocolApiTest {
         .singleElement()
         .extracting(node -> node.path("name").asText() + ": " + node.at("/roles/0").asText())
         .isEqualTo(leader + ": Raft leader, term " + term);
+  }
+
+  @Test
+  void nobodyLeadsBetweenAFailedElectionAndTheNext() {
+    assertThat(get("nodes?", 0, 123).findValuesAsText("leader")).hasSize(4).containsOnly("false");
   }
 
   @Test
