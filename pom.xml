@@ -28,6 +28,7 @@
     <module>instrumentation/pekko</module>
     <module>instrumentation/java-spiffe</module>
     <module>store</module>
+    <module>diagnosis</module>
     <module>backend</module>
     <module>agent</module>
     <module>spring-boot-starter</module>
@@ -121,6 +122,7 @@
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-ratis</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-pekko</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-java-spiffe</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-diagnosis</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-backend</artifactId><version>${project.version}</version></dependency>

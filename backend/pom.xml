@@ -18,6 +18,7 @@
 
   <dependencies>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store</artifactId></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-diagnosis</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-conventions</artifactId></dependency>
     <dependency><groupId>com.linecorp.armeria</groupId><artifactId>armeria</artifactId></dependency>
     <dependency><groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId></dependency>
@@ -88,30 +89,6 @@
         <executions>
           <execution><goals><goal>compile</goal></goals></execution>
         </executions>
-      </plugin>
-      <!-- The registry as the page reads it. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>registry-json</id>
-            <phase>generate-resources</phase>
-            <goals><goal>java</goal></goals>
-            <configuration>
-              <mainClass>io.meshspan.codegen.Generate</mainClass>
-              <includePluginDependencies>true</includePluginDependencies>
-              <includeProjectDependencies>false</includeProjectDependencies>
-              <arguments>
-                <argument>registry-json</argument>
-                <argument>${project.build.outputDirectory}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-        <dependencies>
-          <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-codegen</artifactId><version>${project.version}</version></dependency>
-        </dependencies>
       </plugin>
     </plugins>
   </build>

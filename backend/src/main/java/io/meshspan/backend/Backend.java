@@ -5,6 +5,7 @@ import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.meshspan.backend.access.Access;
 import io.meshspan.backend.access.AccessException;
+import io.meshspan.backend.alerting.Webhook;
 import io.meshspan.backend.api.findings.FindingsApi;
 import io.meshspan.backend.api.health.HealthService;
 import io.meshspan.backend.api.jaeger.JaegerApi;
@@ -13,7 +14,6 @@ import io.meshspan.backend.api.mcp.McpApi;
 import io.meshspan.backend.api.meshspan.MeshspanApi;
 import io.meshspan.backend.api.metrics.MetricsApi;
 import io.meshspan.backend.api.tempo.TempoApi;
-import io.meshspan.backend.diagnosis.LiveDiagnosis;
 import io.meshspan.backend.grpc.GrpcResponse;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.backend.metrics.BackendMetrics;
@@ -27,6 +27,9 @@ import io.meshspan.backend.query.nodes.NodeDirectory;
 import io.meshspan.backend.receive.Receivers;
 import io.meshspan.backend.receive.ingest.ReceiveCounts;
 import io.meshspan.backend.sampling.SamplingApi;
+import io.meshspan.diagnosis.LiveDiagnosis;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.store.disk.Retention;
 import java.time.Clock;
 import java.time.Instant;
@@ -62,6 +65,7 @@ public final class Backend implements AutoCloseable {
   private final ServerAddresses addresses = new ServerAddresses(MAX_ADDRESSES);
   private final NodeDirectory nodes = new NodeDirectory();
   private final LiveDiagnosis diagnosis;
+  private final Optional<Webhook> webhook;
   private final FindingsApi findings;
   private final Receivers receivers;
   private final Optional<Retention> retention;
@@ -95,7 +99,11 @@ public final class Backend implements AutoCloseable {
         LiveDiagnosis.start(
             clock,
             config.data().map(data -> data.path().resolve("findings.json")),
-            config.webhook());
+            DiagnosisSettings.DEFAULTS);
+    this.webhook =
+        config.webhook().map(url -> new Webhook(url, FindingKinds.ofBuild(), diagnosis.findings()));
+    webhook.ifPresent(
+        to -> diagnosis.addListener(changed -> to.update(changed, diagnosis.findings())));
     this.findings = new FindingsApi(diagnosis);
     metrics.addDiagnosis(diagnosis);
     this.receivers =
@@ -303,6 +311,7 @@ public final class Backend implements AutoCloseable {
         receiverPorts.close();
       }
       diagnosis.close();
+      webhook.ifPresent(Webhook::close);
       findings.close();
       listeners.close();
       stores.store().close();

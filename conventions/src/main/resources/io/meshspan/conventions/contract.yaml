@@ -145,6 +145,7 @@ groups:
   - id: finding.revert
     type: finding
     stability: development
+    title: Rejected calls
     brief: >-
       Calls of a function revert far more often than before. The subject is the sender, or the
       function if most senders are affected.
@@ -156,6 +157,7 @@ groups:
   - id: finding.out-of-gas
     type: finding
     stability: development
+    title: Too little gas
     brief: A sender gives a function much less gas than it usually uses.
     check: Check the sender's gas estimate.
     evidence:

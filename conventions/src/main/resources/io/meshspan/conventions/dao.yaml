@@ -237,6 +237,7 @@ groups:
   - id: finding.missed-quorum
     type: finding
     stability: development
+    title: Vote without quorum
     brief: A vote ended without its quorum.
     check: Find out which members did not vote.
     sentence: >-

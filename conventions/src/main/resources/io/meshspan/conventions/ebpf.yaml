@@ -293,6 +293,7 @@ groups:
   - id: finding.full-buffer
     type: finding
     stability: development
+    title: Lost eBPF events
     brief: A node's eBPF buffer overflows, so events are lost.
     check: Enlarge the buffer, or read it more often.
     sentence: >-

@@ -257,6 +257,7 @@ groups:
   - id: finding.straggler
     type: finding
     stability: development
+    title: Slow training
     brief: A client trains much more slowly than the others and than before.
     check: Check its load and the size of its data.
     sentence: >-
@@ -267,6 +268,7 @@ groups:
   - id: finding.poison
     type: finding
     stability: development
+    title: Outlying model update
     brief: A client's model update is an outlier.
     check: Check its training data, and whether it is compromised.
     sentence: >-

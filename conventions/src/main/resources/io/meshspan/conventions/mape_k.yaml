@@ -264,6 +264,7 @@ groups:
   - id: finding.stall
     type: finding
     stability: development
+    title: Self-management fails
     brief: A node's autonomic loop fails.
     check: Open the trace to see which phase fails or times out.
     sentence: >-

@@ -368,7 +368,8 @@ groups:
   - id: finding.silent
     type: finding
     stability: development
-    brief: A node sends no spans, while its peers go on.
+    title: Missing
+    brief: A node sends no spans, while its peers go on or cannot reach it.
     check: Check its process, its host, and its connection to the backend.
     explains:
       [split-vote, missed-quorum, straggler, slow-follower, slow-replica, stall, full-buffer, routing-loop]
@@ -376,44 +377,60 @@ groups:
   - id: finding.kill
     type: finding
     stability: development
+    title: Crashed
     brief: A node's process ended without announcing a stop.
     check: Read the end of its log, and look for the kernel's out-of-memory killer.
     explains:
-      [split-vote, missed-quorum, straggler, slow-follower, slow-replica, stall, full-buffer, routing-loop]
+      [split-vote, no-leader, unstable-leader, missed-quorum, straggler, slow-follower, slow-replica, stall,
+       full-buffer, routing-loop]
 
   - id: finding.pause
     type: finding
     stability: development
+    title: Frozen
     brief: >-
       A node's process was frozen: its connections stayed open, but it did not answer.
     check: >-
       Look for long garbage collections, swapping, CPU throttling or a suspended virtual machine.
     explains:
-      [split-vote, missed-quorum, straggler, slow-follower, slow-replica, stall, full-buffer, routing-loop]
+      [split-vote, no-leader, unstable-leader, missed-quorum, straggler, slow-follower, slow-replica, stall,
+       full-buffer, routing-loop]
 
   - id: finding.slow-replica
     type: finding
     stability: development
+    title: Slow replica
     brief: A replica serves an operation much more slowly than the others and than before.
     check: Compare its traces with another replica's, and check its host.
+
+  - id: finding.failing-requests
+    type: finding
+    stability: development
+    title: Requests fail
+    brief: A service fails far more of its requests than before. Answers of class 4xx do not count.
+    check: Open a failed trace, and look for its deepest failing span.
 
   - id: finding.partition
     type: finding
     stability: development
-    brief: Two groups of nodes go on, but do not hear each other in any protocol.
+    title: Network partition
+    brief: Two groups of members go on, but fail to reach each other.
     check: Check firewalls and routes between the groups.
-    explains: [split-vote, missed-quorum, straggler, slow-replica, routing-loop, cut, drop]
+    explains:
+      [split-vote, no-leader, unstable-leader, missed-quorum, straggler, slow-replica, routing-loop, cut, drop]
 
   - id: finding.cut
     type: finding
     stability: development
+    title: Link down
     brief: A link is down, while both of its nodes run.
     check: Check the network between the two nodes.
-    explains: [routing-loop, drop]
+    explains: [routing-loop, drop, unstable-leader]
 
   - id: finding.drop
     type: finding
     stability: development
+    title: Lossy link
     brief: A link loses messages.
     check: Check for congestion, and the error counters of both network interfaces.
     explains: [routing-loop, cut, delay]
@@ -421,6 +438,7 @@ groups:
   - id: finding.delay
     type: finding
     stability: development
+    title: Slow link
     brief: A link is much slower than usual, in both directions.
     check: Check for congestion or a changed route between the two nodes.
     explains: [routing-loop]
@@ -428,11 +446,13 @@ groups:
   - id: finding.routing-loop
     type: finding
     stability: development
+    title: Routing loop
     brief: A node sends messages back to the neighbour they came from.
     check: Compare its routing table with its neighbours'.
 
   - id: finding.clock-skew
     type: finding
     stability: development
-    brief: Spans start before their parents on other nodes, so a node's clock is wrong.
+    title: Wrong clock
+    brief: Spans are out of order with their parents on other nodes, so a node's clock is wrong.
     check: Check its time synchronisation.

@@ -335,6 +335,7 @@ groups:
   - id: finding.slow-follower
     type: finding
     stability: development
+    title: Slow disk
     brief: >-
       A server, follower or leader, stores Raft's log much more slowly than the others and than
       before.
@@ -344,15 +345,38 @@ groups:
     evidence:
       - {span: raft.log_replicate, span_kind: server, slow: duration}
       - {span: raft.commit, slow: raft.log.flush_time}
-    explains: [straggler]
+    explains: [straggler, unstable-leader]
 
   - id: finding.split-vote
     type: finding
     stability: development
+    title: Elections fail
     brief: Elections fail one after another, so the group has no leader.
     check: >-
       Check that a majority of servers runs and is connected, and that election timeouts exceed the
       round-trip time.
+    evidence:
+      - {span: raft.leader_election}
+    explains: [no-leader, unstable-leader, missed-quorum, straggler, stall]
+
+  - id: finding.no-leader
+    type: finding
+    stability: development
+    title: No leader
+    brief: A group has had no leader or no majority for some seconds, so it takes no writes.
+    check: Start or reconnect the missing servers; more than half of the group must run.
+    evidence:
+      - {span: raft.pre_vote}
+    explains: [missed-quorum, straggler, stall]
+
+  - id: finding.unstable-leader
+    type: finding
+    stability: development
+    title: Leader keeps changing
+    brief: A group has elected four leaders or more in three minutes, though the old ones were running.
+    check: >-
+      Look for a bad link, a slow disk or pauses on the deposed leaders, and check that the election
+      timeout exceeds them.
     evidence:
       - {span: raft.leader_election}
     explains: [missed-quorum, straggler, stall]

@@ -179,6 +179,7 @@ groups:
   - id: finding.svid-expiry
     type: finding
     stability: development
+    title: Expired certificate
     brief: A node presents an expired certificate.
     check: Check the identity service, and the node's renewals.
     sentence: >-
@@ -193,6 +194,7 @@ groups:
   - id: finding.svid-not-yet-valid
     type: finding
     stability: development
+    title: Certificate not valid yet
     brief: A node presents a certificate that is not valid yet.
     check: Compare the clocks of the identity service and the nodes.
     sentence: >-
@@ -207,6 +209,7 @@ groups:
   - id: finding.untrusted-peer
     type: finding
     stability: development
+    title: Untrusted certificate
     brief: A node presents a certificate of an unknown authority.
     check: Compare the trust bundles of the nodes.
     sentence: >-
@@ -221,6 +224,7 @@ groups:
   - id: finding.revoked-peer
     type: finding
     stability: development
+    title: Identity not authorized
     brief: A node's identity is valid, but its peers do not authorize it.
     check: Check the lists of allowed SPIFFE IDs.
     sentence: >-

@@ -1,7 +1,6 @@
 package io.meshspan.backend.file;
 
 import io.meshspan.backend.api.otlp.OtlpTraces;
-import io.meshspan.backend.diagnosis.Replay;
 import io.meshspan.backend.receive.ingest.JsonInput;
 import io.meshspan.backend.receive.ingest.JsonInput.Place;
 import io.meshspan.backend.receive.ingest.MalformedJsonException;
@@ -10,6 +9,7 @@ import io.meshspan.backend.receive.json.SpanJsonReader;
 import io.meshspan.backend.receive.json.SpanRejection;
 import io.meshspan.backend.receive.json.SpanSink;
 import io.meshspan.backend.receive.otlp.OtlpDecoder;
+import io.meshspan.diagnosis.Replay;
 import io.meshspan.log.text.NotTextException;
 import io.meshspan.store.Span;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;

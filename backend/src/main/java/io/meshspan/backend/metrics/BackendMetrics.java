@@ -1,11 +1,11 @@
 package io.meshspan.backend.metrics;
 
 import com.linecorp.armeria.server.logging.AccessLogWriter;
-import io.meshspan.backend.diagnosis.LiveDiagnosis;
 import io.meshspan.backend.query.BackendStatistics;
 import io.meshspan.backend.query.DiskStatistics;
 import io.meshspan.backend.receive.Protocol;
 import io.meshspan.backend.receive.ingest.ProtocolCounts;
+import io.meshspan.diagnosis.LiveDiagnosis;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanStore;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;

@@ -1,7 +1,8 @@
 package io.meshspan.backend.metrics;
 
-import io.meshspan.backend.diagnosis.LiveDiagnosis;
-import io.meshspan.backend.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.LiveDiagnosis;
+import io.meshspan.diagnosis.coverage.BlindSpot;
+import io.meshspan.diagnosis.finding.Finding;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -32,10 +33,11 @@ final class DiagnosisMetrics {
         .labelNames("reason")
         .callback(
             series -> {
-              LiveDiagnosis.Skipped skipped = diagnosis.skipped();
-              series.call((double) skipped.spans(), "too_many_nodes");
-              series.call((double) skipped.reports(), "too_many_findings");
-              series.call((double) skipped.failures(), "failure");
+              for (BlindSpot.Reason reason : BlindSpot.Reason.values()) {
+                if (reason.isCumulative()) {
+                  series.call((double) diagnosis.coverage().count(reason), reason.label());
+                }
+              }
             })
         .register(registry);
   }

@@ -3,7 +3,7 @@ package io.meshspan.backend.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.meshspan.backend.diagnosis.FailedCycle;
+import io.meshspan.backend.api.findings.FailedCycle;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.meshspan.backend.page;
 
-import io.meshspan.backend.diagnosis.FailedCycle;
+import io.meshspan.backend.api.findings.FailedCycle;
 import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

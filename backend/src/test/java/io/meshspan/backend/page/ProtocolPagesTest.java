@@ -3,7 +3,7 @@ package io.meshspan.backend.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.backend.Client;
-import io.meshspan.backend.diagnosis.FailedCycle;
+import io.meshspan.backend.api.findings.FailedCycle;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterAll;

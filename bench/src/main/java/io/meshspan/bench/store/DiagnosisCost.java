@@ -1,12 +1,11 @@
 package io.meshspan.bench.store;
 
-import io.meshspan.backend.diagnosis.finding.FindingKinds;
-import io.meshspan.backend.diagnosis.finding.FindingLog;
-import io.meshspan.backend.diagnosis.rules.Rules;
 import io.meshspan.backend.metrics.BackendMetrics;
 import io.meshspan.backend.metrics.StoreLimitMetrics;
-import io.meshspan.backend.query.names.ConventionRegistry;
 import io.meshspan.bench.process.TemporaryDirectory;
+import io.meshspan.diagnosis.Diagnosis;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.store.Span;
 import io.meshspan.store.disk.DiskStore;
 import io.meshspan.store.disk.DiskStoreOptions;
@@ -35,8 +34,7 @@ public final class DiagnosisCost implements Callable<Integer> {
   private static final long MEASURED_SPANS = 1_000_000;
 
   private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-  private FindingLog log;
-  private Rules rules;
+  private Diagnosis rules;
   private long evaluatedAt;
   private long cpuNanos;
   private long countNanos;
@@ -46,9 +44,7 @@ public final class DiagnosisCost implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    FindingKinds kinds = FindingKinds.of(ConventionRegistry.read());
-    log = new FindingLog(kinds);
-    rules = new Rules(kinds, log);
+    rules = new Diagnosis(FindingKinds.ofBuild(), DiagnosisSettings.DEFAULTS);
     DiskStoreOptions options =
         DiskStoreOptions.standard().with(new Retention(Duration.ofDays(36_500), Long.MAX_VALUE));
     try (TemporaryDirectory directory = TemporaryDirectory.create(Path.of("bench", "target"));
@@ -76,7 +72,6 @@ public final class DiagnosisCost implements Callable<Integer> {
     }
     long with = usedHeap();
     rules = null;
-    log = null;
     System.out.printf(Locale.ROOT, "heap of the diagnosis: %.0f MB%n", (with - usedHeap()) / 1e6);
     return 0;
   }
@@ -88,10 +83,9 @@ public final class DiagnosisCost implements Callable<Integer> {
     long before = threads.getCurrentThreadCpuTime();
     countNanos += before - start;
     rules.observe(batch, now);
-    if (now - evaluatedAt >= Rules.INTERVAL.toNanos()) {
+    if (now - evaluatedAt >= Diagnosis.INTERVAL.toNanos()) {
       evaluatedAt = now;
-      rules.evaluate(now);
-      var unused = log.settle(now);
+      var unused = rules.evaluate(now);
     }
     cpuNanos += threads.getCurrentThreadCpuTime() - before;
   }

@@ -1,8 +1,8 @@
 package io.meshspan.cli.findings;
 
-import io.meshspan.backend.diagnosis.finding.Change;
-import io.meshspan.backend.diagnosis.finding.Finding;
-import io.meshspan.backend.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.Change;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.Report;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Instant;

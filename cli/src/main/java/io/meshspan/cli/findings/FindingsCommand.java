@@ -2,14 +2,15 @@ package io.meshspan.cli.findings;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.meshspan.backend.diagnosis.Replay;
-import io.meshspan.backend.diagnosis.finding.Finding;
-import io.meshspan.backend.diagnosis.finding.FindingJson;
 import io.meshspan.backend.file.FileReport;
 import io.meshspan.backend.file.SpanFileReader;
 import io.meshspan.cli.command.UserErrorException;
 import io.meshspan.cli.command.VersionProvider;
 import io.meshspan.cli.remote.QueryOptions;
+import io.meshspan.diagnosis.Replay;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingJson;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -151,7 +152,7 @@ public final class FindingsCommand implements Callable<Integer> {
 
   private List<Finding> ofFiles() {
     try {
-      Replay replay = new Replay();
+      Replay replay = new Replay(DiagnosisSettings.DEFAULTS);
       files.forEach(file -> read(file, replay));
       if (replay.size() == 0) {
         throw new UserErrorException(

@@ -85,10 +85,12 @@ public final class ReferencePages {
     Markdown page = new Markdown().origin(findings.get(0).at(), true);
     page.heading(1, "Reference: findings");
     page.paragraph("What the [diagnosis](../diagnosis.md) reports.");
-    page.row("Kind", "Meaning", "What to check", "May cause").row("---", "---", "---", "---");
+    page.row("Kind", "Title", "Meaning", "What to check", "May cause");
+    page.row("---", "---", "---", "---", "---");
     for (FindingDefinition finding : findings) {
       page.row(
           "`" + finding.kind() + "`",
+          Markdown.cell(finding.title()),
           Markdown.cell(finding.brief()),
           Markdown.cell(finding.check()),
           String.join(", ", finding.explains().stream().map(kind -> "`" + kind + "`").toList()));

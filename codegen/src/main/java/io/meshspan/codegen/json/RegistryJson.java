@@ -168,7 +168,8 @@ public final class RegistryJson {
   }
 
   private static Map<String, Object> finding(FindingDefinition finding) {
-    Map<String, Object> json = object("brief", finding.brief(), "check", finding.check());
+    Map<String, Object> json =
+        object("title", finding.title(), "brief", finding.brief(), "check", finding.check());
     put(json, "family", finding.at().file().replaceAll(".*[/\\\\]|\\.yaml$", ""));
     put(json, "sentence", finding.sentence());
     json.put("evidence", finding.evidence().stream().map(RegistryJson::evidence).toList());

@@ -7,15 +7,17 @@ import java.util.OptionalDouble;
  * A kind of finding of the diagnosis.
  *
  * @param kind for example {@code slow-follower}
+ * @param title in plain words, such as "Slow disk"
  * @param brief what it means
  * @param check what a user should check
- * @param sentence with placeholders in braces; "" if a rule of the backend reports the finding
+ * @param sentence with placeholders in braces; "" if a rule of the diagnosis reports the finding
  * @param explains kinds that may be its consequences
  * @param lagSeconds how long after the end of a cause it may begin
  * @param at location of its definition
  */
 public record FindingDefinition(
     String kind,
+    String title,
     String brief,
     String check,
     String sentence,

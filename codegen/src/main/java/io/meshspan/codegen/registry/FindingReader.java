@@ -19,7 +19,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
 /** Reads the findings of all files, once the spans that they refer to are known. */
 final class FindingReader {
   static final List<String> KEYS =
-      YamlMap.keys("id type stability brief check sentence evidence explains lag");
+      YamlMap.keys("id type stability title brief check sentence evidence explains lag");
   private static final List<String> EVIDENCE_KEYS =
       YamlMap.keys("span span_kind attribute is above event slow about");
   private static final Pattern KIND = Pattern.compile("[a-z]+(-[a-z]+)*");
@@ -69,6 +69,7 @@ final class FindingReader {
     }
     return new FindingDefinition(
         kind,
+        map.has("title") ? map.text("title") : kind,
         map.required("brief"),
         map.required("check"),
         map.text("sentence"),

@@ -24,6 +24,7 @@ public record ProcessIdentity(
     Workload workload,
     String run,
     boolean showsRestarts,
+    String podUid,
     String release) {
   /** The attribute, of a resource or a span, that names a member. */
   public static final String NODE_ID = "mesh.node.id";
@@ -48,6 +49,7 @@ public record ProcessIdentity(
         join(resource, "service.instance.id", "host.name", "container.id", "process.pid") + start,
         // A container's process has the same pid each time.
         !start.isBlank() || (pod.isEmpty() && !join(resource, "process.pid").isBlank()),
+        ResourceText.of(resource, "k8s.pod.uid"),
         join(resource, "service.version", "container.image.tags", "k8s.pod.uid").strip());
   }
 

@@ -1,6 +1,7 @@
 package io.meshspan.store.node;
 
 import io.meshspan.store.Resource;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** How a process is run, which tells whether its end is expected. */
@@ -14,6 +15,9 @@ public enum Workload {
   /** The resource does not say. */
   UNKNOWN;
 
+  /** Kubernetes numbers the pods of a StatefulSet; other pods end with five random characters. */
+  private static final Pattern ORDINAL = Pattern.compile("-[0-9]{1,3}$");
+
   static Workload of(Resource resource) {
     if (has(resource, "k8s.job.name", "k8s.cronjob.name", "faas.name", "faas.instance")) {
       return JOB;
@@ -21,7 +25,10 @@ public enum Workload {
     if (!has(resource, "k8s.pod.name")) {
       return UNKNOWN;
     }
-    return has(resource, "k8s.statefulset.name") ? STATEFUL_POD : POD;
+    return has(resource, "k8s.statefulset.name")
+            || ORDINAL.matcher(ResourceText.of(resource, "k8s.pod.name")).find()
+        ? STATEFUL_POD
+        : POD;
   }
 
   private static boolean has(Resource resource, String... keys) {

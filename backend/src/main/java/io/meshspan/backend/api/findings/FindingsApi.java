@@ -17,10 +17,10 @@ import io.meshspan.backend.api.endpoint.ApiRequest;
 import io.meshspan.backend.api.endpoint.Endpoint;
 import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
-import io.meshspan.backend.diagnosis.LiveDiagnosis;
-import io.meshspan.backend.diagnosis.finding.Finding;
-import io.meshspan.backend.diagnosis.finding.FindingJson;
 import io.meshspan.backend.http.PlainText;
+import io.meshspan.diagnosis.LiveDiagnosis;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingJson;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -66,8 +66,8 @@ public final class FindingsApi implements AutoCloseable {
     ObjectNode json =
         JsonNodeFactory.instance
             .objectNode()
-            .put("nodes", diagnosis.nodes())
-            .put("forming", diagnosis.isForming());
+            .put("nodes", diagnosis.coverage().nodes())
+            .put("forming", diagnosis.coverage().isForming());
     json.set(
         "findings",
         FindingJson.write(

@@ -1,12 +1,13 @@
 package io.meshspan.backend.api.mcp;
 
-import io.meshspan.backend.diagnosis.Replay;
-import io.meshspan.backend.diagnosis.finding.Change;
-import io.meshspan.backend.diagnosis.finding.Finding;
-import io.meshspan.backend.diagnosis.finding.FindingKinds;
-import io.meshspan.backend.diagnosis.finding.Report;
 import io.meshspan.backend.query.names.ConventionRegistry;
 import io.meshspan.backend.query.protocols.NodeRoles;
+import io.meshspan.diagnosis.Replay;
+import io.meshspan.diagnosis.finding.Change;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceVisitor;
@@ -81,7 +82,7 @@ final class MeshTools {
 
   private static List<Finding> replay(Call call, Answer answer) {
     TimeRange range = call.range().widenedBy(BASELINE);
-    Replay replay = new Replay();
+    Replay replay = new Replay(DiagnosisSettings.DEFAULTS);
     call.queries()
         .scan(
             range,
@@ -107,7 +108,7 @@ final class MeshTools {
         "%s%s %s (%s), from %s %s: %s Traces: %s",
         isCause ? "- " : "  consequence: ",
         report.kind(),
-        String.join(",", report.subjects()),
+        String.join(",", report.subjectTexts()),
         report.confidence().text(),
         Answer.time(report.since()),
         finding.isOpen()

@@ -1,0 +1,2 @@
+/** Sends the incidents of the diagnosis to those who must hear of them. */
+package io.meshspan.backend.alerting;

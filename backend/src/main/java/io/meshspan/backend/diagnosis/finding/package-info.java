@@ -1,2 +1,0 @@
-/** Findings, their kinds, and how they merge into incidents. Times are epoch nanoseconds. */
-package io.meshspan.backend.diagnosis.finding;

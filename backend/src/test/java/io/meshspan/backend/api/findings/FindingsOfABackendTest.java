@@ -1,0 +1,171 @@
+package io.meshspan.backend.api.findings;
+
+import static java.net.http.HttpResponse.BodyHandlers.ofLines;
+import static java.net.http.HttpResponse.BodyHandlers.ofString;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
+import io.meshspan.backend.Backend;
+import io.meshspan.backend.BackendConfig;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(60)
+final class FindingsOfABackendTest {
+  private static final String FINDINGS = "/api/meshspan/findings";
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  private <T> HttpResponse<T> get(int port, String path, HttpResponse.BodyHandler<T> body)
+      throws Exception {
+    return http.send(
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build(), body);
+  }
+
+  private JsonNode findings(Backend backend, String query) throws Exception {
+    return JSON.readTree(get(backend.queryPort(), FINDINGS + query, ofString()).body())
+        .path("findings");
+  }
+
+  @Test
+  void aFindingIsInTheApiTheStreamAndTheMetrics() throws Exception {
+    try (Backend backend = Backend.start(BackendConfig.onFreePorts());
+        Stream<String> lines = get(backend.queryPort(), FINDINGS + "/stream", ofLines()).body()) {
+      FailedCycle.send(backend, "oslo", Instant.now());
+
+      String event = lines.filter(line -> line.startsWith("data: ")).findFirst().orElseThrow();
+      JsonNode finding = findings(backend, "").get(0);
+      assertThat(JSON.readTree(event.substring("data: ".length()))).isEqualTo(finding);
+      assertThat(finding.toString())
+          .contains(
+              "\"kind\":\"stall\",\"subjects\":[\"oslo\"]",
+              "\"until\":null",
+              "\"confidence\":\"certain\"",
+              "\"sentence\":\"oslo's autonomic loop failed in cycle 7.\"",
+              "\"traces\":[\"" + FailedCycle.TRACE + "\"],\"incident\":1");
+      assertThat(get(backend.ports().metrics(), "/metrics", ofString()).body())
+          .contains("meshspan_findings{confidence=\"certain\",kind=\"stall\"} 1");
+      assertThat(findings(backend, "?end=1000")).isEmpty();
+      assertThat(get(backend.queryPort(), FINDINGS + "?start=soon", ofString()).statusCode())
+          .isEqualTo(400);
+    }
+  }
+
+  @Test
+  void importedSpansSayNothingAboutThePresent() throws Exception {
+    try (Backend backend = Backend.start(BackendConfig.onFreePorts())) {
+      FailedCycle.send(backend, "oslo", Instant.now().minusSeconds(3_600));
+      FailedCycle.send(backend, "lima", Instant.now());
+
+      JsonNode found = await().until(() -> findings(backend, ""), list -> !list.isEmpty());
+      assertThat(found.findValues("subjects"))
+          .map(JsonNode::toString)
+          .containsExactly("[\"lima\"]");
+    }
+  }
+
+  @Test
+  void findingsSurviveARestart(@TempDir Path data) throws Exception {
+    JsonNode before;
+    try (Backend backend = Backend.start(BackendConfig.onFreePorts().withData(data))) {
+      FailedCycle.send(backend, "oslo", Instant.now());
+      before = await().until(() -> findings(backend, ""), list -> !list.isEmpty());
+    }
+    try (Backend backend = Backend.start(BackendConfig.onFreePorts().withData(data))) {
+      assertThat(findings(backend, "")).hasSize(1).isEqualTo(before);
+
+      FailedCycle.send(backend, "lima", Instant.now());
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(findings(backend, "").findValuesAsText("id"))
+                      .containsExactly("1", "2"));
+    }
+  }
+
+  @Test
+  void aDamagedFileIsSetAside(@TempDir Path data) throws Exception {
+    Files.writeString(data.resolve("findings.json"), "{\"version\": 1, \"findings\": [{");
+
+    try (Backend backend = Backend.start(BackendConfig.onFreePorts().withData(data))) {
+      assertThat(findings(backend, "")).isEmpty();
+      assertThat(data.resolve("findings.json.unreadable")).content().endsWith("[{");
+    }
+  }
+
+  @Test
+  void aWebhookGetsAnIncidentAlsoIfItFailsAtFirst() throws Exception {
+    BlockingQueue<JsonNode> posts = new ArrayBlockingQueue<>(10);
+    AtomicInteger requests = new AtomicInteger();
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/hook",
+        exchange -> {
+          boolean fails = requests.getAndIncrement() == 0;
+          JsonNode body = JSON.readTree(exchange.getRequestBody());
+          exchange.sendResponseHeaders(fails ? 503 : 200, -1);
+          exchange.close();
+          if (!fails) {
+            posts.add(body);
+          }
+        });
+    server.start();
+    URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/hook");
+    try (Backend backend =
+        Backend.start(BackendConfig.onFreePorts().withWebhook(Optional.of(url)))) {
+      FailedCycle.send(backend, "oslo", Instant.now());
+
+      JsonNode post = posts.take();
+      assertThat(post.path("version").asText()).isEqualTo("4");
+      assertThat(post.path("status").asText()).isEqualTo("firing");
+      assertThat(post.at("/alerts/0/labels/kind").asText()).isEqualTo("stall");
+      assertThat(post.at("/alerts/0/annotations/summary").asText())
+          .startsWith("oslo's autonomic loop");
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  @Test
+  void aSilenceLastsAcrossARestartUntilTheNodeIsHeard(@TempDir Path data) throws Exception {
+    // As the release without meshes wrote it.
+    Files.writeString(
+        data.resolve("findings.json"),
+        """
+        {"version":1,"savedAt":"%s","findings":[{"id":1,"kind":"silent","subjects":["oslo"],
+         "since":"%s","until":null,"foundAt":"%<s","confidence":"likely",
+         "sentence":"oslo sends no spans, while its peers go on.","traces":["%s"],
+         "incident":1,"cause":null,"changes":[]}]}
+        """
+            .formatted(Instant.now(), Instant.now().minusSeconds(600), FailedCycle.TRACE));
+
+    try (Backend backend = Backend.start(BackendConfig.onFreePorts().withData(data))) {
+      assertThat(findings(backend, "").at("/0/until").isNull()).isTrue();
+
+      FailedCycle.send(backend, "oslo", Instant.now());
+      await().until(() -> findings(backend, "").at("/0/until").isTextual());
+      assertThat(findings(backend, "").at("/0/kind").asText()).isEqualTo("silent");
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package io.meshspan.diagnosis;
+
+import io.meshspan.diagnosis.coverage.BlindSpot;
+import io.meshspan.diagnosis.coverage.BlindSpots;
+import io.meshspan.diagnosis.coverage.Coverage;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.NodeState;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.rules.Rules;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.store.Resource;
+import io.meshspan.store.Span;
+import io.meshspan.store.node.MeshId;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The diagnosis, driven by its caller's clock in epoch nanoseconds. Not thread-safe. */
+public final class Diagnosis {
+  /** How often {@link #evaluate} must be called. */
+  public static final Duration INTERVAL = Duration.ofMillis(500);
+
+  private final BlindSpots blindSpots = new BlindSpots();
+  private final FindingLog log;
+  private final Nodes nodes;
+  private final Rules rules;
+
+  public Diagnosis(FindingKinds kinds, DiagnosisSettings settings) {
+    log = new FindingLog(kinds, blindSpots.counter(BlindSpot.Reason.TOO_MANY_FINDINGS));
+    nodes = new Nodes(settings, blindSpots);
+    rules = new Rules(kinds, settings, nodes, log, blindSpots);
+    blindSpots.set(BlindSpot.Reason.IGNORED_KINDS, settings.ignoredKinds().size());
+  }
+
+  /** Continues the findings of an earlier run. To be called first. */
+  public void restore(List<Finding> stored, long savedAt, long now) {
+    log.restore(stored, savedAt, now);
+    log.open().toList().forEach(open -> rules.restore(open, now));
+  }
+
+  /** Takes spans that arrive now. */
+  public void observe(List<Span> batch, long now) {
+    rules.observe(batch, now);
+  }
+
+  /** Notes spans that arrived and will not be observed. Their absence then proves nothing. */
+  public void skip(long spans, long now) {
+    blindSpots.add(BlindSpot.Reason.OVERLOAD, spans);
+    rules.onSpansSkipped(now);
+  }
+
+  /** Evaluates the rules, and returns the findings that have changed. */
+  public List<Finding> evaluate(long now) {
+    rules.evaluate(now);
+    return log.settle(now);
+  }
+
+  /** Stops missing a node, and ends its findings. Returns false if there is no such node. */
+  public boolean forget(MeshId mesh, String node) {
+    return nodes.forget(mesh, node);
+  }
+
+  /** The latest findings, oldest first. */
+  public List<Finding> findings() {
+    return log.findings();
+  }
+
+  /** Visits all nodes. */
+  public Coverage coverage(long now) {
+    SortedMap<MeshId, Integer> nodesByMesh = new TreeMap<>();
+    int learning = 0;
+    int withoutPeers = 0;
+    for (Node node : nodes.all()) {
+      if (node.state() != NodeState.LEFT) {
+        nodesByMesh.merge(node.mesh(), 1, Integer::sum);
+        learning += node.isUp() && !node.activity().hasBaseline() ? 1 : 0;
+        withoutPeers += node.hasPeers() ? 0 : 1;
+      }
+    }
+    blindSpots.set(BlindSpot.Reason.STILL_LEARNING, learning);
+    blindSpots.set(BlindSpot.Reason.WITHOUT_PEERS, withoutPeers);
+    return new Coverage(nodesByMesh, rules.isForming(now), blindSpots.list(), rules.health(now));
+  }
+
+  /** A span without what no rule reads, to hold many of them. */
+  Span reduce(Span span, Resource resource) {
+    return rules.reduce(span, resource);
+  }
+}

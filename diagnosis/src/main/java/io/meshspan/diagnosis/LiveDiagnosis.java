@@ -1,0 +1,169 @@
+package io.meshspan.diagnosis;
+
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.coverage.Coverage;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.store.Span;
+import io.meshspan.store.node.MeshId;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The diagnosis of a running backend. It runs on a thread of its own, so that a slow rule never
+ * delays a sender of spans. Thread-safe.
+ */
+public final class LiveDiagnosis implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(LiveDiagnosis.class);
+
+  /** While findings are open, so that a restart knows how long they have lasted. */
+  private static final long SAVE_EVERY = 30 * SECOND;
+
+  /** Often enough that the queue stays short. */
+  private static final int DRAINS_PER_EVALUATION = 5;
+
+  private final Clock clock;
+  private final Optional<FindingsFile> file;
+  private final SpanQueue queue = new SpanQueue();
+  private final List<Consumer<List<Finding>>> listeners = new CopyOnWriteArrayList<>();
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          task -> {
+            Thread daemon = new Thread(task, "meshspan-diagnosis");
+            daemon.setDaemon(true);
+            return daemon;
+          });
+  private volatile List<Finding> findings;
+  private volatile Coverage coverage;
+
+  // Used by the diagnosis's thread alone.
+  private final Diagnosis diagnosis;
+  private long drains;
+  private long savedAt;
+  private boolean hasFailed;
+
+  private LiveDiagnosis(Clock clock, Optional<Path> path, DiagnosisSettings settings) {
+    this.clock = clock;
+    this.diagnosis = new Diagnosis(FindingKinds.ofBuild(), settings);
+    this.file = path.map(FindingsFile::new);
+    file.map(FindingsFile::read)
+        .ifPresent(stored -> diagnosis.restore(stored.findings(), stored.savedAt(), now()));
+    this.findings = diagnosis.findings();
+    this.coverage = diagnosis.coverage(now());
+  }
+
+  /**
+   * Starts the diagnosis.
+   *
+   * @param file keeps findings across restarts
+   */
+  public static LiveDiagnosis start(Clock clock, Optional<Path> file, DiagnosisSettings settings) {
+    LiveDiagnosis live = new LiveDiagnosis(clock, file, settings);
+    long millis = Diagnosis.INTERVAL.toMillis() / DRAINS_PER_EVALUATION;
+    var unused =
+        live.thread.scheduleWithFixedDelay(live::step, millis, millis, TimeUnit.MILLISECONDS);
+    return live;
+  }
+
+  private long now() {
+    return TimeUnit.MILLISECONDS.toNanos(clock.millis());
+  }
+
+  /** Queues spans that were stored. Never waits; the list must not change afterwards. */
+  public void observe(List<Span> batch) {
+    if (!batch.isEmpty()) {
+      queue.offer(batch, now());
+    }
+  }
+
+  private void step() {
+    guarded(() -> queue.drainTo(diagnosis, now()));
+    if (++drains % DRAINS_PER_EVALUATION == 0) {
+      guarded(this::evaluate);
+    }
+  }
+
+  /** A scheduled task that throws never runs again. A large query may exhaust the heap briefly. */
+  private void guarded(Runnable task) {
+    try {
+      task.run();
+    } catch (RuntimeException | OutOfMemoryError e) {
+      if (!hasFailed) {
+        LOG.warn("The diagnosis failed, so findings or alerts may be missing; it goes on", e);
+      }
+      hasFailed = true;
+    }
+  }
+
+  private void evaluate() {
+    long now = now();
+    List<Finding> changed = diagnosis.evaluate(now);
+    findings = diagnosis.findings();
+    coverage = diagnosis.coverage(now);
+    boolean isDue = now - savedAt > SAVE_EVERY && findings.stream().anyMatch(Finding::isOpen);
+    if (isDue || !changed.isEmpty()) {
+      savedAt = now;
+      file.ifPresent(to -> to.write(findings, now));
+    }
+    if (!changed.isEmpty()) {
+      listeners.forEach(listener -> guarded(() -> listener.accept(changed)));
+    }
+  }
+
+  /** The findings at the last evaluation, oldest first. */
+  public List<Finding> findings() {
+    return findings;
+  }
+
+  /** What was watched at the last evaluation. */
+  public Coverage coverage() {
+    return coverage;
+  }
+
+  /**
+   * Stops missing a node, and ends its findings. Waits for the diagnosis's thread.
+   *
+   * @return false if there is no such node
+   */
+  public boolean forget(MeshId mesh, String node) {
+    return CompletableFuture.supplyAsync(
+            () -> {
+              boolean isKnown = diagnosis.forget(mesh, node);
+              evaluate();
+              return isKnown;
+            },
+            thread)
+        .join();
+  }
+
+  /** Adds a listener for findings that begin, change, end or are withdrawn. It must not block. */
+  public void addListener(Consumer<List<Finding>> listener) {
+    listeners.add(listener);
+  }
+
+  @Override
+  public void close() {
+    thread.shutdown();
+    try {
+      // A write must not outlast the lock of the data directory.
+      var unused = thread.awaitTermination(3, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    if (!findings.isEmpty()) {
+      file.ifPresent(to -> to.write(findings, now()));
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package io.meshspan.diagnosis;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+
+import io.meshspan.diagnosis.coverage.Coverage;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.support.Times;
+import io.meshspan.store.Resource;
+import io.meshspan.store.Span;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The diagnosis of recorded spans, as if each had arrived just after its end. Not thread-safe. */
+public final class Replay {
+  /** Nothing changes any more after so long without spans. */
+  private static final long IDLE = 7 * MINUTE;
+
+  private final Diagnosis diagnosis;
+  private final List<Span> spans = new ArrayList<>();
+  private final Map<Resource, Resource> resources = new HashMap<>();
+  private long now;
+
+  private record Arrival(Span span, long at) {}
+
+  public Replay(DiagnosisSettings settings) {
+    this(FindingKinds.ofBuild(), settings);
+  }
+
+  Replay(FindingKinds kinds, DiagnosisSettings settings) {
+    diagnosis = new Diagnosis(kinds, settings);
+  }
+
+  /** Adds a span, in any order. */
+  public void add(Span span) {
+    spans.add(diagnosis.reduce(span, resources.computeIfAbsent(span.resource(), same -> same)));
+  }
+
+  public int size() {
+    return spans.size();
+  }
+
+  /** Runs the diagnosis, once. Findings that last to the end of the recording stay open. */
+  public List<Finding> run() {
+    return runAfter(List.of());
+  }
+
+  /** What was watched, after {@link #run}. */
+  public Coverage coverage() {
+    return diagnosis.coverage(now);
+  }
+
+  /** Runs like a backend that starts with stored findings. */
+  List<Finding> runAfter(List<Finding> stored) {
+    List<Arrival> arrivals = arrivals();
+    long step = Diagnosis.INTERVAL.toNanos();
+    now = arrivals.isEmpty() ? 0 : arrivals.get(0).at();
+    diagnosis.restore(stored, now, now);
+    List<Span> batch = new ArrayList<>();
+    Span previous = null;
+    for (Arrival each : arrivals) {
+      for (long idleAt = now + IDLE; now < each.at(); now = now < idleAt ? now + step : each.at()) {
+        evaluate(batch);
+      }
+      Span span = each.span();
+      boolean isDuplicate = // files may overlap
+          previous != null
+              && previous.spanId().equals(span.spanId())
+              && previous.identity().equals(span.identity());
+      if (!isDuplicate) {
+        batch.add(span);
+      }
+      previous = span;
+    }
+    evaluate(batch);
+    return diagnosis.findings();
+  }
+
+  private List<Arrival> arrivals() {
+    ClockOffsets clocks = ClockOffsets.of(spans);
+    return spans.stream()
+        .map(
+            span ->
+                new Arrival(span, Times.bounded(span.endEpochNanos()) - clocks.of(span.resource())))
+        .sorted(
+            Comparator.comparingLong(Arrival::at)
+                .thenComparingLong(each -> each.span().spanId().bits()))
+        .toList();
+  }
+
+  private void evaluate(List<Span> batch) {
+    diagnosis.observe(batch, now);
+    batch.clear();
+    var unused = diagnosis.evaluate(now);
+  }
+}

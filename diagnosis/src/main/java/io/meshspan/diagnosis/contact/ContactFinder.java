@@ -1,0 +1,119 @@
+package io.meshspan.diagnosis.contact;
+
+import static io.meshspan.diagnosis.support.Times.NEVER;
+
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.store.Aliases;
+import io.meshspan.store.Link;
+import io.meshspan.store.Span;
+import io.meshspan.store.SpanKind;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Joins spans with their parents on other nodes, whichever arrives first. */
+public final class ContactFinder {
+  /** Parents that arrive more than 8 s later are not joined. */
+  private static final int MAX_ROUNDS = 16;
+
+  private static final int MAX_WAITING = 100_000;
+
+  private final RecentSpans recent;
+  private final Consumer<Contact> listener;
+  private final List<Child> arrived = new ArrayList<>();
+
+  /** The children without a parent, for each round since they arrived. */
+  private final Deque<List<Child>> waiting = new ArrayDeque<>();
+
+  private int tried;
+  private int size;
+  private long overflowedAt = NEVER;
+
+  public ContactFinder(RecentSpans recent, Consumer<Contact> listener) {
+    this.recent = recent;
+    this.listener = listener;
+  }
+
+  public void add(Span span, Node node, boolean isHop, long now) {
+    long parent;
+    if (span.parent().isPresent()) {
+      parent = span.parent().get().bits();
+    } else if (!span.links().isEmpty()
+        && (span.kind() == SpanKind.SERVER || span.kind() == SpanKind.CONSUMER)) {
+      Link sender = span.links().get(0); // of a batch
+      parent = Aliases.isAlias(sender) ? sender.traceId().low() : sender.spanId().bits();
+    } else {
+      return;
+    }
+    if (size + arrived.size() >= MAX_WAITING) {
+      overflowedAt = now;
+      return;
+    }
+    arrived.add(
+        new Child(
+            parent,
+            node,
+            span.traceId(),
+            span.spanId(),
+            span.name(),
+            span.kind(),
+            span.startEpochNanos(),
+            span.durationNanos(),
+            now,
+            isHop,
+            span.parent().isEmpty()));
+  }
+
+  /** Spans were not observed, so that a missing child proves nothing. */
+  public void onSpansSkipped(long now) {
+    overflowedAt = now;
+  }
+
+  /** Looks for the parents of a batch, which are mostly in it, and so in the processor's cache. */
+  public void joinBatch() {
+    arrived.subList(tried, arrived.size()).removeIf(this::join);
+    tried = arrived.size();
+  }
+
+  /** Looks for parents: of new children, and of others at growing intervals. */
+  public void join() {
+    waiting.addFirst(new ArrayList<>(arrived));
+    arrived.clear();
+    tried = 0;
+    int round = 0;
+    size = 0;
+    for (List<Child> children : waiting) {
+      if (Integer.bitCount(round++) <= 1) {
+        children.removeIf(this::join);
+      }
+      size += children.size();
+    }
+    if (waiting.size() > MAX_ROUNDS) {
+      waiting.removeLast();
+    }
+  }
+
+  private boolean join(Child child) {
+    int slot = recent.find(child.parent());
+    if (slot == RecentSpans.MISSING) {
+      return false;
+    }
+    Node from = recent.node(slot);
+    if (!from.equals(child.node()) && !from.isRetired()) {
+      recent.markRemoteChild(slot);
+      long offset = child.start() - recent.start(slot);
+      boolean mayAnswer = child.kind() == SpanKind.SERVER && !child.isLinked();
+      listener.accept(
+          new Contact(
+              from, child, offset, mayAnswer ? recent.callerWaited(slot) : Contact.NO_CALL));
+    }
+    return true;
+  }
+
+  /** Whether no child was skipped since this time. */
+  public boolean isCompleteSince(long time) {
+    return overflowedAt < time;
+  }
+}

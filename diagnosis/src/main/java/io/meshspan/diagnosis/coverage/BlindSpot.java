@@ -1,0 +1,52 @@
+package io.meshspan.diagnosis.coverage;
+
+import java.util.Locale;
+
+/** Something that the diagnosis did not watch, so that a fault there may have no finding. */
+public record BlindSpot(Reason reason, long count) {
+  /** Why something was not watched. */
+  public enum Reason {
+    STILL_LEARNING(false, "Nodes whose usual behaviour is still being learnt: %,d."),
+    WITHOUT_PEERS(false, "Nodes that would not be missed, as they have no peer or replica: %,d."),
+    IGNORED_KINDS(false, "Kinds of finding that the settings leave out: %,d."),
+    IGNORED_SERVICES(true, "Spans of services that the settings leave out: %,d."),
+    REPLICAS_LEFT(
+        true, "Replicas that went quiet and count as scaled down, as no caller failed: %,d."),
+    OLD_SPANS(
+        true,
+        "Spans that were skipped because they ended over a minute from the time of their arrival:"
+            + " %,d. Diagnose old spans with \"meshspan findings FILE\"."),
+    OVERLOAD(true, "Spans that were stored but not diagnosed, as they came too fast: %,d."),
+    LONG_NAMES(true, "Spans that were skipped because their node's name is too long: %,d."),
+    TOO_MANY_NODES(true, "Active nodes that were dropped at the limit of 10,000 nodes: %,d."),
+    TOO_MANY_GROUPS(true, "Active Raft groups that were dropped at the limit of 10,000: %,d."),
+    TOO_MANY_OPERATIONS(
+        true, "Active operations that were dropped at the limit of their number: %,d."),
+    TOO_MANY_LINKS(true, "Active links that were dropped at the limit of 50,000: %,d."),
+    TOO_MANY_FINDINGS(true, "Reports that were dropped because 500 findings were open: %,d."),
+    FAILURE(
+        true, "Errors in the diagnosis itself: %,d. The backend's log has the first of each rule.");
+
+    private final boolean isCumulative;
+    private final String template;
+
+    Reason(boolean isCumulative, String template) {
+      this.isCumulative = isCumulative;
+      this.template = template;
+    }
+
+    /** Whether the count is a total since the start, and not the present number. */
+    public boolean isCumulative() {
+      return isCumulative;
+    }
+
+    /** For example {@code too_many_nodes}. */
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  public String sentence() {
+    return String.format(Locale.ROOT, reason.template, count);
+  }
+}

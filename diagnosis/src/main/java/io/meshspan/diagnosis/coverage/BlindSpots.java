@@ -1,0 +1,31 @@
+package io.meshspan.diagnosis.coverage;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** Counts what is not watched. Not thread-safe. */
+public final class BlindSpots {
+  private final Map<BlindSpot.Reason, long[]> counts = new EnumMap<>(BlindSpot.Reason.class);
+
+  public void add(BlindSpot.Reason reason, long count) {
+    counts.computeIfAbsent(reason, any -> new long[1])[0] += count;
+  }
+
+  public void set(BlindSpot.Reason reason, long count) {
+    counts.put(reason, new long[] {count});
+  }
+
+  /** Adds 1 with each run. */
+  public Runnable counter(BlindSpot.Reason reason) {
+    return () -> add(reason, 1);
+  }
+
+  /** Those with a count above 0. */
+  public List<BlindSpot> list() {
+    return counts.entrySet().stream()
+        .map(each -> new BlindSpot(each.getKey(), each.getValue()[0]))
+        .filter(each -> each.count() > 0)
+        .toList();
+  }
+}

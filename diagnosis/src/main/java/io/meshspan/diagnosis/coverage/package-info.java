@@ -1,0 +1,2 @@
+/** What the diagnosis watches, and what it does not. */
+package io.meshspan.diagnosis.coverage;

@@ -1,0 +1,18 @@
+package io.meshspan.diagnosis.finding;
+
+import java.util.Locale;
+
+/** How well a finding is supported, in ascending order. */
+public enum Confidence {
+  /** One sign. The absence of spans is never more than that. */
+  LIKELY,
+  /** Two independent signs. */
+  VERY_LIKELY,
+  /** The system says so: the node itself, or a protocol's verdict. */
+  CERTAIN;
+
+  /** For example {@code very likely}. */
+  public String text() {
+    return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+}

@@ -1,0 +1,51 @@
+package io.meshspan.diagnosis.finding;
+
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * Something that is or was wrong.
+ *
+ * @param id counts from 1
+ * @param foundAt when it was first reported
+ * @param until empty while it lasts
+ * @param incident the id of the incident's first finding
+ * @param cause the id of the finding that explains this one
+ * @param changes related changes in the minute before it began
+ * @param isWithdrawn whether late spans disproved it; it has ended then, and is not kept
+ */
+public record Finding(
+    long id,
+    Report report,
+    long foundAt,
+    OptionalLong until,
+    long incident,
+    OptionalLong cause,
+    List<Change> changes,
+    boolean isWithdrawn) {
+  public Finding {
+    changes = List.copyOf(changes);
+  }
+
+  public boolean isOpen() {
+    return until.isEmpty();
+  }
+
+  Finding reportedAs(Report newer) {
+    return new Finding(id, newer, foundAt, OptionalLong.empty(), incident, cause, changes, false);
+  }
+
+  Finding endedAt(long time) {
+    OptionalLong end = OptionalLong.of(Math.max(time, report.since()));
+    return new Finding(id, report, foundAt, end, incident, cause, changes, false);
+  }
+
+  Finding withdrawn() {
+    OptionalLong end = OptionalLong.of(until.orElse(report.since()));
+    return new Finding(id, report, foundAt, end, incident, cause, changes, true);
+  }
+
+  Finding inIncident(long other, OptionalLong newCause) {
+    return new Finding(id, report, foundAt, until, other, newCause, changes, false);
+  }
+}

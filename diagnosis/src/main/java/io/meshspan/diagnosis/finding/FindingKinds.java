@@ -1,0 +1,55 @@
+package io.meshspan.diagnosis.finding;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The registry's declarations for the diagnosis.
+ *
+ * @param spans the names of all typed spans
+ */
+public record FindingKinds(Map<String, FindingKind> byName, Set<String> spans) {
+  /** Reads the registry that is part of this build. */
+  public static FindingKinds ofBuild() {
+    try (InputStream json = FindingKinds.class.getResourceAsStream("/io/meshspan/registry.json")) {
+      return of(new ObjectMapper().readTree(json));
+    } catch (IOException e) {
+      throw new UncheckedIOException("the convention registry in this build cannot be read", e);
+    }
+  }
+
+  /** Reads {@code registry.json}. */
+  public static FindingKinds of(JsonNode registry) {
+    Map<String, FindingKind> kinds = new LinkedHashMap<>();
+    for (Map.Entry<String, JsonNode> each : registry.path("findings").properties()) {
+      JsonNode json = each.getValue();
+      kinds.put(
+          each.getKey(),
+          new FindingKind(
+              each.getKey(),
+              json.path("title").asText(each.getKey()),
+              json.path("check").asText(),
+              json.path("sentence").asText(),
+              json.path("evidence").valueStream().map(Evidence::of).toList(),
+              json.path("explains").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
+              (long) (json.path("lag").asDouble() * 1e9)));
+    }
+    return new FindingKinds(
+        kinds,
+        registry.path("spans").propertyStream().map(Map.Entry::getKey).collect(Collectors.toSet()));
+  }
+
+  /** A stored finding may have a kind that this build does not declare. */
+  public FindingKind get(String name) {
+    FindingKind kind = byName.get(name);
+    return kind != null ? kind : new FindingKind(name, name, "", "", List.of(), Set.of(), 0);
+  }
+}

@@ -1,0 +1,261 @@
+package io.meshspan.diagnosis.finding;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The latest findings. A report opens a finding or confirms it. It ends with a counter-proof, or
+ * when it is no longer reported. Not thread-safe.
+ */
+public final class FindingLog {
+  /** How long a finding stays open after its last report, unless its rule knows better. */
+  public static final long EXPIRY = 20 * SECOND;
+
+  private static final int MAX_FINDINGS = 1_000;
+
+  /** Leaves room for history while very many things are wrong. */
+  private static final int MAX_OPEN = 500;
+
+  /** Kubernetes waits up to five minutes before it restarts a container that keeps crashing. */
+  private static final long CRASH_LOOP = 10 * MINUTE;
+
+  private final Incidents incidents;
+  private final Runnable onDropped;
+  private final RecentChanges changes = new RecentChanges();
+  private final Map<Long, Finding> all = new LinkedHashMap<>();
+  private final Map<Topic, Open> open = new HashMap<>();
+  private final Set<Long> updated = new LinkedHashSet<>();
+  private final List<Finding> withdrawn = new ArrayList<>();
+  private long lastId;
+
+  private record Open(long id, long lastSeen, long expiresAt) {}
+
+  /**
+   * Creates an empty log.
+   *
+   * @param onDropped runs for a report that is dropped because too many findings are open
+   */
+  public FindingLog(FindingKinds kinds, Runnable onDropped) {
+    this.incidents = new Incidents(kinds, this::endOf);
+    this.onDropped = onDropped;
+  }
+
+  /** Adds the findings of an earlier run. Open ones have a minute to be confirmed. */
+  public void restore(List<Finding> stored, long savedAt, long now) {
+    for (Finding each : stored) {
+      all.put(each.id(), each);
+      lastId = Math.max(lastId, each.id());
+      if (each.isOpen()) {
+        open.put(keyOf(each), new Open(each.id(), savedAt, now + MINUTE));
+      }
+    }
+  }
+
+  private static Topic keyOf(Finding finding) {
+    return finding.report().topic().stable();
+  }
+
+  /**
+   * Opens a finding, or updates the open one of this topic.
+   *
+   * @param lastSeen when the fault was last seen; the finding's end if it expires
+   * @param keepFor how long it stays open without another report
+   */
+  public void report(Report report, long lastSeen, long keepFor, long now) {
+    Topic key = report.topic().stable();
+    Open known = open.get(key);
+    if (known == null && open.size() >= MAX_OPEN) {
+      onDropped.run();
+      return;
+    }
+    Optional<Finding> earlier =
+        known != null ? Optional.of(all.get(known.id())) : continued(report, lastSeen);
+    long id = earlier.map(each -> update(each, report)).orElseGet(() -> add(report, now));
+    open.put(key, new Open(id, lastSeen, now + keepFor));
+  }
+
+  /**
+   * A finding that has just ended, after this fault began: its counter-proof was a span that
+   * arrived late. An absent node has really been back, so only more news of the same absence count.
+   */
+  private Optional<Finding> continued(Report report, long lastSeen) {
+    return latest(report.topic())
+        .filter(
+            each ->
+                report.topic().isAbsence()
+                    ? each.report().since() == report.since()
+                    : each.until().orElse(0) > Math.max(report.since(), lastSeen - EXPIRY));
+  }
+
+  private Optional<Finding> latest(Topic topic) {
+    Topic key = topic.stable();
+    return all.values().stream()
+        .filter(each -> keyOf(each).equals(key))
+        .reduce((older, newer) -> newer);
+  }
+
+  private long add(Report report, long now) {
+    long id = ++lastId;
+    long incident =
+        latest(report.topic())
+            .filter(earlier -> isSameFault(earlier, report))
+            .map(Finding::incident)
+            .orElse(id);
+    OptionalLong none = OptionalLong.empty();
+    put(new Finding(id, report, now, none, incident, none, changes.before(report), false));
+    if (all.size() > MAX_FINDINGS) {
+      all.values().stream()
+          .filter(each -> !each.isOpen())
+          .findFirst()
+          .ifPresent(oldest -> all.remove(oldest.id()));
+    }
+    return id;
+  }
+
+  private static boolean isSameFault(Finding earlier, Report report) {
+    boolean isCrashLoop = earlier.report().kind().equals("kill") && !report.kind().equals("pause");
+    return earlier.cause().isEmpty()
+        && earlier.until().orElse(0) > report.since() - (isCrashLoop ? CRASH_LOOP : MINUTE);
+  }
+
+  private long update(Finding finding, Report report) {
+    Report old = finding.report();
+    Report merged = report.after(old);
+    all.put(finding.id(), finding.reportedAs(merged));
+    if (!finding.isOpen()
+        || !old.kind().equals(merged.kind())
+        || old.confidence() != merged.confidence()) {
+      updated.add(finding.id());
+    }
+    return finding.id();
+  }
+
+  private void put(Finding finding) {
+    all.put(finding.id(), finding);
+    updated.add(finding.id());
+  }
+
+  /** Ends a finding, if it is open. */
+  public void end(Topic topic, long at) {
+    Open ended = open.remove(topic.stable());
+    if (ended != null) {
+      put(all.get(ended.id()).endedAt(at));
+    }
+  }
+
+  /** Ends a finding, if it is open, at the time at which its fault was last seen. */
+  public void expire(Topic topic) {
+    Optional.ofNullable(open.get(topic.stable())).ifPresent(each -> end(topic, each.lastSeen()));
+  }
+
+  /** Confirms a finding without news, if it is open. */
+  public void keep(Topic topic, long now) {
+    open.computeIfPresent(topic.stable(), (key, old) -> new Open(old.id(), now, now + EXPIRY));
+  }
+
+  /** Removes the finding that began at this time, if there is one. Its consequences stay. */
+  public void withdraw(Topic topic, long since) {
+    Optional<Finding> found = latest(topic).filter(each -> each.report().since() == since);
+    if (found.isEmpty()) {
+      return;
+    }
+    long id = found.get().id();
+    open.remove(topic.stable());
+    withdrawn.add(all.remove(id).withdrawn());
+    for (Finding each : consequencesOf(id)) {
+      move(each.inIncident(each.id(), OptionalLong.empty()));
+    }
+  }
+
+  public boolean isOpen(Topic topic) {
+    return open.containsKey(topic.stable());
+  }
+
+  /** The open findings. */
+  public Stream<Report> open() {
+    return open.values().stream().map(each -> all.get(each.id()).report());
+  }
+
+  /** Notes a change, which is shown with the findings that it may have caused. */
+  public void changed(Change change, Predicate<Topic> mayCause) {
+    changes.add(change, mayCause);
+  }
+
+  /**
+   * Ends findings without recent reports, and links consequences to their causes.
+   *
+   * @return the findings that began, ended or were withdrawn, or got another kind, confidence or
+   *     incident
+   */
+  public List<Finding> settle(long now) {
+    for (Map.Entry<Topic, Open> each : List.copyOf(open.entrySet())) {
+      if (each.getValue().expiresAt() < now) {
+        expire(each.getKey());
+      }
+    }
+    if (updated.isEmpty() && withdrawn.isEmpty()) {
+      return List.of();
+    }
+    linkCauses(now);
+    List<Finding> changed =
+        Stream.concat(withdrawn.stream(), updated.stream().filter(all::containsKey).map(all::get))
+            .toList();
+    updated.clear();
+    withdrawn.clear();
+    return changed;
+  }
+
+  /** When a finding's fault ended or was last seen. */
+  private long endOf(Finding finding) {
+    return finding.until().orElseGet(() -> open.get(keyOf(finding)).lastSeen());
+  }
+
+  /** Compares only pairs in which one has changed: there may be a thousand findings. */
+  private void linkCauses(long now) {
+    Set<Long> changed = Set.copyOf(updated);
+    for (long id : List.copyOf(all.keySet())) {
+      Finding each = all.get(id);
+      if (each.cause().isEmpty() && each.foundAt() > now - MINUTE) {
+        Collection<Finding> candidates =
+            changed.contains(id)
+                ? all.values()
+                : changed.stream().map(all::get).filter(Objects::nonNull).toList();
+        incidents
+            .causeOf(each, candidates, all)
+            .ifPresent(
+                cause -> move(each.inIncident(cause.incident(), OptionalLong.of(cause.id()))));
+      }
+    }
+  }
+
+  /** Takes a finding's consequences along to its new incident. */
+  private void move(Finding moved) {
+    put(moved);
+    for (Finding each : consequencesOf(moved.id())) {
+      move(each.inIncident(moved.incident(), each.cause()));
+    }
+  }
+
+  private List<Finding> consequencesOf(long id) {
+    return all.values().stream().filter(each -> each.cause().equals(OptionalLong.of(id))).toList();
+  }
+
+  /** All findings, oldest first. */
+  public List<Finding> findings() {
+    return List.copyOf(all.values());
+  }
+}

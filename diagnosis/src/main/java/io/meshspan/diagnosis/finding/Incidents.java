@@ -1,0 +1,55 @@
+package io.meshspan.diagnosis.finding;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/** Decides which finding is a consequence of which. */
+final class Incidents {
+  /** A consequence may be seen before its cause. */
+  private static final long LEAD = Duration.ofSeconds(4).toNanos();
+
+  private final FindingKinds kinds;
+  private final ToLongFunction<Finding> endOf;
+
+  Incidents(FindingKinds kinds, ToLongFunction<Finding> endOf) {
+    this.kinds = kinds;
+    this.endOf = endOf;
+  }
+
+  /** The latest of the candidates that explain a finding. */
+  Optional<Finding> causeOf(
+      Finding effect, Collection<Finding> candidates, Map<Long, Finding> all) {
+    return candidates.stream()
+        .filter(cause -> explains(cause, effect) && !descendsFrom(cause, effect, all))
+        .max(Comparator.comparingLong(cause -> cause.report().since()));
+  }
+
+  private boolean explains(Finding cause, Finding effect) {
+    Report first = cause.report();
+    Report second = effect.report();
+    return kinds.get(first.kind()).explains().contains(second.kind())
+        && first.mesh().equals(second.mesh())
+        && second.since() >= first.since() - LEAD
+        && second.since() - kinds.get(second.kind()).lagNanos() <= endOf.applyAsLong(cause)
+        && (first.kind().equals(second.kind())
+            ? isAboutFunction(first) && !isAboutFunction(second)
+            : first.kind().equals("partition") || first.topic().overlaps(second.topic()));
+  }
+
+  private static boolean isAboutFunction(Report report) {
+    return report.subjects().stream().anyMatch(Subject.OfFunction.class::isInstance);
+  }
+
+  /** Kinds may explain each other, but findings must not. */
+  private static boolean descendsFrom(Finding finding, Finding ancestor, Map<Long, Finding> all) {
+    Finding each = finding;
+    for (int i = 0; i < all.size() && each != null && each.id() != ancestor.id(); i++) {
+      each = each.cause().isPresent() ? all.get(each.cause().getAsLong()) : null;
+    }
+    return each != null;
+  }
+}

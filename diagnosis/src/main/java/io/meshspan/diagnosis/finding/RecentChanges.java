@@ -1,0 +1,37 @@
+package io.meshspan.diagnosis.finding;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The latest changes, to be shown with the findings that follow them. */
+final class RecentChanges {
+  private static final int MAX_CHANGES = 1_000;
+
+  private final Deque<Entry> entries = new ArrayDeque<>();
+
+  private record Entry(Change change, Predicate<Topic> mayCause) {}
+
+  void add(Change change, Predicate<Topic> mayCause) {
+    entries.addLast(new Entry(change, mayCause));
+    if (entries.size() > MAX_CHANGES) {
+      entries.removeFirst();
+    }
+  }
+
+  /** Those of the minute before a finding began, newest first. */
+  List<Change> before(Report report) {
+    return entries.stream()
+        .filter(each -> each.change().at() < report.since())
+        .filter(each -> each.change().at() > report.since() - MINUTE)
+        .filter(each -> each.mayCause().test(report.topic()))
+        .map(Entry::change)
+        .sorted(Comparator.comparingLong(Change::at).reversed())
+        .limit(3)
+        .toList();
+  }
+}

@@ -1,0 +1,74 @@
+package io.meshspan.diagnosis.finding;
+
+import io.meshspan.diagnosis.support.Texts;
+import io.meshspan.store.TraceId;
+import io.meshspan.store.node.MeshId;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * What a rule sees now.
+ *
+ * @param namesMesh whether there are several meshes, so that the subjects' texts say which
+ * @param title of its kind, in plain words
+ * @param sentence has no times of day, which depend on the reader's time zone
+ */
+public record Report(
+    Topic topic,
+    boolean namesMesh,
+    String title,
+    long since,
+    Confidence confidence,
+    String sentence,
+    List<SpanRef> evidence) {
+  private static final int MAX_SENTENCE = 500;
+  private static final int MAX_EVIDENCE = 5;
+
+  public Report {
+    sentence = Texts.shortened(sentence, MAX_SENTENCE);
+    Map<TraceId, SpanRef> byTrace = new LinkedHashMap<>();
+    evidence.forEach(each -> byTrace.putIfAbsent(each.trace(), each));
+    evidence = byTrace.values().stream().limit(MAX_EVIDENCE).toList();
+  }
+
+  public String kind() {
+    return topic.kind();
+  }
+
+  public MeshId mesh() {
+    return topic.mesh();
+  }
+
+  public List<Subject> subjects() {
+    return topic.subjects();
+  }
+
+  /** For example {@code node-2}, or {@code node-2@eu} if there are several meshes. */
+  public List<String> subjectTexts() {
+    return subjects().stream()
+        .map(each -> namesMesh ? mesh().qualify(each.text()) : each.text())
+        .toList();
+  }
+
+  /** The traces of the evidence, in hex. */
+  public List<String> traceIds() {
+    return evidence.stream().map(each -> each.trace().hex()).toList();
+  }
+
+  /** This report after an earlier one of the same finding. */
+  Report after(Report old) {
+    return new Report(
+        topic,
+        old.namesMesh,
+        title,
+        old.since,
+        kind().equals(old.kind())
+            ? Collections.max(List.of(old.confidence, confidence))
+            : confidence,
+        sentence,
+        Stream.concat(old.evidence.stream(), evidence.stream()).toList());
+  }
+}

@@ -1,0 +1,77 @@
+package io.meshspan.diagnosis.finding;
+
+import java.util.List;
+
+/** What a finding is about, within its mesh. */
+public sealed interface Subject {
+  /** For example {@code node-1--node-2}. Different subjects may have the same text. */
+  String text();
+
+  /** The names of the nodes that it consists of. */
+  default List<String> nodes() {
+    return List.of();
+  }
+
+  /** A member or a replica. */
+  record OfNode(String name, boolean isMember) implements Subject {
+    /** A replica becomes a member with its first typed span, and is the same subject then. */
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof OfNode node && name.equals(node.name);
+    }
+
+    @Override
+    public int hashCode() {
+      return name.hashCode();
+    }
+
+    @Override
+    public String text() {
+      return name;
+    }
+
+    @Override
+    public List<String> nodes() {
+      return List.of(name);
+    }
+  }
+
+  /** The link between two nodes, in the order of their names. */
+  record OfLink(String first, String second) implements Subject {
+    public static OfLink between(String one, String other) {
+      return one.compareTo(other) < 0 ? new OfLink(one, other) : new OfLink(other, one);
+    }
+
+    @Override
+    public String text() {
+      return first + "--" + second;
+    }
+
+    @Override
+    public List<String> nodes() {
+      return List.of(first, second);
+    }
+  }
+
+  /** All replicas of a service. */
+  record OfService(String text) implements Subject {}
+
+  /** A Raft group. */
+  record OfGroup(String text) implements Subject {}
+
+  /** A function of a contract, such as {@code settle()}. */
+  record OfFunction(String text) implements Subject {}
+
+  /** A ledger's account. */
+  record OfAccount(String text) implements Subject {}
+
+  /** No particular node. */
+  enum Whole implements Subject {
+    MESH;
+
+    @Override
+    public String text() {
+      return "mesh";
+    }
+  }
+}

@@ -1,0 +1,119 @@
+package io.meshspan.diagnosis.node;
+
+import io.meshspan.diagnosis.support.BoundedMap;
+import io.meshspan.store.node.MeshId;
+import io.meshspan.store.node.NodeKey;
+import io.meshspan.store.node.NodeLabels;
+import io.meshspan.store.node.ProcessIdentity;
+import io.meshspan.store.node.Workload;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** All nodes, by key and by name. At its limit it drops those that were not seen for longest. */
+final class Directory {
+  private final Map<MeshId, Mesh> meshes = new HashMap<>();
+  private final BoundedMap<NodeKey, Node> byKey;
+  private final long minSilence;
+  private int lastNumber;
+
+  Directory(long minSilence, Runnable onActiveDropped) {
+    this.minSilence = minSilence;
+    this.byKey =
+        new BoundedMap<>(
+            Nodes.MAX_NODES, node -> node.activity().lastSeenAt(), onActiveDropped, this::unlist);
+  }
+
+  /** Returns null if there is none. */
+  Node get(NodeKey key) {
+    return byKey.get(key);
+  }
+
+  /** Adds the node of a process. */
+  Node add(NodeKey key, ProcessIdentity process, long now) {
+    Node node = byKey.getOrAdd(key, any -> create(key, process, now), now);
+    if (key.isNamed() || process.workload() == Workload.STATEFUL_POD) {
+      node.becomeMember(false);
+    }
+    return node;
+  }
+
+  private Node create(NodeKey key, ProcessIdentity process, long now) {
+    for (boolean isAlone : new boolean[] {true, false}) {
+      dropStandIn(key.mesh(), NodeLabels.name(key, process, isAlone, any -> false));
+    }
+    Mesh mesh = meshes.computeIfAbsent(key.mesh(), Mesh::new);
+    Service service = mesh.service(process.service(), now);
+    Node first = mesh.named(process.service());
+    if (first != null && !first.isNamed() && first.service().equals(service) && !key.isNamed()) {
+      mesh.rename(first, name(mesh, first.key(), first.firstProcess().orElseThrow(), false, first));
+    }
+    boolean isAlone = service.nodes().stream().allMatch(Node::isNamed);
+    Node node =
+        new Node(
+            ++lastNumber,
+            key,
+            name(mesh, key, process, isAlone, null),
+            process,
+            service,
+            minSilence,
+            now);
+    mesh.add(node, now);
+    return node;
+  }
+
+  private static String name(
+      Mesh mesh, NodeKey key, ProcessIdentity process, boolean isAlone, Node self) {
+    return NodeLabels.name(
+        key, process, isAlone, name -> mesh.named(name) != null && !mesh.named(name).equals(self));
+  }
+
+  /** Adds a member that has sent no span, until a node with its name or alias appears. */
+  Node addStandIn(MeshId id, String name, long now) {
+    NodeKey key = new NodeKey(id, "", "\n" + name, true); // no process has an id with a line break
+    Node node =
+        byKey.getOrAdd(
+            key,
+            any -> {
+              Mesh mesh = meshes.computeIfAbsent(id, Mesh::new);
+              Node added =
+                  new Node(++lastNumber, key, name, null, mesh.service("", now), minSilence, now);
+              mesh.add(added, now);
+              return added;
+            },
+            now);
+    node.becomeMember(true);
+    return node;
+  }
+
+  void dropStandIn(MeshId mesh, String name) {
+    named(mesh, name).filter(node -> node.firstProcess().isEmpty()).ifPresent(this::remove);
+  }
+
+  Optional<Node> named(MeshId mesh, String name) {
+    return Optional.ofNullable(meshes.get(mesh)).map(each -> each.named(name));
+  }
+
+  void remove(Node node) {
+    byKey.remove(node.key());
+    unlist(node);
+  }
+
+  private void unlist(Node node) {
+    Mesh mesh = node.service().directory();
+    mesh.remove(node);
+    node.retire();
+    if (mesh.isEmpty()) {
+      meshes.remove(mesh.id());
+    }
+  }
+
+  Collection<Node> all() {
+    return byKey.values();
+  }
+
+  boolean hasSeveralMeshes() {
+    return meshes.size() > 1;
+  }
+}

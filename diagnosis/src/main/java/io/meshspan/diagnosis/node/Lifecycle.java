@@ -1,0 +1,147 @@
+package io.meshspan.diagnosis.node;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import java.util.Optional;
+
+/**
+ * The state machine of one node.
+ *
+ * <pre>
+ * any                     → STARTING   a new process
+ * STARTING                → RUNNING    after SETTLING
+ * STARTING, RUNNING, IDLE → DOWN       no spans, and others fail to reach it
+ *                         → SUSPECTED  no spans, while its peers go on
+ *                         → LEFT       the same, of a replica that may come and go
+ *                         → IDLE       no spans, and neither of these
+ * SUSPECTED               → DOWN       others fail to reach it
+ * SUSPECTED, DOWN         → LEFT       a replica is replaced, or stays away
+ * IDLE, SUSPECTED, DOWN   → RUNNING    a span
+ * any                     → LEFT       it announces its stop, or a peer sees it leave
+ * LEFT                    → RUNNING    a span, unless the node is still shutting down
+ * </pre>
+ */
+final class Lifecycle {
+  /** A node needs this long to join after a start. */
+  static final long SETTLING = 15 * SECOND;
+
+  /** A process that starts or stops may do so for this long. */
+  static final long START_OR_STOP = 45 * SECOND;
+
+  /** By then a replica's work has gone to the others, or somebody has been told. */
+  private static final long REPLICA_IS_MISSED = 5 * MINUTE;
+
+  /** Replicas come and go; a member is remembered for longer. */
+  private static final long REPLICA_IS_KEPT = 15 * MINUTE;
+
+  private static final long MEMBER_IS_KEPT = 24 * 60 * MINUTE;
+
+  private final Node node;
+  private NodeState state = NodeState.STARTING;
+  private long seenAtEntry;
+  private long startedAt;
+  private long stoppedAt = NEVER;
+  private long missingAt = NEVER;
+
+  Lifecycle(Node node, long now) {
+    this.node = node;
+    this.startedAt = now;
+  }
+
+  NodeState state() {
+    return state;
+  }
+
+  long startedAt() {
+    return startedAt;
+  }
+
+  /** When it was last missing. */
+  long missingAt() {
+    return missingAt;
+  }
+
+  void onStart(long now) {
+    startedAt = now;
+    stoppedAt = NEVER;
+    enter(NodeState.STARTING);
+  }
+
+  void onStop(long now) {
+    stoppedAt = now;
+    enter(NodeState.LEFT);
+  }
+
+  /** For a member that was missing when an earlier run of the backend ended. */
+  void restoreAsMissing() {
+    enter(NodeState.SUSPECTED);
+  }
+
+  void update(AbsenceSigns signs, long now) {
+    NodeState next = next(signs, now);
+    if (next != state) {
+      stoppedAt = NEVER;
+      enter(next);
+    }
+    if (state.isMissing()) {
+      missingAt = now;
+    }
+  }
+
+  private void enter(NodeState next) {
+    state = next;
+    seenAtEntry = node.activity().lastSeenAt();
+  }
+
+  private NodeState next(AbsenceSigns signs, long now) {
+    long lastSeenAt = node.activity().lastSeenAt();
+    boolean isBack = lastSeenAt > seenAtEntry;
+    return switch (state) {
+      case STARTING -> whileQuiet(signs, now).orElse(isYoung(now) ? state : NodeState.RUNNING);
+      case RUNNING -> whileQuiet(signs, now).orElse(state);
+      case IDLE -> isBack ? NodeState.RUNNING : whileQuiet(signs, now).orElse(state);
+      case SUSPECTED, DOWN -> isBack ? NodeState.RUNNING : whileMissing(signs, now);
+      case LEFT ->
+          isBack && (stoppedAt == NEVER || lastSeenAt > stoppedAt + START_OR_STOP)
+              ? NodeState.RUNNING
+              : state;
+    };
+  }
+
+  private boolean isYoung(long now) {
+    return now - startedAt <= SETTLING;
+  }
+
+  /** Empty while the node is not overdue. */
+  private Optional<NodeState> whileQuiet(AbsenceSigns signs, long now) {
+    if (!signs.isOverdue(node, now)) {
+      return Optional.empty();
+    }
+    if (signs.isUnreachable(node, now)) {
+      return Optional.of(NodeState.DOWN);
+    }
+    if (signs.isMissed(node, now)) {
+      return Optional.of(node.mayLeave(now) ? NodeState.LEFT : NodeState.SUSPECTED);
+    }
+    return isYoung(now) ? Optional.empty() : Optional.of(NodeState.IDLE);
+  }
+
+  private NodeState whileMissing(AbsenceSigns signs, long now) {
+    if (state == NodeState.SUSPECTED && signs.isUnreachable(node, now)) {
+      return NodeState.DOWN;
+    }
+    long lastSeenAt = node.activity().lastSeenAt();
+    boolean isGone =
+        !node.isMember()
+            && (now - lastSeenAt > REPLICA_IS_MISSED || node.service().joinedAt() > lastSeenAt);
+    return isGone ? NodeState.LEFT : state;
+  }
+
+  /** Whether the node need not be remembered any longer. */
+  boolean hasExpired(long now) {
+    boolean isCountedOn = node.isMember() && state != NodeState.LEFT;
+    return now - node.activity().lastSeenAt() > (isCountedOn ? MEMBER_IS_KEPT : REPLICA_IS_KEPT);
+  }
+}

@@ -1,0 +1,333 @@
+package io.meshspan.diagnosis.node;
+
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.store.Span;
+import io.meshspan.store.SpanKind;
+import io.meshspan.store.node.MeshId;
+import io.meshspan.store.node.NodeKey;
+import io.meshspan.store.node.ProcessIdentity;
+import io.meshspan.store.node.Workload;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** A member or a replica, over the lifetimes of its processes. */
+public final class Node {
+  /** Enough peers to judge by, however large the mesh is. */
+  private static final int SOME_PEERS = 32;
+
+  private static final int MAX_FAILURES = 64;
+
+  private final int number;
+  private final NodeKey key;
+  private final ProcessIdentity firstProcess; // null for a member that only others have named
+  private final Service service;
+  private final Activity activity;
+  private final Lifecycle lifecycle;
+  private final RequestShare share;
+  private final Sampling sampling = new Sampling();
+  private final Runs runs = new Runs();
+  private final Map<Node, Failure> failures = new LinkedHashMap<>();
+  private String name;
+
+  /** The members that it works with, and itself; empty for a replica. */
+  private Set<Node> cluster = Set.of();
+
+  private boolean speaksProtocol;
+  private boolean isRetired;
+  private Span lastSpan; // null before the first
+
+  Node(
+      int number,
+      NodeKey key,
+      String name,
+      ProcessIdentity firstProcess,
+      Service service,
+      long minSilence,
+      long now) {
+    this.number = number;
+    this.key = key;
+    this.name = name;
+    this.firstProcess = firstProcess;
+    this.service = service;
+    this.activity = new Activity(minSilence, now);
+    this.lifecycle = new Lifecycle(this, now);
+    this.share = new RequestShare(service, now);
+  }
+
+  void add(Span span, boolean isCurrent, long now) {
+    activity.add(span, isCurrent, state().isMissing(), now);
+    if (!isCurrent) {
+      return;
+    }
+    lastSpan = span;
+    sampling.add(span.traceState(), now);
+    SpanKind kind = span.kind();
+    if (kind == SpanKind.SERVER || kind == SpanKind.CONSUMER || span.parent().isEmpty()) {
+      share.addRequest(now);
+    }
+    if (kind == SpanKind.CLIENT) {
+      service.unanswered().add(span, this, now);
+    }
+  }
+
+  /** By number, so that the order of maps, and with it a replay, is the same in each run. */
+  @Override
+  public int hashCode() {
+    return number * 0x9E3779B9;
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return this == other;
+  }
+
+  /** Ascending by first span. */
+  public int number() {
+    return number;
+  }
+
+  NodeKey key() {
+    return key;
+  }
+
+  /** Unique in its mesh. */
+  public String name() {
+    return name;
+  }
+
+  void rename(String newName) {
+    name = newName;
+  }
+
+  public MeshId mesh() {
+    return key.mesh();
+  }
+
+  /** The topic of a finding about this node. */
+  public Topic topic(String kind) {
+    return Topic.of(mesh(), kind, subject());
+  }
+
+  public Subject subject() {
+    return new Subject.OfNode(name, isMember());
+  }
+
+  /** Whether a new process would have another resource. */
+  public boolean showsRestarts() {
+    return firstProcess != null && firstProcess.showsRestarts();
+  }
+
+  /** The service of its first process. */
+  public Service service() {
+    return service;
+  }
+
+  Optional<ProcessIdentity> firstProcess() {
+    return Optional.ofNullable(firstProcess);
+  }
+
+  private Workload workload() {
+    return firstProcess == null ? Workload.UNKNOWN : firstProcess.workload();
+  }
+
+  boolean isPod() {
+    return workload() != Workload.UNKNOWN;
+  }
+
+  boolean isNamed() {
+    return key.isNamed();
+  }
+
+  /** Whether its peers count on it; if not, it is a replica. */
+  public boolean isMember() {
+    return !cluster.isEmpty();
+  }
+
+  /** Whether it has sent typed spans, or others have named it in theirs. */
+  boolean speaksProtocol() {
+    return speaksProtocol;
+  }
+
+  void becomeMember(boolean isTyped) {
+    speaksProtocol |= isTyped;
+    if (!isMember()) {
+      cluster = new LinkedHashSet<>(List.of(this));
+      service.directory().members().add(this);
+      service.nodes().stream()
+          .filter(each -> each.isMember() && !each.equals(this) && firstProcess != null)
+          .findFirst()
+          .ifPresent(this::worksWith);
+    }
+  }
+
+  /** Makes two members of one mesh peers, and with them their peers. */
+  @SuppressWarnings("ReferenceEquality")
+  public void worksWith(Node other) {
+    if (cluster != other.cluster && isMember() && other.isMember() && mesh().equals(other.mesh())) {
+      Set<Node> larger = cluster.size() >= other.cluster.size() ? cluster : other.cluster;
+      for (Node each : larger == cluster ? other.cluster : cluster) {
+        larger.add(each);
+        each.cluster = larger;
+      }
+    }
+  }
+
+  /**
+   * The nodes that should go on while this one does, and itself: the replicas of its service, or
+   * the members that it works with. A member that works with none has all of its mesh.
+   */
+  public Set<Node> peersAndSelf() {
+    if (!isMember()) {
+      return service.nodes();
+    }
+    return cluster.size() > 1 ? cluster : service.directory().members();
+  }
+
+  public List<Node> somePeers() {
+    return peersAndSelf().stream().filter(each -> !each.equals(this)).limit(SOME_PEERS).toList();
+  }
+
+  public boolean hasPeers() {
+    return peersAndSelf().size() > 1;
+  }
+
+  /** Whether it is a replica whose end is routine. */
+  boolean mayLeave(long now) {
+    return !isMember()
+        && (workload() == Workload.JOB
+            || service.scales(now)
+            || (isPod() && service.isInLargeCluster()));
+  }
+
+  /** Notes a failed attempt; of those since this node's last span, the first that says why. */
+  public void missedBy(Node caller, Failure failure) {
+    if (isRetired) {
+      return;
+    }
+    becomeMember(true);
+    worksWith(caller);
+    if (failures.size() >= MAX_FAILURES && !failures.containsKey(caller)) {
+      failures.remove(failures.keySet().iterator().next());
+    }
+    failures.merge(caller, failure, this::telling);
+  }
+
+  private Failure telling(Failure old, Failure newer) {
+    if (old.at() <= activity.lastSeenAt()) {
+      return newer;
+    }
+    Failure kept = old.cause() == Failure.Cause.UNKNOWN && !old.isVerdict() ? newer : old;
+    Failure.Cause cause = old.cause() == Failure.Cause.UNKNOWN ? newer.cause() : old.cause();
+    return new Failure(kept.at(), cause, old.isVerdict() || newer.isVerdict(), kept.span());
+  }
+
+  /**
+   * Notes that a peer's failure detector sees this node. Returns whether that peer had missed it.
+   */
+  public boolean reachedBy(Node caller, long now) {
+    boolean wasMissed = failures.remove(caller) != null;
+    if (wasMissed && state().isMissing() && !activity.hasBaseline()) {
+      activity.onSignOfLife(now);
+    }
+    return wasMissed;
+  }
+
+  /** The latest failed attempts to reach it, by caller. */
+  public Map<Node, Failure> failures() {
+    return failures;
+  }
+
+  public Map<Node, Failure> failuresSinceSeen() {
+    if (failures.isEmpty()) {
+      return Map.of();
+    }
+    Map<Node, Failure> since = new LinkedHashMap<>(failures);
+    since.values().removeIf(each -> each.at() <= activity.lastSeenAt());
+    return since;
+  }
+
+  /** A call of a service that uses this node's, if such calls have failed since its last span. */
+  public Optional<SpanRef> unansweredCall(long now) {
+    return service.callers().stream()
+        .flatMap(caller -> caller.unanswered().after(activity.lastSeenAt(), now).stream())
+        .findFirst();
+  }
+
+  public NodeState state() {
+    return lifecycle.state();
+  }
+
+  /** Whether nothing says that it is gone. */
+  public boolean isUp() {
+    return !isRetired && !state().isMissing() && state() != NodeState.LEFT;
+  }
+
+  /** Whether it has been up long enough that its behaviour counts. */
+  public boolean isSettled(long now) {
+    return isUp() && now - startedAt() > Lifecycle.SETTLING;
+  }
+
+  /** Whether its spans are arriving as usual. */
+  public boolean isSending(long now) {
+    return isUp() && now - activity.lastSeenAt() <= activity.silenceLimit(true);
+  }
+
+  public long startedAt() {
+    return lifecycle.startedAt();
+  }
+
+  /** Since when it has run without a start or an unusual gap. */
+  public long steadySince() {
+    return Math.max(activity.resumedAt(), startedAt() + Lifecycle.SETTLING);
+  }
+
+  /** When it was last missing. */
+  public long missingAt() {
+    return lifecycle.missingAt();
+  }
+
+  /** Whether it is no longer watched. */
+  public boolean isRetired() {
+    return isRetired;
+  }
+
+  void retire() {
+    isRetired = true;
+    failures.clear();
+    lastSpan = null;
+    if (isMember()) {
+      cluster.remove(this);
+      cluster = Set.of();
+    }
+  }
+
+  public Optional<SpanRef> lastSpan() {
+    return Optional.ofNullable(lastSpan).map(span -> SpanRef.of(span, name));
+  }
+
+  public Activity activity() {
+    return activity;
+  }
+
+  public Sampling sampling() {
+    return sampling;
+  }
+
+  Lifecycle lifecycle() {
+    return lifecycle;
+  }
+
+  RequestShare share() {
+    return share;
+  }
+
+  Runs runs() {
+    return runs;
+  }
+}

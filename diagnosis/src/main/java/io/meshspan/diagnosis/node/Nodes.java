@@ -1,0 +1,243 @@
+package io.meshspan.diagnosis.node;
+
+import static io.meshspan.diagnosis.support.Times.NEVER;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.coverage.BlindSpot;
+import io.meshspan.diagnosis.coverage.BlindSpots;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.store.Span;
+import io.meshspan.store.node.MeshId;
+import io.meshspan.store.node.NodeKey;
+import io.meshspan.store.node.ProcessIdentity;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The nodes that are watched. */
+public final class Nodes {
+  public static final int MAX_NODES = 10_000;
+
+  private static final int MAX_NAME = 200;
+  private static final String START = "mesh.node_start";
+  private static final String STOP = "mesh.node_stop";
+
+  /** Typed spans that do not make their sender a member of the mesh. */
+  private static final Set<String> OF_ANY_SERVICE = Set.of(START, STOP, "raft.write");
+
+  private final BlindSpots blindSpots;
+  private final Directory directory;
+  private final Senders senders;
+  private final AbsenceSigns signs = new AbsenceSigns();
+  private final Map<Node, Long> shifts = new HashMap<>();
+  private List<Restart> restarts = List.of();
+  private long announcedAt = NEVER;
+  private int downMembers;
+
+  public Nodes(DiagnosisSettings settings, BlindSpots blindSpots) {
+    this.blindSpots = blindSpots;
+    this.directory =
+        new Directory(
+            settings.minSilence().toNanos(), blindSpots.counter(BlindSpot.Reason.TOO_MANY_NODES));
+    this.senders = new Senders(settings, directory);
+  }
+
+  /**
+   * Takes a span, and returns its node. Returns null if rules must skip the span, which is then
+   * counted as a blind spot.
+   */
+  public Node add(Span span, boolean isTyped, long now) {
+    Sender sender = senders.of(span.resource(), now);
+    if (sender.isIgnored) {
+      return skip(BlindSpot.Reason.IGNORED_SERVICES);
+    }
+    String id = isTyped ? Attributes.text(span, ProcessIdentity.NODE_ID) : "";
+    id = !id.isEmpty() && sender.identity.namesOtherNode(id) ? id.strip() : "";
+    Run run = Senders.knownRun(sender, id);
+    if (!sender.age.isCurrent(span.endEpochNanos(), now)) {
+      if (run != null) {
+        run.node.add(span, false, now);
+      }
+      return skip(BlindSpot.Reason.OLD_SPANS);
+    }
+    if (run == null) {
+      if (hasLongName(sender.identity.key(id))) {
+        return skip(BlindSpot.Reason.LONG_NAMES);
+      }
+      run = senders.addRun(sender, id, span, now);
+    }
+    Node node = run.node;
+    run.add(span, now);
+    node.add(span, true, now);
+    if (sender.age.shift() != 0 || !shifts.isEmpty()) {
+      noteShift(node, sender.age.shift());
+    }
+    if (isTyped) {
+      onTyped(span, run, now);
+    }
+    return node;
+  }
+
+  private Node skip(BlindSpot.Reason reason) {
+    blindSpots.add(reason, 1);
+    return null;
+  }
+
+  private static boolean hasLongName(NodeKey key) {
+    return key.service().length() > MAX_NAME
+        || key.mesh().name().length() > MAX_NAME
+        || key.id().length() > (key.isNamed() ? MAX_NAME : 2 * MAX_NAME);
+  }
+
+  private void noteShift(Node node, long shift) {
+    if (shift == 0) {
+      shifts.remove(node);
+    } else {
+      shifts.put(node, shift);
+    }
+  }
+
+  private void onTyped(Span span, Run run, long now) {
+    Node node = run.node;
+    if (span.name().equals(START)) {
+      senders.successions().onAnnouncedStart(run, span, now);
+      announcedAt = now;
+    } else if (span.name().equals(STOP)) {
+      run.hasStopped = true;
+      if (node.runs().isLatest(run) && !node.runs().hasWorkers()) {
+        node.lifecycle().onStop(now);
+      }
+    } else if (!node.speaksProtocol() && !OF_ANY_SERVICE.contains(span.name())) {
+      node.becomeMember(true);
+    }
+  }
+
+  /** Notes that a peer has seen this member leave in an orderly way. */
+  public void onLeft(Node node, long now) {
+    node.runs().onStop();
+    node.lifecycle().onStop(now);
+  }
+
+  /** Spans were not observed, so that a silence until now proves nothing. */
+  public void onSpansSkipped(long now) {
+    signs.onSpansSkipped(now);
+  }
+
+  /** Updates the states of all nodes. Called before the rules are evaluated. */
+  public void update(long now) {
+    restarts = senders.successions().update(now);
+    List<Node> expired = new ArrayList<>();
+    Set<Node> reduced = new HashSet<>();
+    for (Node node : all()) {
+      if (node.sampling().takeDecrease() && !reduced.contains(node)) {
+        // Peers mostly get the same setting, and their next span may be far away.
+        reduced.addAll(node.peersAndSelf());
+      }
+      node.activity().update(node.state(), node.startedAt(), now);
+    }
+    reduced.forEach(node -> node.activity().onSamplingReduced(now));
+    downMembers = 0;
+    for (Node node : all()) {
+      update(node, now);
+      downMembers += node.state() == NodeState.DOWN && node.isMember() ? 1 : 0;
+      if (node.lifecycle().hasExpired(now)) {
+        expired.add(node);
+      }
+    }
+    expired.forEach(directory::remove);
+    shifts.keySet().removeIf(node -> !node.isUp());
+  }
+
+  private void update(Node node, long now) {
+    NodeState before = node.state();
+    node.lifecycle().update(signs, now);
+    if (node.state() == NodeState.LEFT && before != NodeState.LEFT) {
+      node.service().onReplicaLeft(now);
+      blindSpots.add(BlindSpot.Reason.REPLICAS_LEFT, before.isMissing() ? 0 : 1);
+    }
+  }
+
+  /** The number of members that are {@link NodeState#DOWN}. */
+  public int downMembers() {
+    return downMembers;
+  }
+
+  /** The restarts that the last {@link #update} has found. */
+  public List<Restart> restarts() {
+    return restarts;
+  }
+
+  /** The nodes whose spans are over a minute old or ahead when they arrive, and that age. */
+  public Map<Node, Long> shifts() {
+    return Collections.unmodifiableMap(shifts);
+  }
+
+  /** Finds the node that a reporter names: by its id, an alias, or a URI that ends with its id. */
+  public Optional<Node> find(Node reporter, String name) {
+    String id = name.strip();
+    if (id.isEmpty() || reporter.isRetired()) {
+      return Optional.empty();
+    }
+    String service = reporter.key().service();
+    Node node =
+        service.isEmpty() ? null : directory.get(new NodeKey(reporter.mesh(), service, id, true));
+    return Optional.ofNullable(node != null ? node : reporter.service().directory().find(id));
+  }
+
+  /** Like {@link #find}, but adds a member that has sent no span: the cluster may be idle. */
+  public Optional<Node> findOrAdd(Node reporter, String name, long now) {
+    String id = name.strip();
+    return find(reporter, id)
+        .or(
+            () ->
+                id.isEmpty() || id.length() > MAX_NAME
+                    ? Optional.empty()
+                    // It was last seen before the report.
+                    : Optional.of(directory.addStandIn(reporter.mesh(), id, now - SECOND)));
+  }
+
+  /** Remembers another name of a node, such as its SPIFFE ID or address. */
+  public void alias(String name, Node node) {
+    if (!name.isEmpty() && name.length() <= MAX_NAME && !node.isRetired()) {
+      directory.dropStandIn(node.mesh(), name);
+      node.service().directory().alias(name, node);
+    }
+  }
+
+  /** Adds a member that was missing when an earlier run of the backend ended. */
+  public Node restoreMissing(MeshId mesh, String name, long since) {
+    Node node = directory.addStandIn(mesh, name, since);
+    node.lifecycle().restoreAsMissing();
+    return node;
+  }
+
+  /** Returns false if there is no such node. It is watched again once it sends a span. */
+  public boolean forget(MeshId mesh, String name) {
+    Optional<Node> node = directory.named(mesh, name);
+    node.ifPresent(directory::remove);
+    return node.isPresent();
+  }
+
+  /** Whether nodes have announced their start, and most are too young to be judged. */
+  public boolean isForming(long now) {
+    return now - announcedAt < Lifecycle.SETTLING
+        && 2 * all().stream().filter(node -> node.isSettled(now)).count()
+            < all().stream().filter(Node::isUp).count();
+  }
+
+  public boolean hasSeveralMeshes() {
+    return directory.hasSeveralMeshes();
+  }
+
+  /** A view, in no order. */
+  public Collection<Node> all() {
+    return directory.all();
+  }
+}

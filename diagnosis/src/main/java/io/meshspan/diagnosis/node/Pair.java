@@ -1,0 +1,28 @@
+package io.meshspan.diagnosis.node;
+
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.finding.Topic;
+import java.util.List;
+
+/** Two nodes, in either order. */
+public record Pair(Node low, Node high) {
+  /** Bounds the state of a rule. */
+  public static final int MAX_PAIRS = 50_000;
+
+  public static Pair of(Node one, Node other) {
+    return one.number() < other.number() ? new Pair(one, other) : new Pair(other, one);
+  }
+
+  public boolean isRetired() {
+    return low.isRetired() || high.isRetired();
+  }
+
+  public List<Node> nodes() {
+    return List.of(low, high);
+  }
+
+  /** The topic of a finding about their link. */
+  public Topic topic(String kind) {
+    return Topic.of(low.mesh(), kind, Subject.OfLink.between(low.name(), high.name()));
+  }
+}

@@ -1,0 +1,41 @@
+package io.meshspan.diagnosis.node;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+
+/** A replica's recent share of its service's requests. */
+final class RequestShare {
+  private static final long WINDOW = MINUTE;
+
+  private final Service service;
+  private long own;
+  private Counts older;
+  private Counts newer;
+  private long ofServiceWhenSeen;
+
+  private record Counts(long own, long ofService, long at) {}
+
+  RequestShare(Service service, long now) {
+    this.service = service;
+    this.older = new Counts(0, service.requests(), now);
+    this.newer = older;
+    this.ofServiceWhenSeen = service.requests();
+  }
+
+  void addRequest(long now) {
+    own++;
+    ofServiceWhenSeen = service.addRequest();
+    if (now - newer.at() > WINDOW) {
+      older = newer;
+      newer = new Counts(own, ofServiceWhenSeen, now);
+    }
+  }
+
+  /** How many requests it would have had since its last one, had it kept its share. */
+  double missedRequests() {
+    long ownBefore = own - older.own();
+    long othersBefore = ofServiceWhenSeen - older.ofService() - ownBefore;
+    // A replica that had nearly all requests may have had work of its own.
+    double ratio = Math.min(2, (double) ownBefore / Math.max(1, othersBefore));
+    return ratio * (service.requests() - ofServiceWhenSeen);
+  }
+}

@@ -1,0 +1,26 @@
+package io.meshspan.diagnosis.node;
+
+import io.meshspan.diagnosis.finding.SpanRef;
+
+/**
+ * A node's process was replaced without announcing its stop.
+ *
+ * @param from the end of the old process's last span
+ * @param until the end of the new one's first span
+ * @param evidence the first span of the new process
+ */
+public record Restart(Node node, Kind kind, long from, long until, SpanRef evidence) {
+  /** What is known about the old process's end. */
+  public enum Kind {
+    /** It had announced its start, and so would have announced an orderly stop. */
+    CRASH,
+    /** It crashed, or somebody restarted it. */
+    UNEXPLAINED,
+    /** It may well be part of a rolling update, and counts only if it recurs. */
+    PROBABLY_ROLLOUT,
+    /** The new process has another version or pod. */
+    ROLLOUT,
+    /** An earlier restart with this {@code from} was none: the old process runs beside the new. */
+    DISPROVED
+  }
+}

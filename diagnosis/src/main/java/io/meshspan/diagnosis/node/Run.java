@@ -1,0 +1,52 @@
+package io.meshspan.diagnosis.node;
+
+import static io.meshspan.diagnosis.support.Times.NEVER;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.store.Span;
+import io.meshspan.store.SpanKind;
+import io.meshspan.store.node.ProcessIdentity;
+
+/** The work of one process as one node. */
+final class Run {
+  final ProcessIdentity process;
+  final Node node;
+  final long firstEnd;
+  final SpanRef firstSpan;
+  long lastEnd;
+  long lastSeenAt;
+
+  /** The number of moments at which its spans have arrived. */
+  int arrivals;
+
+  /** Whether it has answered requests or consumed messages, and so does not end by itself. */
+  boolean hasServed;
+
+  /** The end of its {@code mesh.node_start}. */
+  long announcedEnd = NEVER;
+
+  boolean hasStopped;
+
+  Run(ProcessIdentity process, Node node, Span first, long now) {
+    this.process = process;
+    this.node = node;
+    this.firstEnd = first.endEpochNanos();
+    this.firstSpan = SpanRef.of(first, node.name());
+    this.lastEnd = firstEnd;
+    this.lastSeenAt = now;
+  }
+
+  void add(Span span, long now) {
+    arrivals += now > lastSeenAt ? 1 : 0;
+    lastSeenAt = now;
+    lastEnd = Math.max(lastEnd, span.endEpochNanos());
+    hasServed |= span.kind() == SpanKind.SERVER || span.kind() == SpanKind.CONSUMER;
+  }
+
+  /** Whether both have worked at the same time. Hosts' clocks may differ a little. */
+  boolean overlaps(Run other) {
+    return Math.min(lastEnd, other.lastEnd) - Math.max(firstEnd, other.firstEnd) > SECOND
+        || (firstEnd < other.firstEnd && lastEnd - other.firstEnd > 2 * SECOND);
+  }
+}

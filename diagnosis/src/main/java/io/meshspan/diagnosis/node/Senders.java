@@ -1,0 +1,126 @@
+package io.meshspan.diagnosis.node;
+
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.support.BoundedMap;
+import io.meshspan.store.Resource;
+import io.meshspan.store.Span;
+import io.meshspan.store.node.NodeKey;
+import io.meshspan.store.node.ProcessIdentity;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Assigns spans to the runs of nodes, by {@link ProcessIdentity}. */
+final class Senders {
+  private static final int MAX_PROCESSES = 3 * Nodes.MAX_NODES;
+
+  private final DiagnosisSettings settings;
+  private final Directory directory;
+  private final Successions successions;
+  private final BoundedMap<ProcessIdentity, Sender> byIdentity =
+      new BoundedMap<>(MAX_PROCESSES, sender -> sender.lastSeenAt, () -> {});
+
+  /** Reading an identity takes as long as diagnosing dozens of spans. */
+  private final Map<Resource, ProcessIdentity> identities = new HashMap<>();
+
+  // Consecutive spans nearly always have the same resource.
+  private Resource lastResource;
+  private Sender lastSender;
+
+  Senders(DiagnosisSettings settings, Directory directory) {
+    this.settings = settings;
+    this.directory = directory;
+    this.successions = new Successions(this::onOverlap);
+  }
+
+  Successions successions() {
+    return successions;
+  }
+
+  @SuppressWarnings("ReferenceEquality")
+  Sender of(Resource resource, long now) {
+    if (resource != lastResource) {
+      if (identities.size() > Nodes.MAX_NODES) {
+        identities.clear();
+      }
+      lastResource = resource;
+      lastSender =
+          byIdentity.getOrAdd(
+              identities.computeIfAbsent(resource, ProcessIdentity::of),
+              identity -> new Sender(identity, settings.ignoresService(identity.service()), now),
+              now);
+    }
+    lastSender.lastSeenAt = now;
+    return lastSender;
+  }
+
+  /**
+   * The run that a span belongs to; null if there is none yet.
+   *
+   * @param id the span's own node id, or ""
+   */
+  static Run knownRun(Sender sender, String id) {
+    Run run = id.isEmpty() ? sender.main : sender.named.get(id);
+    return run == null || run.node.isRetired() ? null : run;
+  }
+
+  /** Adds the run of a span that has none. */
+  Run addRun(Sender sender, String id, Span span, long now) {
+    ProcessIdentity process = sender.identity;
+    NodeKey key = process.key(id);
+    Node node = directory.get(key);
+    if (node == null) {
+      node = memberWithoutId(key).orElseGet(() -> directory.add(key, process, now));
+    }
+    Run run = new Run(process, node, span, now);
+    node.runs().add(run).ifPresent(old -> successions.onNewRun(old, run, now));
+    if (id.isEmpty()) {
+      sender.main = run;
+    } else {
+      host(sender, id, run);
+    }
+    return run;
+  }
+
+  /**
+   * A member that is the only node of its service needs no id: the service's name is its name. A
+   * new process is taken for its successor, until the two overlap.
+   */
+  private Optional<Node> memberWithoutId(NodeKey key) {
+    return directory
+        .named(key.mesh(), key.service())
+        .filter(node -> !key.isNamed() && !node.isNamed() && node.speaksProtocol())
+        .filter(node -> !node.isPod() && !node.service().hasReplicas());
+  }
+
+  private void onOverlap(Run run) {
+    Sender sender = byIdentity.get(run.process);
+    if (run.node.isNamed() || run.node.key().equals(run.process.key())) {
+      run.node.runs().onOverlap();
+    } else if (sender != null) {
+      var unused = directory.add(run.process.key(), run.process, run.lastSeenAt);
+      run.node.runs().remove(run);
+      sender.main = null;
+    }
+  }
+
+  /** The other spans of a process with one node are that node's, too. */
+  private void host(Sender sender, String id, Run run) {
+    sender.named.values().removeIf(each -> each.node.isRetired());
+    sender.named.put(id, run);
+    if (!sender.identity.nodeId().isEmpty()) {
+      return;
+    }
+    Run main = knownRun(sender, "");
+    if (sender.named.size() > 1) {
+      sender.main = main != null && main.node.isNamed() ? null : main;
+      return;
+    }
+    if (main != null) {
+      // Its start was announced before any span named the node.
+      run.announcedEnd = main.announcedEnd;
+      directory.remove(main.node);
+    }
+    sender.main = run;
+  }
+}

@@ -1,0 +1,159 @@
+package io.meshspan.diagnosis.node;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.store.Span;
+import io.meshspan.store.node.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Decides whether a node's new process has replaced its old one, and whether that was orderly. */
+final class Successions {
+  /** A process that sent spans less often than this was a short job. */
+  private static final int MIN_ARRIVALS = 6;
+
+  /** After a longer time, the old process may have ended at any moment and for any reason. */
+  private static final long MAX_DOWNTIME = 6 * MINUTE;
+
+  /** Late spans of the old process may disprove a restart for this long. */
+  private static final long DOUBT = 2 * MINUTE;
+
+  private final List<Succession> pending = new ArrayList<>();
+  private final List<Restart> restarts = new ArrayList<>();
+  private final Consumer<Run> onOverlap;
+
+  private static final class Succession {
+    final Run old;
+    final Run next;
+    final boolean wasMissing;
+    long decidedAt = NEVER;
+    long from;
+
+    Succession(Run old, Run next) {
+      this.old = old;
+      this.next = next;
+      this.wasMissing = old.node.state().isMissing();
+    }
+  }
+
+  /**
+   * Creates it.
+   *
+   * @param onOverlap takes a run that works beside the one that it seemed to succeed
+   */
+  Successions(Consumer<Run> onOverlap) {
+    this.onOverlap = onOverlap;
+  }
+
+  void onNewRun(Run old, Run next, long now) {
+    if (!next.node.runs().hasWorkers() || !next.node.isUp()) {
+      if (pending.size() < Nodes.MAX_NODES && !next.node.runs().hasWorkers()) {
+        pending.add(new Succession(old, next));
+      }
+      next.node.lifecycle().onStart(now);
+    }
+  }
+
+  /** Takes a {@code mesh.node_start}. A restarted container may have the very same resource. */
+  void onAnnouncedStart(Run run, Span span, long now) {
+    long start = span.startEpochNanos();
+    boolean isAgain =
+        run.announcedEnd == NEVER
+            ? start > run.firstEnd + Lifecycle.SETTLING && !run.process.showsRestarts()
+            : start > run.announcedEnd + SECOND;
+    Node node = run.node;
+    if (isAgain && !run.hasStopped && !node.runs().hasWorkers()) {
+      Optional<Gap> gap =
+          node.activity()
+              .gap()
+              .filter(each -> each.from() <= start && each.until() >= start - SECOND);
+      restarts.add(
+          new Restart(
+              node,
+              run.announcedEnd == NEVER ? Restart.Kind.UNEXPLAINED : Restart.Kind.CRASH,
+              gap.map(Gap::from).orElse(start),
+              gap.map(Gap::until).orElse(span.endEpochNanos()),
+              SpanRef.of(span, node.name())));
+    }
+    run.announcedEnd = span.endEpochNanos();
+    run.hasStopped = false;
+    node.lifecycle().onStart(now);
+  }
+
+  /** Returns the restarts that have become known. */
+  List<Restart> update(long now) {
+    if (pending.isEmpty() && restarts.isEmpty()) {
+      return List.of();
+    }
+    List<Run> overlapping = new ArrayList<>();
+    pending.removeIf(each -> isOver(each, overlapping, now));
+    overlapping.forEach(onOverlap);
+    List<Restart> found = List.copyOf(restarts);
+    restarts.clear();
+    return found;
+  }
+
+  private boolean isOver(Succession succession, List<Run> overlapping, long now) {
+    Run old = succession.old;
+    Run next = succession.next;
+    if (old.node.isRetired()) {
+      return true;
+    }
+    if (old.overlaps(next)) {
+      overlapping.add(next);
+      if (succession.decidedAt != NEVER) {
+        add(succession, Restart.Kind.DISPROVED);
+      }
+      return true;
+    }
+    // The old process's last spans, with its stop, may arrive after the new one's first.
+    if (succession.decidedAt == NEVER
+        && (succession.wasMissing
+            || now - old.lastSeenAt > old.node.activity().silenceLimit(false))) {
+      succession.decidedAt = now;
+      succession.from = old.lastEnd;
+      kindOf(succession).ifPresent(kind -> add(succession, kind));
+    }
+    return succession.decidedAt != NEVER && now - succession.decidedAt > DOUBT;
+  }
+
+  private void add(Succession succession, Restart.Kind kind) {
+    Run next = succession.next;
+    restarts.add(new Restart(next.node, kind, succession.from, next.firstEnd, next.firstSpan));
+  }
+
+  /** Empty if the old process's end is routine. */
+  private static Optional<Restart.Kind> kindOf(Succession succession) {
+    Run old = succession.old;
+    Node node = old.node;
+    if (old.hasStopped || node.runs().hasWorkers() || old.process.workload() == Workload.JOB) {
+      return Optional.empty();
+    }
+    if (old.announcedEnd != NEVER && node.sampling().keepsAll()) {
+      return Optional.of(Restart.Kind.CRASH);
+    }
+    if (!old.process.release().equals(succession.next.process.release())) {
+      return Optional.of(Restart.Kind.ROLLOUT);
+    }
+    boolean wasExpectedToRun =
+        (node.speaksProtocol() || old.hasServed)
+            && old.arrivals >= MIN_ARRIVALS
+            && succession.next.firstEnd - old.lastEnd < MAX_DOWNTIME;
+    if (!succession.wasMissing && !wasExpectedToRun) {
+      return Optional.empty();
+    }
+    boolean mayBeNewPod =
+        old.process.workload() == Workload.STATEFUL_POD
+            && old.process.podUid().isEmpty()
+            && node.service().isInLargeCluster();
+    return Optional.of(
+        mayBeNewPod && !succession.wasMissing
+            ? Restart.Kind.PROBABLY_ROLLOUT
+            : Restart.Kind.UNEXPLAINED);
+  }
+}

@@ -1,0 +1,317 @@
+package io.meshspan.diagnosis.rules;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.contact.Child;
+import io.meshspan.diagnosis.contact.Contact;
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.node.Failure;
+import io.meshspan.diagnosis.node.Gap;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.NodeState;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.node.Restart;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.verdict.Verdict;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reports nodes that are or were gone: {@code silent}, or {@code kill} and {@code pause} once there
+ * is evidence of the cause. The absence of spans is one sign, and no evidence of either.
+ */
+final class AbsenceRule implements Rule {
+  private static final String SILENT = "silent";
+  private static final String KILL = "kill";
+  private static final String PAUSE = "pause";
+
+  /** The spans that tell a gap's cause come in the first batches after it. */
+  private static final long FIRST_BATCHES = SECOND;
+
+  private final Nodes nodes;
+  private final Reporter reporter;
+  private final Crashes crashes;
+  private final Map<Node, Absence> absences = new LinkedHashMap<>();
+
+  /** The latest absence of a node. */
+  private static final class Absence {
+    final Topic topic;
+    final long since;
+    final List<SpanRef> evidence = new ArrayList<>();
+    String kind = SILENT;
+    boolean isReported;
+    boolean isWitnessed;
+
+    /** Null while the node is missing. */
+    Gap gap;
+
+    boolean isConcluded;
+    boolean isFinal;
+
+    Absence(Node node, long since) {
+      this.topic = node.topic(SILENT);
+      this.since = since;
+    }
+
+    Topic as(String newKind) {
+      return new Topic(topic.mesh(), newKind, topic.subjects());
+    }
+  }
+
+  AbsenceRule(Nodes nodes, Reporter reporter) {
+    this.nodes = nodes;
+    this.reporter = reporter;
+    this.crashes = new Crashes(reporter);
+  }
+
+  @Override
+  public void subscribe(Subscriptions spans) {
+    spans.add(
+        "mesh.node_start",
+        (span, node, now) -> reporter.changed(node, Sentence.STARTED.with(node), span));
+    spans.addContacts(AbsenceRule::onContact);
+  }
+
+  /** A request that began only long after it was sent has found the node frozen. */
+  private static void onContact(Contact contact) {
+    boolean hasWaited =
+        contact.callerWaited() == Contact.FAILED_CALL || contact.callerWaited() >= contact.offset();
+    if (contact.offset() > SECOND && hasWaited) {
+      Child child = contact.child();
+      contact
+          .to()
+          .activity()
+          .gap()
+          .ifPresent(gap -> gap.addDelayedCall(child.ref(), child.start(), contact.offset()));
+    }
+  }
+
+  @Override
+  public void restore(Report open, long now) {
+    if (open.topic().isAbsence()
+        && open.subjects().get(0) instanceof Subject.OfNode subject
+        && subject.isMember()) {
+      Node node = nodes.restoreMissing(open.mesh(), subject.name(), open.since());
+      Absence absence = new Absence(node, open.since());
+      absence.kind = open.kind();
+      absence.isReported = true;
+      absences.put(node, absence);
+    }
+  }
+
+  @Override
+  public void evaluate(long now) {
+    nodes.restarts().forEach(restart -> onRestart(restart, now));
+    crashes.expire(now);
+    for (Node node : nodes.all()) {
+      if (node.state().isMissing()) {
+        whileMissing(node, now);
+      } else if (node.activity().gap().isPresent()) {
+        afterGap(node, node.activity().gap().get(), now);
+      }
+    }
+    absences.entrySet().removeIf(each -> isOver(each.getKey(), each.getValue(), now));
+  }
+
+  /** Ends an absence that had no gap: the node has left, or was forgotten. */
+  private boolean isOver(Node node, Absence absence, long now) {
+    if (!node.isRetired() && (node.state().isMissing() || absence.gap != null)) {
+      return !node.state().isMissing() && node.activity().gap().isEmpty();
+    }
+    if (absence.isReported && !absence.isConcluded) {
+      reporter.end(absence.topic, node.activity().spanTime(now));
+    }
+    return true;
+  }
+
+  private void onRestart(Restart restart, long now) {
+    Node node = restart.node();
+    Absence absence = absences.get(node);
+    boolean isOfAbsence =
+        absence != null
+            && (absence.gap == null || Math.abs(absence.since - restart.from()) < SECOND);
+    boolean wasReported = isOfAbsence && absence.isReported;
+    if (restart.kind() == Restart.Kind.ROLLOUT && wasReported) {
+      reporter.withdraw(absence.topic, absence.since);
+    } else {
+      crashes.add(
+          restart,
+          wasReported ? absence.since : restart.from(),
+          isOfAbsence && absence.isWitnessed,
+          now);
+    }
+    // The new process explains the gap.
+    Optional<Gap> gap =
+        node.activity()
+            .gap()
+            .filter(each -> isOfAbsence || Math.abs(each.from() - restart.from()) < SECOND);
+    if (gap.isPresent()) {
+      Absence explained = new Absence(node, restart.from());
+      explained.gap = gap.get();
+      explained.isConcluded = true;
+      explained.isFinal = true;
+      absences.put(node, explained);
+    } else if (isOfAbsence) {
+      absences.remove(node);
+    }
+  }
+
+  private void whileMissing(Node node, long now) {
+    Absence absence = absences.get(node);
+    if (absence == null || absence.gap != null) {
+      absence = begin(node);
+    }
+    Map<Node, Failure> failures = node.failuresSinceSeen();
+    if (absence.kind.equals(SILENT)) {
+      absence.kind = kindBy(failures.values());
+    }
+    absence.isReported = true;
+    absence.isWitnessed = node.state() == NodeState.DOWN;
+    List<SpanRef> evidence = new ArrayList<>();
+    failures.values().forEach(each -> evidence.add(each.span()));
+    node.unansweredCall(now).filter(any -> failures.isEmpty()).ifPresent(evidence::add);
+    evidence.addAll(absence.evidence);
+    boolean hasTwoSigns =
+        absence.isWitnessed
+            && (node.activity().hasBaseline()
+                || failures.size() > 1
+                || failures.values().stream().anyMatch(Failure::isVerdict));
+    if (node.lastSpan().isEmpty() && failures.isEmpty()) {
+      reporter.keep(absence.topic, now); // restored: nothing new is known
+      return;
+    }
+    reporter.report(
+        new Verdict(
+            absence.as(absence.kind),
+            hasTwoSigns ? Confidence.VERY_LIKELY : Confidence.LIKELY,
+            absence.since,
+            node.activity().spanTime(now),
+            statement(node, absence, failures.keySet()),
+            evidence),
+        now);
+  }
+
+  private Absence begin(Node node) {
+    // A crash or freeze that is over may still be open, to be noticed.
+    reporter.expire(node.topic(SILENT));
+    long lastSeenAt = node.activity().lastSeenAt();
+    // A member of an idle cluster may have sent its last span hours before it was lost.
+    long since =
+        node.failuresSinceSeen().values().stream()
+            .mapToLong(Failure::at)
+            .filter(at -> !node.activity().hasBaseline() || at - lastSeenAt > MINUTE)
+            .min()
+            .orElse(lastSeenAt);
+    Absence absence = new Absence(node, node.activity().spanTime(since));
+    node.lastSpan().ifPresent(absence.evidence::add);
+    absences.put(node, absence);
+    return absence;
+  }
+
+  private static String kindBy(Collection<Failure> failures) {
+    return failures.stream()
+        .filter(each -> each.cause() != Failure.Cause.UNKNOWN)
+        .min(Comparator.comparingLong(Failure::at))
+        .map(first -> first.cause() == Failure.Cause.CLOSED ? KILL : PAUSE)
+        .orElse(SILENT);
+  }
+
+  private static Statement statement(Node node, Absence absence, Set<Node> witnesses) {
+    if (witnesses.isEmpty()) {
+      return (absence.isWitnessed ? Sentence.SILENT_AND_CALLS_FAIL : Sentence.SILENT).with(node);
+    }
+    Sentence sentence =
+        switch (absence.kind) {
+          case KILL -> Sentence.DOWN;
+          case PAUSE -> Sentence.FROZEN;
+          default -> Sentence.SILENT_AND_UNREACHABLE;
+        };
+    return sentence.with(node, witnesses);
+  }
+
+  private void afterGap(Node node, Gap gap, long now) {
+    Absence absence = absences.get(node);
+    if (absence != null && absence.gap == null) {
+      absence.gap = gap;
+    } else if (absence == null || (absence.gap.from() != gap.from() && absence.isConcluded)) {
+      absence = new Absence(node, gap.from());
+      absence.gap = gap;
+      absences.put(node, absence);
+    }
+    if (absence.isFinal || now - absence.gap.returnedAt() < FIRST_BATCHES) {
+      return;
+    }
+    if (absence.gap.isFilled()) {
+      absence.isFinal = true;
+      onKeptWorking(node, absence, now);
+    } else if (!absence.isConcluded) {
+      conclude(node, absence, now);
+    }
+    absence.isConcluded = true;
+  }
+
+  private void onKeptWorking(Node node, Absence absence, long now) {
+    if (absence.isWitnessed) {
+      reportOver(node, absence, SILENT, Sentence.WAS_CUT_OFF, Confidence.VERY_LIKELY, now);
+    } else if (absence.isReported) {
+      reporter.withdraw(absence.topic, absence.since);
+    }
+  }
+
+  /** The same process is back, or one that cannot be told from it. */
+  private void conclude(Node node, Absence absence, long now) {
+    Gap gap = absence.gap;
+    gap.coveringSpans().forEach(span -> absence.evidence.add(0, SpanRef.of(span, node.name())));
+    gap.delayedCall().ifPresent(call -> absence.evidence.add(0, call));
+    int signs =
+        gap.coveringSpans().size()
+            + (gap.delayedCall().isPresent() ? 2 : 0)
+            + (absence.kind.equals(PAUSE) || (absence.isWitnessed && node.showsRestarts()) ? 2 : 0);
+    Confidence confidence = signs > 1 ? Confidence.VERY_LIKELY : Confidence.LIKELY;
+    if (!absence.isReported) {
+      // It was never missed: it is a replica, or its peers stood still too.
+      if (signs > 1 && gap.until() - gap.from() > node.activity().silenceLimit(false)) {
+        absence.isReported = true;
+        reporter.report(verdict(node, absence, PAUSE, Sentence.WAS_FROZEN, confidence), now);
+      }
+    } else if (signs > 0 && !(absence.kind.equals(KILL) && gap.coveringSpans().isEmpty())) {
+      reportOver(node, absence, PAUSE, Sentence.WAS_FROZEN, confidence, now);
+    } else {
+      boolean isUnsampled = node.activity().samplingReducedAt() >= gap.returnedAt();
+      Sentence sentence = isUnsampled ? Sentence.WAS_UNSAMPLED : Sentence.WAS_SILENT;
+      reportOver(node, absence, absence.kind, sentence, Confidence.LIKELY, now);
+    }
+  }
+
+  private void reportOver(
+      Node node, Absence absence, String kind, Sentence sentence, Confidence confidence, long now) {
+    reporter.report(verdict(node, absence, kind, sentence, confidence), now);
+    reporter.expire(absence.topic);
+  }
+
+  private static Verdict verdict(
+      Node node, Absence absence, String kind, Sentence sentence, Confidence confidence) {
+    long until = Math.max(absence.since, absence.gap.until());
+    return new Verdict(
+        absence.as(kind),
+        confidence,
+        absence.since,
+        until,
+        sentence.with(node, Duration.ofNanos(until - absence.since)),
+        absence.evidence);
+  }
+}

@@ -1,0 +1,149 @@
+package io.meshspan.diagnosis.rules;
+
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.contact.RecentSpans;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.support.Texts;
+import io.meshspan.store.Span;
+import io.meshspan.store.node.MeshId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Passes each outermost call of a contract on once, with its sender: the node that started its
+ * trace, else its account. Every node executes a transaction, and a node that catches up does so
+ * again.
+ */
+final class ContractCalls implements Rule {
+  private static final String SPAN = "contract.call";
+  private static final int MAX_PENDING = 4_096;
+  private static final int MAX_TEXT = 200;
+  private static final int SEEN_BITS = 14;
+
+  /** A call that is so much younger than its root is executed again. */
+  private static final long MAX_DELAY = 30 * SECOND;
+
+  /** The sender's span ends once it has the receipt. */
+  private static final long ROOT_TIMEOUT = 15 * SECOND;
+
+  private final ContractRule rule;
+  private final RecentSpans recent;
+  private final List<Call> pending = new ArrayList<>();
+
+  /** Hashes of recent calls. One may replace another, which then counts twice at worst. */
+  private final long[] seen = new long[1 << SEEN_BITS];
+
+  /** Commits that are replayed, or that lack the trace of their sender, by span id. */
+  private final Map<Long, Commit> commits = new LinkedHashMap<>();
+
+  /** The id is the hash code of the transaction's. */
+  private record Commit(int id, String account, boolean isReplayed) {}
+
+  record Call(
+      MeshId mesh,
+      SpanRef span,
+      long end,
+      String function,
+      long parent,
+      long at,
+      String outcome,
+      double gasUsed,
+      double gasLimit,
+      String error) {
+    /** Tells errors apart, with their arguments; never 0. */
+    int errorCode() {
+      return error.hashCode() | 1;
+    }
+  }
+
+  ContractCalls(RecentSpans recent, ContractRule rule) {
+    this.recent = recent;
+    this.rule = rule;
+  }
+
+  @Override
+  public void subscribe(Subscriptions spans) {
+    spans.add(SPAN, this::onCall);
+    spans.add("ledger.transaction_commit", this::onCommit);
+  }
+
+  static String shortened(String text) {
+    return Texts.shortened(text, MAX_TEXT);
+  }
+
+  private void onCommit(Span span, Node node, long now) {
+    boolean isReplayed = Attributes.text(span, "ledger.transaction.replayed").equals("true");
+    if (isReplayed || span.parent().isEmpty()) {
+      commits.put(
+          span.spanId().bits(),
+          new Commit(
+              Attributes.text(span, "ledger.transaction.id").hashCode(),
+              shortened(Attributes.text(span, "ledger.transaction.sender")),
+              isReplayed));
+      if (commits.size() > MAX_PENDING) {
+        commits.remove(commits.keySet().iterator().next());
+      }
+    }
+  }
+
+  /** The id is that of the trace, or of the transaction. */
+  private boolean isFirst(long id, String function) {
+    long hash = (id ^ (long) function.hashCode() << 32) * 0x9E3779B97F4A7C15L;
+    int slot = (int) (hash >>> (Long.SIZE - SEEN_BITS));
+    boolean isFirst = seen[slot] != hash;
+    seen[slot] = hash;
+    return isFirst;
+  }
+
+  private void onCall(Span span, Node node, long now) {
+    String function = shortened(Attributes.text(span, "contract.function"));
+    if (pending.size() < MAX_PENDING && isFirst(RecentSpans.rootOf(span.traceId()), function)) {
+      pending.add(
+          new Call(
+              node.mesh(),
+              SpanRef.of(span, node.name()),
+              span.endEpochNanos(),
+              function,
+              span.parent().isPresent() ? span.parent().get().bits() : 0,
+              now,
+              Attributes.text(span, "contract.call.outcome"),
+              Attributes.number(span, "contract.gas.used"),
+              Attributes.number(span, "contract.gas.limit"),
+              shortened(span.status().message())));
+    }
+  }
+
+  @Override
+  public void evaluate(long now) {
+    pending.removeIf(call -> findSender(call, now) || now - call.at() > ROOT_TIMEOUT);
+  }
+
+  /** Returns false while the sender is unknown. */
+  private boolean findSender(Call call, long now) {
+    Commit commit = commits.get(call.parent());
+    if (commit != null) {
+      if (!commit.isReplayed()
+          && !commit.account().isEmpty()
+          && isFirst(commit.id(), call.function())) {
+        rule.add(call, new Subject.OfAccount(commit.account()), now);
+      }
+      return true;
+    }
+    int root = recent.find(RecentSpans.rootOf(call.span().trace()));
+    if (root == RecentSpans.MISSING) {
+      return false;
+    }
+    int parent = recent.find(call.parent());
+    boolean isNested = parent != RecentSpans.MISSING && recent.tag(parent) == SPAN.hashCode();
+    if (!isNested && recent.age(root, call.at()) <= MAX_DELAY) {
+      rule.add(call, recent.node(root).subject(), now);
+    }
+    return true;
+  }
+}

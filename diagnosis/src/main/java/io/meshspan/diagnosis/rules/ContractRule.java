@@ -1,0 +1,179 @@
+package io.meshspan.diagnosis.rules;
+
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.support.BoundedMap;
+import io.meshspan.diagnosis.support.Samples;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.store.node.MeshId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds a sender that a contract keeps rejecting, or that gives a call far too little gas. Single
+ * reverts are usual.
+ */
+final class ContractRule implements Rule {
+  private static final String REVERT = "revert";
+  private static final int MAX_FUNCTIONS = 10_000;
+  private static final int MAX_SENDERS = 1_000;
+  private static final long WINDOW = 30 * SECOND;
+
+  /** With many calls, a few reverts in a row are bound to happen. */
+  private static final long MIN_STREAK = 2 * SECOND;
+
+  private final Reporter reporter;
+  private final BoundedMap<Key, History> functions;
+
+  private record Key(MeshId mesh, String function) {}
+
+  /** The calls of a function. */
+  private static final class History {
+    /** The codes of their errors; 0 for none. */
+    final Samples usualErrors = new Samples(256);
+
+    final Samples gasUsed = new Samples(64);
+    final Samples sufficientLimits = new Samples(64);
+    final Map<Subject, Streak> senders = new HashMap<>();
+    long usedAt;
+  }
+
+  /** The reverted calls of a sender since its last other one. */
+  private static final class Streak {
+    final List<ContractCalls.Call> reverts = new ArrayList<>();
+    long lastAt;
+
+    /** The number of the last calls that have the same error. */
+    int repeats;
+  }
+
+  ContractRule(Reporter reporter, Runnable onActiveDropped) {
+    this.reporter = reporter;
+    this.functions = new BoundedMap<>(MAX_FUNCTIONS, history -> history.usedAt, onActiveDropped);
+  }
+
+  @Override
+  public void subscribe(Subscriptions spans) {
+    spans.add(
+        "dao.proposal_execute",
+        (span, node, now) -> {
+          if (Attributes.text(span, "dao.proposal.outcome").equals("executed")) {
+            String change = ContractCalls.shortened(Attributes.text(span, "dao.proposal.change"));
+            Sentence sentence =
+                change.isEmpty() ? Sentence.PROPOSAL_EXECUTED : Sentence.PROPOSAL_EXECUTED_WITH;
+            // A vote alters what a contract accepts.
+            reporter.changed(node.mesh(), REVERT, sentence.with(change), span);
+          }
+        });
+  }
+
+  void add(ContractCalls.Call call, Subject sender, long now) {
+    History history =
+        functions.getOrAdd(new Key(call.mesh(), call.function()), any -> new History(), now);
+    history.usedAt = now;
+    if (history.senders.size() >= MAX_SENDERS) {
+      history.senders.clear();
+    }
+    Streak streak = history.senders.computeIfAbsent(sender, any -> new Streak());
+    boolean isReverted = call.outcome().equals("reverted");
+    if (!streak.reverts.isEmpty() && (!isReverted || now - streak.lastAt > 2 * WINDOW)) {
+      // Reverts that recur become usual, unless they were a fault.
+      if (!reporter.isOpen(Topic.of(call.mesh(), REVERT, sender))) {
+        streak.reverts.stream().limit(8).forEach(each -> history.usualErrors.add(each.errorCode()));
+      }
+      reporter.end(Topic.of(call.mesh(), REVERT, sender), call.end());
+      streak.reverts.clear();
+    }
+    streak.lastAt = now;
+    if (isReverted) {
+      reverted(call, sender, streak, history, now);
+      return;
+    }
+    history.usualErrors.add(0);
+    if (call.outcome().equals("success") && call.gasUsed() >= 0) {
+      history.gasUsed.add((long) call.gasUsed());
+      if (call.gasLimit() >= 0) {
+        history.sufficientLimits.add((long) call.gasLimit());
+      }
+    } else if (call.outcome().equals("out_of_gas")) {
+      outOfGas(call, sender, history, now);
+    }
+  }
+
+  private void reverted(
+      ContractCalls.Call call, Subject sender, Streak streak, History history, long now) {
+    List<ContractCalls.Call> reverts = streak.reverts;
+    boolean isRepeated =
+        !reverts.isEmpty() && reverts.get(reverts.size() - 1).errorCode() == call.errorCode();
+    streak.repeats = isRepeated ? Math.min(streak.repeats + 1, 64) : 1;
+    reverts.add(call);
+    if (reverts.size() > 64) {
+      reverts.remove(1);
+    }
+    long since = reverts.get(0).at();
+    if (call.at() - since < MIN_STREAK) {
+      return;
+    }
+    history.senders.values().removeIf(each -> now - each.lastAt > 2 * WINDOW);
+    List<String> rejected =
+        history.senders.entrySet().stream()
+            .filter(each -> each.getValue().reverts.size() > 1)
+            .map(each -> each.getKey().text())
+            .toList();
+    boolean isEveryone = rejected.size() > 2 && 2 * rejected.size() > history.senders.size();
+    String function = nameOf(call);
+    Topic topic =
+        Topic.of(call.mesh(), REVERT, isEveryone ? new Subject.OfFunction(function) : sender);
+    int inARow = isEveryone ? Math.min(2 * rejected.size(), 64) : reverts.size();
+    Samples usual = history.usualErrors;
+    boolean isUnusual =
+        (streak.repeats > 1
+                && usual.chanceOf(
+                        error -> error == call.errorCode(), streak.repeats, streak.repeats)
+                    < 0.01)
+            || (inARow > 3 && usual.chanceOf(error -> error != 0, inARow, inARow) < 1e-4);
+    if (isUnusual || reporter.isOpen(topic)) {
+      Sentence sentence = call.error().isEmpty() ? Sentence.REJECTED : Sentence.REJECTED_WITH_ERROR;
+      reporter.report(
+          new Verdict(
+              topic,
+              Confidence.VERY_LIKELY,
+              reverts.get(0).end(),
+              call.end(),
+              sentence.with(function, isEveryone ? rejected : sender.text(), call.error()),
+              reverts.stream().map(ContractCalls.Call::span).toList()),
+          now);
+    }
+  }
+
+  /** A call whose cost has outgrown a limit that used to suffice is not reported. */
+  private void outOfGas(ContractCalls.Call call, Subject sender, History history, long now) {
+    long usual = history.gasUsed.quantile(0.5);
+    if (history.gasUsed.size() >= 3
+        && call.gasLimit() < 0.75 * usual
+        && (history.sufficientLimits.size() == 0
+            || call.gasLimit() < history.sufficientLimits.quantile(0))) {
+      reporter.report(
+          new Verdict(
+              Topic.of(call.mesh(), "out-of-gas", sender),
+              Confidence.VERY_LIKELY,
+              call.end(),
+              call.end(),
+              Sentence.OUT_OF_GAS.with(sender.text(), nameOf(call), (long) call.gasLimit(), usual),
+              List.of(call.span())),
+          now);
+    }
+  }
+
+  private static String nameOf(ContractCalls.Call call) {
+    return call.function().replaceFirst("\\(.*", "") + "()";
+  }
+}

@@ -1,0 +1,88 @@
+package io.meshspan.diagnosis.rules;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.Restart;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.verdict.Verdict;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reports processes that were replaced without announcing a stop. A crash loop is one incident. */
+final class Crashes {
+  private static final String KIND = "kill";
+
+  /** A crash is over at once, but its finding stays open until alerts have seen it. */
+  private static final long KEEP_OPEN = MINUTE;
+
+  /** Kubernetes waits up to five minutes before it restarts a container that keeps crashing. */
+  private static final long LOOP = 6 * MINUTE;
+
+  /** Two restarts may be two deployments. */
+  private static final int MIN_LOOP = 3;
+
+  private final Reporter reporter;
+  private final Map<Node, Series> byNode = new HashMap<>();
+
+  private record Series(int count, long from, long lastAt) {}
+
+  Crashes(Reporter reporter) {
+    this.reporter = reporter;
+  }
+
+  /**
+   * Takes a restart.
+   *
+   * @param isWitnessed whether others have failed to reach the node
+   */
+  void add(Restart restart, long since, boolean isWitnessed, long now) {
+    Node node = restart.node();
+    if (restart.kind() == Restart.Kind.DISPROVED) {
+      byNode.remove(node);
+      reporter.withdraw(node.topic(KIND), since);
+    } else if (restart.kind() != Restart.Kind.ROLLOUT) {
+      Series series =
+          byNode.merge(
+              node,
+              new Series(1, since, now),
+              (old, one) -> new Series(old.count() + 1, old.from(), now));
+      if (restart.kind() != Restart.Kind.PROBABLY_ROLLOUT || series.count() >= MIN_LOOP) {
+        report(restart, series, since, isWitnessed, now);
+      }
+    }
+  }
+
+  private void report(Restart restart, Series series, long since, boolean isWitnessed, long now) {
+    Node node = restart.node();
+    boolean isLoop = series.count() >= MIN_LOOP;
+    boolean isCrash = restart.kind() == Restart.Kind.CRASH;
+    long until = Math.max(since, restart.until());
+    Statement statement =
+        isLoop
+            ? Sentence.CRASH_LOOP.with(
+                node, series.count(), Duration.ofNanos(until - series.from()))
+            : (isCrash ? Sentence.CRASHED : Sentence.RESTARTED)
+                .with(node, Duration.ofNanos(until - since));
+    Confidence inferred = isLoop || isWitnessed ? Confidence.VERY_LIKELY : Confidence.LIKELY;
+    reporter.report(
+        new Verdict(
+            node.topic(KIND),
+            isCrash ? Confidence.CERTAIN : inferred,
+            since,
+            until,
+            statement,
+            List.of(restart.evidence())),
+        isLoop ? LOOP : KEEP_OPEN,
+        now);
+  }
+
+  void expire(long now) {
+    byNode.values().removeIf(series -> now - series.lastAt() > 2 * LOOP);
+  }
+}

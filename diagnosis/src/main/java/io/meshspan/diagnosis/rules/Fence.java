@@ -1,0 +1,72 @@
+package io.meshspan.diagnosis.rules;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
+
+import io.meshspan.diagnosis.contact.Contact;
+import io.meshspan.diagnosis.coverage.RuleHealth;
+import io.meshspan.diagnosis.support.Texts;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps the errors of a rule from the other rules, and knows the rule's health. */
+final class Fence {
+  private static final Logger LOG = LoggerFactory.getLogger(Fence.class);
+  private static final int MAX_ERROR = 300;
+
+  private final String name;
+  private final Runnable onFailure;
+  private long failures;
+  private long failedAt = NEVER;
+  private String lastError = "";
+
+  Fence(String name, Runnable onFailure) {
+    this.name = name;
+    this.onFailure = onFailure;
+  }
+
+  void run(Runnable task, long now) {
+    try {
+      task.run();
+    } catch (RuntimeException | StackOverflowError e) {
+      failed(e, now);
+    }
+  }
+
+  Rule.Handler around(Rule.Handler handler) {
+    return (span, node, now) -> {
+      try {
+        handler.on(span, node, now);
+      } catch (RuntimeException | StackOverflowError e) {
+        failed(e, now);
+      }
+    };
+  }
+
+  Consumer<Contact> aroundContacts(Consumer<Contact> handler) {
+    return contact -> {
+      try {
+        handler.accept(contact);
+      } catch (RuntimeException | StackOverflowError e) {
+        failed(e, contact.child().arrivedAt());
+      }
+    };
+  }
+
+  void failed(Throwable error, long now) {
+    if (failures++ == 0) {
+      LOG.warn(
+          "The diagnosis's rule \"{}\" failed, so its findings may be missing; further failures are only counted",
+          name,
+          error);
+    }
+    failedAt = now;
+    lastError = Texts.shortened(error.toString(), MAX_ERROR);
+    onFailure.run();
+  }
+
+  RuleHealth health(long now) {
+    return new RuleHealth(name, failures, lastError, failures == 0 || now - failedAt > MINUTE);
+  }
+}

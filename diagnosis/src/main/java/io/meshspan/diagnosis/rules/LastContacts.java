@@ -1,0 +1,71 @@
+package io.meshspan.diagnosis.rules;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
+
+import io.meshspan.diagnosis.contact.Child;
+import io.meshspan.diagnosis.contact.Contact;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.Pair;
+import io.meshspan.diagnosis.support.BoundedMap;
+import java.util.stream.Stream;
+
+/** When each pair of members last heard each other. */
+final class LastContacts implements Rule {
+  private final BoundedMap<Pair, Last> byPair;
+  private long cleanedAt;
+
+  /** The last contact of two members. */
+  static final class Last {
+    final Pair pair;
+    long at = NEVER;
+    Child child; // null if only a failure detector has told
+
+    Last(Pair pair) {
+      this.pair = pair;
+    }
+  }
+
+  LastContacts(Runnable onActiveDropped) {
+    byPair = new BoundedMap<>(Pair.MAX_PAIRS, last -> last.at, onActiveDropped);
+  }
+
+  @Override
+  public void subscribe(Subscriptions spans) {
+    spans.addContacts(this::add);
+  }
+
+  private void add(Contact contact) {
+    Node from = contact.from();
+    Node to = contact.to();
+    if (from.isMember() && to.isMember() && from.mesh().equals(to.mesh())) {
+      from.worksWith(to);
+      Last last = byPair.getOrAdd(Pair.of(from, to), Last::new, contact.at());
+      if (contact.earliest() > last.at) {
+        last.at = contact.earliest();
+        last.child = contact.child();
+      }
+    }
+  }
+
+  void onReachedAgain(Pair pair, long now) {
+    byPair.getOrAdd(pair, Last::new, now).at = now;
+  }
+
+  long lastAt(Pair pair) {
+    Last last = byPair.get(pair);
+    return last == null ? NEVER : last.at;
+  }
+
+  Stream<Last> all() {
+    return byPair.values().stream();
+  }
+
+  @Override
+  public void evaluate(long now) {
+    if (now - cleanedAt > MINUTE) {
+      cleanedAt = now;
+      byPair.values().removeIf(last -> last.pair.isRetired());
+    }
+  }
+}

@@ -1,0 +1,200 @@
+package io.meshspan.diagnosis.rules;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.node.Failure;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.NodeState;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.store.Span;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Finds a Raft group without a leader or a majority: {@code split-vote} if elections fail in rising
+ * terms, else {@code no-leader}. One server that is cut off also keeps standing for election, so
+ * the servers that stand or are missing must be enough to break the majority.
+ */
+final class LeaderlessRule implements Rule, RaftGroups.Listener {
+  private static final String SPLIT_VOTE = "split-vote";
+  private static final String NO_LEADER = "no-leader";
+  private static final int MIN_FAILURES = 3;
+
+  /** In an idle group, the servers that have not been heard for this long may be gone. */
+  private static final long MIN_UNHEARD = 30 * SECOND;
+
+  private final Nodes nodes;
+  private final RaftGroups groups;
+  private final Reporter reporter;
+  private final long noLeaderFor;
+
+  LeaderlessRule(Nodes nodes, RaftGroups groups, Reporter reporter, long noLeaderFor) {
+    this.nodes = nodes;
+    this.groups = groups;
+    this.reporter = reporter;
+    this.noLeaderFor = noLeaderFor;
+    groups.addListener(this);
+  }
+
+  @Override
+  public void onRecovered(RaftGroup group, Span span) {
+    group.isReported = false;
+    reporter.end(group.topic(SPLIT_VOTE), span.endEpochNanos());
+    reporter.end(group.topic(NO_LEADER), span.endEpochNanos());
+  }
+
+  @Override
+  public void evaluate(long now) {
+    groups.failing().forEach(group -> onCandidaciesFail(group, now));
+    if (nodes.downMembers() > 0) {
+      for (RaftGroup group : groups.all()) {
+        if (group.holdsElections && group.failing == null) {
+          findLostMajority(group, now);
+        }
+      }
+    }
+  }
+
+  private void onCandidaciesFail(RaftGroup group, long now) {
+    RaftGroup.Candidacies failed = group.failing;
+    if (!group.isReported) {
+      groups.name(group);
+    }
+    boolean isForming =
+        !group.hasHadLeader
+            && now - failed.beganAt <= RaftGroups.FORMING
+            && !reporter.isOpen(group.topic(SPLIT_VOTE))
+            && !reporter.isOpen(group.topic(NO_LEADER));
+    if (isForming || failed.count < 2 || now - failed.lastAt > FindingLog.EXPIRY / 2) {
+      return;
+    }
+    Optional<Confidence> confidence = confidence(group, now);
+    if (confidence.isEmpty()) {
+      return;
+    }
+    if (failed.count >= MIN_FAILURES && failed.highestTerm > failed.lowestTerm) {
+      Statement statement =
+          Sentence.SPLIT_VOTE.with(
+              group.name(),
+              failed.count,
+              "" + (long) failed.lowestTerm,
+              "" + (long) failed.highestTerm);
+      report(group, SPLIT_VOTE, confidence.get(), statement, now);
+    }
+    boolean isSplitVote =
+        failed.highestTerm > failed.lowestTerm && reporter.isOpen(group.topic(SPLIT_VOTE));
+    if (failed.lastAt - failed.beganAt >= noLeaderFor && !isSplitVote) {
+      List<Node> unheard =
+          group.servers.stream()
+              .filter(node -> !node.isRetired() && !failed.candidates.contains(node))
+              .filter(node -> !node.isUp() || isUnheard(node, failed, now))
+              .toList();
+      Statement statement =
+          (unheard.isEmpty() ? Sentence.NO_LEADER : Sentence.NO_LEADER_AND_MISSING)
+              .with(
+                  group.name(),
+                  Duration.ofNanos(failed.lastEnd - failed.since),
+                  failed.candidates,
+                  failed.count,
+                  unheard);
+      report(group, NO_LEADER, confidence.get(), statement, now);
+    }
+  }
+
+  private void report(
+      RaftGroup group, String kind, Confidence confidence, Statement statement, long now) {
+    RaftGroup.Candidacies failed = group.failing;
+    group.isReported = true;
+    reporter.report(
+        new Verdict(
+            group.topic(kind),
+            confidence,
+            failed.since,
+            failed.lastEnd,
+            statement,
+            failed.evidence),
+        now);
+  }
+
+  /** Empty if the other servers may well have a leader. */
+  private static Optional<Confidence> confidence(RaftGroup group, long now) {
+    RaftGroup.Candidacies failed = group.failing;
+    Predicate<Node> saysSo =
+        node ->
+            failed.candidates.contains(node)
+                || node.state() == NodeState.DOWN
+                || node.state() == NodeState.LEFT;
+    Predicate<Node> isMissing = saysSo.or(node -> !node.isUp());
+    if (breaksMajority(group, saysSo)) {
+      return Optional.of(Confidence.CERTAIN);
+    }
+    if (breaksMajority(group, isMissing)
+        || (group.leader != null && isMissing.test(group.leader))) {
+      return Optional.of(Confidence.VERY_LIKELY);
+    }
+    return breaksMajority(group, isMissing.or(node -> isUnheard(node, failed, now)))
+        ? Optional.of(Confidence.LIKELY)
+        : Optional.empty();
+  }
+
+  private static boolean isUnheard(Node node, RaftGroup.Candidacies failed, long now) {
+    return node.activity().lastSeenAt() < failed.beganAt
+        && now - failed.beganAt > Math.max(MIN_UNHEARD, 2 * node.activity().longestGap())
+        && now - node.activity().lastSeenAt() > MINUTE;
+  }
+
+  private static boolean breaksMajority(RaftGroup group, Predicate<Node> isOut) {
+    List<Node> servers = group.servers.stream().filter(node -> !node.isRetired()).toList();
+    return 2 * servers.stream().filter(isOut.negate()).count() <= servers.size();
+  }
+
+  /** A leader that has lost its followers need not stand for election. */
+  private void findLostMajority(RaftGroup group, long now) {
+    int size = 0;
+    List<Node> down = new ArrayList<>();
+    for (Node node : group.servers) {
+      size += node.isRetired() || node.state() == NodeState.LEFT ? 0 : 1;
+      if (!node.isRetired() && node.state() == NodeState.DOWN) {
+        down.add(node);
+      }
+    }
+    if (size < 3 || 2 * (size - down.size()) > size) {
+      return;
+    }
+    Node last =
+        Collections.max(down, Comparator.comparingLong(node -> node.activity().lastSeenAt()));
+    long lostAt = last.activity().lastSeenAt();
+    // A commit after that proves that the group has servers that send no spans.
+    if (now - Math.max(lostAt, group.progressAt) >= noLeaderFor
+        && group.progressAt < lostAt + noLeaderFor) {
+      if (!group.isReported) {
+        groups.name(group);
+      }
+      group.isReported = true;
+      reporter.report(
+          new Verdict(
+              group.topic(NO_LEADER),
+              Confidence.VERY_LIKELY,
+              last.activity().spanTime(lostAt),
+              last.activity().spanTime(now),
+              Sentence.NO_MAJORITY.with(group.name(), down.size(), size, down),
+              down.stream()
+                  .flatMap(node -> node.failures().values().stream())
+                  .map(Failure::span)
+                  .toList()),
+          now);
+    }
+  }
+}

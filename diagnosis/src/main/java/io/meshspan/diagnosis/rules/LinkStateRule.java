@@ -1,0 +1,205 @@
+package io.meshspan.diagnosis.rules;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.node.Activity;
+import io.meshspan.diagnosis.node.Failure;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.node.Pair;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.support.BoundedMap;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.store.Span;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds links whose ends report them as down, lossy or slow: {@code cut}, {@code drop}, {@code
+ * delay}.
+ */
+final class LinkStateRule implements Rule {
+  private static final Map<String, String> KINDS =
+      Map.of("down", "cut", "lossy", "drop", "slow", "delay");
+
+  /** The time in which the death of an end shows. */
+  private static final long CONFIRMATION = SECOND;
+
+  /** The time in which a partition or a frozen node shows, and in which a second end reports. */
+  private static final long HOLD_BACK = 8 * SECOND;
+
+  /** The time that a link needs to recover after the fault of a node. */
+  private static final long RECOVERY = 10 * SECOND;
+
+  /** How long a report counts if a sampler may have dropped the next one. */
+  private static final long SAMPLED_REPORT = 15 * SECOND;
+
+  private final Nodes nodes;
+  private final Reporter reporter;
+  private final LinkSuspects suspects;
+  private final BoundedMap<Pair, LinkState> links;
+
+  /** A fault, as one end reports it. */
+  private record End(
+      Node node, String kind, long since, long lastEnd, double value, SpanRef span) {}
+
+  private static final class LinkState {
+    final Pair pair;
+    final Map<Node, End> faults = new LinkedHashMap<>();
+    long explainedAt = NEVER;
+    long faultyAt = NEVER;
+    String reported = "";
+    boolean hadBothEnds;
+
+    LinkState(Pair pair) {
+      this.pair = pair;
+    }
+  }
+
+  LinkStateRule(Nodes nodes, Reporter reporter, LinkSuspects suspects, Runnable onActiveDropped) {
+    this.nodes = nodes;
+    this.reporter = reporter;
+    this.links = new BoundedMap<>(Pair.MAX_PAIRS, link -> link.faultyAt, onActiveDropped);
+    this.suspects = suspects;
+  }
+
+  @Override
+  public void subscribe(Subscriptions spans) {
+    spans.add(
+        "mesh.link_change",
+        (span, node, now) ->
+            nodes
+                .find(node, Attributes.text(span, "mesh.peer.id"))
+                .filter(peer -> !peer.equals(node))
+                .ifPresent(peer -> onChange(span, node, peer, now)));
+  }
+
+  private void onChange(Span span, Node node, Node peer, long now) {
+    LinkState link = links.getOrAdd(Pair.of(node, peer), LinkState::new, now);
+    String kind = KINDS.get(Attributes.text(span, "mesh.link.state"));
+    End old = link.faults.get(node);
+    if (old != null && old.lastEnd() > span.endEpochNanos() + SECOND) {
+      return; // out of order
+    }
+    if (kind == null) {
+      link.faults.remove(node);
+      return;
+    }
+    String reason = Attributes.text(span, "mesh.link.reason");
+    double value =
+        Attributes.number(
+            span, kind.equals("drop") ? "mesh.link.loss" : "mesh.link.round_trip_time");
+    long since = old != null && old.kind().equals(kind) ? old.since() : now;
+    SpanRef evidence = SpanRef.of(span, node.name());
+    link.faults.put(node, new End(node, kind, since, span.endEpochNanos(), value, evidence));
+    if (reason.equals("identity")) {
+      link.explainedAt = now;
+    } else if (!kind.equals("delay")) {
+      boolean isOpen = kind.equals("drop") || reason.equals("timed_out");
+      peer.missedBy(
+          node,
+          new Failure(
+              now, isOpen ? Failure.Cause.NO_ANSWER : Failure.Cause.CLOSED, false, evidence));
+    }
+  }
+
+  @Override
+  public void evaluate(long now) {
+    links.values().forEach(link -> evaluate(link.pair, link, now));
+    links.values().removeIf(link -> link.pair.isRetired() || now - link.faultyAt > MINUTE);
+  }
+
+  /** Whether a link has recovered since this time, so that routes are changing. */
+  boolean hasRecoveredSince(long time) {
+    return links.values().stream().anyMatch(link -> link.faults.isEmpty() && link.faultyAt > time);
+  }
+
+  /** Whether an end has reported a fault of this link that lasted beyond this time. */
+  boolean wasFaultyAfter(Pair pair, long time) {
+    LinkState link = links.get(pair);
+    return link != null && link.faultyAt > time;
+  }
+
+  private void evaluate(Pair pair, LinkState link, long now) {
+    link.faults
+        .values()
+        .removeIf(
+            end ->
+                end.node().startedAt() > end.since()
+                    || (!end.node().sampling().keepsAll()
+                        && end.node().activity().spanTime(end.node().activity().lastSeenAt())
+                                - end.lastEnd()
+                            > SAMPLED_REPORT));
+    if (!link.reported.isEmpty()
+        && link.faults.values().stream().noneMatch(end -> end.kind().equals(link.reported))) {
+      reporter.end(pair.topic(link.reported), pair.low().activity().spanTime(now));
+      link.reported = "";
+    }
+    if (link.faults.isEmpty()) {
+      return;
+    }
+    link.faultyAt = now;
+    if (link.reported.isEmpty() && suspects.isExplained(pair, now)) {
+      link.explainedAt = now;
+    }
+    String kind =
+        link.reported.isEmpty() ? link.faults.values().iterator().next().kind() : link.reported;
+    List<End> ends = link.faults.values().stream().filter(end -> end.kind().equals(kind)).toList();
+    long since = ends.stream().mapToLong(End::since).min().orElseThrow();
+    if (!link.reported.isEmpty() || isConfirmed(pair, link, ends.size(), since, now)) {
+      link.hadBothEnds = ends.size() == 2 || (link.hadBothEnds && !link.reported.isEmpty());
+      link.reported = kind;
+      Confidence confidence = link.hadBothEnds ? Confidence.VERY_LIKELY : Confidence.LIKELY;
+      Activity clock = ends.get(0).node().activity();
+      reporter.report(
+          new Verdict(
+              pair.topic(kind),
+              confidence,
+              clock.spanTime(since),
+              clock.spanTime(now),
+              statement(pair, ends.get(0), link.hadBothEnds),
+              ends.stream().map(End::span).toList()),
+          now);
+    }
+  }
+
+  private boolean isConfirmed(Pair pair, LinkState link, int witnesses, long since, long now) {
+    if (now - link.explainedAt <= RECOVERY) {
+      return false;
+    }
+    // Links that fail together have a common cause, unless none shows.
+    boolean isAlone =
+        links.values().stream()
+            .filter(
+                other ->
+                    !other.pair.equals(pair) && other.pair.low().mesh().equals(pair.low().mesh()))
+            .flatMap(other -> other.faults.values().stream())
+            .noneMatch(end -> Math.abs(end.since() - since) < 3 * SECOND);
+    long wait = isAlone && witnesses == 2 ? CONFIRMATION : HOLD_BACK;
+    return pair.nodes().stream().allMatch(node -> node.activity().lastSeenAt() >= since + wait);
+  }
+
+  private static Statement statement(Pair pair, End first, boolean hasBothEnds) {
+    boolean hasValue = first.value() >= 0 && first.value() < 1e6;
+    Statement witnesses =
+        hasBothEnds ? Sentence.BOTH_ENDS.with() : Sentence.ONE_END.with(first.node());
+    return switch (first.kind()) {
+      case "cut" -> Sentence.LINK_DOWN.with(pair.nodes(), "", witnesses);
+      case "drop" ->
+          (hasValue ? Sentence.LINK_LOSES_PROBES : Sentence.LINK_LOSSY)
+              .with(pair.nodes(), Math.round(100 * first.value()), witnesses);
+      default ->
+          (hasValue ? Sentence.LINK_HAS_SLOW_PROBES : Sentence.LINK_SLOW)
+              .with(pair.nodes(), Duration.ofNanos((long) (first.value() * SECOND)), witnesses);
+    };
+  }
+}

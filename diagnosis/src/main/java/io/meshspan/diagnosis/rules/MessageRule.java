@@ -1,0 +1,340 @@
+package io.meshspan.diagnosis.rules;
+
+import static io.meshspan.diagnosis.support.Times.MILLI;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.contact.Contact;
+import io.meshspan.diagnosis.contact.ContactFinder;
+import io.meshspan.diagnosis.contact.RecentSpans;
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.node.Activity;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.node.Pair;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.support.BoundedMap;
+import io.meshspan.diagnosis.support.Samples;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.store.Span;
+import io.meshspan.store.SpanId;
+import io.meshspan.store.SpanKind;
+import io.meshspan.store.node.MeshId;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Follows messages from hop to hop, and finds those that are lost ({@code drop}), slow ({@code
+ * delay}) or sent back ({@code routing-loop}). Needs no reports about links.
+ */
+final class MessageRule implements Rule {
+  static final String SPAN = "mesh.message_forward";
+
+  private static final int MAX_PENDING = 20_000;
+
+  /** How long a message may take, besides the usual gaps of its receiver. */
+  private static final long TRANSIT = 4 * SECOND;
+
+  private static final long WINDOW = 16 * SECOND;
+  private static final int MIN_EVENTS = 3;
+  private static final int MIN_HOPS = 20;
+
+  /** Under load, many links of a mesh are slow. */
+  private static final int MAX_SLOW_LINKS = 2;
+
+  private final Nodes nodes;
+  private final Reporter reporter;
+  private final RecentSpans recent;
+  private final ContactFinder contacts;
+  private final LinkSuspects suspects;
+  private final LinkStateRule reported;
+  private final Deque<Sent> pending = new ArrayDeque<>();
+  private final BoundedMap<Pair, Traffic> links;
+
+  /** The links with a slow or lost message that has not been looked at. */
+  private final Set<Traffic> suspicious = new LinkedHashSet<>();
+
+  private final Deque<Sent> returned = new ArrayDeque<>();
+  private final List<Sent> forwarded = new ArrayList<>();
+
+  private record Sent(long id, long parent, int tag, Node from, Node to, long at, SpanRef span) {}
+
+  /** The messages of a link. */
+  private static final class Traffic {
+    final Pair pair;
+    final Samples usualLosses = new Samples(256);
+    final Samples usualNanos = new Samples(128);
+    final Deque<Outcome> outcomes = new ArrayDeque<>();
+
+    /** Slow messages since the last usual one. */
+    final List<Contact> slow = new ArrayList<>();
+
+    long slowAbove = Long.MAX_VALUE;
+    boolean hasNewLoss;
+    long usedAt;
+    int hops;
+
+    Traffic(Pair pair) {
+      this.pair = pair;
+    }
+  }
+
+  private record Outcome(long at, boolean isLost, SpanRef span) {}
+
+  MessageRule(
+      Nodes nodes,
+      Reporter reporter,
+      RecentSpans recent,
+      ContactFinder contacts,
+      LinkSuspects suspects,
+      LinkStateRule reported,
+      Runnable onActiveDropped) {
+    this.nodes = nodes;
+    this.reporter = reporter;
+    this.links = new BoundedMap<>(Pair.MAX_PAIRS, link -> link.usedAt, onActiveDropped);
+    this.recent = recent;
+    this.contacts = contacts;
+    this.suspects = suspects;
+    this.reported = reported;
+  }
+
+  /**
+   * Equal for a CONSUMER span, and a PRODUCER span below it that returns the message. A reply is in
+   * the same trace, but has another id.
+   */
+  static int tag(Span span) {
+    String neighbour =
+        span.kind() == SpanKind.CONSUMER ? "mesh.previous_hop.id" : "mesh.next_hop.id";
+    return 31 * Attributes.text(span, neighbour).hashCode()
+        + Attributes.text(span, "messaging.message.id").hashCode();
+  }
+
+  @Override
+  public void subscribe(Subscriptions spans) {
+    spans.add(SPAN, this::onMessage);
+    spans.addContacts(this::onContact);
+  }
+
+  private void onMessage(Span span, Node node, long now) {
+    if (span.kind() != SpanKind.PRODUCER || span.failed() || pending.size() >= MAX_PENDING) {
+      return;
+    }
+    Node next = nodes.find(node, Attributes.text(span, "mesh.next_hop.id")).orElse(null);
+    if (next != null && !next.equals(node) && next.sampling().keeps(span.traceId())) {
+      long parent = span.parent().map(SpanId::bits).orElse(0L);
+      Sent sent =
+          new Sent(
+              span.spanId().bits(),
+              parent,
+              tag(span),
+              node,
+              next,
+              now,
+              SpanRef.of(span, node.name()));
+      pending.addLast(sent);
+      if (parent != 0) {
+        forwarded.add(sent);
+      }
+    }
+  }
+
+  private Traffic traffic(Pair pair, long now) {
+    Traffic link = links.getOrAdd(pair, Traffic::new, now);
+    link.usedAt = now;
+    return link;
+  }
+
+  private void onContact(Contact contact) {
+    if (contact.child().isHop() && contact.from().mesh().equals(contact.to().mesh())) {
+      measure(traffic(Pair.of(contact.from(), contact.to()), contact.child().arrivedAt()), contact);
+    }
+  }
+
+  private void measure(Traffic link, Contact hop) {
+    if (hop.offset() <= link.slowAbove) {
+      link.slow.clear();
+      link.usualNanos.add(Math.max(0, hop.offset()));
+      if (++link.hops == MIN_HOPS
+          || (link.hops > MIN_HOPS && link.hops % (link.hops < 128 ? 16 : 128) == 0)) {
+        link.slowAbove = 2 * link.usualNanos.quantile(0.95) + 60 * MILLI;
+      }
+    } else {
+      link.slow.add(hop);
+      suspicious.add(link);
+      if (link.slow.size() > 64) {
+        link.slow.remove(1);
+      }
+    }
+  }
+
+  @Override
+  public void evaluate(long now) {
+    findLoops(now);
+    while (!pending.isEmpty()
+        && now - pending.peekFirst().at()
+            > TRANSIT + 2 * Math.min(pending.peekFirst().to().activity().longestGap(), WINDOW)) {
+      checkArrival(pending.removeFirst(), now);
+    }
+    Map<MeshId, List<Traffic>> slow = new HashMap<>();
+    for (Traffic link : suspicious) {
+      findLoss(link.pair, link, now);
+      if (isSlow(link, now)
+          && isSteady(link.pair, link.slow.get(0).at())
+          && !suspects.isExplained(link.pair, now)) {
+        slow.computeIfAbsent(link.pair.low().mesh(), any -> new ArrayList<>()).add(link);
+      }
+    }
+    suspicious.removeIf(link -> link.slow.isEmpty() || now - link.usedAt > WINDOW);
+    slow.values().stream()
+        .filter(MessageRule::areUnrelated)
+        .flatMap(List::stream)
+        .forEach(link -> reportDelay(link, now));
+  }
+
+  /** Slow links with a common node show that this node is busy. */
+  private static boolean areUnrelated(List<Traffic> slow) {
+    return slow.size() <= MAX_SLOW_LINKS
+        && slow.stream().flatMap(link -> link.pair.nodes().stream()).distinct().count()
+            == 2L * slow.size();
+  }
+
+  private void checkArrival(Sent sent, long now) {
+    int slot = recent.find(sent.id());
+    Pair pair = Pair.of(sent.from(), sent.to());
+    if (slot == RecentSpans.MISSING || !contacts.isCompleteSince(sent.at() - WINDOW)) {
+      return;
+    }
+    boolean isLost = !recent.hasRemoteChild(slot);
+    // Messages that arrive meanwhile are left out too, or the baseline would be too good.
+    if (!isSteady(pair, sent.at()) || (isLost && suspects.isExplained(pair, now))) {
+      return;
+    }
+    Traffic link = traffic(pair, now);
+    link.outcomes.addLast(new Outcome(now, isLost, sent.span()));
+    while (link.outcomes.size() > 64 || now - link.outcomes.peekFirst().at() > WINDOW) {
+      age(pair, link);
+    }
+    if (isLost) {
+      link.hasNewLoss = true;
+      suspicious.add(link);
+    }
+  }
+
+  /** Whether no known fault can have met a message since this time. */
+  private boolean isSteady(Pair pair, long since) {
+    long from = since - TRANSIT;
+    return pair.low().steadySince() < from
+        && pair.high().steadySince() < from
+        && Math.max(
+                pair.low().activity().samplingReducedAt(),
+                pair.high().activity().samplingReducedAt())
+            < from
+        && !reported.wasFaultyAfter(pair, from);
+  }
+
+  /** Moves the oldest outcome to the baseline, unless it is part of a fault. */
+  private void age(Pair pair, Traffic link) {
+    boolean isLost = link.outcomes.removeFirst().isLost();
+    if (!isLost || !reporter.isOpen(pair.topic("drop"))) {
+      link.usualLosses.add(isLost ? 1 : 0);
+    }
+  }
+
+  private void findLoss(Pair pair, Traffic link, long now) {
+    if (!link.hasNewLoss) {
+      return;
+    }
+    link.hasNewLoss = false;
+    List<Outcome> lost = link.outcomes.stream().filter(Outcome::isLost).toList();
+    if (lost.size() >= MIN_EVENTS
+        && lost.size() * 5 >= link.outcomes.size()
+        && link.usualLosses.chanceOf(each -> each == 1, lost.size(), link.outcomes.size()) < 1e-4) {
+      Activity clock = pair.low().activity();
+      reporter.report(
+          new Verdict(
+              pair.topic("drop"),
+              Confidence.LIKELY,
+              clock.spanTime(lost.get(0).at() - TRANSIT),
+              clock.spanTime(now - TRANSIT),
+              Sentence.MESSAGES_LOST.with(pair.nodes(), lost.size(), link.outcomes.size()),
+              lost.stream().map(Outcome::span).toList()),
+          now);
+    }
+  }
+
+  /** A wrong clock makes only one direction look slow. */
+  private static boolean isSlow(Traffic link, long now) {
+    if (link.slow.size() < MIN_EVENTS) {
+      return false;
+    }
+    Contact first = link.slow.get(0);
+    long last = link.slow.get(link.slow.size() - 1).at();
+    return now - last < 2 * SECOND
+        && last - first.at() > 2 * SECOND
+        && link.slow.stream().anyMatch(each -> !each.from().equals(first.from()));
+  }
+
+  private void reportDelay(Traffic link, long now) {
+    long fastest = link.slow.stream().mapToLong(Contact::offset).min().orElseThrow();
+    reporter.report(
+        new Verdict(
+            link.pair.topic("delay"),
+            Confidence.LIKELY,
+            link.slow.get(0).child().start(),
+            link.slow.get(link.slow.size() - 1).child().start(),
+            Sentence.MESSAGES_SLOW.with(
+                link.pair.nodes(),
+                Duration.ofNanos(fastest),
+                Duration.ofNanos(link.usualNanos.quantile(0.5))),
+            link.slow.stream().limit(8).map(each -> each.child().ref()).toList()),
+        now);
+  }
+
+  private void findLoops(long now) {
+    int before = returned.size();
+    for (Sent sent : forwarded) {
+      int slot = recent.find(sent.parent());
+      if (slot != RecentSpans.MISSING
+          && recent.tag(slot) == sent.tag()
+          && recent.node(slot).equals(sent.from())) {
+        returned.addLast(sent);
+      }
+    }
+    forwarded.clear();
+    if (returned.size() == before) {
+      return;
+    }
+    while (returned.size() > 256 || now - returned.peekFirst().at() > WINDOW) {
+      returned.removeFirst();
+    }
+    // While routes change, many nodes return a message once.
+    Node node = returned.peekLast().from();
+    List<Sent> own = returned.stream().filter(each -> each.from().equals(node)).toList();
+    if (own.size() >= MIN_EVENTS
+        && own.size()
+            >= 0.7
+                * returned.stream().filter(each -> each.from().mesh().equals(node.mesh())).count()
+        && own.get(own.size() - 1).at() - own.get(0).at() > SECOND
+        && node.isSettled(now)
+        && !reported.hasRecoveredSince(own.get(0).at() - TRANSIT)) {
+      reporter.report(
+          new Verdict(
+              node.topic("routing-loop"),
+              Confidence.VERY_LIKELY,
+              node.activity().spanTime(own.get(0).at()),
+              node.activity().spanTime(now),
+              Sentence.ROUTING_LOOP.with(node),
+              own.stream().map(Sent::span).toList()),
+          now);
+    }
+  }
+}

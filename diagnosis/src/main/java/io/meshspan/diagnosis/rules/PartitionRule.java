@@ -1,0 +1,262 @@
+package io.meshspan.diagnosis.rules;
+
+import static io.meshspan.diagnosis.support.Times.NEVER;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.node.Activity;
+import io.meshspan.diagnosis.node.Failure;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.NodeState;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.node.Pair;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Verdict;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Finds two groups of members that both go on, have tried and failed to reach each other, and have
+ * no contact. Members that merely stop talking, like followers after an election, are healthy.
+ */
+final class PartitionRule implements Rule {
+  private static final String KIND = "partition";
+
+  /** The time without contact, in which a frozen node would show. */
+  private static final long CONFIRMATION = 3 * SECOND;
+
+  /** Failures of one partition are reported within this time of each other. */
+  private static final long RECENT = 20 * SECOND;
+
+  private final Nodes nodes;
+  private final LastContacts contacts;
+  private final Reporter reporter;
+  private final List<Split> splits = new ArrayList<>();
+  private final List<Report> restored = new ArrayList<>();
+
+  /** When each member last asked all others for votes, and got no answer. */
+  private final Map<Node, Long> unansweredAt = new HashMap<>();
+
+  /**
+   * The smaller group, and the other one.
+   *
+   * @param beganAt in the backend's time
+   */
+  private record Split(
+      Set<Node> group,
+      Set<Node> others,
+      Topic topic,
+      long beganAt,
+      long since,
+      List<SpanRef> evidence) {
+    boolean separates(Pair pair) {
+      return (group.contains(pair.low()) && others.contains(pair.high()))
+          || (group.contains(pair.high()) && others.contains(pair.low()));
+    }
+  }
+
+  PartitionRule(Nodes nodes, LastContacts contacts, Reporter reporter) {
+    this.nodes = nodes;
+    this.contacts = contacts;
+    this.reporter = reporter;
+  }
+
+  @Override
+  public void subscribe(Subscriptions spans) {
+    spans.add(
+        "raft.pre_vote",
+        (span, node, now) -> {
+          if (Attributes.text(span, "raft.pre_vote.outcome").equals("unanswered")
+              && !(Attributes.number(span, "raft.votes.received") > 1)) {
+            unansweredAt.put(node, now);
+          }
+        });
+  }
+
+  @Override
+  public void restore(Report open, long now) {
+    if (open.kind().equals(KIND)) {
+      restored.add(open);
+    }
+  }
+
+  /** Whether a known partition is between these nodes. */
+  boolean separates(Pair pair) {
+    return splits.stream().anyMatch(split -> split.separates(pair));
+  }
+
+  @Override
+  public void evaluate(long now) {
+    unansweredAt.values().removeIf(at -> now - at > RECENT);
+    restored.removeIf(open -> resume(open, now) || !reporter.isOpen(open.topic()));
+    Map<Pair, Failure> failures = failingPairs(now);
+    Set<Node> done = new HashSet<>();
+    for (Pair pair : failures.keySet()) {
+      if (!done.contains(pair.low())) {
+        done.addAll(pair.low().peersAndSelf());
+        findSplits(pair.low().peersAndSelf(), failures, now);
+      }
+    }
+    splits.removeIf(split -> !goesOn(split, now));
+  }
+
+  /** Pairs of running members that have had no contact since one failed to reach the other. */
+  private Map<Pair, Failure> failingPairs(long now) {
+    Map<Pair, Failure> failing = new LinkedHashMap<>();
+    for (Node node : nodes.all()) {
+      if (!node.failures().isEmpty()) {
+        node.failures()
+            .values()
+            .removeIf(
+                each -> now - each.at() > RECENT && each.at() <= node.activity().lastSeenAt());
+        node.failures()
+            .forEach(
+                (caller, failure) -> {
+                  Pair pair = Pair.of(node, caller);
+                  if (now - failure.at() <= RECENT
+                      && pair.nodes().stream().allMatch(end -> wasRunning(end, failure.at()))
+                      && contacts.lastAt(pair) < failure.at() - SECOND / 2
+                      && !separates(pair)) {
+                    failing.merge(
+                        pair, failure, (one, other) -> one.at() <= other.at() ? one : other);
+                  }
+                });
+      }
+    }
+    return failing;
+  }
+
+  /** A node that has started or was absent has to connect first. */
+  private static boolean wasRunning(Node node, long at) {
+    long resumedAt = node.activity().hasBaseline() ? node.activity().resumedAt() : NEVER;
+    return node.isUp()
+        && node.isMember()
+        && at > node.startedAt() + 2 * CONFIRMATION
+        && at > Math.max(resumedAt, node.missingAt()) + SECOND;
+  }
+
+  private void findSplits(Set<Node> members, Map<Pair, Failure> failures, long now) {
+    List<Node> running =
+        members.stream()
+            .filter(
+                node ->
+                    node.isUp() && splits.stream().noneMatch(each -> each.group().contains(node)))
+            .toList();
+    List<Set<Node>> sides = Sides.of(running, failures.keySet(), contacts);
+    for (Set<Node> group : sides.subList(0, Math.max(0, sides.size() - 1))) {
+      Set<Node> others = new HashSet<>(running);
+      others.removeAll(group);
+      asSplit(group, others, failures, now).ifPresent(splits::add);
+    }
+  }
+
+  private Optional<Split> asSplit(
+      Set<Node> group, Set<Node> others, Map<Pair, Failure> failures, long now) {
+    Split sides = new Split(group, others, topic(group), NEVER, NEVER, List.of());
+    List<Pair> failing = failures.keySet().stream().filter(sides::separates).toList();
+    // One link that fails is a cut.
+    boolean isAlone = others.size() > 1 && unansweredAt.keySet().containsAll(group);
+    if (failing.size() < (isAlone ? 1 : 2)) {
+      return Optional.empty();
+    }
+    long failedAt = failing.stream().mapToLong(pair -> failures.get(pair).at()).min().orElseThrow();
+    Optional<LastContacts.Last> last = lastContact(sides);
+    long beganAt = Math.max(last.map(each -> each.at).orElse(NEVER), failedAt - CONFIRMATION);
+    boolean isConfirmed =
+        now - beganAt > CONFIRMATION
+            && now - failedAt > SECOND
+            && failing.stream()
+                .flatMap(pair -> pair.nodes().stream())
+                .allMatch(node -> hasGoneOn(node, beganAt, failedAt));
+    if (!isConfirmed) {
+      return Optional.empty();
+    }
+    List<SpanRef> evidence =
+        new ArrayList<>(failing.stream().map(pair -> failures.get(pair).span()).limit(4).toList());
+    last.map(each -> each.child).ifPresent(child -> evidence.add(child.ref()));
+    long since = others.iterator().next().activity().spanTime(beganAt);
+    return Optional.of(new Split(group, others, sides.topic(), beganAt, since, evidence));
+  }
+
+  /** In an idle cluster, a node's own report of the others is its only span. */
+  private static boolean hasGoneOn(Node node, long beganAt, long failedAt) {
+    Activity activity = node.activity();
+    return activity.lastSeenAt()
+        > (activity.hasBaseline() ? Math.max(failedAt, beganAt + CONFIRMATION / 2) : beganAt);
+  }
+
+  private static Topic topic(Set<Node> group) {
+    return new Topic(
+        group.iterator().next().mesh(),
+        KIND,
+        group.stream().sorted(Comparator.comparing(Node::name)).map(Node::subject).toList());
+  }
+
+  private Optional<LastContacts.Last> lastContact(Split split) {
+    return contacts
+        .all()
+        .filter(each -> split.separates(each.pair))
+        .max(Comparator.comparingLong(each -> each.at));
+  }
+
+  private boolean goesOn(Split split, long now) {
+    Node witness = split.others().iterator().next();
+    long lastAt = lastContact(split).map(each -> each.at).orElse(NEVER);
+    if (lastAt > split.beganAt() + CONFIRMATION
+        || hasLeft(split.group())
+        || hasLeft(split.others())) {
+      reporter.end(split.topic(), witness.activity().spanTime(now));
+      return false;
+    }
+    Sentence sentence = split.group().size() == 1 ? Sentence.PARTITION_OF_ONE : Sentence.PARTITION;
+    reporter.report(
+        new Verdict(
+            split.topic(),
+            Confidence.VERY_LIKELY,
+            split.since(),
+            witness.activity().spanTime(now),
+            sentence.with(split.group(), split.others()),
+            split.evidence()),
+        now);
+    return true;
+  }
+
+  private static boolean hasLeft(Set<Node> side) {
+    return side.stream().allMatch(node -> node.isRetired() || node.state() == NodeState.LEFT);
+  }
+
+  /** Returns false until both sides have been heard for a while. */
+  private boolean resume(Report open, long now) {
+    Map<Boolean, Set<Node>> sides =
+        nodes.all().stream()
+            .filter(node -> node.isMember() && node.isUp() && node.mesh().equals(open.mesh()))
+            .collect(
+                Collectors.partitioningBy(
+                    node -> open.subjects().contains(node.subject()), Collectors.toSet()));
+    Set<Node> group = sides.get(true);
+    return group.size() == open.subjects().size()
+        && group.stream().allMatch(node -> node.isSettled(now))
+        && !sides.get(false).isEmpty()
+        && splits.add(
+            new Split(
+                group,
+                sides.get(false),
+                open.topic(),
+                open.since(),
+                open.since(),
+                open.evidence()));
+  }
+}

@@ -1,0 +1,91 @@
+package io.meshspan.diagnosis.rules;
+
+import static io.meshspan.diagnosis.support.Times.NEVER;
+
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.store.node.MeshId;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** What is known of one Raft group: its servers, its leader, and elections that are failing. */
+final class RaftGroup {
+  /** Larger groups do not exist; more ids mean that servers were replaced. */
+  private static final int MAX_SERVERS = 32;
+
+  final MeshId mesh;
+
+  /** "" for spans without one. */
+  final String id;
+
+  final Set<Node> servers = new LinkedHashSet<>();
+  long usedAt;
+  boolean hasHadLeader;
+  boolean holdsElections;
+
+  /** When it last committed or elected a leader. */
+  long progressAt;
+
+  /** Null if unknown. */
+  Node leader;
+
+  double leaderTerm = -1;
+  long electedEnd = NEVER;
+
+  /** Null while no candidacy has failed since the last progress. */
+  Candidacies failing;
+
+  /** Of its findings; null before the first. */
+  List<Subject> subjects;
+
+  /** Whether it has a finding that its next commit ends. */
+  boolean isReported;
+
+  /** Candidacies that failed one after another. */
+  static final class Candidacies {
+    final long beganAt;
+    final long since;
+    final Set<Node> candidates = new LinkedHashSet<>();
+    final List<SpanRef> evidence = new ArrayList<>();
+    int count;
+    long lastAt;
+    long lastEnd;
+    double lowestTerm = Double.POSITIVE_INFINITY;
+    double highestTerm = Double.NEGATIVE_INFINITY;
+
+    Candidacies(long beganAt, long since) {
+      this.beganAt = beganAt;
+      this.since = since;
+    }
+  }
+
+  RaftGroup(MeshId mesh, String id) {
+    this.mesh = mesh;
+    this.id = id;
+  }
+
+  void addServer(Node node) {
+    if (!servers.contains(node)) {
+      servers.removeIf(Node::isRetired);
+      if (servers.size() < MAX_SERVERS) {
+        servers.stream().findFirst().ifPresent(node::worksWith);
+        servers.add(node);
+      }
+    }
+  }
+
+  Topic topic(String kind) {
+    return new Topic(mesh, kind, subjects);
+  }
+
+  /** What a sentence calls it. */
+  Statement name() {
+    return subjects.size() > 1 ? Sentence.GROUP.with(id) : Sentence.THE_ONLY_GROUP.with();
+  }
+}

@@ -1,0 +1,242 @@
+package io.meshspan.diagnosis.rules;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.support.BoundedMap;
+import io.meshspan.diagnosis.support.Texts;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.store.Span;
+import io.meshspan.store.SpanKind;
+import io.meshspan.store.node.MeshId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Follows the elections and commits of each Raft group, for the rules about its leader. */
+final class RaftGroups implements Rule {
+  /** A group that starts needs a while to find its first leader. */
+  static final long FORMING = MINUTE;
+
+  private static final int MAX_GROUPS = 10_000;
+  private static final int MAX_NAME = 200;
+
+  /** Spans of the old term may still be on their way for this long. */
+  private static final long OVERLAP = 2 * SECOND;
+
+  private final Nodes nodes;
+  private final Reporter reporter;
+  private final BoundedMap<Key, RaftGroup> groups;
+  private final Set<RaftGroup> failing = new LinkedHashSet<>();
+  private final List<Listener> listeners = new ArrayList<>();
+
+  /** The first group with an id, and whether there are more. */
+  private final Map<MeshId, Optional<String>> onlyGroup = new HashMap<>();
+
+  private RaftGroup last;
+
+  private record Key(MeshId mesh, String id) {}
+
+  interface Listener {
+    /** Called before the group knows its new leader. */
+    default void onElected(RaftGroup group, Node leader, Span span, long now) {}
+
+    /** Called when a group in trouble commits, or has elected a leader. */
+    default void onRecovered(RaftGroup group, Span span) {}
+  }
+
+  RaftGroups(Nodes nodes, Reporter reporter, Runnable onActiveDropped) {
+    this.nodes = nodes;
+    this.reporter = reporter;
+    this.groups =
+        new BoundedMap<>(MAX_GROUPS, group -> group.usedAt, onActiveDropped, this::onEvicted);
+  }
+
+  private void onEvicted(RaftGroup group) {
+    failing.remove(group);
+    last = null;
+  }
+
+  void addListener(Listener listener) {
+    listeners.add(listener);
+  }
+
+  @Override
+  public void subscribe(Subscriptions spans) {
+    spans.add("raft.commit", this::onCommit);
+    spans.add("raft.log_replicate", this::onReplication);
+    spans.add("raft.leader_election", this::onElection);
+    spans.add("raft.pre_vote", this::onPreVote);
+  }
+
+  private RaftGroup groupOf(Span span, Node node, long now) {
+    String id = Texts.shortened(Attributes.text(span, "raft.group.id"), MAX_NAME);
+    if (last == null || !last.id.equals(id) || !last.mesh.equals(node.mesh())) {
+      last = groups.getOrAdd(new Key(node.mesh(), id), this::create, now);
+    }
+    last.usedAt = now;
+    last.addServer(node);
+    return last;
+  }
+
+  private RaftGroup create(Key key) {
+    if (onlyGroup.size() > MAX_GROUPS) {
+      onlyGroup.clear();
+    }
+    if (!key.id().isEmpty()) {
+      onlyGroup.merge(
+          key.mesh(), Optional.of(key.id()), (one, other) -> one.filter(key.id()::equals));
+    }
+    return new RaftGroup(key.mesh(), key.id());
+  }
+
+  /** Chooses the subjects of a group's findings. They stay while one is open. */
+  void name(RaftGroup group) {
+    boolean isOneOfSeveral =
+        !group.id.isEmpty() && onlyGroup.getOrDefault(group.mesh, Optional.empty()).isEmpty();
+    group.subjects =
+        isOneOfSeveral
+            ? List.of(Subject.Whole.MESH, new Subject.OfGroup(group.id))
+            : List.of(Subject.Whole.MESH);
+  }
+
+  private void onCommit(Span span, Node node, long now) {
+    RaftGroup group = groupOf(span, node, now);
+    if (group.leader == null && Attributes.text(span, "raft.role").equals("leader")) {
+      group.leader = node;
+    }
+    onCommit(group, span, now);
+    if (!failing.isEmpty() && !group.id.isEmpty()) {
+      RaftGroup unnamed = groups.get(new Key(node.mesh(), "")); // its elections may lack the id
+      if (unnamed != null) {
+        onCommit(unnamed, span, now);
+      }
+    }
+  }
+
+  private void onCommit(RaftGroup group, Span span, long now) {
+    group.hasHadLeader = true;
+    if (group.failing == null
+        || (now - span.durationNanos() > group.failing.beganAt + OVERLAP
+            && !(Attributes.number(span, "raft.entries.replayed") > 0))) {
+      onProgress(group, span, now);
+    }
+  }
+
+  private void onProgress(RaftGroup group, Span span, long now) {
+    group.progressAt = now;
+    if (group.isReported) {
+      listeners.forEach(each -> each.onRecovered(group, span));
+    }
+    if (group.failing != null) {
+      group.failing = null;
+      failing.remove(group);
+    }
+  }
+
+  /** A follower counts for the majority, also if it sends no commits. */
+  private void onReplication(Span span, Node node, long now) {
+    if (span.kind() == SpanKind.SERVER) {
+      var unused = groupOf(span, node, now);
+    } else if (span.kind() == SpanKind.CLIENT) {
+      RaftGroup group = groupOf(span, node, now);
+      if (group.servers.size() < 3 || span.failed()) {
+        nodes.find(node, Attributes.text(span, "raft.follower.id")).ifPresent(group::addServer);
+      }
+    }
+  }
+
+  private void onPreVote(Span span, Node node, long now) {
+    RaftGroup group = groupOf(span, node, now);
+    String outcome = Attributes.text(span, "raft.pre_vote.outcome");
+    if (!outcome.isEmpty()
+        && !outcome.equals("passed")
+        && span.startEpochNanos() > group.electedEnd) {
+      onFailed(group, span, node, Double.NaN, now);
+    }
+  }
+
+  private void onElection(Span span, Node node, long now) {
+    RaftGroup group = groupOf(span, node, now);
+    double term = Attributes.number(span, "raft.term");
+    String outcome = Attributes.text(span, "raft.election.outcome");
+    boolean hasLostToLeader =
+        term <= group.leaderTerm && span.startEpochNanos() < group.electedEnd + OVERLAP;
+    if (outcome.equals("won")) {
+      onElected(group, span, node, term, now);
+    } else if (!outcome.isEmpty() && !hasLostToLeader) {
+      onFailed(group, span, node, term, now);
+    }
+  }
+
+  private void onElected(RaftGroup group, Span span, Node node, double term, long now) {
+    listeners.forEach(each -> each.onElected(group, node, span, now));
+    group.hasHadLeader = true;
+    group.holdsElections = true;
+    group.leader = node;
+    group.leaderTerm = term;
+    group.electedEnd = span.endEpochNanos();
+    onProgress(group, span, now);
+    reporter.changed(
+        node,
+        term >= 0
+            ? Sentence.ELECTED_FOR_TERM.with(node, "" + (long) term)
+            : Sentence.ELECTED.with(node),
+        span);
+  }
+
+  private void onFailed(RaftGroup group, Span span, Node node, double term, long now) {
+    if (group.failing == null) {
+      long duration = Math.min(span.durationNanos(), FORMING);
+      group.failing = new RaftGroup.Candidacies(now - duration, span.endEpochNanos() - duration);
+      failing.add(group);
+    }
+    RaftGroup.Candidacies failed = group.failing;
+    failed.count++;
+    failed.lastAt = now;
+    failed.lastEnd = span.endEpochNanos();
+    failed.candidates.add(node);
+    if (term >= 0) {
+      failed.lowestTerm = Math.min(failed.lowestTerm, term);
+      failed.highestTerm = Math.max(failed.highestTerm, term);
+    }
+    if (failed.evidence.size() < 3) {
+      failed.evidence.add(SpanRef.of(span, node.name()));
+    }
+  }
+
+  @Override
+  public void evaluate(long now) {
+    // The candidates have given up or are gone, and the group may just be idle.
+    failing.stream()
+        .filter(group -> now - group.failing.lastAt > FORMING)
+        .forEach(group -> group.failing = null);
+    failing.removeIf(group -> group.failing == null);
+  }
+
+  /** The groups whose latest candidacies have failed. */
+  Set<RaftGroup> failing() {
+    return failing;
+  }
+
+  Collection<RaftGroup> all() {
+    return groups.values();
+  }
+
+  /** Whether a group is holding its first elections. */
+  boolean isForming(long now) {
+    return failing.stream()
+        .anyMatch(group -> !group.hasHadLeader && now - group.failing.beganAt <= FORMING);
+  }
+}

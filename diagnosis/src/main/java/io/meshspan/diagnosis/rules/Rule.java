@@ -1,0 +1,34 @@
+package io.meshspan.diagnosis.rules;
+
+import io.meshspan.diagnosis.contact.Contact;
+import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.store.Span;
+import java.util.function.Consumer;
+
+/** Finds one kind of fault, or a few related ones. */
+interface Rule {
+  /** Receives current spans. */
+  interface Handler {
+    void on(Span span, Node node, long now);
+  }
+
+  /** Registers what a rule reads. */
+  interface Subscriptions {
+    /** Typed spans with one name. */
+    void add(String spanName, Handler handler);
+
+    /** Server spans that are not typed. */
+    void addRequests(Handler handler);
+
+    void addContacts(Consumer<Contact> handler);
+  }
+
+  default void subscribe(Subscriptions spans) {}
+
+  /** Takes a finding that was open in an earlier run of the backend. */
+  default void restore(Report open, long now) {}
+
+  /** Reports and ends findings. Called twice a second. */
+  default void evaluate(long now) {}
+}

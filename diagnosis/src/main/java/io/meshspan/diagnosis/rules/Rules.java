@@ -1,0 +1,175 @@
+package io.meshspan.diagnosis.rules;
+
+import io.meshspan.diagnosis.contact.ContactFinder;
+import io.meshspan.diagnosis.contact.RecentSpans;
+import io.meshspan.diagnosis.coverage.BlindSpot;
+import io.meshspan.diagnosis.coverage.BlindSpots;
+import io.meshspan.diagnosis.coverage.RuleHealth;
+import io.meshspan.diagnosis.finding.Evidence;
+import io.meshspan.diagnosis.finding.FindingKind;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.store.Resource;
+import io.meshspan.store.Span;
+import io.meshspan.store.SpanKind;
+import io.meshspan.store.node.ProcessIdentity;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** All rules, and the pass over spans that feeds them. */
+public final class Rules {
+  /** What is read of spans that no rule has subscribed to. */
+  private static final Set<String> ALWAYS_READ =
+      Set.of(
+          ProcessIdentity.NODE_ID, "http.response.status_code", "http.status_code", "error.type");
+
+  private final Nodes nodes;
+  private final RuleSet rules;
+  private final Fence ofNodes;
+  private final RecentSpans recent = new RecentSpans();
+  private final ContactFinder contacts;
+  private final RaftGroups groups;
+  private final Set<String> events = new HashSet<>(PeerReports.EVENTS);
+
+  public Rules(
+      FindingKinds kinds,
+      DiagnosisSettings settings,
+      Nodes nodes,
+      FindingLog log,
+      BlindSpots blindSpots) {
+    this.nodes = nodes;
+    rules = new RuleSet(kinds.spans(), blindSpots.counter(BlindSpot.Reason.FAILURE));
+    ofNodes = rules.fence("nodes");
+    contacts = new ContactFinder(recent, rules::onContact);
+    Reporter reporter = new Reporter(log, kinds, settings.ignoredKinds(), nodes::hasSeveralMeshes);
+    Runnable onLinkDropped = blindSpots.counter(BlindSpot.Reason.TOO_MANY_LINKS);
+    Runnable onOperationDropped = blindSpots.counter(BlindSpot.Reason.TOO_MANY_OPERATIONS);
+    long minSlowdown = settings.minSlowdown().toNanos();
+
+    // Causes come before the rules that ask for them.
+    LastContacts lastContacts = rules.add("nodes", new LastContacts(onLinkDropped));
+    rules.add("nodes", new PeerReports(nodes, lastContacts));
+    rules.add("absence", new AbsenceRule(nodes, reporter));
+    PartitionRule partitions =
+        rules.add("partition", new PartitionRule(nodes, lastContacts, reporter));
+    LinkSuspects suspects = new LinkSuspects(partitions, reporter);
+    LinkStateRule linkStates =
+        rules.add("link-state", new LinkStateRule(nodes, reporter, suspects, onLinkDropped));
+    rules.add(
+        "messages",
+        new MessageRule(nodes, reporter, recent, contacts, suspects, linkStates, onLinkDropped));
+    rules.add("clock", new ClockRule(nodes, reporter, settings.clockTolerance().toNanos()));
+    groups =
+        rules.add(
+            "raft",
+            new RaftGroups(nodes, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_GROUPS)));
+    rules.add(
+        "raft", new LeaderlessRule(nodes, groups, reporter, settings.noLeaderFor().toNanos()));
+    rules.add("raft", new UnstableLeaderRule(groups, reporter));
+    rules.add("slow-replica", new SlowReplicaRule(reporter, minSlowdown, onOperationDropped));
+    rules.add("failing-requests", new FailingRequestsRule(reporter, settings.minErrorShare()));
+    ContractRule contracts = rules.add("contracts", new ContractRule(reporter, onOperationDropped));
+    rules.add("contracts", new ContractCalls(recent, contracts));
+    for (FindingKind kind : kinds.byName().values()) {
+      for (Evidence each : kind.sentence().isEmpty() ? List.<Evidence>of() : kind.evidence()) {
+        rules.add(
+            kind.name(),
+            each.slow().isEmpty()
+                ? new DeclaredRule(nodes, reporter, kind, each)
+                : new SlowMemberRule(reporter, kind, each, minSlowdown));
+        events.add(each.event());
+      }
+    }
+  }
+
+  /** Continues a finding that was open in an earlier run of the backend. */
+  public void restore(Report open, long now) {
+    rules.forEach(rule -> rule.restore(open, now), now);
+  }
+
+  /** Takes spans that arrive now. */
+  public void observe(List<Span> batch, long now) {
+    if (batch.isEmpty()) {
+      return;
+    }
+    recent.prefetch(batch);
+    for (Span span : batch) {
+      try {
+        observe(span, now);
+      } catch (RuntimeException e) {
+        ofNodes.failed(e, now);
+      }
+    }
+    contacts.joinBatch();
+  }
+
+  private void observe(Span span, long now) {
+    List<Rule.Handler> handlers = rules.handlersOf(span.name());
+    boolean isTyped = handlers != null;
+    Node node = nodes.add(span, isTyped, now);
+    if (node == null) {
+      return;
+    }
+    boolean isHop =
+        isTyped && span.kind() == SpanKind.CONSUMER && span.name().equals(MessageRule.SPAN);
+    recent.add(span, node, isHop ? MessageRule.tag(span) : span.name().hashCode(), isTyped, now);
+    contacts.add(span, node, isHop, now);
+    if (!isTyped && span.kind() == SpanKind.SERVER) {
+      handlers = rules.requestHandlers();
+    }
+    for (int i = 0; handlers != null && i < handlers.size(); i++) {
+      handlers.get(i).on(span, node, now);
+    }
+  }
+
+  /** Spans were not observed, so that their absence proves nothing. */
+  public void onSpansSkipped(long now) {
+    nodes.onSpansSkipped(now);
+    contacts.onSpansSkipped(now);
+  }
+
+  public void evaluate(long now) {
+    contacts.join();
+    ofNodes.run(() -> nodes.update(now), now);
+    rules.forEach(rule -> rule.evaluate(now), now);
+  }
+
+  /** A span without what no rule reads, to hold many of them. */
+  public Span reduce(Span span, Resource resource) {
+    List<Rule.Handler> handlers = rules.handlersOf(span.name());
+    boolean isRead = handlers != null && !handlers.isEmpty();
+    return Span.builder(span.traceId(), span.spanId(), span.name())
+        .parent(span.parent())
+        .kind(span.kind())
+        .lasting(span.startEpochNanos(), span.endEpochNanos())
+        .status(span.status())
+        .traceState(span.traceState())
+        .attributes(
+            span.attributes().stream()
+                .filter(
+                    each ->
+                        isRead
+                            || ((handlers != null || span.failed())
+                                && ALWAYS_READ.contains(each.key())))
+                .toList())
+        .events(span.events().stream().filter(each -> events.contains(each.name())).toList())
+        .links(span.links().stream().limit(1).toList())
+        .resource(resource)
+        .build();
+  }
+
+  /** Whether a mesh is starting, so that the absence of findings says little. */
+  public boolean isForming(long now) {
+    return nodes.isForming(now) || groups.isForming(now);
+  }
+
+  public List<RuleHealth> health(long now) {
+    return rules.health(now);
+  }
+}

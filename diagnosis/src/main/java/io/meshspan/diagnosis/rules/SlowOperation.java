@@ -1,0 +1,110 @@
+package io.meshspan.diagnosis.rules;
+
+import static io.meshspan.diagnosis.support.Times.MILLI;
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.verdict.Verdict;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** One operation on all nodes that perform it, to compare one of them with the others. */
+final class SlowOperation {
+  /** Operations that were held up together, as by a pause, all began within this time. */
+  private static final long MIN_STREAK = 1_500 * MILLI;
+
+  private static final int SOME_PEERS = 32;
+
+  final String name;
+  private final Set<Timings> all = new LinkedHashSet<>();
+
+  SlowOperation(String name) {
+    this.name = name;
+  }
+
+  /** Adds a node. If it was slow in an earlier run of the backend, its peers tell what is usual. */
+  Timings add(Node node, boolean wasSlow, long now) {
+    Timings timings = new Timings(node, this, now);
+    timings.isReported = wasSlow;
+    all.add(timings);
+    return timings;
+  }
+
+  /** Returns false for an operation that cannot be judged yet. */
+  boolean prepare(Timings own) {
+    if (own.isReported && own.slowAbove == Long.MAX_VALUE) {
+      own.slowAbove =
+          all.stream().limit(SOME_PEERS).mapToLong(each -> each.slowAbove).min().orElseThrow();
+      return own.slowAbove != Long.MAX_VALUE;
+    }
+    return true;
+  }
+
+  void remove(Timings timings) {
+    all.remove(timings);
+  }
+
+  boolean isEmpty() {
+    return all.isEmpty();
+  }
+
+  /**
+   * The median of what the operation takes on the peers; empty if none has performed it lately.
+   *
+   * @param startedAfter counts only peers that began one after this time of the spans
+   */
+  OptionalLong ofPeers(Timings own, long startedAfter, long now) {
+    long[] others =
+        all.stream()
+            .filter(each -> !each.equals(own) && own.node.peersAndSelf().contains(each.node))
+            .filter(each -> now - each.lastAt < Math.max(MINUTE, 5 * each.interval))
+            .filter(each -> each.lastStart > startedAfter)
+            .limit(SOME_PEERS)
+            .mapToLong(Timings::present)
+            .sorted()
+            .toArray();
+    return others.length == 0 ? OptionalLong.empty() : OptionalLong.of(others[others.length / 2]);
+  }
+
+  static boolean lasts(Timings own) {
+    return own.lastStart - own.streakStart > MIN_STREAK;
+  }
+
+  /** Reports a slow node. The finding outlasts the time between its operations. */
+  void report(
+      Timings own,
+      long peers,
+      String kind,
+      String template,
+      Confidence confidence,
+      Reporter reporter,
+      long now) {
+    Map<String, Object> values =
+        Map.of(
+            "subject",
+            own.node,
+            "operation",
+            name,
+            "value",
+            Duration.ofNanos(own.fastestSlow),
+            "others",
+            Duration.ofNanos(peers));
+    reporter.report(
+        new Verdict(
+            own.node.topic(kind),
+            confidence,
+            own.streakStart,
+            own.lastEnd,
+            new Statement(template, key -> values.getOrDefault(key, "{" + key + "}")),
+            own.evidence),
+        Math.max(FindingLog.EXPIRY, own.isReported ? Math.min(8 * own.interval, 10 * MINUTE) : 0),
+        now);
+  }
+}

@@ -1,0 +1,146 @@
+package io.meshspan.diagnosis.rules;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.support.BoundedMap;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.store.Span;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Finds a replica that serves an operation slowly. Nothing is known about the operation, so its
+ * past on all replicas says how many slow requests in a row are more than chance.
+ */
+final class SlowReplicaRule implements Rule {
+  private static final String KIND = "slow-replica";
+
+  /** Pairs of a replica and an operation. */
+  private static final int MAX_TIMINGS = 100_000;
+
+  private static final int MAX_NAME = 200;
+  private static final int MIN_STREAK = 3;
+
+  /** Less than one false finding a day at 10,000 requests a second. */
+  private static final double MAX_CHANCE = 1e-10;
+
+  /** A shorter slowness may be a busy moment of the host. */
+  private static final long LASTING = 10 * SECOND;
+
+  private static final long IDLE = 30 * MINUTE;
+
+  private final Reporter reporter;
+  private final long minSlowdown;
+  private final BoundedMap<Key, Replica> replicas;
+  private final Map<Key, Operation> operations = new HashMap<>();
+  private final Set<Replica> slow = new LinkedHashSet<>();
+  private long cleanedAt;
+
+  /** The owner is a node or a service. */
+  private record Key(Object owner, String operation) {}
+
+  private record Operation(SlowOperation peers, DurationHistogram past) {}
+
+  private record Replica(Timings timings, Operation operation) {}
+
+  SlowReplicaRule(Reporter reporter, long minSlowdown, Runnable onActiveDropped) {
+    this.reporter = reporter;
+    this.minSlowdown = minSlowdown;
+    this.replicas =
+        new BoundedMap<>(MAX_TIMINGS, each -> each.timings().lastAt, onActiveDropped, this::remove);
+  }
+
+  @Override
+  public void subscribe(Subscriptions spans) {
+    spans.addRequests(this::onRequest);
+  }
+
+  private void onRequest(Span span, Node node, long now) {
+    if (!node.service().hasReplicas() || span.name().length() > MAX_NAME || !node.isSettled(now)) {
+      return;
+    }
+    Key key = new Key(node, span.name());
+    Replica replica = replicas.get(key);
+    if (replica == null) {
+      replica = replicas.getOrAdd(key, any -> add(node, span.name(), now), now);
+    }
+    Timings own = replica.timings();
+    if (!own.operation.prepare(own)) {
+      return;
+    }
+    if (own.add(span, span.durationNanos(), minSlowdown, now)) {
+      slow.add(replica);
+    }
+    if (!own.isReported) {
+      replica.operation().past().add(span.durationNanos());
+    }
+  }
+
+  private Replica add(Node node, String name, long now) {
+    Operation operation =
+        operations.computeIfAbsent(
+            new Key(node.service(), name),
+            any -> new Operation(new SlowOperation(name), new DurationHistogram()));
+    return new Replica(
+        operation.peers().add(node, reporter.isOpen(node.topic(KIND)), now), operation);
+  }
+
+  private void remove(Replica replica) {
+    SlowOperation peers = replica.operation().peers();
+    peers.remove(replica.timings());
+    if (peers.isEmpty()) {
+      operations.remove(new Key(replica.timings().node.service(), peers.name));
+    }
+  }
+
+  @Override
+  public void evaluate(long now) {
+    slow.stream().filter(each -> each.timings().streak > 0).forEach(each -> compare(each, now));
+    slow.clear();
+    if (now - cleanedAt > MINUTE) {
+      cleanedAt = now;
+      Predicate<Replica> isIdle =
+          each -> each.timings().node.isRetired() || now - each.timings().lastAt > IDLE;
+      replicas.values().stream().filter(isIdle).forEach(this::remove);
+      replicas.values().removeIf(isIdle);
+    }
+  }
+
+  private void compare(Replica replica, long now) {
+    Timings own = replica.timings();
+    if (!own.isReported && !isBeyondChance(own, replica.operation().past())) {
+      return;
+    }
+    // A slow database slows all replicas, but one of them first.
+    long startedAfter =
+        own.isReported ? Long.MIN_VALUE : own.streakStart + (own.lastStart - own.streakStart) / 4;
+    OptionalLong peers = own.operation.ofPeers(own, startedAfter, now);
+    if (peers.isPresent() && own.fastestSlow - 2 * peers.getAsLong() > minSlowdown) {
+      own.isReported = true;
+      Confidence confidence =
+          own.lastEnd - own.streakStart > LASTING ? Confidence.VERY_LIKELY : Confidence.LIKELY;
+      own.operation.report(
+          own,
+          peers.getAsLong(),
+          KIND,
+          Sentence.SLOW_REPLICA.template(),
+          confidence,
+          reporter,
+          now);
+    }
+  }
+
+  private static boolean isBeyondChance(Timings own, DurationHistogram past) {
+    return own.streak >= MIN_STREAK
+        && SlowOperation.lasts(own)
+        && Math.pow(past.chanceOf(own.fastestSlow, own.streak), own.streak) < MAX_CHANCE;
+  }
+}

@@ -1,0 +1,104 @@
+package io.meshspan.diagnosis.rules;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.store.Span;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds a Raft group that elects a leader again and again, though the old one was running. */
+final class UnstableLeaderRule implements Rule, RaftGroups.Listener {
+  private static final String KIND = "unstable-leader";
+  private static final int MIN_ELECTIONS = 4;
+  private static final long WINDOW = 3 * MINUTE;
+
+  /** The time in which it shows that the old leader has stopped or crashed. */
+  private static final long WAIT = 3 * SECOND;
+
+  private static final int MAX_ELECTIONS = 50_000;
+
+  private final RaftGroups groups;
+  private final Reporter reporter;
+  private final Deque<Election> undecided = new ArrayDeque<>();
+  private final Map<RaftGroup, Deque<Election>> unexplained = new HashMap<>();
+
+  private record Election(
+      RaftGroup group, Node deposed, Node winner, long at, long end, SpanRef span) {}
+
+  UnstableLeaderRule(RaftGroups groups, Reporter reporter) {
+    this.groups = groups;
+    this.reporter = reporter;
+    groups.addListener(this);
+  }
+
+  @Override
+  public void onElected(RaftGroup group, Node leader, Span span, long now) {
+    if (group.leader != null && undecided.size() < MAX_ELECTIONS) {
+      undecided.addLast(
+          new Election(
+              group,
+              group.leader,
+              leader,
+              now,
+              span.endEpochNanos(),
+              SpanRef.of(span, leader.name())));
+    }
+  }
+
+  @Override
+  public void evaluate(long now) {
+    while (!undecided.isEmpty() && now - undecided.peekFirst().at() > WAIT) {
+      Election election = undecided.removeFirst();
+      Node deposed = election.deposed();
+      // After a start, leadership is often handed back to the preferred server.
+      if (deposed.isSettled(now)
+          && deposed.missingAt() < election.at() - WAIT
+          && election.winner().isSettled(now)) {
+        add(election, now);
+      }
+    }
+    unexplained.values().removeIf(recent -> now - recent.peekLast().at() > WINDOW);
+  }
+
+  private void add(Election election, long now) {
+    RaftGroup group = election.group();
+    Deque<Election> recent = unexplained.computeIfAbsent(group, any -> new ArrayDeque<>());
+    recent.addLast(election);
+    while (recent.size() > 64 || election.at() - recent.peekFirst().at() > WINDOW) {
+      recent.removeFirst();
+    }
+    if (recent.size() < MIN_ELECTIONS) {
+      return;
+    }
+    if (group.subjects == null) {
+      groups.name(group);
+    }
+    long since = recent.peekFirst().end();
+    Set<Node> winners = recent.stream().map(Election::winner).collect(Collectors.toSet());
+    reporter.report(
+        new Verdict(
+            group.topic(KIND),
+            Confidence.CERTAIN,
+            since,
+            election.end(),
+            Sentence.UNSTABLE_LEADER.with(
+                group.name(), recent.size(), Duration.ofNanos(election.end() - since), winners),
+            recent.stream().map(Election::span).toList()),
+        Math.max(
+            FindingLog.EXPIRY, 3 * (election.at() - recent.peekFirst().at()) / (recent.size() - 1)),
+        now);
+  }
+}

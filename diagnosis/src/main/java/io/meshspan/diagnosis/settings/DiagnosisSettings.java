@@ -1,0 +1,45 @@
+package io.meshspan.diagnosis.settings;
+
+import io.meshspan.diagnosis.support.Wildcards;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What the diagnosis leaves out, and its lower bounds. All other limits are learnt.
+ *
+ * @param ignoredServices names in which {@code *} stands for any text
+ * @param minSilence a shorter time without spans is no finding; half of it is enough if a peer
+ *     cannot reach the node
+ * @param minSlowdown a slow node takes twice the usual time, and this much more
+ * @param clockTolerance clocks may differ by this much
+ * @param noLeaderFor a Raft group may be without a leader for this long
+ * @param minErrorShare a service fails if at least this share of its requests does, 0 to 1
+ */
+public record DiagnosisSettings(
+    Set<String> ignoredKinds,
+    List<String> ignoredServices,
+    Duration minSilence,
+    Duration minSlowdown,
+    Duration clockTolerance,
+    Duration noLeaderFor,
+    double minErrorShare) {
+  public static final DiagnosisSettings DEFAULTS =
+      new DiagnosisSettings(
+          Set.of(),
+          List.of(),
+          Duration.ofSeconds(3),
+          Duration.ofMillis(50),
+          Duration.ofMillis(20),
+          Duration.ofSeconds(5),
+          0.2);
+
+  public DiagnosisSettings {
+    ignoredKinds = Set.copyOf(ignoredKinds);
+    ignoredServices = List.copyOf(ignoredServices);
+  }
+
+  public boolean ignoresService(String service) {
+    return ignoredServices.stream().anyMatch(pattern -> Wildcards.matches(pattern, service));
+  }
+}

@@ -1,0 +1,52 @@
+package io.meshspan.diagnosis.support;
+
+import io.meshspan.store.Attribute;
+import io.meshspan.store.AttributeValue;
+import io.meshspan.store.Span;
+import java.util.List;
+
+/** Reads attributes of any type. */
+public final class Attributes {
+  private Attributes() {}
+
+  /** Returns "" if there is none. */
+  public static String text(List<Attribute> attributes, String key) {
+    AttributeValue value = find(attributes, key);
+    return value instanceof AttributeValue.Text text
+        ? text.value()
+        : value == null ? "" : value.text();
+  }
+
+  private static AttributeValue find(List<Attribute> attributes, String key) {
+    // Decoders share keys, so their hash codes are known, and spare a load of their characters.
+    int hash = key.hashCode();
+    for (int i = 0; i < attributes.size(); i++) {
+      String each = attributes.get(i).key();
+      if (each.hashCode() == hash && each.equals(key)) {
+        return attributes.get(i).value();
+      }
+    }
+    return null;
+  }
+
+  public static String text(Span span, String key) {
+    return text(span.attributes(), key);
+  }
+
+  /** Returns NaN if there is none. Zipkin has numbers as text. */
+  public static double number(Span span, String key) {
+    AttributeValue value = find(span.attributes(), key);
+    if (value instanceof AttributeValue.Whole whole) {
+      return (double) whole.value();
+    }
+    if (value instanceof AttributeValue.Real real) {
+      return real.value();
+    }
+    String text = value == null ? "" : value.text();
+    try {
+      return text.isEmpty() ? Double.NaN : Double.parseDouble(text);
+    } catch (NumberFormatException e) {
+      return Double.NaN;
+    }
+  }
+}

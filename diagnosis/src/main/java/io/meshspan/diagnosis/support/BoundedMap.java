@@ -1,0 +1,95 @@
+package io.meshspan.diagnosis.support;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/**
+ * A map that makes room for a new entry by evicting the entries that were used least recently.
+ *
+ * @param <K> the key
+ * @param <V> the value, which knows when it was last used
+ */
+public final class BoundedMap<K, V> {
+  /** An entry that was used within this time is not idle. */
+  private static final long ACTIVE = MINUTE;
+
+  private final Map<K, V> entries = new HashMap<>();
+  private final int limit;
+  private final ToLongFunction<V> usedAt;
+  private final Runnable onActiveEvicted;
+  private final Consumer<V> onEvicted;
+
+  /** Creates a map whose values need no cleanup. */
+  public BoundedMap(int limit, ToLongFunction<V> usedAt, Runnable onActiveEvicted) {
+    this(limit, usedAt, onActiveEvicted, value -> {});
+  }
+
+  /**
+   * Creates a map.
+   *
+   * @param onActiveEvicted runs for each evicted entry that was not idle
+   * @param onEvicted takes each evicted entry
+   */
+  public BoundedMap(
+      int limit, ToLongFunction<V> usedAt, Runnable onActiveEvicted, Consumer<V> onEvicted) {
+    this.limit = limit;
+    this.usedAt = usedAt;
+    this.onActiveEvicted = onActiveEvicted;
+    this.onEvicted = onEvicted;
+  }
+
+  /** Returns null if there is none. */
+  public V get(K key) {
+    return entries.get(key);
+  }
+
+  public V getOrAdd(K key, Function<K, V> create, long now) {
+    V value = entries.get(key);
+    if (value == null) {
+      if (entries.size() >= limit) {
+        evict(now);
+      }
+      value = create.apply(key);
+      entries.put(key, value);
+    }
+    return value;
+  }
+
+  /** Evicts a fiftieth at a time, since finding the oldest means sorting all. */
+  private void evict(long now) {
+    List<Map.Entry<K, V>> oldest =
+        entries.entrySet().stream()
+            .sorted(Comparator.comparingLong(each -> usedAt.applyAsLong(each.getValue())))
+            .limit(1 + limit / 50)
+            .map(each -> Map.entry(each.getKey(), each.getValue()))
+            .toList();
+    for (Map.Entry<K, V> each : oldest) {
+      if (now - usedAt.applyAsLong(each.getValue()) < ACTIVE) {
+        if (entries.size() < limit
+            && now - usedAt.applyAsLong(oldest.get(0).getValue()) >= ACTIVE) {
+          return; // the idle ones have made room
+        }
+        onActiveEvicted.run();
+      }
+      entries.remove(each.getKey());
+      onEvicted.accept(each.getValue());
+    }
+  }
+
+  public void remove(K key) {
+    entries.remove(key);
+  }
+
+  /** A view that supports removal. */
+  public Collection<V> values() {
+    return entries.values();
+  }
+}

@@ -1,0 +1,33 @@
+package io.meshspan.diagnosis.support;
+
+import java.util.Collection;
+import java.util.List;
+
+/** Texts that come from spans. */
+public final class Texts {
+  private static final int MAX_LISTED = 6;
+
+  private Texts() {}
+
+  /** Cuts at a whole character, and marks the cut. */
+  public static String shortened(String text, int length) {
+    if (text.length() <= length + 1) {
+      return text;
+    }
+    return text.substring(
+            0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length)
+        + "…";
+  }
+
+  /** For example {@code node-1, node-2 and node-5}. */
+  public static String listed(Collection<String> unsorted) {
+    List<String> names = unsorted.stream().sorted().toList();
+    boolean isCut = names.size() > MAX_LISTED;
+    int shown = isCut ? MAX_LISTED - 1 : names.size() - 1;
+    if (shown <= 0) {
+      return String.join("", names);
+    }
+    String last = isCut ? (names.size() - shown) + " more" : names.get(shown);
+    return String.join(", ", names.subList(0, shown)) + " and " + last;
+  }
+}

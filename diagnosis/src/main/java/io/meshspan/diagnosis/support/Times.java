@@ -1,0 +1,34 @@
+package io.meshspan.diagnosis.support;
+
+import java.util.Locale;
+
+/** Durations in nanoseconds. */
+public final class Times {
+  public static final long MILLI = 1_000_000;
+  public static final long SECOND = 1_000 * MILLI;
+  public static final long MINUTE = 60 * SECOND;
+
+  /** Before any span; far enough from the minimum to subtract from. */
+  public static final long NEVER = 0;
+
+  private Times() {}
+
+  /** A span's time within a range in which sums and differences do not overflow. */
+  public static long bounded(long epochNanos) {
+    return Math.max(0, Math.min(epochNanos, Long.MAX_VALUE / 2));
+  }
+
+  /** For example {@code 267 ms}. */
+  public static String text(long nanos) {
+    if (nanos < MILLI) {
+      return "less than 1 ms";
+    }
+    if (nanos < SECOND) {
+      return nanos / MILLI + " ms";
+    }
+    if (nanos < 10 * SECOND) {
+      return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
+    }
+    return nanos < 120 * SECOND ? nanos / SECOND + " s" : nanos / MINUTE + " min";
+  }
+}

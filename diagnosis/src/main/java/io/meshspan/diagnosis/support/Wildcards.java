@@ -1,0 +1,24 @@
+package io.meshspan.diagnosis.support;
+
+/** Patterns in which {@code *} stands for any text. */
+public final class Wildcards {
+  private Wildcards() {}
+
+  /** Never backtracks: names come from spans. */
+  public static boolean matches(String pattern, String text) {
+    String[] parts = pattern.split("\\*", -1);
+    if (parts.length == 1 || !text.startsWith(parts[0])) {
+      return pattern.equals(text);
+    }
+    int from = parts[0].length();
+    for (int i = 1; i < parts.length - 1; i++) {
+      int found = text.indexOf(parts[i], from);
+      if (found < 0) {
+        return false;
+      }
+      from = found + parts[i].length();
+    }
+    String last = parts[parts.length - 1];
+    return text.length() - last.length() >= from && text.endsWith(last);
+  }
+}

@@ -1,0 +1,107 @@
+package io.meshspan.diagnosis.verdict;
+
+import io.meshspan.diagnosis.finding.Change;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.store.Span;
+import io.meshspan.store.node.MeshId;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/** Turns the verdicts of rules into findings. */
+public final class Reporter {
+  private final FindingLog log;
+  private final FindingKinds kinds;
+  private final Set<String> ignoredKinds;
+  private final BooleanSupplier hasSeveralMeshes;
+
+  public Reporter(
+      FindingLog log,
+      FindingKinds kinds,
+      Set<String> ignoredKinds,
+      BooleanSupplier hasSeveralMeshes) {
+    this.log = log;
+    this.kinds = kinds;
+    this.ignoredKinds = ignoredKinds;
+    this.hasSeveralMeshes = hasSeveralMeshes;
+  }
+
+  /** Opens or confirms a finding, which expires after {@link FindingLog#EXPIRY}. */
+  public void report(Verdict verdict, long now) {
+    report(verdict, FindingLog.EXPIRY, now);
+  }
+
+  /** Opens or confirms a finding, and keeps it open for this long without another report. */
+  public void report(Verdict verdict, long keepFor, long now) {
+    Topic topic = verdict.topic();
+    if (ignoredKinds.contains(topic.kind())) {
+      log.withdraw(topic, verdict.since()); // it may have been open with another kind
+      return;
+    }
+    Report report =
+        new Report(
+            topic,
+            hasSeveralMeshes.getAsBoolean(),
+            kinds.get(topic.kind()).title(),
+            verdict.since(),
+            verdict.confidence(),
+            verdict.statement().text(),
+            verdict.evidence());
+    log.report(report, verdict.lastSeen(), keepFor, now);
+  }
+
+  public void end(Topic topic, long at) {
+    log.end(topic, at);
+  }
+
+  /** Ends a finding at the time at which its fault was last seen. */
+  public void expire(Topic topic) {
+    log.expire(topic);
+  }
+
+  /** Keeps a finding open as it is. */
+  public void keep(Topic topic, long now) {
+    log.keep(topic, now);
+  }
+
+  public void withdraw(Topic topic, long since) {
+    log.withdraw(topic, since);
+  }
+
+  public boolean isOpen(Topic topic) {
+    return log.isOpen(topic);
+  }
+
+  /** Whether an open finding about this node alone may cause findings of this kind. */
+  public boolean hasCauseOf(String kind, Node node) {
+    return kinds.byName().values().stream()
+        .anyMatch(
+            each ->
+                each.explains().contains(kind)
+                    && !each.name().equals("partition")
+                    && isOpen(node.topic(each.name())));
+  }
+
+  /** Notes a change of a node, which is shown with the findings about it that follow. */
+  public void changed(Node node, Statement statement, Span span) {
+    MeshId mesh = node.mesh();
+    String name = node.name();
+    log.changed(
+        new Change(span.endEpochNanos(), name, statement.text(), span.traceId()),
+        topic ->
+            topic.mesh().equals(mesh)
+                && topic.subjects().stream().anyMatch(each -> each.nodes().contains(name)));
+  }
+
+  /** Notes a change of a mesh, which is shown with the findings of one kind that follow. */
+  public void changed(MeshId mesh, String kind, Statement statement, Span span) {
+    log.changed(
+        new Change(
+            span.endEpochNanos(), Subject.Whole.MESH.text(), statement.text(), span.traceId()),
+        topic -> topic.mesh().equals(mesh) && topic.kind().equals(kind));
+  }
+}

@@ -1,0 +1,19 @@
+package io.meshspan.diagnosis.verdict;
+
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.Topic;
+import java.util.List;
+
+/**
+ * What a rule concludes. Times are those of the spans.
+ *
+ * @param lastSeen when the fault was last seen
+ */
+public record Verdict(
+    Topic topic,
+    Confidence confidence,
+    long since,
+    long lastSeen,
+    Statement statement,
+    List<SpanRef> evidence) {}

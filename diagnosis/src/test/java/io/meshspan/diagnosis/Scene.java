@@ -1,0 +1,202 @@
+package io.meshspan.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.store.Attribute;
+import io.meshspan.store.Event;
+import io.meshspan.store.Link;
+import io.meshspan.store.Resource;
+import io.meshspan.store.Span;
+import io.meshspan.store.SpanId;
+import io.meshspan.store.SpanKind;
+import io.meshspan.store.TraceId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
+
+/**
+ * Simulated spans of nodes that differ from the reference mesh in names, size and pace. Times are
+ * seconds since the start.
+ */
+final class Scene {
+  static final long START = 1_790_000_000_000_000_000L;
+
+  final Random random = new Random(Long.getLong("test.seed", 20_261_127L));
+  private final List<Span> spans = new ArrayList<>();
+  private final Map<String, Resource> resources = new HashMap<>();
+
+  private final Map<String, String> traceStates = new HashMap<>();
+
+  /** A span that is being described. */
+  final class Draft {
+    private final String node;
+    private final String name;
+    private final double start;
+    private final List<Attribute> attributes = new ArrayList<>();
+    private final List<Event> events = new ArrayList<>();
+    private final List<Link> links = new ArrayList<>();
+    private double seconds = 0.002;
+    private SpanKind kind = SpanKind.INTERNAL;
+    private Optional<Span> parent = Optional.empty();
+
+    private Draft(String node, String name, double start) {
+      this.node = node;
+      this.name = name;
+      this.start = start;
+    }
+
+    Draft with(String key, Object value) {
+      attributes.add(
+          value instanceof Integer number
+              ? Attribute.of(key, number)
+              : Attribute.of(key, value.toString()));
+      return this;
+    }
+
+    Draft event(String event, String key, String value) {
+      events.add(new Event(event, nanos(start), List.of(Attribute.of(key, value)), 0));
+      return this;
+    }
+
+    Draft lasting(double length) {
+      seconds = length;
+      return this;
+    }
+
+    Draft as(SpanKind other) {
+      kind = other;
+      return this;
+    }
+
+    Draft below(Span other) {
+      parent = Optional.of(other);
+      return this;
+    }
+
+    Draft linkedTo(TraceId trace, SpanId span) {
+      links.add(Link.to(trace, span));
+      return this;
+    }
+
+    Span add() {
+      TraceId trace = parent.map(Span::traceId).orElseGet(() -> new TraceId(1, random.nextLong()));
+      Span span =
+          Span.builder(trace, new SpanId(random.nextLong()), name)
+              .parent(parent.map(Span::spanId))
+              .kind(kind)
+              .lasting(nanos(start), nanos(start + seconds))
+              .attributes(attributes)
+              .events(events)
+              .links(links)
+              .traceState(traceStates.getOrDefault(node, ""))
+              .resource(resources.computeIfAbsent(node, Scene.this::newProcess))
+              .build();
+      String threshold = span.traceState().replace("ot=th:", "");
+      if (Long.toHexString(trace.low() | 1L << 63).substring(2).compareTo(threshold) >= 0) {
+        spans.add(span);
+      }
+      return span;
+    }
+  }
+
+  /** A node is a service, or a service and a configured instance id such as {@code etcd n2}. */
+  Draft span(String node, String name, double start) {
+    return new Draft(node, name, start);
+  }
+
+  private Resource newProcess(String node) {
+    String[] parts = node.split(" ", 2);
+    String id =
+        parts.length > 1 ? parts[1] : new UUID(random.nextLong(), random.nextLong()).toString();
+    return new Resource(
+        List.of(Attribute.of("service.name", parts[0]), Attribute.of("service.instance.id", id)));
+  }
+
+  /** Adds attributes, as pairs of key and value, to the resource of a node's later spans. */
+  void describe(String node, String... pairs) {
+    List<Attribute> attributes = new ArrayList<>();
+    for (int i = 0; i < pairs.length; i += 2) {
+      attributes.add(Attribute.of(pairs[i], pairs[i + 1]));
+    }
+    List<String> keys = attributes.stream().map(Attribute::key).toList();
+    resources.computeIfAbsent(node, this::newProcess).attributes().stream()
+        .filter(each -> !keys.contains(each.key()))
+        .forEach(attributes::add);
+    resources.put(node, new Resource(attributes));
+  }
+
+  /** A node reports its link to each of these peers as down. */
+  void losesLinks(String node, double at, String... peers) {
+    for (String peer : peers) {
+      span(node, "mesh.link_change", at)
+          .with("mesh.peer.id", peer)
+          .with("mesh.link.state", "down")
+          .add();
+    }
+  }
+
+  /** Later spans of this node come from another process. */
+  void restart(String node) {
+    resources.remove(node);
+  }
+
+  /** From now on the node keeps traces by a threshold: {@code c} keeps a quarter. */
+  void sample(String node, String threshold) {
+    traceStates.put(node, "ot=th:" + threshold);
+  }
+
+  /** Every node works and gossips with a random peer, about three times a second. */
+  void gossip(List<String> nodes, double from, double to) {
+    for (double time = from; time < to; time += 0.3) {
+      for (String node : nodes) {
+        double at = time + 0.2 * random.nextDouble();
+        Span sent = span(node, "crdt.broadcast", at).as(SpanKind.PRODUCER).add();
+        span(nodes.get(random.nextInt(nodes.size())), "crdt.merge", at + 0.005)
+            .as(SpanKind.CONSUMER)
+            .below(sent)
+            .add();
+      }
+    }
+  }
+
+  static long nanos(double seconds) {
+    return START + (long) (seconds * 1e9);
+  }
+
+  static double seconds(long nanos) {
+    return (nanos - START) / 1e9;
+  }
+
+  List<Span> spans() {
+    return spans;
+  }
+
+  List<Finding> findings() {
+    Replay replay = new Replay(DiagnosisSettings.DEFAULTS);
+    spans.forEach(replay::add);
+    List<Finding> findings = replay.run();
+    assertThat(replay.coverage().rules()).allMatch(rule -> rule.failures() == 0);
+    return findings;
+  }
+
+  /** The findings of a backend that restarts at this time. */
+  List<Finding> findingsWithRestartAt(double time) {
+    Replay before = new Replay(DiagnosisSettings.DEFAULTS);
+    Replay after = new Replay(DiagnosisSettings.DEFAULTS);
+    spans.forEach(span -> (span.endEpochNanos() < nanos(time) ? before : after).add(span));
+    return after.runAfter(before.run());
+  }
+
+  /** For example {@code kill oslo}. */
+  static List<String> names(List<Finding> findings) {
+    return findings.stream()
+        .map(each -> each.report().kind() + " " + String.join(",", each.report().subjectTexts()))
+        .toList();
+  }
+}

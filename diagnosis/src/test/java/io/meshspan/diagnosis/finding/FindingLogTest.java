@@ -1,0 +1,51 @@
+package io.meshspan.diagnosis.finding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.meshspan.store.node.MeshId;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class FindingLogTest {
+  private static final long SECOND = 1_000_000_000;
+  private static final Subject OSLO = new Subject.OfNode("oslo", true);
+
+  private final FindingLog log = new FindingLog(FindingKinds.ofBuild(), () -> {});
+
+  private static Topic topic(String kind) {
+    return Topic.of(MeshId.DEFAULT, kind, OSLO);
+  }
+
+  private void report(String kind, int since, int now) {
+    log.report(
+        new Report(topic(kind), false, "", since * SECOND, Confidence.LIKELY, "", List.of()),
+        now * SECOND,
+        FindingLog.EXPIRY,
+        now * SECOND);
+  }
+
+  @Test
+  void aFindingThatEndedByALateSpanGoesOn() {
+    report("partition", 100, 103);
+    log.end(topic("partition"), 105 * SECOND);
+    var unused = log.settle(105 * SECOND);
+    report("partition", 104, 108);
+
+    assertThat(log.settle(108 * SECOND))
+        .isEqualTo(log.findings())
+        .singleElement()
+        .matches(each -> each.isOpen() && each.report().since() == 100 * SECOND);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"partition, 106", "pause, 104"})
+  void aFaultAfterARecoveryIsAnotherFindingOfTheIncident(String kind, int since) {
+    report(kind, 100, 103);
+    log.end(topic(kind), 105 * SECOND);
+    report(kind, since, 110);
+
+    assertThat(log.findings()).extracting(Finding::incident).containsExactly(1L, 1L);
+  }
+}
