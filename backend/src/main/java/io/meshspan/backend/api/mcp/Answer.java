@@ -6,37 +6,120 @@ import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** The text that a tool returns. It is bounded, and says when it was cut. */
+/** One page of the text that a tool returns. It says what was cut, and how to get the rest. */
 final class Answer {
   static final int MAX_CHARACTERS = 12_000;
 
-  private static final int MAX_LINE = 1_000;
+  /** Values up to this length are never truncated. */
+  static final int SHORT_VALUE = 200;
 
-  private final StringBuilder text = new StringBuilder();
-  private String cut = "";
+  private static final int MAX_LINE = 2_000;
+  private static final int MAX_ATTRIBUTES_LENGTH = 800;
+  private static final String CONTINUED = "… ";
+
+  private final int offset;
+  private final StringBuilder page = new StringBuilder();
+  private final Set<String> notes = new LinkedHashSet<>();
+  private int lines;
   private int omitted;
 
-  /** Adds a line. Line breaks in the data of spans cannot forge others. */
+  /** Starts an answer without its first {@code offset} lines. */
+  Answer(int offset) {
+    this.offset = offset;
+  }
+
+  /** Adds a line, and wraps a long one. Line breaks in the data of spans cannot forge others. */
   @FormatMethod
   void line(String format, Object... values) {
-    String line =
-        String.format(Locale.ROOT, format, values).replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");
-    line = line.length() > MAX_LINE ? line.substring(0, MAX_LINE) + "… [cut]" : line;
-    if (omitted > 0 || text.length() + line.length() > MAX_CHARACTERS) {
+    String line = SafeText.oneLine(String.format(Locale.ROOT, format, values));
+    int from = 0;
+    do {
+      int to = Math.min(line.length(), from + MAX_LINE);
+      if (to < line.length() && Character.isLowSurrogate(line.charAt(to))) {
+        to--;
+      }
+      append((from > 0 ? CONTINUED : "") + line.substring(from, to));
+      from = to;
+    } while (from < line.length());
+  }
+
+  private void append(String line) {
+    if (lines++ < offset) {
+      return;
+    }
+    if (omitted > 0 || page.length() + line.length() > MAX_CHARACTERS) {
       omitted++;
     } else {
-      text.append(line).append('\n');
+      page.append(line).append('\n');
     }
   }
 
-  /** Marks the answer as truncated, with advice on how to get the rest. */
+  /** Adds a remark to the end of every page, once. */
+  void note(String remark) {
+    notes.add("[" + SafeText.truncate(SafeText.oneLine(remark), MAX_LINE) + "]\n");
+  }
+
+  /** Marks the answer as incomplete, with advice on how to get the rest. */
   void cutIf(boolean isCut, String advice) {
-    cut = isCut ? "[Cut: " + advice + "]\n" : cut;
+    if (isCut) {
+      note("Cut: " + advice);
+    }
+  }
+
+  /** Returns a value of a span, truncated if it is long. */
+  String value(String text) {
+    return value(text, SHORT_VALUE);
+  }
+
+  String value(String text, int maxLength) {
+    cutIf(
+        SafeText.length(text) > maxLength,
+        "long values of spans. span_details shows a whole value if you give its key.");
+    return SafeText.truncate(text, maxLength);
+  }
+
+  /** Returns attributes for a list of spans or series. If not all fit, the shortest stay. */
+  String attributes(List<Attribute> attributes) {
+    List<String> texts =
+        attributes.stream().map(each -> each.key() + "=" + value(each.value().text())).toList();
+    Set<Integer> kept = new TreeSet<>();
+    int length = 0;
+    for (int i :
+        IntStream.range(0, texts.size())
+            .boxed()
+            .sorted(Comparator.comparingInt(each -> texts.get(each).length()))
+            .toList()) {
+      length += texts.get(i).length() + 1;
+      if (length <= MAX_ATTRIBUTES_LENGTH) {
+        kept.add(i);
+      }
+    }
+    int left = texts.size() - kept.size();
+    cutIf(left > 0, "some attributes. span_details shows all of a span.");
+    return kept.stream().map(texts::get).collect(Collectors.joining(" "))
+        + (left > 0 ? " [" + left + " more cut]" : "");
+  }
+
+  /** The name, the kind unless it is internal, the node, the duration and the error. */
+  String span(Span span, Function<Span, String> nodeOf) {
+    boolean hasKind = span.kind() != SpanKind.INTERNAL && span.kind() != SpanKind.UNSPECIFIED;
+    return value(span.name())
+        + (hasKind ? " (" + span.kind().name().toLowerCase(Locale.ROOT) + ")" : "")
+        + " on "
+        + value(nodeOf.apply(span))
+        + ", "
+        + duration(span.durationNanos())
+        + (span.failed() ? ", ERROR " + value(span.status().message()) : "");
   }
 
   /** To the millisecond, in UTC. */
@@ -50,32 +133,18 @@ final class Answer {
         : String.format(Locale.ROOT, "%.2f s", (double) nanos / 1e9);
   }
 
-  static String attributes(List<Attribute> attributes) {
-    return attributes.stream()
-        .map(each -> each.key() + "=" + each.value().text())
-        .collect(Collectors.joining(" "));
-  }
-
-  /** The name, the kind unless it is internal, the node, the duration and the error. */
-  static String span(Span span, Function<Span, String> nodeOf) {
-    boolean hasKind = span.kind() != SpanKind.INTERNAL && span.kind() != SpanKind.UNSPECIFIED;
-    return span.name()
-        + (hasKind ? " (" + span.kind().name().toLowerCase(Locale.ROOT) + ")" : "")
-        + " on "
-        + nodeOf.apply(span)
-        + ", "
-        + duration(span.durationNanos())
-        + (span.failed() ? ", ERROR " + span.status().message() : "");
-  }
-
   @Override
   public String toString() {
-    return text
-        + (omitted > 0
-            ? "[Cut: "
-                + omitted
-                + " more lines. Ask for less: a shorter time, a filter or a span.]\n"
-            : "")
-        + cut;
+    StringBuilder text = new StringBuilder(page);
+    if (offset > 0 && offset >= lines) {
+      text.append("[No lines after offset " + offset + ": the answer has " + lines + ".]\n");
+    }
+    if (omitted > 0) {
+      text.append("[Cut: " + omitted + " more lines. Ask for less, or repeat the call with offset=")
+          .append(lines - omitted)
+          .append(".]\n");
+    }
+    notes.forEach(text::append);
+    return text.toString();
   }
 }

@@ -1,7 +1,7 @@
 package io.meshspan.backend.api.mcp;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.backend.api.endpoint.NotFoundException;
-import io.meshspan.backend.api.parameters.GoDuration;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.query.QueryService;
 import io.meshspan.backend.query.SharedSpanIds;
@@ -10,55 +10,41 @@ import io.meshspan.backend.query.analysis.LinkedReplications;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceId;
 import java.io.IOException;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
-import java.util.Map;
 import java.util.Optional;
 
 /** The arguments of a call, which match the tool's schema, and the queries for its client. */
-record Call(Map<String, Object> arguments, QueryService queries, Instant now) {
+record Call(JsonNode arguments, QueryService queries, Instant now) {
   Optional<String> text(String name) {
-    return Optional.ofNullable(arguments.get(name))
-        .map(Object::toString)
-        .filter(text -> !text.isBlank());
+    return Optional.of(arguments.path(name).asText("")).filter(text -> !text.isBlank());
   }
 
   String required(String name) {
     return text(name).orElseThrow(() -> new InvalidParameterException(name + " must not be empty"));
   }
 
-  int number(String name, int standard, int most) {
-    return arguments.get(name) instanceof Number number
-        ? (int) Math.max(1, Math.min(most, number.doubleValue()))
-        : standard;
+  /** Returns a number from 1 to {@code max}. */
+  int number(String name, int defaultValue, int max) {
+    return (int) Math.max(1, Math.min(max, arguments.path(name).asDouble(defaultValue)));
+  }
+
+  int offset() {
+    return (int) Math.max(0, arguments.path(Tool.OFFSET.name()).asDouble());
   }
 
   TimeRange range() {
-    long end =
-        text("end")
-            .map(text -> time("end", text))
-            .orElse(ChronoUnit.NANOS.between(Instant.EPOCH, now));
-    String start = text("start").orElse("15m");
-    long from =
-        start.contains(":")
-            ? time("start", start)
-            : Math.max(0, end - GoDuration.nanos("start", start));
-    if (from >= end) {
-      throw new InvalidParameterException("start must be before end");
-    }
-    return new TimeRange(from, end);
-  }
-
-  private static long time(String name, String text) {
-    try {
-      return Math.max(
-          0, ChronoUnit.NANOS.between(Instant.EPOCH, OffsetDateTime.parse(text).toInstant()));
-    } catch (DateTimeException | ArithmeticException e) {
+    long nowNanos = ChronoUnit.NANOS.between(Instant.EPOCH, now);
+    long end = TimeArgument.parse("end", text("end").orElse("now"), nowNanos, nowNanos);
+    long start = TimeArgument.parse("start", text("start").orElse("15m"), nowNanos, end);
+    if (start >= end) {
       throw new InvalidParameterException(
-          name + ": \"" + text + "\" is not a time with a zone, such as 2026-03-01T14:02:00Z");
+          "start must be before end, but they are "
+              + Answer.time(start)
+              + " and "
+              + Answer.time(end));
     }
+    return new TimeRange(start, end);
   }
 
   /**

@@ -6,8 +6,6 @@ import io.meshspan.backend.query.analysis.TraceComparison;
 import io.meshspan.backend.query.analysis.TraceLinks;
 import io.meshspan.backend.query.protocols.NodeNames;
 import io.meshspan.backend.query.traceql.evaluate.TraceTree;
-import io.meshspan.store.IncomingLink;
-import io.meshspan.store.Link;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanId;
 import io.meshspan.store.Trace;
@@ -23,7 +21,7 @@ import java.util.stream.Stream;
 final class TraceTools {
   private static final Tool.Parameter TRACE = Tool.Parameter.required("trace_id", "In hex.");
   private static final int MAX_INDENT = 30;
-  private static final int MAX_ON_PATH = 20;
+  private static final int DEFAULT_ON_PATH = 20;
 
   private TraceTools() {}
 
@@ -41,12 +39,20 @@ final class TraceTools {
         new Tool(
             "critical_path",
             "What a trace waited for: the spans that determined its duration, longest first. A Raft write waits for its majority, not for its slowest follower.",
-            List.of(TRACE),
-            (call, answer) -> call.trace(TRACE.name(), trace -> criticalPath(trace, answer))),
+            List.of(
+                TRACE,
+                Tool.Parameter.optional("limit", "integer", "The number of spans. Default: 20.")),
+            (call, answer) -> call.trace(TRACE.name(), trace -> criticalPath(trace, call, answer))),
         new Tool(
             "span_details",
-            "All attributes, events and links of one span.",
-            List.of(TRACE, Tool.Parameter.required("span_id", "In hex.")),
+            "All attributes, events and links of one span. Exceptions come first; long values are cut.",
+            List.of(
+                TRACE,
+                Tool.Parameter.required("span_id", "In hex."),
+                Tool.Parameter.optional(
+                    "key",
+                    "string",
+                    "Shows only this value, uncut: such as exception.stacktrace, resource.process.command_line or statusMessage.")),
             (call, answer) -> call.trace(TRACE.name(), trace -> details(trace, call, answer))),
         new Tool(
             "compare_traces",
@@ -97,13 +103,14 @@ final class TraceTools {
             " ".repeat(Math.min(level[i] - 1, MAX_INDENT)),
             span.spanId().hex(),
             Answer.duration(span.startEpochNanos() - start),
-            Answer.span(span, nodeOf),
+            answer.span(span, nodeOf),
             isRoot && span.parent().isPresent() ? " (its parent is missing)" : "");
       }
     }
   }
 
-  private static void criticalPath(Trace trace, Answer answer) {
+  private static void criticalPath(Trace trace, Call call, Answer answer) {
+    int limit = call.number("limit", DEFAULT_ON_PATH, Integer.MAX_VALUE);
     CriticalPath path = CriticalPath.of(trace);
     Function<Span, String> nodeOf = NodeNames.of(trace.spans());
     IdentityHashMap<Span, Long> nanos = new IdentityHashMap<>();
@@ -113,53 +120,36 @@ final class TraceTools {
         "The critical path takes %s. Time in each span itself, for a producer until its message arrives:",
         Answer.duration(total));
     nanos.keySet().stream()
-        .sorted(Comparator.comparing(span -> -nanos.get(span)))
-        .limit(MAX_ON_PATH)
+        .sorted(
+            Comparator.<Span>comparingLong(span -> -nanos.get(span))
+                .thenComparing(span -> span.spanId().hex()))
+        .limit(limit)
         .forEach(
             span ->
                 answer.line(
                     "- %s (%.0f %%) in %s [%s]",
                     Answer.duration(nanos.get(span)),
                     100.0 * nanos.get(span) / (double) total,
-                    Answer.span(span, nodeOf),
+                    answer.span(span, nodeOf),
                     span.spanId().hex()));
     answer.cutIf(
-        nanos.size() > MAX_ON_PATH,
-        (nanos.size() - MAX_ON_PATH) + " shorter spans are on the path, too.");
+        nanos.size() > limit,
+        (nanos.size() - limit) + " shorter spans are on the path, too. Raise limit.");
     path.beyondQuorum()
         .forEach(
             span ->
                 answer.line(
                     "Not waited for, since a majority had answered: %s %s",
-                    Answer.span(span, nodeOf), Answer.attributes(span.attributes())));
+                    answer.span(span, nodeOf), answer.attributes(span.attributes())));
   }
 
   private static void details(Trace trace, Call call, Answer answer) {
     Span span = find(trace, call.required("span_id"));
     answer.line(
         "%s, from %s",
-        Answer.span(span, NodeNames.of(trace.spans())), Answer.time(span.startEpochNanos()));
-    span.parent().ifPresent(parent -> answer.line("parent: %s", parent.hex()));
-    span.attributes().forEach(each -> answer.line("%s = %s", each.key(), each.value().text()));
-    answer.line("resource: %s", Answer.attributes(span.resource().attributes()));
-    span.events()
-        .forEach(
-            event ->
-                answer.line("event %s: %s", event.name(), Answer.attributes(event.attributes())));
-    TraceLinks links = TraceLinks.of(trace, call.queries());
-    for (Link link : links.from(span)) {
-      answer.line("link: trace %s, span %s", link.traceId().hex(), link.spanId().hex());
-    }
-    for (IncomingLink link : links.incoming()) {
-      if (link.target().equals(span.spanId())) {
-        answer.line(
-            "linked from %s of %s: trace %s, span %s",
-            link.name(),
-            link.nodeId().isEmpty() ? link.service() : link.nodeId(),
-            link.traceId().hex(),
-            link.spanId().hex());
-      }
-    }
+        answer.span(span, NodeNames.of(trace.spans())), Answer.time(span.startEpochNanos()));
+    SpanDetails details = new SpanDetails(span, TraceLinks.of(trace, call.queries()), answer);
+    call.text("key").ifPresentOrElse(details::writeValue, details::writeAll);
   }
 
   private static void compare(Trace first, Trace second, Answer answer) {
@@ -171,12 +161,14 @@ final class TraceTools {
       answer.line(
           "%s%s (%s): %s | %s",
           " ".repeat(Math.min(row.depth(), MAX_INDENT)),
-          row.name(),
+          answer.value(row.name()),
           row.kind().name().toLowerCase(Locale.ROOT),
           side(row.first(), nodeOf),
           side(row.second(), nodeOf));
     }
-    answer.cutIf(comparison.isPartial(), "the traces have more operations.");
+    answer.cutIf(
+        comparison.isPartial(),
+        "the traces have more operations. trace_topology shows all spans of each.");
   }
 
   private static String side(List<Span> spans, Function<Span, String> nodeOf) {

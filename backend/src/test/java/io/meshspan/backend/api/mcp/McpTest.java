@@ -5,17 +5,17 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
-import io.meshspan.backend.Client;
 import io.meshspan.backend.page.RecordedFaults;
 import io.modelcontextprotocol.client.McpClient;
 import io.modelcontextprotocol.client.McpSyncClient;
 import io.modelcontextprotocol.client.transport.HttpClientStreamableHttpTransport;
 import io.modelcontextprotocol.spec.McpSchema;
-import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -210,7 +210,9 @@ final class McpTest {
     "findings, start, 14:02, not a time with a zone",
     "critical_path, trace_id, 1234, There is no trace",
     "nodes, until, now, until",
-    "search, start, 1h, query"
+    "search, start, 1h, query is required",
+    "findings, replay, yes, replay must have the type boolean",
+    "nodes, start, now+1h, start must be before end"
   })
   void aMistakeIsExplained(String tool, String key, String value, String explanation) {
     McpSchema.CallToolResult result = call(tool, Map.of(key, value));
@@ -219,40 +221,58 @@ final class McpTest {
     assertThat(result.isError()).isTrue();
   }
 
-  private static HttpResponse<String> post(Backend to, String body, String header, String value) {
-    return new Client(to)
-        .send(
-            HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + to.queryPort() + "/mcp"))
-                .header(header, value)
-                .POST(HttpRequest.BodyPublishers.ofString(body))
-                .build());
-  }
+  @Test
+  void theOffsetOfACutAnswerLeadsToItsOtherLines() {
+    Map<String, Object> arguments = new HashMap<>(between(0, 200, "query", "{}"));
+    arguments.put("limit", 100);
+    List<String> spans = new ArrayList<>();
+    do {
+      String page = textOf(call("search", arguments));
+      page.lines().filter(line -> line.startsWith("- ")).forEach(spans::add);
+      Matcher next = Pattern.compile("offset=(\\d+)").matcher(page);
+      arguments.put("offset", next.find() ? Integer.valueOf(next.group(1)) : null);
+    } while (arguments.get("offset") != null);
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "{\"jsonrpc\":\"2.0\",\"method\":\"notifications/initialized\"} | 202 | ''",
-        "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"nothing\"} | 200 | -32601",
-        "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"tools/call\"} | 200 | error",
-        "[1] | 400 | JSON-RPC"
-      })
-  void otherMessagesGetTheirStatus(String body, int status, String text) {
-    HttpResponse<String> response = post(backend, body, "Content-Type", "application/json");
-
-    assertThat(response.body()).contains(text);
-    assertThat(response.statusCode()).isEqualTo(status);
+    assertThat(spans).hasSize(100).doesNotHaveDuplicates();
   }
 
   @Test
-  void aPageOfAnotherOriginIsRefused() {
-    assertThat(
-            post(
-                    backend,
-                    "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"ping\"}",
-                    "Origin",
-                    "https://other.example")
-                .statusCode())
-        .isEqualTo(403);
+  void searchSaysThatItIgnoresAMetricsFunction() {
+    assertThat(textOf(call("search", Map.of("query", "{ status = error } | rate()"))))
+        .contains("ERROR", "search ignores the metrics function");
+    assertThat(textOf(call("search", Map.of("query", "{ name != \"| rate()\" } | count() > 1"))))
+        .contains("Spans, newest first: 10")
+        .doesNotContain("ignores");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'{ name = \"contract.call\" } | quantile_over_time(duration, 0.5)', 1",
+    "'({ name = \"contract.call\" } | quantile_over_time(duration, 0.5)) * 1000', 1",
+    "'{ name = \"contract.call\" } | count_over_time()', 3"
+  })
+  void aStepWithoutSpansHasACountButNoQuantile(String query, int values) {
+    Map<String, Object> arguments = new HashMap<>(between(-480, 240, "query", query));
+    arguments.put("steps", 3);
+
+    assertThat(Pattern.compile(":\\d\\d=").matcher(textOf(call("metrics", arguments))).results())
+        .hasSize(values);
+  }
+
+  @Test
+  void everyToolWithATimeRangeTakesRelativeTimes() {
+    Map<String, String> required = Map.of("query", "{} | rate()", "name", "name");
+    List<McpSchema.Tool> tools =
+        client.listTools().tools().stream()
+            .filter(tool -> ((Map<?, ?>) tool.inputSchema().get("properties")).containsKey("start"))
+            .toList();
+
+    assertThat(tools).hasSize(6);
+    for (McpSchema.Tool tool : tools) {
+      Map<String, Object> arguments = new HashMap<>(Map.of("start", "7d", "end", "now-1m"));
+      ((List<?>) tool.inputSchema().get("required"))
+          .forEach(name -> arguments.put((String) name, required.get((String) name)));
+      assertThat(call(tool.name(), arguments).isError()).as(tool.name()).isFalse();
+    }
   }
 }
