@@ -11,6 +11,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -51,10 +52,14 @@ public final class RemoteBackend {
 
   /** Posts a body of any type. */
   public HttpResponse<InputStream> post(String path, String type, byte[] message) {
-    return send(
-        HttpRequest.newBuilder(at(path))
-            .header("Content-Type", type)
-            .POST(BodyPublishers.ofByteArray(message)));
+    return post(path, Map.of("Content-Type", type), message);
+  }
+
+  /** Posts a body with these headers. An interrupt closes the request. */
+  public HttpResponse<InputStream> post(String path, Map<String, String> headers, byte[] message) {
+    HttpRequest.Builder request = HttpRequest.newBuilder(at(path));
+    headers.forEach(request::header);
+    return send(request.POST(BodyPublishers.ofByteArray(message)));
   }
 
   private URI at(String path) {

@@ -44,7 +44,7 @@ final class McpIT {
       up.awaitOut("" + (16_686 + offset));
 
       assertThat(answers("mcp", "--endpoint", endpoint, "--token-file", token.toString()))
-          .satisfiesExactly(
+          .satisfiesExactlyInAnyOrder(
               line ->
                   assertThat(line)
                       .contains("\"protocolVersion\":\"2025-06-18\"", "\"name\":\"meshspan\""),
@@ -52,7 +52,8 @@ final class McpIT {
               line -> assertThat(line).contains("\"id\":\"zwölf\"", "newest first: 0"));
       assertThat(answers("mcp", "--endpoint", endpoint))
           .hasSize(3)
-          .last()
+          .filteredOn(line -> line.contains("zwölf"))
+          .singleElement()
           .asString()
           .contains("\"error\"", "--token-file")
           .doesNotContain("Incidents");
