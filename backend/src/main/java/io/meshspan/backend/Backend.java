@@ -199,7 +199,7 @@ public final class Backend implements AutoCloseable {
     mountHealth(server);
     new MeshspanApi(queries, this::statistics, clock).mount(server);
     findings.mount(server);
-    new McpApi(queries, diagnosis::findings, clock, version()).mount(server);
+    new McpApi(queries, diagnosis, DiagnosisSettings.DEFAULTS, clock, version()).mount(server);
     new JaegerV3Api(queries).mount(server);
     new JaegerApi(queries, receivers::decodeOtlpJson, clock).mount(server);
     server.serviceUnder("/", PageService.create());

@@ -17,13 +17,13 @@ import io.meshspan.backend.api.endpoint.Endpoint;
 import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.backend.query.QueryService;
-import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.LiveDiagnosis;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.netty.util.AttributeKey;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -49,9 +49,14 @@ public final class McpApi {
   }
 
   public McpApi(
-      QueryService queries, Supplier<List<Finding>> findings, Clock clock, String version) {
+      QueryService queries,
+      LiveDiagnosis diagnosis,
+      DiagnosisSettings settings,
+      Clock clock,
+      String version) {
     List<Tool> tools =
-        Stream.of(new MeshTools(findings).tools(), QueryTools.tools(), TraceTools.tools())
+        Stream.of(
+                new MeshTools(diagnosis, settings).tools(), QueryTools.tools(), TraceTools.tools())
             .flatMap(List::stream)
             .toList();
     this.server = new McpServer(tools, queries, clock, version);

@@ -36,7 +36,7 @@ final class MetricsTool {
         MetricsQuery.parse(query).over(grid, new SeriesLimits(MAX_SERIES, 0));
     Deadline deadline = new Deadline(call.queries().scanTime());
     boolean isComplete =
-        evaluator.evaluate(grid.range(), call.queries(), () -> !deadline.isExpired());
+        evaluator.evaluate(grid.range(), MeshArgument.queries(call), () -> !deadline.isExpired());
     SeriesResult result = evaluator.result();
     answer.line(
         "Series: %d. Each value is for the %s until its time (UTC); durations are in seconds.",

@@ -2,6 +2,7 @@ package io.meshspan.backend.api.mcp;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
+import io.meshspan.backend.query.QueryService;
 import io.meshspan.backend.query.names.ConventionRegistry;
 import io.meshspan.backend.query.protocols.Completion;
 import io.meshspan.backend.query.protocols.NodeNames;
@@ -44,7 +45,8 @@ final class QueryTools {
             Tool.withRange(
                 Tool.Parameter.required(
                     "query", "Such as { name = \"raft.commit\" && duration > 100ms }."),
-                Tool.Parameter.optional("limit", "integer", "1 to 100. Default: 10.")),
+                Tool.Parameter.optional("limit", "integer", "1 to 100. Default: 10."),
+                MeshArgument.PARAMETER),
             QueryTools::search),
         new Tool(
             "metrics",
@@ -53,7 +55,8 @@ final class QueryTools {
                 Tool.Parameter.required(
                     "query", "Such as { status = error } | count_over_time() by (name)."),
                 Tool.Parameter.optional(
-                    "steps", "integer", "Values per series, 1 to 30. Default: 1.")),
+                    "steps", "integer", "Values per series, 1 to 30. Default: 1."),
+                MeshArgument.PARAMETER),
             MetricsTool::answer),
         new Tool(
             "attribute_names",
@@ -67,7 +70,8 @@ final class QueryTools {
             "Values that an attribute has in stored spans. Rare ones may be missing.",
             Tool.withRange(
                 Tool.Parameter.required(
-                    "name", "Such as span.raft.role, resource.service.name or name.")),
+                    "name", "Such as span.raft.role, resource.service.name or name."),
+                MeshArgument.PARAMETER),
             QueryTools::values),
         new Tool(
             "traceql_help",
@@ -79,10 +83,10 @@ final class QueryTools {
   private static void search(Call call, Answer answer) throws IOException {
     String query = call.required("query");
     int limit = call.number("limit", 10, MAX_SPANS);
+    QueryService queries = MeshArgument.queries(call);
     SpanSearch found =
-        SpanSearch.of(
-            call.queries(), TraceQl.parse(query), SpanPredicate.anything(), call.range(), limit);
-    Function<Span, String> nodeOf = NodeNames.of(found.spans());
+        SpanSearch.of(queries, TraceQl.parse(query), SpanPredicate.anything(), call.range(), limit);
+    Function<Span, String> nodeOf = NodeNames.of(queries, found.spans());
     answer.line("Spans, newest first: %d", found.spans().size());
     for (Span span : found.spans()) {
       answer.line(
@@ -121,7 +125,8 @@ final class QueryTools {
   }
 
   private static void values(Call call, Answer answer) {
-    List<String> found = Completion.values(call.queries(), call.range(), call.required("name"));
+    List<String> found =
+        Completion.values(MeshArgument.queries(call), call.range(), call.required("name"));
     list(found.stream().map(answer::value).toList(), answer);
     answer.note(
         (found.size() >= Completion.LIMIT

@@ -65,7 +65,7 @@ final class TraceTools {
                     "first",
                     first ->
                         new Call(call.arguments(), call.queries().whileReading(first), call.now())
-                            .trace("second", second -> compare(first, second, answer)))));
+                            .trace("second", second -> compare(first, second, call, answer)))));
   }
 
   private static Span find(Trace trace, String id) {
@@ -84,7 +84,7 @@ final class TraceTools {
 
   private static void topology(Trace trace, Call call, Answer answer) {
     TraceTree tree = new TraceTree(trace);
-    Function<Span, String> nodeOf = NodeNames.of(trace.spans());
+    Function<Span, String> nodeOf = NodeNames.of(call.queries(), trace.spans());
     Optional<SpanId> top = call.text("span_id").map(id -> find(trace, id).spanId());
     int levels = call.number("depth", Integer.MAX_VALUE, Integer.MAX_VALUE);
     long start = trace.startEpochNanos();
@@ -112,7 +112,7 @@ final class TraceTools {
   private static void criticalPath(Trace trace, Call call, Answer answer) {
     int limit = call.number("limit", DEFAULT_ON_PATH, Integer.MAX_VALUE);
     CriticalPath path = CriticalPath.of(trace);
-    Function<Span, String> nodeOf = NodeNames.of(trace.spans());
+    Function<Span, String> nodeOf = NodeNames.of(call.queries(), trace.spans());
     IdentityHashMap<Span, Long> nanos = new IdentityHashMap<>();
     path.sections().forEach(each -> nanos.merge(each.span(), each.end() - each.start(), Long::sum));
     long total = nanos.values().stream().mapToLong(Long::longValue).sum();
@@ -147,15 +147,18 @@ final class TraceTools {
     Span span = find(trace, call.required("span_id"));
     answer.line(
         "%s, from %s",
-        answer.span(span, NodeNames.of(trace.spans())), Answer.time(span.startEpochNanos()));
+        answer.span(span, NodeNames.of(call.queries(), trace.spans())),
+        Answer.time(span.startEpochNanos()));
     SpanDetails details = new SpanDetails(span, TraceLinks.of(trace, call.queries()), answer);
     call.text("key").ifPresentOrElse(details::writeValue, details::writeAll);
   }
 
-  private static void compare(Trace first, Trace second, Answer answer) {
+  private static void compare(Trace first, Trace second, Call call, Answer answer) {
     TraceComparison comparison = TraceComparison.of(first, second);
     Function<Span, String> nodeOf =
-        NodeNames.of(Stream.concat(first.spans().stream(), second.spans().stream()).toList());
+        NodeNames.of(
+            call.queries(),
+            Stream.concat(first.spans().stream(), second.spans().stream()).toList());
     answer.line("operation: first trace | second trace (spans, failed ones, and the slowest)");
     for (TraceComparison.Row row : comparison.rows()) {
       answer.line(

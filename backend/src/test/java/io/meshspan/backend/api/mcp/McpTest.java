@@ -126,6 +126,21 @@ final class McpTest {
                 "query",
                 "{ name = \"raft.log_replicate\" && status = error } | count_over_time() by (span.raft.follower.id)"),
             "=50"),
+        arguments(
+            "What shows that?",
+            "findings",
+            findings(60, 90),
+            "evidence: raft.log_replicate on riga, 300 ms; trace "),
+        arguments(
+            "What did the replay watch?",
+            "findings",
+            findings(60, 90),
+            "Nodes watched: 4.\nNot watched: "),
+        arguments(
+            "Why has the live diagnosis found nothing?",
+            "findings",
+            Map.of(),
+            "Or call this tool with replay."),
         arguments("Which link went down?", "findings", findings(170, 180), "cut oslo--riga"),
         arguments(
             "Whose certificate expired?",

@@ -1,0 +1,130 @@
+package io.meshspan.backend.api.mcp;
+
+import io.meshspan.diagnosis.coverage.BlindSpot;
+import io.meshspan.diagnosis.coverage.Coverage;
+import io.meshspan.diagnosis.coverage.RuleHealth;
+import io.meshspan.diagnosis.finding.Change;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.node.MeshId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Writes the findings of a time range into an answer.
+ *
+ * @param mesh empty for all
+ */
+record FindingsText(TimeRange range, Optional<MeshId> mesh, Answer answer) {
+  /**
+   * Writes whole incidents. What was not watched comes before them, so that it is never cut.
+   *
+   * @param silencedBy ids of silences, by the ids of findings
+   */
+  void write(List<Finding> findings, Map<Long, String> silencedBy, Coverage coverage) {
+    Map<Long, List<Finding>> incidents =
+        findings.stream()
+            .collect(
+                Collectors.groupingBy(
+                    Finding::incident,
+                    () -> new TreeMap<>(Comparator.reverseOrder()),
+                    Collectors.toList()));
+    incidents.values().removeIf(incident -> incident.stream().noneMatch(this::isSelected));
+    answer.line(
+        "Incidents from %s to %s, newest first: %d",
+        Answer.time(range.startEpochNanos()), Answer.time(range.endEpochNanos()), incidents.size());
+    if (mesh.isEmpty()) {
+      List<MeshId> meshes = new ArrayList<>(coverage.nodesByMesh().keySet());
+      findings.stream().filter(this::isSelected).forEach(each -> meshes.add(each.report().mesh()));
+      MeshArgument.nameSeveral(meshes, answer);
+    }
+    writeCoverage(coverage);
+    FindingKinds kinds = FindingKinds.ofBuild();
+    for (List<Finding> incident : incidents.values()) {
+      incident.stream()
+          .sorted(Comparator.comparing(each -> each.cause().isPresent()))
+          .forEach(each -> write(each, silencedBy.containsKey(each.id()), kinds));
+    }
+  }
+
+  /** Writes one line for each finding. */
+  void writeSentences(List<Finding> findings) {
+    findings.stream()
+        .filter(this::isSelected)
+        .map(Finding::report)
+        .forEach(each -> answer.line("At that time%s: %s", meshOf(each), each.sentence()));
+  }
+
+  private String meshOf(Report report) {
+    return mesh.isEmpty() && report.namesMesh() ? " in mesh " + report.mesh().name() : "";
+  }
+
+  private boolean isSelected(Finding finding) {
+    return mesh.map(finding.report().mesh()::equals).orElse(true)
+        && finding.report().since() <= range.endEpochNanos()
+        && finding.until().orElse(Long.MAX_VALUE) >= range.startEpochNanos();
+  }
+
+  private void writeCoverage(Coverage coverage) {
+    answer.line(
+        "Nodes watched: %d.%s",
+        mesh.map(only -> coverage.nodesByMesh().getOrDefault(only, 0)).orElse(coverage.nodes()),
+        coverage.isForming() ? " A mesh is still forming, so findings may be missing." : "");
+    String label = mesh.isPresent() ? "Not watched, in any mesh" : "Not watched";
+    List<RuleHealth> failing = coverage.rules().stream().filter(each -> !each.isHealthy()).toList();
+    if (coverage.blindSpots().isEmpty() && failing.isEmpty()) {
+      answer.line("%s: nothing known.", label);
+    }
+    for (BlindSpot each : coverage.blindSpots()) {
+      answer.line(
+          "%s: %s%s",
+          label,
+          each.sentence(),
+          each.reason() == BlindSpot.Reason.OLD_SPANS ? " Or call this tool with replay." : "");
+    }
+    for (RuleHealth each : failing) {
+      answer.line("%s: the rule %s fails: %s", label, each.name(), each.lastError());
+    }
+  }
+
+  private void write(Finding finding, boolean isSilenced, FindingKinds kinds) {
+    Report report = finding.report();
+    boolean isCause = finding.cause().isEmpty();
+    answer.line(
+        "%s%s: %s %s (%s%s), from %s %s: %s",
+        isCause ? "- " : "  consequence: ",
+        report.title(),
+        report.kind(),
+        String.join(",", report.subjectTexts()),
+        report.confidence().text(),
+        isSilenced ? "; silenced by an operator" : "",
+        Answer.time(report.since()),
+        finding.isOpen()
+            ? "and still open"
+            : "for " + Answer.duration(finding.until().getAsLong() - report.since()),
+        report.sentence());
+    for (SpanRef span : report.evidence()) {
+      answer.line(
+          "    evidence: %strace %s%s",
+          span.text().isEmpty() ? "" : span.text() + "; ",
+          span.trace().hex(),
+          span.spanId().map(id -> " span " + id.hex()).orElse(""));
+    }
+    for (Change change : finding.changes()) {
+      answer.line(
+          "    just before, at %s: %s Trace: %s",
+          Answer.time(change.at()), change.sentence(), change.trace().hex());
+    }
+    if (isCause) {
+      answer.line("    what to check: %s", kinds.get(report.kind()).check());
+    }
+  }
+}
