@@ -1,0 +1,152 @@
+package io.meshspan.diagnosis.settings;
+
+import static io.meshspan.diagnosis.settings.InvalidSettingsException.quote;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Parses the file of {@link DiagnosisSettings}. Settings that it lacks keep their defaults. */
+public final class SettingsParser {
+  private static final String KINDS = "ignore-kinds";
+  private static final String SERVICES = "ignore-services";
+  private static final String SILENCE = "min-silence";
+  private static final String SLOWDOWN = "min-slowdown";
+  private static final String CLOCK = "clock-tolerance";
+  private static final String NO_LEADER = "no-leader-for";
+  private static final String ERRORS = "min-error-share";
+  private static final List<String> KEYS =
+      List.of(KINDS, SERVICES, SILENCE, SLOWDOWN, CLOCK, NO_LEADER, ERRORS);
+
+  private static final Duration MAX_DURATION = Duration.ofHours(1);
+  private static final Pattern SHARE = Pattern.compile("(\\d{0,9}\\.?\\d{1,9}) *(%?)");
+
+  private final Set<String> kinds;
+  private final BiFunction<String, Collection<String>, Optional<String>> nearestName;
+
+  /**
+   * @param kinds all kinds of findings
+   * @param nearestName finds the name that a mistyped one stands for
+   */
+  public SettingsParser(
+      Set<String> kinds, BiFunction<String, Collection<String>, Optional<String>> nearestName) {
+    this.kinds = new TreeSet<>(kinds);
+    this.nearestName = nearestName;
+  }
+
+  /**
+   * Parses the text of a file.
+   *
+   * @throws InvalidSettingsException for the first mistake
+   */
+  public DiagnosisSettings parse(String text) {
+    Map<String, Entry> entries = new HashMap<>();
+    for (Entry each : Entry.parseAll(text)) {
+      String key = known("setting", each.key(), KEYS, each.line());
+      Entry earlier = entries.put(key, each);
+      if (earlier != null) {
+        throw new InvalidSettingsException(
+            each.line(), key + " is already set in line " + earlier.line() + "; keep one of them");
+      }
+    }
+    DiagnosisSettings defaults = DiagnosisSettings.DEFAULTS;
+    return new DiagnosisSettings(
+        names(entries.get(KINDS)).stream()
+            .map(each -> known("kind", each.text(), kinds, each.line()))
+            .collect(Collectors.toSet()),
+        names(entries.get(SERVICES)).stream().map(Entry.Value::text).toList(),
+        duration(entries.get(SILENCE), "1s", defaults.minSilence()),
+        duration(entries.get(SLOWDOWN), "1ms", defaults.minSlowdown()),
+        duration(entries.get(CLOCK), "1ms", defaults.clockTolerance()),
+        duration(entries.get(NO_LEADER), "1s", defaults.noLeaderFor()),
+        entries.containsKey(ERRORS) ? share(entries.get(ERRORS)) : defaults.minErrorShare());
+  }
+
+  /** Case and the way of joining words do not matter: {@code minSilence}, {@code MIN_SILENCE}. */
+  private String known(String what, String name, Collection<String> names, int line) {
+    for (String each : names) {
+      if (letters(each).equals(letters(name))) {
+        return each;
+      }
+    }
+    String hint =
+        nearestName
+            .apply(name.toLowerCase(Locale.ROOT), names)
+            .map(nearest -> "did you mean " + nearest + "?")
+            .orElse("the " + what + "s are " + String.join(", ", names));
+    throw new InvalidSettingsException(
+        line, "there is no " + what + " " + quote(name) + "; " + hint);
+  }
+
+  private static String letters(String name) {
+    return name.toLowerCase(Locale.ROOT).replaceAll("[-_. ]", "");
+  }
+
+  private static List<Entry.Value> names(Entry entry) {
+    List<Entry.Value> values = entry == null ? List.of() : entry.values();
+    for (Entry.Value each : values) {
+      if (each.text().isEmpty()) {
+        throw new InvalidSettingsException(each.line(), "a name is empty; remove its quotes");
+      }
+      if (!each.isQuoted() && each.text().chars().anyMatch(Character::isWhitespace)) {
+        throw new InvalidSettingsException(
+            each.line(),
+            quote(each.text()) + " has a space; separate names with commas, or quote one name");
+      }
+    }
+    return values;
+  }
+
+  private static Duration duration(Entry entry, String min, Duration fallback) {
+    if (entry == null) {
+      return fallback;
+    }
+    String expected = "a time with its unit from " + min + " to 1h, such as 30s";
+    Duration least = DurationText.parse(min).orElseThrow();
+    return DurationText.parse(single(entry, expected))
+        .filter(each -> each.compareTo(least) >= 0 && each.compareTo(MAX_DURATION) <= 0)
+        .orElseThrow(() -> invalid(entry, expected));
+  }
+
+  private static double share(Entry entry) {
+    String expected = "a share above 0 and up to 100%, such as 20% or 0.2";
+    Matcher number = SHARE.matcher(single(entry, expected));
+    if (number.matches()) {
+      int digits = number.group(2).isEmpty() ? 0 : 2;
+      double share = new BigDecimal(number.group(1)).movePointLeft(digits).doubleValue();
+      if (share > 0 && share <= 1) {
+        return share;
+      }
+    }
+    throw invalid(entry, expected);
+  }
+
+  private static String single(Entry entry, String expected) {
+    if (entry.values().size() != 1) {
+      throw new InvalidSettingsException(
+          entry.line(),
+          entry.key()
+              + (entry.values().isEmpty() ? " has no value; write " : " takes one value: ")
+              + expected
+              + (entry.values().isEmpty() ? "" : "; write decimals with a point"));
+    }
+    return entry.values().get(0).text();
+  }
+
+  private static InvalidSettingsException invalid(Entry entry, String expected) {
+    Entry.Value value = entry.values().get(0);
+    return new InvalidSettingsException(
+        value.line(), entry.key() + " cannot be " + quote(value.text()) + "; write " + expected);
+  }
+}
