@@ -64,6 +64,10 @@ public final class Diagnosis {
     return nodes.forget(mesh, node);
   }
 
+  boolean knows(MeshId mesh, String node) {
+    return nodes.contains(mesh, node);
+  }
+
   /** The latest findings, oldest first. */
   public List<Finding> findings() {
     return log.findings();

@@ -148,6 +148,11 @@ public final class LiveDiagnosis implements AutoCloseable {
         .join();
   }
 
+  /** Whether a mesh has a node of this name. Waits for the diagnosis's thread. */
+  public boolean knows(MeshId mesh, String node) {
+    return CompletableFuture.supplyAsync(() -> diagnosis.knows(mesh, node), thread).join();
+  }
+
   /** Adds a listener for findings that begin, change, end or are withdrawn. It must not block. */
   public void addListener(Consumer<List<Finding>> listener) {
     listeners.add(listener);

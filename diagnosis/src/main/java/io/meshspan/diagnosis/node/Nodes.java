@@ -225,6 +225,11 @@ public final class Nodes {
     return node.isPresent();
   }
 
+  /** Whether a mesh has a node of this name. */
+  public boolean contains(MeshId mesh, String name) {
+    return directory.named(mesh, name).isPresent();
+  }
+
   /** Whether nodes have announced their start, and most are too young to be judged. */
   public boolean isForming(long now) {
     return now - announcedAt < Lifecycle.SETTLING

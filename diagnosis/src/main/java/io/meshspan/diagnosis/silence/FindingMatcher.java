@@ -1,0 +1,62 @@
+package io.meshspan.diagnosis.silence;
+
+import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.support.Wildcards;
+
+/**
+ * Selects the findings that match all its fields. An empty field matches all; at least one is set.
+ *
+ * @param kind {@code silent} includes {@code kill} and {@code pause}, which it may turn into
+ * @param subject {@code *} stands for any text. A node includes its links, and a service its
+ *     replicas. {@code node-2@eu} is the node of one mesh.
+ */
+public record FindingMatcher(String kind, String subject, String mesh) {
+  private static final int MAX_SUBJECT = 1_000;
+
+  /**
+   * @throws IllegalArgumentException with a message for the user
+   */
+  public FindingMatcher {
+    if (kind.isEmpty() && subject.isEmpty() && mesh.isEmpty()) {
+      throw new IllegalArgumentException(
+          "specify a kind, a subject or a mesh; the subject * silences everything");
+    }
+    if (subject.length() > MAX_SUBJECT) {
+      throw new IllegalArgumentException(
+          "the subject is longer than " + MAX_SUBJECT + " characters; shorten it with *");
+    }
+  }
+
+  boolean test(Report report) {
+    return (kind.isEmpty() || kind.equals(report.kind()) || kind.equals(stableKind(report)))
+        && (mesh.isEmpty() || mesh.equals(report.mesh().name()))
+        && (subject.isEmpty() || report.subjects().stream().anyMatch(each -> test(report, each)));
+  }
+
+  private static String stableKind(Report report) {
+    return report.topic().stable().kind();
+  }
+
+  private boolean test(Report report, Subject about) {
+    if (matches(report, about.text())
+        || (about instanceof Subject.OfLink link
+            && matches(report, link.second() + "--" + link.first()))) {
+      return true;
+    }
+    for (String node : about.nodes()) {
+      // A replica's name is that of its service, a space and a label.
+      int space = node.lastIndexOf(' ');
+      if (matches(report, node) || (space > 0 && matches(report, node.substring(0, space)))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Without an at sign, {@code *eu} must not match all nodes of the mesh {@code eu}. */
+  private boolean matches(Report report, String name) {
+    return Wildcards.matches(subject, name)
+        || (subject.contains("@") && Wildcards.matches(subject, name + "@" + report.mesh().name()));
+  }
+}

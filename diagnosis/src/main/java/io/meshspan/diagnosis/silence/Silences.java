@@ -1,0 +1,160 @@
+package io.meshspan.diagnosis.silence;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.state.StateFile;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** The silences of a backend. Thread-safe; readers never wait for the file. */
+public final class Silences {
+  static final int MAX_SILENCES = 1_000;
+  private static final int MAX_COMMENT = 1_000;
+  private static final Duration MAX_DURATION = Duration.ofDays(366);
+
+  /** How long a consequence may outlast its silenced cause before it counts as a fault itself. */
+  private static final long AFTERMATH = Duration.ofMinutes(1).toNanos();
+
+  private final Clock clock;
+  private final Optional<StateFile> file;
+  private volatile List<Silence> all;
+
+  private Silences(Clock clock, Optional<StateFile> file, List<Silence> stored) {
+    this.clock = clock;
+    this.file = file;
+    this.all = stored;
+  }
+
+  /**
+   * Reads the silences of an earlier run.
+   *
+   * @param path keeps silences across restarts
+   */
+  public static Silences open(Clock clock, Optional<Path> path) {
+    Optional<StateFile> file = path.map(each -> new StateFile(each, 1, "silences"));
+    return new Silences(
+        clock, file, file.flatMap(each -> each.read(Silences::read)).orElse(List.of()));
+  }
+
+  private static List<Silence> read(JsonNode json) {
+    if (!json.path("silences").isArray()) {
+      throw new IllegalArgumentException("there is no list of silences");
+    }
+    return json.get("silences").valueStream().map(Silence::of).toList();
+  }
+
+  /** The silences that have not ended, oldest first. */
+  public List<Silence> active() {
+    Instant now = clock.instant();
+    return all.stream().filter(each -> each.until().isAfter(now)).toList();
+  }
+
+  /** The active silences in the form of the API and of the file. */
+  public ObjectNode toJson() {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.putArray("silences").addAll(active().stream().map(Silence::toJson).toList());
+    return json;
+  }
+
+  /**
+   * Adds a silence that begins now.
+   *
+   * @throws IllegalArgumentException with a message for the user
+   */
+  public synchronized Silence add(FindingMatcher matcher, Instant until, String comment) {
+    Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    if (!until.isAfter(now)) {
+      throw new IllegalArgumentException(
+          "the silence would end at " + until + ", but it is " + now + "; specify a later end");
+    }
+    if (until.isAfter(now.plus(MAX_DURATION))) {
+      throw new IllegalArgumentException(
+          "a silence lasts at most a year; to leave out a kind or service for good, use --diagnosis-settings");
+    }
+    if (comment.length() > MAX_COMMENT) {
+      throw new IllegalArgumentException(
+          "the comment is longer than " + MAX_COMMENT + " characters; shorten it");
+    }
+    List<Silence> active = active();
+    if (active.size() >= MAX_SILENCES) {
+      throw new IllegalArgumentException(
+          "there are " + MAX_SILENCES + " silences; remove some, or use * in a subject");
+    }
+    Silence silence = new Silence(newId(), matcher, until, comment, now);
+    replace(Stream.concat(active.stream(), Stream.of(silence)).toList());
+    return silence;
+  }
+
+  /** Random, so that an id from before a restart never removes another silence. */
+  private String newId() {
+    String id = "%08x".formatted(ThreadLocalRandom.current().nextInt());
+    return all.stream().anyMatch(each -> each.id().equals(id)) ? newId() : id;
+  }
+
+  /** Ends a silence; empty if no active one has this id. */
+  public synchronized Optional<Silence> remove(String id) {
+    List<Silence> active = active();
+    Optional<Silence> found = active.stream().filter(each -> each.id().equals(id)).findFirst();
+    if (found.isPresent()) {
+      replace(active.stream().filter(each -> !each.id().equals(id)).toList());
+    }
+    return found;
+  }
+
+  private void replace(List<Silence> silences) {
+    all = silences;
+    file.ifPresent(to -> to.write(toJson()));
+  }
+
+  /**
+   * The ids of silences, by the ids of the findings that they mute. A silence mutes what it matches
+   * and the consequences of that, unless they had ended before it was created.
+   *
+   * @param findings with their causes
+   */
+  public Map<Long, String> silencedBy(List<Finding> findings) {
+    List<Silence> active = active();
+    if (active.isEmpty()) {
+      return Map.of();
+    }
+    Map<Long, Finding> byId = new HashMap<>();
+    findings.forEach(each -> byId.put(each.id(), each));
+    long now = TimeUnit.MILLISECONDS.toNanos(clock.millis());
+    Map<Long, String> silenced = new HashMap<>();
+    for (Finding each : findings) {
+      long end = each.until().orElse(now);
+      // Late spans reveal a fault after its end.
+      Instant lastActive = Instant.EPOCH.plusNanos(Math.max(end, each.foundAt()));
+      List<Finding> chain = withCauses(each, end, byId);
+      active.stream()
+          .filter(silence -> each.isOpen() || !silence.createdAt().isAfter(lastActive))
+          .filter(silence -> chain.stream().map(Finding::report).anyMatch(silence.matcher()::test))
+          .findFirst()
+          .ifPresent(silence -> silenced.put(each.id(), silence.id()));
+    }
+    return silenced;
+  }
+
+  /** A finding, and those of its causes that still account for it at this time. */
+  private static List<Finding> withCauses(Finding finding, long at, Map<Long, Finding> byId) {
+    return Stream.iterate(
+            finding,
+            each -> each != null,
+            each -> each.cause().isPresent() ? byId.get(each.cause().getAsLong()) : null)
+        .limit(byId.size())
+        .filter(each -> each.until().orElse(at) >= at - AFTERMATH)
+        .toList();
+  }
+}

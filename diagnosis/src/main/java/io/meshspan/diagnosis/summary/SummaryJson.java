@@ -1,0 +1,108 @@
+package io.meshspan.diagnosis.summary;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.meshspan.diagnosis.coverage.Coverage;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingJson;
+import io.meshspan.store.node.MeshId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Writes findings together with what was watched and what was not. */
+public final class SummaryJson {
+  /** The reason in {@code notWatched} if the requested mesh has neither nodes nor findings. */
+  public static final String UNKNOWN_MESH = "unknown_mesh";
+
+  private static final int MAX_NAMED_MESHES = 20;
+
+  private final SortedMap<String, Integer> meshes = new TreeMap<>();
+  private final Coverage coverage;
+
+  /**
+   * @param findings all of them: a mesh may have findings, but no nodes any more
+   */
+  public SummaryJson(List<Finding> findings, Coverage coverage) {
+    this.coverage = coverage;
+    findings.forEach(each -> meshes.put(each.report().mesh().name(), 0));
+    coverage.nodesByMesh().forEach((mesh, nodes) -> meshes.put(mesh.name(), nodes));
+  }
+
+  /** The meshes with nodes or findings, by name. */
+  public List<MeshId> meshes() {
+    return meshes.keySet().stream().map(MeshId::new).toList();
+  }
+
+  /** Says that no mesh has this name, and which meshes there are. */
+  public String unknownMesh(String name) {
+    List<String> names = meshes.keySet().stream().limit(MAX_NAMED_MESHES).toList();
+    return "there is no mesh \""
+        + name
+        + (names.isEmpty()
+            ? "\"; no node is watched yet"
+            : "\"; the meshes are "
+                + String.join(", ", names)
+                + (meshes.size() > names.size() ? ", …" : ""));
+  }
+
+  /**
+   * Writes the document.
+   *
+   * @param silencedBy ids of silences, by the ids of findings
+   * @param mesh restricts the findings and the number of nodes
+   */
+  public ObjectNode write(
+      List<Finding> shown, Map<Long, String> silencedBy, Optional<String> mesh) {
+    int all = meshes.values().stream().mapToInt(Integer::intValue).sum();
+    ObjectNode json =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("nodes", mesh.map(name -> meshes.getOrDefault(name, 0)).orElse(all))
+            .put("forming", coverage.isForming());
+    ArrayNode findings = json.putArray("findings");
+    shown.stream()
+        .filter(each -> isIn(mesh, each))
+        .forEach(each -> findings.add(write(each, Optional.ofNullable(silencedBy.get(each.id())))));
+    ArrayNode sizes = json.putArray("meshes");
+    meshes.forEach((name, nodes) -> sizes.addObject().put("name", name).put("nodes", nodes));
+    ArrayNode notWatched = json.putArray("notWatched");
+    // No error: the store may know a mesh that has sent nothing since the backend's start.
+    mesh.filter(name -> !meshes.containsKey(name))
+        .ifPresent(name -> add(notWatched, UNKNOWN_MESH, 1, unknownMesh(name)));
+    coverage
+        .blindSpots()
+        .forEach(each -> add(notWatched, each.reason().label(), each.count(), each.sentence()));
+    ArrayNode rules = json.putArray("rules");
+    coverage
+        .rules()
+        .forEach(
+            each ->
+                rules
+                    .addObject()
+                    .put("name", each.name())
+                    .put("healthy", each.isHealthy())
+                    .put("failures", each.failures())
+                    .put("lastError", each.lastError()));
+    return json;
+  }
+
+  /** Writes one finding, with the id of the silence that mutes it. */
+  public static ObjectNode write(Finding finding, Optional<String> silence) {
+    ObjectNode json = FindingJson.write(finding);
+    silence.ifPresent(id -> json.put("silencedBy", id));
+    return json;
+  }
+
+  /** Whether a finding is in a mesh; empty stands for all meshes. */
+  public static boolean isIn(Optional<String> mesh, Finding finding) {
+    return mesh.map(finding.report().mesh().name()::equals).orElse(true);
+  }
+
+  private static void add(ArrayNode notWatched, String reason, long count, String sentence) {
+    notWatched.addObject().put("reason", reason).put("count", count).put("sentence", sentence);
+  }
+}
