@@ -5,7 +5,7 @@ import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.meshspan.backend.access.Access;
 import io.meshspan.backend.access.AccessException;
-import io.meshspan.backend.alerting.Webhook;
+import io.meshspan.backend.alerting.Alerting;
 import io.meshspan.backend.api.findings.FindingsApi;
 import io.meshspan.backend.api.health.HealthService;
 import io.meshspan.backend.api.jaeger.JaegerApi;
@@ -30,7 +30,10 @@ import io.meshspan.backend.sampling.SamplingApi;
 import io.meshspan.diagnosis.LiveDiagnosis;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.silence.Silences;
 import io.meshspan.store.disk.Retention;
+import java.net.URI;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -65,7 +68,8 @@ public final class Backend implements AutoCloseable {
   private final ServerAddresses addresses = new ServerAddresses(MAX_ADDRESSES);
   private final NodeDirectory nodes = new NodeDirectory();
   private final LiveDiagnosis diagnosis;
-  private final Optional<Webhook> webhook;
+  private final DiagnosisSettings diagnosisSettings;
+  private final Alerting alerting;
   private final FindingsApi findings;
   private final Receivers receivers;
   private final Optional<Retention> retention;
@@ -95,17 +99,14 @@ public final class Backend implements AutoCloseable {
             stores.limits(),
             () -> stores.health().map(StoreHealth::statistics),
             clock);
+    this.diagnosisSettings = config.diagnosis();
     this.diagnosis =
-        LiveDiagnosis.start(
-            clock,
-            config.data().map(data -> data.path().resolve("findings.json")),
-            DiagnosisSettings.DEFAULTS);
-    this.webhook =
-        config.webhook().map(url -> new Webhook(url, FindingKinds.ofBuild(), diagnosis.findings()));
-    webhook.ifPresent(
-        to -> diagnosis.addListener(changed -> to.update(changed, diagnosis.findings())));
-    this.findings = new FindingsApi(diagnosis);
-    metrics.addDiagnosis(diagnosis);
+        LiveDiagnosis.start(clock, dataFile(config, "findings.json"), diagnosisSettings);
+    Silences silences = Silences.open(clock, dataFile(config, "silences.json"));
+    FindingKinds kinds = FindingKinds.ofBuild();
+    this.alerting = new Alerting(diagnosis::findings, silences, kinds, clock);
+    this.findings = new FindingsApi(diagnosis, silences, kinds, clock);
+    metrics.addDiagnosis(diagnosis, silences, alerting::deliveries);
     this.receivers =
         new Receivers(
             stores.store(),
@@ -161,6 +162,12 @@ public final class Backend implements AutoCloseable {
             ServerSpec.forQueries(ports.query(), "page and queries", this::mountQueries));
     prometheus =
         listeners.open(ServerSpec.forQueries(ports.metrics(), "metrics", this::mountMetrics));
+    URI page = URI.create(config.access().url(queryPort()));
+    alerting.start(config.alerting(), page, dataFile(config, "alerts.json"));
+  }
+
+  private static Optional<Path> dataFile(BackendConfig config, String name) {
+    return config.data().map(data -> data.path().resolve(name));
   }
 
   private QueryService queries() {
@@ -199,7 +206,7 @@ public final class Backend implements AutoCloseable {
     mountHealth(server);
     new MeshspanApi(queries, this::statistics, clock).mount(server);
     findings.mount(server);
-    new McpApi(queries, diagnosis, DiagnosisSettings.DEFAULTS, clock, version()).mount(server);
+    new McpApi(queries, diagnosis, diagnosisSettings, clock, version()).mount(server);
     new JaegerV3Api(queries).mount(server);
     new JaegerApi(queries, receivers::decodeOtlpJson, clock).mount(server);
     server.serviceUnder("/", PageService.create());
@@ -311,7 +318,7 @@ public final class Backend implements AutoCloseable {
         receiverPorts.close();
       }
       diagnosis.close();
-      webhook.ifPresent(Webhook::close);
+      alerting.close();
       findings.close();
       listeners.close();
       stores.store().close();

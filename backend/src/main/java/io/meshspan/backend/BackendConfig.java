@@ -3,10 +3,11 @@ package io.meshspan.backend;
 import static java.util.Objects.requireNonNull;
 
 import io.meshspan.backend.access.Access;
+import io.meshspan.backend.alerting.AlertingConfig;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
 import io.meshspan.backend.sampling.SamplingStrategies;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.store.StoreLimits;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -15,7 +16,7 @@ import java.util.Optional;
  *
  * @param data where spans are stored; empty for a store in memory
  * @param sampling strategies for the remote samplers of Jaeger's tracers
- * @param webhook receives the incidents of the diagnosis
+ * @param alerting who is told about the incidents of the diagnosis
  */
 public record BackendConfig(
     Ports ports,
@@ -24,7 +25,8 @@ public record BackendConfig(
     ReceiveLimits receiveLimits,
     SamplingStrategies sampling,
     Access access,
-    Optional<URI> webhook) {
+    DiagnosisSettings diagnosis,
+    AlertingConfig alerting) {
   public BackendConfig {
     requireNonNull(ports, "ports");
     requireNonNull(data, "data");
@@ -32,7 +34,8 @@ public record BackendConfig(
     requireNonNull(receiveLimits, "receiveLimits");
     requireNonNull(sampling, "sampling");
     requireNonNull(access, "access");
-    requireNonNull(webhook, "webhook");
+    requireNonNull(diagnosis, "diagnosis");
+    requireNonNull(alerting, "alerting");
   }
 
   /** The standard ports on loopback, a store in memory, and limits for this JVM. */
@@ -49,7 +52,8 @@ public record BackendConfig(
         ReceiveLimits.standard(),
         SamplingStrategies.everything(),
         Access.onLoopback(),
-        Optional.empty());
+        DiagnosisSettings.DEFAULTS,
+        AlertingConfig.none());
   }
 
   /** Free ports; {@link Backend#ports} returns them. */
@@ -64,19 +68,29 @@ public record BackendConfig(
 
   public BackendConfig withData(DataDirectory directory) {
     return new BackendConfig(
-        ports, Optional.of(directory), storeLimits, receiveLimits, sampling, access, webhook);
+        ports,
+        Optional.of(directory),
+        storeLimits,
+        receiveLimits,
+        sampling,
+        access,
+        diagnosis,
+        alerting);
   }
 
   public BackendConfig withAccess(Access newAccess) {
-    return new BackendConfig(ports, data, storeLimits, receiveLimits, sampling, newAccess, webhook);
+    return new BackendConfig(
+        ports, data, storeLimits, receiveLimits, sampling, newAccess, diagnosis, alerting);
   }
 
   public BackendConfig withStoreLimits(StoreLimits limits) {
-    return new BackendConfig(ports, data, limits, receiveLimits, sampling, access, webhook);
+    return new BackendConfig(
+        ports, data, limits, receiveLimits, sampling, access, diagnosis, alerting);
   }
 
   public BackendConfig withReceiveLimits(ReceiveLimits limits) {
-    return new BackendConfig(ports, data, storeLimits, limits, sampling, access, webhook);
+    return new BackendConfig(
+        ports, data, storeLimits, limits, sampling, access, diagnosis, alerting);
   }
 
   public BackendConfig withMessageLimit(MessageLimit limit) {
@@ -84,10 +98,17 @@ public record BackendConfig(
   }
 
   public BackendConfig withSampling(SamplingStrategies strategies) {
-    return new BackendConfig(ports, data, storeLimits, receiveLimits, strategies, access, webhook);
+    return new BackendConfig(
+        ports, data, storeLimits, receiveLimits, strategies, access, diagnosis, alerting);
   }
 
-  public BackendConfig withWebhook(Optional<URI> url) {
-    return new BackendConfig(ports, data, storeLimits, receiveLimits, sampling, access, url);
+  public BackendConfig withDiagnosis(DiagnosisSettings settings) {
+    return new BackendConfig(
+        ports, data, storeLimits, receiveLimits, sampling, access, settings, alerting);
+  }
+
+  public BackendConfig withAlerting(AlertingConfig receivers) {
+    return new BackendConfig(
+        ports, data, storeLimits, receiveLimits, sampling, access, diagnosis, receivers);
   }
 }

@@ -2,6 +2,7 @@ package io.meshspan.backend.access;
 
 import static java.util.Objects.requireNonNull;
 
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
@@ -76,5 +77,19 @@ public record Access(
   /** {@code https} with TLS, else {@code http}. */
   public String scheme() {
     return certificate.isPresent() ? "https" : "http";
+  }
+
+  /** The URL of a port, as a client on this machine writes it. */
+  public String url(int port) {
+    return scheme() + "://" + host() + ":" + port;
+  }
+
+  /** The host of {@link #url}. */
+  public String host() {
+    if (address.isAnyLocalAddress() || address.equals(loopback())) {
+      return "localhost";
+    }
+    String text = address.getHostAddress();
+    return address instanceof Inet6Address ? "[" + text + "]" : text;
   }
 }

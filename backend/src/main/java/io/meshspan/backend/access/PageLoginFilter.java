@@ -13,12 +13,16 @@ import com.linecorp.armeria.common.ResponseHeaders;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.meshspan.backend.access.LoginPage.Attempt;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Requires the token in a header, or a session cookie that a browser gets from the login form. The
  * token is never part of a URL, which histories, proxies and logs would record.
  */
 final class PageLoginFilter implements Guard.Check {
+  private static final Set<String> POSTED_CONTROLS =
+      Set.of("/api/meshspan/silences", "/api/meshspan/forget");
+
   private final AccessToken token;
   private final BearerTokenFilter bearer;
   private final boolean usesTls;
@@ -44,14 +48,25 @@ final class PageLoginFilter implements Guard.Check {
             : DeniedResponse.missingToken(request));
   }
 
-  // For reads only: browsers send the cookie with forms from other ports of this host too.
+  // Not for all writes: browsers send the cookie with forms from other ports of this host too.
   private boolean hasSession(ServiceRequestContext context, HttpRequest request) {
     boolean isFile = context.path().startsWith("/api/meshspan/file/"); // posted, but not stored
-    return (request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD || isFile)
+    boolean isRead = request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD;
+    return (isRead || isFile || isControl(context, request))
         && request.headers().cookies().stream()
             .anyMatch(
                 cookie ->
                     cookie.name().equals(cookieName(context)) && token.isSession(cookie.value()));
+  }
+
+  // A page of another origin can send neither JSON nor DELETE: that needs a preflight.
+  private static boolean isControl(ServiceRequestContext context, HttpRequest request) {
+    if (request.method() == HttpMethod.DELETE) {
+      return context.path().startsWith("/api/meshspan/silences/");
+    }
+    return POSTED_CONTROLS.contains(context.path())
+        && request.contentType() != null
+        && request.contentType().is(MediaType.JSON);
   }
 
   // Cookies are shared by all ports of a host, so each backend needs its own name.

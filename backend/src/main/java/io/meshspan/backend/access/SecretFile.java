@@ -11,7 +11,7 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
 
 /** Reads a small file that was named by a flag. */
-final class SecretFile {
+public final class SecretFile {
   private static final int MAX_BYTES = 1 << 20;
 
   private SecretFile() {}
@@ -34,7 +34,7 @@ final class SecretFile {
   }
 
   /** Reads a secret. Fails when everybody can read the file, since a warning would be missed. */
-  static byte[] readSecret(String flag, Path file) {
+  public static byte[] readSecret(String flag, Path file) {
     byte[] bytes = read(flag, file);
     if (isReadableByEverybody(file)) {
       throw new AccessException(

@@ -1,2 +1,6 @@
-/** Sends the incidents of the diagnosis to those who must hear of them. */
+/**
+ * Alerts: tells a webhook and Alertmanagers about incidents. An alert keeps its labels from firing
+ * to resolved. Each receiver has its own thread, so none delays the diagnosis or another receiver.
+ * Paths of URLs and headers are secrets, and never logged. See {@code docs/alerts.md}.
+ */
 package io.meshspan.backend.alerting;

@@ -1,11 +1,13 @@
 package io.meshspan.backend.metrics;
 
 import com.linecorp.armeria.server.logging.AccessLogWriter;
+import io.meshspan.backend.alerting.DeliveryCounts;
 import io.meshspan.backend.query.BackendStatistics;
 import io.meshspan.backend.query.DiskStatistics;
 import io.meshspan.backend.receive.Protocol;
 import io.meshspan.backend.receive.ingest.ProtocolCounts;
 import io.meshspan.diagnosis.LiveDiagnosis;
+import io.meshspan.diagnosis.silence.Silences;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanStore;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
@@ -111,8 +113,9 @@ public final class BackendMetrics {
   }
 
   /** Adds the metrics of the diagnosis. To be called once. */
-  public void addDiagnosis(LiveDiagnosis diagnosis) {
-    DiagnosisMetrics.register(diagnosis, registry);
+  public void addDiagnosis(
+      LiveDiagnosis diagnosis, Silences silences, Supplier<List<DeliveryCounts>> deliveries) {
+    new DiagnosisMetrics(diagnosis, silences, deliveries, registry).register();
   }
 
   /** Counts stored spans. */

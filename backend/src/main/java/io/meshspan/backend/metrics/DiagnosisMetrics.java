@@ -1,53 +1,166 @@
 package io.meshspan.backend.metrics;
 
+import io.meshspan.backend.alerting.DeliveryCounts;
 import io.meshspan.diagnosis.LiveDiagnosis;
 import io.meshspan.diagnosis.coverage.BlindSpot;
+import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.silence.Silences;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/** Metrics of the diagnosis. */
+/** Metrics of the diagnosis, its silences and its alerts. */
 final class DiagnosisMetrics {
-  private DiagnosisMetrics() {}
+  private static final List<String> FINDING = List.of("kind", "confidence");
+  private static final List<String> RECEIVER = List.of("receiver", "address");
 
-  static void register(LiveDiagnosis diagnosis, PrometheusRegistry registry) {
+  private final LiveDiagnosis diagnosis;
+  private final Silences silences;
+  private final Supplier<List<DeliveryCounts>> deliveries;
+  private final PrometheusRegistry registry;
+
+  private interface Series {
+    void set(long value, String... labels);
+  }
+
+  DiagnosisMetrics(
+      LiveDiagnosis diagnosis,
+      Silences silences,
+      Supplier<List<DeliveryCounts>> deliveries,
+      PrometheusRegistry registry) {
+    this.diagnosis = diagnosis;
+    this.silences = silences;
+    this.deliveries = deliveries;
+    this.registry = registry;
+  }
+
+  void register() {
+    registerFindings();
+    registerCoverage();
+    registerDeliveries();
+  }
+
+  private void registerFindings() {
+    gauge(
+        "meshspan_findings",
+        "Open findings that are not silenced, and that no other open finding explains.",
+        FINDING,
+        series -> countCauses(series, /* areSilenced= */ false));
+    gauge(
+        "meshspan_findings_silenced",
+        "Open findings that are silenced, and that no other open finding explains.",
+        FINDING,
+        series -> countCauses(series, /* areSilenced= */ true));
+    gauge(
+        "meshspan_silences",
+        "Silences that have not ended.",
+        List.of(),
+        series -> series.set(silences.active().size()));
+  }
+
+  private void countCauses(Series series, boolean areSilenced) {
+    List<Finding> findings = diagnosis.findings();
+    Map<Long, String> silencedBy = silences.silencedBy(findings);
+    Set<Long> open =
+        findings.stream().filter(Finding::isOpen).map(Finding::id).collect(Collectors.toSet());
+    findings.stream()
+        .filter(each -> each.isOpen() && !open.contains(each.cause().orElse(0)))
+        .filter(each -> silencedBy.containsKey(each.id()) == areSilenced)
+        .map(each -> List.of(each.report().kind(), each.report().confidence().text()))
+        .collect(Collectors.groupingBy(labels -> labels, Collectors.counting()))
+        .forEach((labels, count) -> series.set(count, labels.toArray(String[]::new)));
+  }
+
+  private void registerCoverage() {
+    counter(
+        "meshspan_diagnosis_skipped",
+        "What the diagnosis left out, such as spans beyond its limits, and its own failures.",
+        List.of("reason"),
+        series -> countBlindSpots(series, /* areCumulative= */ true));
+    gauge(
+        "meshspan_diagnosis_blind_spots",
+        "What the diagnosis does not watch at present, such as nodes that it is still learning.",
+        List.of("reason"),
+        series -> countBlindSpots(series, /* areCumulative= */ false));
+    gauge(
+        "meshspan_diagnosis_rule_healthy",
+        "0 if a rule of the diagnosis has failed in the last minute, else 1.",
+        List.of("rule"),
+        series ->
+            diagnosis
+                .coverage()
+                .rules()
+                .forEach(rule -> series.set(rule.isHealthy() ? 1 : 0, rule.name())));
+    counter(
+        "meshspan_diagnosis_rule_failures",
+        "Errors in a rule of the diagnosis.",
+        List.of("rule"),
+        series ->
+            diagnosis.coverage().rules().forEach(rule -> series.set(rule.failures(), rule.name())));
+  }
+
+  private void countBlindSpots(Series series, boolean areCumulative) {
+    Coverage coverage = diagnosis.coverage();
+    for (BlindSpot.Reason reason : BlindSpot.Reason.values()) {
+      if (reason.isCumulative() == areCumulative) {
+        series.set(coverage.count(reason), reason.label());
+      }
+    }
+  }
+
+  private void registerDeliveries() {
+    counter(
+        "meshspan_alert_deliveries",
+        "Requests with alerts that a receiver accepted.",
+        RECEIVER,
+        byReceiver(DeliveryCounts::delivered));
+    counter(
+        "meshspan_alert_delivery_failures",
+        "Attempts to deliver alerts that failed.",
+        RECEIVER,
+        byReceiver(DeliveryCounts::failed));
+    counter(
+        "meshspan_alerts_dropped",
+        "Notifications that were given up: refused as invalid, or too many waited.",
+        RECEIVER,
+        byReceiver(DeliveryCounts::dropped));
+    gauge(
+        "meshspan_alerts_pending",
+        "Notifications that wait for their receiver.",
+        RECEIVER,
+        byReceiver(DeliveryCounts::pending));
+  }
+
+  private Consumer<Series> byReceiver(ToLongFunction<DeliveryCounts> count) {
+    return series ->
+        deliveries
+            .get()
+            .forEach(each -> series.set(count.applyAsLong(each), each.receiver(), each.address()));
+  }
+
+  private void gauge(String name, String help, List<String> labels, Consumer<Series> values) {
     GaugeWithCallback.builder()
-        .name("meshspan_findings")
-        .help("Open findings that no other open finding explains.")
-        .labelNames("kind", "confidence")
-        .callback(
-            series ->
-                countCauses(diagnosis.findings())
-                    .forEach(
-                        (labels, count) ->
-                            series.call(count.doubleValue(), labels.toArray(String[]::new))))
-        .register(registry);
-    CounterWithCallback.builder()
-        .name("meshspan_diagnosis_skipped")
-        .help("Spans and reports beyond the limits of the diagnosis, and its own failures.")
-        .labelNames("reason")
-        .callback(
-            series -> {
-              for (BlindSpot.Reason reason : BlindSpot.Reason.values()) {
-                if (reason.isCumulative()) {
-                  series.call((double) diagnosis.coverage().count(reason), reason.label());
-                }
-              }
-            })
+        .name(name)
+        .help(help)
+        .labelNames(labels.toArray(String[]::new))
+        .callback(series -> values.accept((value, texts) -> series.call((double) value, texts)))
         .register(registry);
   }
 
-  private static Map<List<String>, Long> countCauses(List<Finding> findings) {
-    Set<Long> open =
-        findings.stream().filter(Finding::isOpen).map(Finding::id).collect(Collectors.toSet());
-    return findings.stream()
-        .filter(each -> each.isOpen() && !open.contains(each.cause().orElse(0)))
-        .map(each -> List.of(each.report().kind(), each.report().confidence().text()))
-        .collect(Collectors.groupingBy(labels -> labels, Collectors.counting()));
+  private void counter(String name, String help, List<String> labels, Consumer<Series> values) {
+    CounterWithCallback.builder()
+        .name(name)
+        .help(help)
+        .labelNames(labels.toArray(String[]::new))
+        .callback(series -> values.accept((value, texts) -> series.call((double) value, texts)))
+        .register(registry);
   }
 }

@@ -91,7 +91,8 @@ class PageStatesTest {
         config.receiveLimits(),
         config.sampling(),
         config.access(),
-        config.webhook());
+        config.diagnosis(),
+        config.alerting());
   }
 
   @Test

@@ -5,7 +5,6 @@ import io.meshspan.backend.Ports;
 import io.meshspan.backend.RecoveredSpans;
 import io.meshspan.backend.access.Access;
 import java.io.PrintWriter;
-import java.net.Inet6Address;
 import java.net.InetAddress;
 
 /** Prints the addresses of a started backend, and how to send spans to it. */
@@ -21,21 +20,21 @@ final class StartupMessage {
   void print(Backend backend) {
     Ports ports = backend.ports();
     out.printf("Meshspan %s is running.%n%n", Backend.version());
-    out.printf("  Page        %s%n", url(ports.query()));
-    out.printf("  OTLP gRPC   %s%n", url(ports.otlpGrpc()));
-    out.printf("  OTLP HTTP   %s%n", url(ports.otlpHttp()));
-    out.printf("  Zipkin      %s/api/v2/spans%n", url(ports.zipkin()));
+    out.printf("  Page        %s%n", access.url(ports.query()));
+    out.printf("  OTLP gRPC   %s%n", access.url(ports.otlpGrpc()));
+    out.printf("  OTLP HTTP   %s%n", access.url(ports.otlpHttp()));
+    out.printf("  Zipkin      %s/api/v2/spans%n", access.url(ports.zipkin()));
     out.printf(
         "  Jaeger UDP  %s%n",
         ports.jaegerUdp() == 0
             ? "off, since UDP supports neither tokens nor TLS"
-            : host() + ":" + ports.jaegerUdp());
-    out.printf("  Jaeger HTTP %s/api/traces%n", url(ports.jaegerHttp()));
-    out.printf("  Jaeger API  %s/api/services%n", url(ports.query()));
-    out.printf("  Jaeger gRPC %s%n", url(ports.jaegerGrpc()));
-    out.printf("  Tempo API   %s%n", url(ports.tempo()));
-    out.printf("  Sampling    %s/sampling%n", url(ports.sampling()));
-    out.printf("  Metrics     %s/metrics%n%n", url(ports.metrics()));
+            : access.host() + ":" + ports.jaegerUdp());
+    out.printf("  Jaeger HTTP %s/api/traces%n", access.url(ports.jaegerHttp()));
+    out.printf("  Jaeger API  %s/api/services%n", access.url(ports.query()));
+    out.printf("  Jaeger gRPC %s%n", access.url(ports.jaegerGrpc()));
+    out.printf("  Tempo API   %s%n", access.url(ports.tempo()));
+    out.printf("  Sampling    %s/sampling%n", access.url(ports.sampling()));
+    out.printf("  Metrics     %s/metrics%n%n", access.url(ports.metrics()));
     printAccess();
     out.printf(
         "To send spans, start your application with the OpenTelemetry Java agent, for"
@@ -48,7 +47,7 @@ final class StartupMessage {
     out.printf(
         "  java -javaagent:opentelemetry-javaagent.jar \"-Dotel.exporter.otlp.endpoint=%s\""
             + " \"-Dotel.metrics.exporter=none\" \"-Dotel.logs.exporter=none\" -jar yours.jar%n%n",
-        url(ports.otlpHttp()));
+        access.url(ports.otlpHttp()));
     backend.recoveredSpans().ifPresent(this::print);
   }
 
@@ -69,18 +68,5 @@ final class StartupMessage {
   private void print(RecoveredSpans recovered) {
     out.printf("Recovered spans: %,d%n", recovered.spans());
     recovered.unreadable().forEach(out::println);
-  }
-
-  private String url(int port) {
-    return access.scheme() + "://" + host() + ":" + port;
-  }
-
-  private String host() {
-    InetAddress address = access.address();
-    if (address.isAnyLocalAddress() || address.equals(Access.loopback())) {
-      return "localhost";
-    }
-    String text = address.getHostAddress();
-    return address instanceof Inet6Address ? "[" + text + "]" : text;
   }
 }

@@ -10,9 +10,9 @@ import io.meshspan.cli.command.HeapTrimmer;
 import io.meshspan.cli.command.PortOffset;
 import io.meshspan.cli.command.UserErrorException;
 import io.meshspan.cli.command.VersionProvider;
+import io.meshspan.cli.findings.SettingsOption;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.URI;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -22,7 +22,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code meshspan up}: the backend. */
@@ -42,6 +41,8 @@ import picocli.CommandLine.Spec;
       "  meshspan up --data spans --keep-for 3d --keep-bytes 5g",
       "                                    for at most 3 days and 5 GiB",
       "  meshspan up --port-offset 1000    page on port 17686, OTLP on 5317 and 5318",
+      "  meshspan up --alertmanager http://localhost:9093",
+      "                                    sends incidents as alerts",
       "  meshspan up --listen 0.0.0.0 --token-file token \\",
       "      --tls-cert cert.pem --tls-key key.pem",
       "                                    for access over the network"
@@ -59,12 +60,9 @@ public final class UpCommand implements Callable<Integer> {
               + " (default: sample everything). Changes apply at once.")
   private Path sampling;
 
-  @Option(
-      names = "--webhook",
-      paramLabel = "URL",
-      description =
-          "Posts incidents to this address when they begin and end, as Alertmanager does.")
-  private Optional<URI> webhook;
+  @Mixin private SettingsOption diagnosisSettings;
+
+  @Mixin private AlertOptions alertOptions;
 
   @Mixin
   private final ReceiveOptions receiveOptions =
@@ -79,7 +77,6 @@ public final class UpCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
-    checkWebhook();
     Access access = accessOptions.access();
     Optional<DataDirectory> data = storageOptions.data();
     HeapTrimmer.enable();
@@ -99,22 +96,9 @@ public final class UpCommand implements Callable<Integer> {
             .withAccess(access)
             .withMessageLimit(receiveOptions.limit())
             .withSampling(strategies())
-            .withWebhook(webhook);
+            .withDiagnosis(diagnosisSettings.read())
+            .withAlerting(alertOptions.config(System.getenv()));
     return Backend.start(data.map(config::withData).orElse(config));
-  }
-
-  private void checkWebhook() {
-    if (webhook
-        .filter(
-            url ->
-                url.getHost() == null
-                    || url.getUserInfo() != null
-                    || !String.valueOf(url.getScheme()).matches("https?"))
-        .isPresent()) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "--webhook: specify an address like https://alerts.example/hook, without user and password");
-    }
   }
 
   private SamplingStrategies strategies() {

@@ -58,6 +58,11 @@ public final class Endpoint implements HttpService {
     return new Endpoint(HttpMethod.POST, errors, handler, Timeouts.standard());
   }
 
+  /** Refuses requests from pages of other origins, as {@link #post} does. */
+  public static Endpoint delete(ErrorFormat errors, Handler handler) {
+    return new Endpoint(HttpMethod.DELETE, errors, handler, Timeouts.standard());
+  }
+
   @Override
   public HttpResponse serve(ServiceRequestContext context, HttpRequest request) {
     if (method == HttpMethod.GET) {
@@ -65,8 +70,8 @@ public final class Endpoint implements HttpService {
           ? HttpResponse.of(handle(context, HttpData.empty()))
           : PlainText.methodNotAllowed("GET, HEAD", NOT_ALLOWED);
     }
-    if (request.method() != HttpMethod.POST) {
-      return PlainText.methodNotAllowed("POST", NOT_ALLOWED);
+    if (request.method() != method) {
+      return PlainText.methodNotAllowed(method.name(), NOT_ALLOWED);
     }
     if (RequestOrigin.isForeign(request.headers())) {
       return errors.of(

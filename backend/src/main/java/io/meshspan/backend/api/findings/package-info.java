@@ -1,2 +1,2 @@
-/** The findings of the diagnosis over HTTP; {@code docs/diagnosis.md} describes the routes. */
+/** The diagnosis over HTTP: findings, their stream, silences. See {@code docs/alerts.md}. */
 package io.meshspan.backend.api.findings;

@@ -18,16 +18,22 @@ public final class FailedCycle {
 
   public static void send(Backend backend, String node, Instant at)
       throws IOException, InterruptedException {
+    send(backend, node, "", at);
+  }
+
+  static void send(Backend backend, String node, String mesh, Instant at)
+      throws IOException, InterruptedException {
     String json =
         """
         {"resourceSpans": [{
-          "resource": {"attributes": [{"key": "service.name", "value": {"stringValue": "%s"}}]},
-          "scopeSpans": [{"spans": [{"traceId": "%s", "spanId": "eee19b7ec3c1b174",
+          "resource": {"attributes": [{"key": "service.name", "value": {"stringValue": "%s"}},
+                                      {"key": "service.namespace", "value": {"stringValue": "%s"}}]},
+          "scopeSpans": [{"spans": [{"traceId": "%s", "spanId": "eee19b7e%08x",
             "name": "mape_k.cycle", "startTimeUnixNano": "%d000000", "endTimeUnixNano": "%<d000001",
             "attributes": [{"key": "mape_k.cycle.outcome", "value": {"stringValue": "failed"}},
                            {"key": "mape_k.cycle.number", "value": {"intValue": 7}}]}]}]}]}
         """
-            .formatted(node, TRACE, at.toEpochMilli());
+            .formatted(node, mesh, TRACE, mesh.hashCode(), at.toEpochMilli());
     HttpRequest request =
         HttpRequest.newBuilder(
                 URI.create("http://127.0.0.1:" + backend.otlpHttpPort() + "/v1/traces"))

@@ -7,11 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.sun.net.httpserver.HttpServer;
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -19,10 +16,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -114,41 +107,7 @@ final class FindingsOfABackendTest {
   }
 
   @Test
-  void aWebhookGetsAnIncidentAlsoIfItFailsAtFirst() throws Exception {
-    BlockingQueue<JsonNode> posts = new ArrayBlockingQueue<>(10);
-    AtomicInteger requests = new AtomicInteger();
-    HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
-        "/hook",
-        exchange -> {
-          boolean fails = requests.getAndIncrement() == 0;
-          JsonNode body = JSON.readTree(exchange.getRequestBody());
-          exchange.sendResponseHeaders(fails ? 503 : 200, -1);
-          exchange.close();
-          if (!fails) {
-            posts.add(body);
-          }
-        });
-    server.start();
-    URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/hook");
-    try (Backend backend =
-        Backend.start(BackendConfig.onFreePorts().withWebhook(Optional.of(url)))) {
-      FailedCycle.send(backend, "oslo", Instant.now());
-
-      JsonNode post = posts.take();
-      assertThat(post.path("version").asText()).isEqualTo("4");
-      assertThat(post.path("status").asText()).isEqualTo("firing");
-      assertThat(post.at("/alerts/0/labels/kind").asText()).isEqualTo("stall");
-      assertThat(post.at("/alerts/0/annotations/summary").asText())
-          .startsWith("oslo's autonomic loop");
-    } finally {
-      server.stop(0);
-    }
-  }
-
-  @Test
-  void aSilenceLastsAcrossARestartUntilTheNodeIsHeard(@TempDir Path data) throws Exception {
+  void anAbsenceLastsAcrossARestartUntilTheNodeIsHeard(@TempDir Path data) throws Exception {
     // As the release without meshes wrote it.
     Files.writeString(
         data.resolve("findings.json"),

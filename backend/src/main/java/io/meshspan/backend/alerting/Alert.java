@@ -1,0 +1,65 @@
+package io.meshspan.backend.alerting;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingJson;
+import io.meshspan.diagnosis.finding.Report;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * A finding as receivers know it. Labels and fingerprint are its identity: they are fixed when it
+ * fires, while the finding's kind and confidence may change.
+ *
+ * @param finding as it was last seen
+ */
+record Alert(Map<String, String> labels, String fingerprint, Finding finding) {
+  static final String NAME = "MeshspanFinding";
+
+  static Alert of(Finding finding) {
+    Report report = finding.report();
+    Map<String, String> labels = new LinkedHashMap<>();
+    labels.put("alertname", NAME);
+    labels.put("incident", Long.toString(finding.incident()));
+    labels.put("kind", report.kind());
+    labels.put("subjects", String.join(",", report.subjectTexts()));
+    labels.put("confidence", report.confidence().text());
+    labels.put("mesh", report.mesh().name());
+    // With the time, since a backend without a data directory counts incidents from 1 again.
+    byte[] identity = (labels + " " + finding.id() + " " + finding.foundAt()).getBytes(UTF_8);
+    UUID hash = UUID.nameUUIDFromBytes(identity);
+    long fingerprint = hash.getMostSignificantBits() ^ hash.getLeastSignificantBits();
+    return new Alert(labels, "%016x".formatted(fingerprint), finding);
+  }
+
+  boolean isAbout(Finding other) {
+    return isSame(finding, other);
+  }
+
+  /** Whether two are states of one finding. Ids repeat if the file of findings was lost. */
+  static boolean isSame(Finding one, Finding other) {
+    return one.id() == other.id() && one.foundAt() / 1_000_000 == other.foundAt() / 1_000_000;
+  }
+
+  Alert with(Finding newer) {
+    return new Alert(labels, fingerprint, newer);
+  }
+
+  ObjectNode toJson() {
+    ObjectNode json = JsonNodeFactory.instance.objectNode().put("fingerprint", fingerprint);
+    labels.forEach(json.putObject("labels")::put);
+    return json.set("finding", FindingJson.write(finding));
+  }
+
+  static Alert read(JsonNode json) {
+    Map<String, String> labels = new LinkedHashMap<>();
+    json.required("labels").forEachEntry((name, value) -> labels.put(name, value.asText()));
+    return new Alert(
+        labels, json.required("fingerprint").asText(), FindingJson.read(json.required("finding")));
+  }
+}

@@ -1,0 +1,68 @@
+package io.meshspan.backend.alerting;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKind;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.store.node.MeshId;
+
+/**
+ * The words and links of alerts.
+ *
+ * @param page the URL of the page, without a slash at its end
+ */
+record AlertText(FindingKinds kinds, String page) {
+  String link(long incident) {
+    return page + "/diagnosis?incident=" + incident;
+  }
+
+  /** What is known now; the labels say what was known when the alert fired. */
+  ObjectNode annotations(Finding finding) {
+    Report report = finding.report();
+    FindingKind kind = kinds.get(report.kind());
+    ObjectNode json =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("summary", report.sentence())
+            .put("description", kind.check())
+            .put("title", kind.title())
+            .put("kind", report.kind())
+            .put("confidence", report.confidence().text())
+            .put("incident", Long.toString(finding.incident()));
+    report.traceIds().stream().limit(1).forEach(id -> json.put("trace", page + "/trace/" + id));
+    return json;
+  }
+
+  /** A message for a chat. */
+  String message(Notification notification) {
+    Finding finding = notification.group().headline();
+    Report report = finding.report();
+    String state =
+        switch (notification.event()) {
+          case BEGAN, CONTINUES -> "Firing";
+          case CHANGED -> "Update";
+          case ENDED -> "Resolved";
+          case SILENCED -> "Silenced";
+          case WITHDRAWN -> "Withdrawn";
+          case MERGED -> "Part of incident " + finding.incident();
+        };
+    String mesh = report.mesh().equals(MeshId.DEFAULT) ? "" : ", in " + report.mesh().name();
+    String text =
+        "[%s] %s (%s%s): %s"
+            .formatted(
+                state,
+                kinds.get(report.kind()).title(),
+                report.confidence().text(),
+                mesh,
+                report.sentence());
+    // Names come from spans. In Slack, <!channel> would notify everybody.
+    return text.replaceAll("[\\p{Cc}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]", " ")
+            .replace("&", "&amp;")
+            .replace("<", "&lt;")
+            .replace(">", "&gt;")
+        + "\n"
+        + link(finding.incident());
+  }
+}

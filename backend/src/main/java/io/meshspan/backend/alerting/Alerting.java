@@ -1,0 +1,169 @@
+package io.meshspan.backend.alerting;
+
+import io.meshspan.backend.alerting.Notification.Event;
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.silence.Silences;
+import io.meshspan.diagnosis.state.StateFile;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends alerts about the findings of a diagnosis. Thread-safe. */
+public final class Alerting implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Alerting.class);
+  private static final Duration INTERVAL = Duration.ofMillis(250);
+  private static final String WEBHOOK = "webhook";
+  private static final String ALERTMANAGER = "alertmanager";
+
+  private final Supplier<List<Finding>> findings;
+  private final List<Finding> findingsAtStart;
+  private final Silences silences;
+  private final FindingKinds kinds;
+  private final Clock clock;
+  private final List<Route> routes = new CopyOnWriteArrayList<>();
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          task -> {
+            Thread thread = new Thread(task, "meshspan-alerting");
+            thread.setDaemon(true);
+            return thread;
+          });
+  private Optional<StateFile> file = Optional.empty();
+  private Optional<WebhookOutbox> webhook = Optional.empty();
+  private List<WebhookOutbox.Post> savedPosts = List.of();
+  private boolean hasFailed;
+
+  /** Receivers that get the same alerts. */
+  private record Route(String name, AlertTracker tracker, List<Sender> senders) {}
+
+  /** To be created before spans arrive: what has ended until then is history. */
+  public Alerting(
+      Supplier<List<Finding>> findings, Silences silences, FindingKinds kinds, Clock clock) {
+    this.findings = findings;
+    this.findingsAtStart = findings.get();
+    this.silences = silences;
+    this.kinds = kinds;
+    this.clock = clock;
+  }
+
+  /**
+   * Starts to send, once.
+   *
+   * @param page where the backend serves its page
+   * @param path keeps the identity of alerts, and unsent posts, across restarts
+   */
+  public synchronized void start(AlertingConfig config, URI page, Optional<Path> path) {
+    if (config.webhook().isEmpty() && config.alertmanagers().isEmpty()) {
+      return;
+    }
+    file = path.map(each -> new StateFile(each, AlertState.VERSION, "alerts"));
+    AlertState stored =
+        file.flatMap(each -> each.read(AlertState::read)).orElse(AlertState.empty());
+    AlertText text =
+        new AlertText(kinds, config.externalUrl().orElse(page).toString().replaceAll("/+$", ""));
+    if (config.webhook().isPresent()) {
+      savedPosts = stored.unsent();
+      webhook = Optional.of(new WebhookOutbox(text, clock, savedPosts));
+      Sender sender = new Sender(WEBHOOK, config.webhook().get(), webhook.get());
+      addRoute(WEBHOOK, config.webhookConfidence(), List.of(sender), stored);
+    }
+    for (Confidence level : config.alertmanagerConfidences()) {
+      List<Sender> senders = new ArrayList<>();
+      for (AlertTarget each : config.alertmanagers()) {
+        Outbox outbox = new AlertmanagerOutbox(text, clock, level);
+        senders.add(new Sender(ALERTMANAGER, each.alertmanagerApi(), outbox));
+      }
+      addRoute(ALERTMANAGER + " " + level.text(), level, senders, stored);
+    }
+    var unused =
+        timer.scheduleWithFixedDelay(this::tick, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private void addRoute(String name, Confidence level, List<Sender> senders, AlertState stored) {
+    if (!senders.isEmpty()) {
+      List<AlertGroup> restored = stored.firing().getOrDefault(name, List.of());
+      routes.add(new Route(name, new AlertTracker(level, restored, findingsAtStart), senders));
+      senders.forEach(Sender::start);
+    }
+  }
+
+  private synchronized void tick() {
+    try {
+      if (!timer.isShutdown()) {
+        evaluate();
+      }
+    } catch (RuntimeException e) {
+      if (!hasFailed) {
+        LOG.warn("Alerts may be missing, since their evaluation failed: {}", e.toString(), e);
+      }
+      hasFailed = true;
+    }
+  }
+
+  private void evaluate() {
+    List<Finding> all = findings.get();
+    Set<Long> silenced = silences.silencedBy(all).keySet();
+    boolean isChanged = false;
+    for (Route route : routes) {
+      List<Notification> notifications = route.tracker().update(all, silenced);
+      route.senders().forEach(sender -> sender.outbox().add(notifications));
+      isChanged |= notifications.stream().anyMatch(each -> each.event() != Event.CONTINUES);
+    }
+    // Saved first: after a crash, an alert that was sent must be known.
+    if (isChanged || !posts().equals(savedPosts)) {
+      save();
+    }
+    routes.forEach(route -> route.senders().forEach(Sender::wakeUp));
+  }
+
+  private List<WebhookOutbox.Post> posts() {
+    return webhook.map(WebhookOutbox::posts).orElse(List.of());
+  }
+
+  private void save() {
+    Map<String, List<AlertGroup>> firing = new LinkedHashMap<>();
+    routes.forEach(route -> firing.put(route.name(), route.tracker().firing()));
+    savedPosts = posts();
+    file.ifPresent(to -> to.write(new AlertState(firing, savedPosts).toJson()));
+  }
+
+  /** The counts of each receiver. */
+  public List<DeliveryCounts> deliveries() {
+    Map<List<String>, DeliveryCounts> byReceiver = new LinkedHashMap<>();
+    routes.stream()
+        .flatMap(route -> route.senders().stream())
+        .map(Sender::counts)
+        .forEach(
+            each ->
+                byReceiver.merge(
+                    List.of(each.receiver(), each.address()), each, DeliveryCounts::plus));
+    return List.copyOf(byReceiver.values());
+  }
+
+  /** Stops. Alerts that fire stay firing. Idempotent. */
+  @Override
+  public synchronized void close() {
+    if (!timer.isShutdown()) {
+      tick(); // a finding that has just ended would be history after a restart
+      timer.shutdown();
+      routes.forEach(route -> route.senders().forEach(Sender::close));
+      save();
+    }
+  }
+}

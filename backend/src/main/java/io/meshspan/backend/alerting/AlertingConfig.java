@@ -1,0 +1,36 @@
+package io.meshspan.backend.alerting;
+
+import io.meshspan.diagnosis.finding.Confidence;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Who is told about incidents.
+ *
+ * @param webhookConfidence the least confidence that the webhook is told about
+ * @param alertmanagerConfidences an incident has one alert for each of these that it has reached
+ * @param externalUrl of the page, for links; empty for the address that the backend listens on
+ */
+public record AlertingConfig(
+    Optional<AlertTarget> webhook,
+    Confidence webhookConfidence,
+    List<AlertTarget> alertmanagers,
+    Set<Confidence> alertmanagerConfidences,
+    Optional<URI> externalUrl) {
+  public AlertingConfig {
+    alertmanagers = List.copyOf(alertmanagers);
+    alertmanagerConfidences = Set.copyOf(alertmanagerConfidences);
+  }
+
+  /** No receivers. */
+  public static AlertingConfig none() {
+    return new AlertingConfig(
+        Optional.empty(),
+        Confidence.LIKELY,
+        List.of(),
+        Set.of(Confidence.LIKELY),
+        Optional.empty());
+  }
+}

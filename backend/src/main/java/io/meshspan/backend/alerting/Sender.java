@@ -1,0 +1,156 @@
+package io.meshspan.backend.alerting;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Posts the requests of an outbox on a thread of its own, and retries until they are accepted. */
+final class Sender implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
+  private static final Duration FIRST_BACKOFF = Duration.ofMillis(500);
+  private static final Duration MAX_BACKOFF = Duration.ofSeconds(15);
+
+  /** These refuse one body. To repeat it would hold up all others. */
+  private static final Set<Integer> INVALID_BODY = Set.of(400, 413, 422);
+
+  private final String receiver;
+  private final AlertTarget target;
+  private final Outbox outbox;
+  private final Semaphore wakeUps = new Semaphore(0);
+  private final AtomicLong delivered = new AtomicLong();
+  private final AtomicLong failed = new AtomicLong();
+  private final AtomicLong refused = new AtomicLong();
+  private final Thread thread;
+  private String lastFailure = "";
+
+  /**
+   * @param receiver the name of its option, without dashes
+   */
+  Sender(String receiver, AlertTarget target, Outbox outbox) {
+    this.receiver = receiver;
+    this.target = target;
+    this.outbox = outbox;
+    this.thread = new Thread(this::run, "meshspan-" + receiver);
+  }
+
+  void start() {
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  Outbox outbox() {
+    return outbox;
+  }
+
+  /** Makes the thread look into the outbox, unless it waits to retry. */
+  void wakeUp() {
+    wakeUps.release();
+  }
+
+  private void run() {
+    long backoff = FIRST_BACKOFF.toMillis();
+    try {
+      while (!Thread.currentThread().isInterrupted()) {
+        wakeUps.drainPermits();
+        Optional<Outbox.Request> request = outbox.next();
+        if (request.isEmpty()) {
+          wakeUps.acquire();
+        } else if (post(request.get().body())) {
+          request.get().complete().run();
+          backoff = FIRST_BACKOFF.toMillis();
+        } else {
+          TimeUnit.MILLISECONDS.sleep(backoff);
+          backoff = Math.min(2 * backoff, MAX_BACKOFF.toMillis());
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns false if the request is to be repeated. */
+  private boolean post(String body) {
+    int status;
+    try {
+      status = target.post(body);
+    } catch (IOException | RuntimeException e) {
+      failed(describe(e) + "; retrying until it is back");
+      return false;
+    }
+    if (status / 100 == 2) {
+      delivered.incrementAndGet();
+      if (!lastFailure.isEmpty()) {
+        LOG.warn("The {} at {} takes alerts again", receiver, target);
+      }
+      lastFailure = "";
+      return true;
+    }
+    if (INVALID_BODY.contains(status)) {
+      refused.incrementAndGet();
+      failed("status " + status + "; dropping the alert, since it does not accept this format");
+      return true;
+    }
+    String hint = status == 401 || status == 403 ? ", which asks for other credentials" : "";
+    failed("status " + status + hint + "; retrying until it is back");
+    return false;
+  }
+
+  /** Never the exception's message, which may quote the URL. */
+  private static String describe(Exception e) {
+    if (e instanceof UnknownHostException) {
+      return "its host name is unknown";
+    }
+    if (e instanceof SSLException) {
+      return "TLS failed, perhaps as the JDK does not trust its certificate";
+    }
+    if (e instanceof ConnectException) {
+      return "no connection";
+    }
+    return e instanceof SocketTimeoutException ? "no response in time" : "no valid response";
+  }
+
+  /** Logs the first of equal failures. */
+  private void failed(String failure) {
+    failed.incrementAndGet();
+    if (!failure.equals(lastFailure)) {
+      LOG.warn(
+          "The {} at {} does not take alerts: {}. Check --{}.",
+          receiver,
+          target,
+          failure,
+          receiver);
+    }
+    lastFailure = failure;
+  }
+
+  DeliveryCounts counts() {
+    return new DeliveryCounts(
+        receiver,
+        target.toString(),
+        delivered.get(),
+        failed.get(),
+        refused.get() + outbox.dropped(),
+        outbox.pending());
+  }
+
+  /** Waits briefly for a request that is on its way, so that a restart does not repeat it. */
+  @Override
+  public void close() {
+    thread.interrupt();
+    try {
+      thread.join(500);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

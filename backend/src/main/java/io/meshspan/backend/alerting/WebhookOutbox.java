@@ -1,0 +1,161 @@
+package io.meshspan.backend.alerting;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.meshspan.backend.alerting.Notification.Event;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingJson;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** The posts for a webhook, in order, in version 4 of the payload that Alertmanager sends. */
+final class WebhookOutbox implements Outbox {
+  /** Beyond it, only incidents that are open or that the receiver knows keep their posts. */
+  static final int MAX_POSTS = 1_000;
+
+  private final AlertText text;
+  private final Clock clock;
+  private final List<Post> queue;
+  private long dropped;
+
+  /** A post that waits. */
+  record Post(String groupKey, Event event, String body) {
+    ObjectNode toJson() {
+      return JsonNodeFactory.instance
+          .objectNode()
+          .put("groupKey", groupKey)
+          .put("event", event.name())
+          .put("body", body);
+    }
+
+    static Post read(JsonNode json) {
+      return new Post(
+          json.required("groupKey").asText(),
+          Event.valueOf(json.required("event").asText()),
+          json.required("body").asText());
+    }
+  }
+
+  WebhookOutbox(AlertText text, Clock clock, List<Post> restored) {
+    this.text = text;
+    this.clock = clock;
+    this.queue = new ArrayList<>(restored);
+  }
+
+  @Override
+  public synchronized void add(List<Notification> notifications) {
+    for (Notification each : notifications) {
+      if (each.event() != Event.CONTINUES) {
+        String key = each.group().key();
+        if (each.event() == Event.CHANGED) {
+          dropWaitingUpdate(key);
+        }
+        queue.add(new Post(key, each.event(), payload(each).toString()));
+      }
+    }
+    boolean mayDrop = true;
+    while (queue.size() > MAX_POSTS && mayDrop) {
+      mayDrop = dropOneIncident();
+    }
+  }
+
+  /** The head may be on its way. */
+  private List<Post> behindHead() {
+    return queue.subList(Math.min(1, queue.size()), queue.size());
+  }
+
+  /** A newer update says all that the one before it says. */
+  private void dropWaitingUpdate(String groupKey) {
+    List<Post> posts = behindHead();
+    int last = posts.stream().map(Post::groupKey).toList().lastIndexOf(groupKey);
+    if (last >= 0 && posts.get(last).event() == Event.CHANGED) {
+      posts.remove(last);
+    }
+  }
+
+  /** Drops the first incident that began and ended in the queue, so that no post stands alone. */
+  private boolean dropOneIncident() {
+    List<Post> posts = behindHead();
+    Map<String, Integer> beginnings = new HashMap<>();
+    for (int i = 0; i < posts.size(); i++) {
+      Post post = posts.get(i);
+      if (post.event() == Event.BEGAN) {
+        beginnings.put(post.groupKey(), i);
+      } else if (!post.event().isFiring() && beginnings.containsKey(post.groupKey())) {
+        int before = queue.size();
+        posts
+            .subList(beginnings.get(post.groupKey()), i + 1)
+            .removeIf(each -> each.groupKey().equals(post.groupKey()));
+        dropped += before - queue.size();
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private ObjectNode payload(Notification notification) {
+    AlertGroup group = notification.group();
+    boolean isFiring = notification.event().isFiring();
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("version", "4").put("groupKey", group.key()).put("truncatedAlerts", 0);
+    json.put("status", status(isFiring)).put("receiver", "meshspan");
+    json.put("externalURL", text.page()).put("text", text.message(notification));
+    ObjectNode labels =
+        json.putObject("groupLabels")
+            .put("alertname", Alert.NAME)
+            .put("incident", Long.toString(group.incident()));
+    json.set("commonLabels", labels);
+    json.putObject("commonAnnotations");
+    ArrayNode alerts = json.putArray("alerts");
+    // Alerts are resolved together: each has then fired before, also one that was over at once.
+    group.alerts().forEach(alert -> alerts.add(alert(alert, isFiring)));
+    return json;
+  }
+
+  private ObjectNode alert(Alert alert, boolean isFiring) {
+    Finding finding = alert.finding();
+    long since = finding.report().since();
+    long until = finding.until().orElse(TimeUnit.MILLISECONDS.toNanos(clock.millis()));
+    ObjectNode json = JsonNodeFactory.instance.objectNode().put("status", status(isFiring));
+    alert.labels().forEach(json.putObject("labels")::put);
+    json.set("annotations", text.annotations(finding));
+    return json.put("startsAt", FindingJson.time(since))
+        .put("endsAt", isFiring ? "0001-01-01T00:00:00Z" : FindingJson.time(Math.max(since, until)))
+        .put("generatorURL", text.link(finding.incident()))
+        .put("fingerprint", alert.fingerprint());
+  }
+
+  private static String status(boolean isFiring) {
+    return isFiring ? "firing" : "resolved";
+  }
+
+  @Override
+  public synchronized Optional<Request> next() {
+    return queue.stream().findFirst().map(post -> new Request(post.body(), this::removeHead));
+  }
+
+  private synchronized void removeHead() {
+    queue.remove(0);
+  }
+
+  synchronized List<Post> posts() {
+    return List.copyOf(queue);
+  }
+
+  @Override
+  public synchronized int pending() {
+    return queue.size();
+  }
+
+  @Override
+  public synchronized long dropped() {
+    return dropped;
+  }
+}

@@ -1,0 +1,191 @@
+package io.meshspan.backend.api.findings;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.linecorp.armeria.server.ServerBuilder;
+import io.meshspan.backend.api.endpoint.ApiRequest;
+import io.meshspan.backend.api.endpoint.Endpoint;
+import io.meshspan.backend.api.endpoint.NotFoundException;
+import io.meshspan.backend.api.endpoint.ResponseBody;
+import io.meshspan.backend.api.parameters.InvalidParameterException;
+import io.meshspan.backend.api.parameters.JsonParameter;
+import io.meshspan.backend.http.PlainText;
+import io.meshspan.diagnosis.LiveDiagnosis;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.settings.DurationText;
+import io.meshspan.diagnosis.silence.FindingMatcher;
+import io.meshspan.diagnosis.silence.Silences;
+import io.meshspan.diagnosis.summary.SummaryJson;
+import io.meshspan.store.node.MeshId;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+
+/** The routes with which an operator silences findings and forgets members. */
+final class ControlApi {
+  private static final List<String> SILENCE_FIELDS =
+      List.of("kind", "subject", "mesh", "until", "for", "comment");
+  private static final List<String> FORGET_FIELDS = List.of("node", "mesh");
+
+  private final LiveDiagnosis diagnosis;
+  private final Silences silences;
+  private final FindingKinds kinds;
+  private final Clock clock;
+
+  ControlApi(LiveDiagnosis diagnosis, Silences silences, FindingKinds kinds, Clock clock) {
+    this.diagnosis = diagnosis;
+    this.silences = silences;
+    this.kinds = kinds;
+    this.clock = clock;
+  }
+
+  void mount(ServerBuilder server) {
+    Endpoint list = Endpoint.get(PlainText::of, request -> FindingsApi.body(silences.toJson()));
+    Endpoint add = Endpoint.post(PlainText::of, this::addSilence);
+    server
+        .service(
+            "/api/meshspan/silences",
+            (context, request) ->
+                switch (request.method()) {
+                  case GET, HEAD -> list.serve(context, request);
+                  case POST -> add.serve(context, request);
+                  default -> PlainText.methodNotAllowed("GET, HEAD, POST", "Method Not Allowed");
+                })
+        .service("/api/meshspan/silences/{id}", Endpoint.delete(PlainText::of, this::removeSilence))
+        .service("/api/meshspan/forget", Endpoint.post(PlainText::of, this::forget));
+  }
+
+  private ResponseBody addSilence(ApiRequest request) {
+    Map<String, String> fields = fields(request, SILENCE_FIELDS);
+    String kind = fields.get("kind");
+    if (!kind.isEmpty() && !kinds.byName().containsKey(kind)) {
+      throw new InvalidParameterException(
+          "there is no kind \""
+              + kind
+              + "\"; the kinds are "
+              + String.join(", ", new TreeSet<>(kinds.byName().keySet())));
+    }
+    String mesh = fields.get("mesh");
+    if (!mesh.isEmpty()) {
+      checkMesh(mesh);
+    }
+    Instant until = end(fields.get("until"), fields.get("for"));
+    try {
+      FindingMatcher matcher = new FindingMatcher(kind, fields.get("subject"), mesh);
+      return FindingsApi.body(silences.add(matcher, until, fields.get("comment")).toJson());
+    } catch (IllegalArgumentException e) {
+      throw new InvalidParameterException(e.getMessage());
+    }
+  }
+
+  private Instant end(String until, String duration) {
+    if (until.isEmpty() == duration.isEmpty()) {
+      throw new InvalidParameterException(
+          "specify either \"for\", such as 2h, or \"until\", such as 2030-01-31T08:00:00Z");
+    }
+    if (until.isEmpty()) {
+      return DurationText.parse(duration)
+          .map(clock.instant().truncatedTo(ChronoUnit.MILLIS)::plus)
+          .orElseThrow(
+              () ->
+                  new InvalidParameterException(
+                      "for: \"" + duration + "\" is not a duration such as 30m, 2h or 7d"));
+    }
+    try {
+      return OffsetDateTime.parse(until).toInstant();
+    } catch (DateTimeParseException e) {
+      throw new InvalidParameterException(
+          "until: \"" + until + "\" is not a time with a zone, such as 2030-01-31T08:00:00Z");
+    }
+  }
+
+  private ResponseBody removeSilence(ApiRequest request) {
+    String id = request.path("id");
+    return FindingsApi.body(
+        silences
+            .remove(id)
+            .orElseThrow(
+                () -> new NotFoundException("there is no silence " + id + "; it may have ended"))
+            .toJson());
+  }
+
+  private ResponseBody forget(ApiRequest request) {
+    Map<String, String> fields = fields(request, FORGET_FIELDS);
+    String node = fields.get("node");
+    if (node.isEmpty()) {
+      throw new InvalidParameterException("specify the node to forget, such as node-3");
+    }
+    List<MeshId> meshes = summary().meshes();
+    if (!fields.get("mesh").isEmpty()) {
+      checkMesh(fields.get("mesh"));
+      meshes = List.of(new MeshId(fields.get("mesh")));
+    }
+    List<Member> members = meshes.stream().flatMap(mesh -> find(mesh, node).stream()).toList();
+    if (members.size() > 1) {
+      throw new InvalidParameterException(
+          node
+              + " is in several meshes; specify one of "
+              + String.join(", ", members.stream().map(each -> each.mesh().name()).toList()));
+    }
+    if (members.isEmpty() || !diagnosis.forget(members.get(0).mesh(), members.get(0).name())) {
+      throw new NotFoundException(
+          "the diagnosis knows no node \"" + node + "\"; write its name as its finding does");
+    }
+    return FindingsApi.body(
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("mesh", members.get(0).mesh().name())
+            .put("node", members.get(0).name()));
+  }
+
+  private record Member(MeshId mesh, String name) {}
+
+  /** Takes {@code node-2@eu} too, as findings name a node where there are several meshes. */
+  private List<Member> find(MeshId mesh, String node) {
+    String suffix = "@" + mesh.name();
+    String name = node.endsWith(suffix) ? node.substring(0, node.length() - suffix.length()) : node;
+    return diagnosis.knows(mesh, name) ? List.of(new Member(mesh, name)) : List.of();
+  }
+
+  private SummaryJson summary() {
+    return new SummaryJson(diagnosis.findings(), diagnosis.coverage());
+  }
+
+  private void checkMesh(String name) {
+    SummaryJson summary = summary();
+    if (!summary.meshes().contains(new MeshId(name))) {
+      throw new InvalidParameterException(summary.unknownMesh(name));
+    }
+  }
+
+  /** The body's texts; "" for those that are missing. A mistyped field would widen a silence. */
+  private static Map<String, String> fields(ApiRequest request, List<String> names) {
+    String known = String.join(", ", names);
+    JsonNode json =
+        JsonParameter.object(
+            request.body().toStringUtf8(),
+            cause ->
+                new InvalidParameterException(
+                    "the body is invalid: " + cause + "; send a JSON object with " + known));
+    Map<String, String> fields = new HashMap<>();
+    names.forEach(name -> fields.put(name, ""));
+    json.forEachEntry(
+        (name, value) -> {
+          if (!names.contains(name)) {
+            throw new InvalidParameterException(
+                "there is no field \"" + name + "\"; the fields are " + known);
+          }
+          if (!value.isTextual() && !value.isNull()) {
+            throw new InvalidParameterException(name + " must be a string");
+          }
+          fields.put(name, value.asText("").strip());
+        });
+    return fields;
+  }
+}

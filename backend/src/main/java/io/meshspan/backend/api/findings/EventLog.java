@@ -1,0 +1,117 @@
+package io.meshspan.backend.api.findings;
+
+import io.meshspan.diagnosis.finding.Finding;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The latest event of each finding, from which a client catches up. Not thread-safe.
+ *
+ * <p>An event's id is {@code RUN-SEQUENCE-FLOOR}. Within a run of the backend, the sequence says
+ * exactly what a client has missed. For a later run, the floor says that the client knew all
+ * findings with lower ids to be over. So nothing needs to be stored, but events may repeat.
+ */
+final class EventLog {
+  private static final Pattern ID = Pattern.compile("([0-9a-f]{8})-(\\d{1,18})-(\\d{1,18})");
+
+  /** Findings that have left the list, such as withdrawn ones. */
+  private static final int MAX_DEPARTED = 1_000;
+
+  private final String run = "%08x".formatted(ThreadLocalRandom.current().nextInt());
+  private final Map<Long, Event> latest = new LinkedHashMap<>(); // in the order of their sequence
+  private final long restoredEvents;
+  private long sequence;
+  private long floor = 1;
+
+  /** A finding that began, changed or ended. */
+  record Event(long sequence, long floor, Finding finding, Optional<String> silence) {}
+
+  /**
+   * @param restored the findings of earlier runs
+   */
+  EventLog(List<Finding> restored, Map<Long, String> silencedBy) {
+    this.restoredEvents = update(restored, silencedBy).size();
+  }
+
+  /** Takes the present findings, and returns the events that they cause. */
+  List<Event> update(List<Finding> findings, Map<Long, String> silencedBy) {
+    List<Event> events = new ArrayList<>();
+    Set<Long> present = new HashSet<>();
+    for (Finding each : findings) {
+      present.add(each.id());
+      Optional<String> silence = Optional.ofNullable(silencedBy.get(each.id()));
+      Event old = latest.get(each.id());
+      if (old != null && !isNews(old, each, silence)) {
+        latest.put(each.id(), new Event(old.sequence(), old.floor(), each, silence));
+      } else {
+        Event event = new Event(++sequence, Math.min(floor, each.id()), each, silence);
+        latest.remove(each.id());
+        latest.put(each.id(), event);
+        events.add(event);
+      }
+    }
+    Iterator<Long> oldestFirst = latest.keySet().iterator();
+    while (latest.size() > present.size() + MAX_DEPARTED) {
+      if (!present.contains(oldestFirst.next())) {
+        oldestFirst.remove();
+      }
+    }
+    floor =
+        findings.stream()
+            .filter(Finding::isOpen)
+            .mapToLong(Finding::id)
+            .min()
+            .orElse(present.stream().mapToLong(Long::longValue).max().orElse(0) + 1);
+    return events;
+  }
+
+  /** The numbers in a sentence change all the time, and are no news. */
+  private static boolean isNews(Event old, Finding now, Optional<String> silence) {
+    Finding before = old.finding();
+    return !before.until().equals(now.until())
+        || before.isWithdrawn() != now.isWithdrawn()
+        || !before.report().kind().equals(now.report().kind())
+        || before.report().confidence() != now.report().confidence()
+        || before.incident() != now.incident()
+        || !before.cause().equals(now.cause())
+        || (now.isOpen() && !old.silence().equals(silence));
+  }
+
+  /**
+   * What a client gets first: what it has missed, or the open findings if it is new.
+   *
+   * @param lastEventId "" or anything unknown for a new client
+   */
+  List<Event> after(String lastEventId) {
+    Matcher id = ID.matcher(lastEventId.strip());
+    Predicate<Event> isMissed = event -> event.finding().isOpen();
+    if (id.matches() && id.group(1).equals(run)) {
+      long seen = Long.parseLong(id.group(2));
+      isMissed = event -> event.sequence() > seen;
+    } else if (id.matches()) {
+      long known = Long.parseLong(id.group(3));
+      isMissed =
+          isMissed.or(event -> event.finding().id() >= known || event.sequence() > restoredEvents);
+    }
+    return latest.values().stream().filter(isMissed).toList();
+  }
+
+  String id(Event event) {
+    return run + "-" + event.sequence() + "-" + event.floor();
+  }
+
+  /** The id of a client that has all events. */
+  String currentId() {
+    return run + "-" + sequence + "-" + floor;
+  }
+}

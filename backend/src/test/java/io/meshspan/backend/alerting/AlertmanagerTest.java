@@ -1,0 +1,201 @@
+package io.meshspan.backend.alerting;
+
+import static io.meshspan.backend.alerting.Findings.ended;
+import static io.meshspan.backend.alerting.Findings.killed;
+import static io.meshspan.backend.alerting.Findings.silent;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.silence.FindingMatcher;
+import io.meshspan.diagnosis.silence.Silence;
+import io.meshspan.diagnosis.silence.Silences;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Alerts in a real Alertmanager. */
+@Tag("slow")
+final class AlertmanagerTest {
+  private final Finding oslo = silent(1, "oslo");
+  private volatile List<Finding> findings = List.of();
+  private volatile Duration skipped = Duration.ZERO;
+  private final Clock clock =
+      new Clock() {
+        @Override
+        public Instant instant() {
+          return Instant.now().plus(skipped);
+        }
+
+        @Override
+        public ZoneId getZone() {
+          return ZoneOffset.UTC;
+        }
+
+        @Override
+        public Clock withZone(ZoneId zone) {
+          throw new UnsupportedOperationException();
+        }
+      };
+  private final Silences silences = Silences.open(clock, Optional.empty());
+  private String address;
+  private Process alertmanager;
+
+  @TempDir Path folder;
+
+  @BeforeEach
+  void choosePort() throws IOException {
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      address = "127.0.0.1:" + free.getLocalPort();
+    }
+  }
+
+  private void startAlertmanager() throws IOException {
+    Path config =
+        Files.writeString(
+            folder.resolve("config.yaml"), "{route: {receiver: none}, receivers: [{name: none}]}");
+    try {
+      alertmanager =
+          new ProcessBuilder(
+                  "prometheus-alertmanager",
+                  "--config.file=" + config,
+                  "--storage.path=" + folder,
+                  "--web.listen-address=" + address,
+                  "--cluster.listen-address=")
+              .redirectErrorStream(true)
+              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+              .start();
+    } catch (IOException e) {
+      abort("Alerts are tested with Alertmanager: apt-get install prometheus-alertmanager");
+    }
+    await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> alerts().isArray());
+  }
+
+  @AfterEach
+  void stopAlertmanager() throws InterruptedException {
+    if (alertmanager != null) {
+      alertmanager.destroyForcibly().waitFor();
+    }
+  }
+
+  private Alerting start(Confidence... levels) {
+    Alerting alerting = new Alerting(() -> findings, silences, FindingKinds.ofBuild(), clock);
+    alerting.start(
+        new AlertingConfig(
+            Optional.empty(),
+            Confidence.LIKELY,
+            List.of(AlertTarget.of("http://" + address + "/")),
+            Set.of(levels),
+            Optional.of(URI.create("https://meshspan.example/"))),
+        URI.create("http://localhost"),
+        Optional.of(folder.resolve("alerts.json")));
+    return alerting;
+  }
+
+  /** The alerts that fire. */
+  private JsonNode alerts() throws IOException {
+    try (InputStream body =
+        URI.create("http://" + address + "/api/v2/alerts").toURL().openStream()) {
+      return new ObjectMapper().readTree(body);
+    }
+  }
+
+  private JsonNode awaitAlerts(int count) {
+    return await().atMost(Duration.ofSeconds(30)).until(this::alerts, all -> all.size() == count);
+  }
+
+  private static Instant end(JsonNode alert) {
+    return Instant.parse(alert.path("endsAt").asText());
+  }
+
+  @Test
+  void oneAlertLastsThroughChangesRepeatsSilencesAndARestart() throws IOException {
+    startAlertmanager();
+    JsonNode first;
+    try (Alerting alerting = start(Confidence.LIKELY)) {
+      findings = List.of(oslo);
+      first = awaitAlerts(1).get(0);
+      assertThat(first.path("labels").toString())
+          .isEqualTo(
+              """
+              {"alertname":"MeshspanFinding","kind":"silent","mesh":"default",\
+              "min_confidence":"likely","subjects":"oslo"}""");
+      assertThat(first.path("generatorURL").asText())
+          .isEqualTo("https://meshspan.example/diagnosis?incident=1");
+      assertThat(end(first)).isBefore(Instant.now().plus(AlertmanagerOutbox.LAPSE));
+
+      Silence silence =
+          silences.add(new FindingMatcher("", "oslo", ""), Instant.now().plusSeconds(600), "");
+      awaitAlerts(0);
+      assertThat(silences.remove(silence.id())).isPresent();
+      awaitAlerts(1);
+      assertThat(alerting.deliveries().get(0).failed()).isZero();
+    }
+    findings = List.of(killed(oslo));
+    try (Alerting alerting = start(Confidence.LIKELY)) {
+      await().until(() -> alerts().at("/0/annotations/kind").asText().equals("kill"));
+      assertThat(alerts().findValues("fingerprint")).containsExactly(first.path("fingerprint"));
+
+      Instant before = end(alerts().get(0));
+      skipped = AlertmanagerOutbox.REPEAT;
+      await().until(() -> !end(alerts().get(0)).isBefore(before.plus(skipped)));
+      skipped = Duration.ZERO;
+      findings = List.of(ended(killed(oslo)));
+      awaitAlerts(0);
+      assertThat(alerting.deliveries().get(0).failed()).isZero();
+    }
+  }
+
+  @Test
+  void eachLevelOfConfidenceHasItsAlertAlsoIfTheClockOfTheNodeIsAhead() throws IOException {
+    startAlertmanager();
+    Finding ahead = silent(1, "oslo", TimeUnit.MILLISECONDS.toNanos(clock.millis() + 3_600_000));
+    try (Alerting alerting = start(Confidence.LIKELY, Confidence.VERY_LIKELY)) {
+      findings = List.of(ahead);
+      assertThat(awaitAlerts(1).findValuesAsText("min_confidence")).containsExactly("likely");
+
+      findings = List.of(killed(ahead));
+      assertThat(awaitAlerts(2).findValuesAsText("min_confidence"))
+          .containsExactlyInAnyOrder("likely", "very likely");
+
+      findings = List.of(ended(killed(ahead)));
+      awaitAlerts(0);
+      assertThat(alerting.deliveries().get(0).failed()).isZero();
+    }
+  }
+
+  @Test
+  void anIncidentThatWasOverDuringAnOutageFiresBriefly() throws IOException {
+    try (Alerting alerting = start(Confidence.LIKELY)) {
+      findings = List.of(ended(oslo));
+      await().until(() -> alerting.deliveries().get(0).failed() > 0);
+      startAlertmanager();
+
+      assertThat(end(awaitAlerts(1).get(0))).isBefore(Instant.now().plus(AlertmanagerOutbox.BRIEF));
+      await().until(() -> alerting.deliveries().get(0).pending() == 0);
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package io.meshspan.backend.alerting;
+
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.store.node.MeshId;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** Findings in the states that they go through. */
+public final class Findings {
+  private static final long SINCE = 1_600_000_000_000_000_000L;
+
+  private Findings() {}
+
+  /** An open finding that a node is silent, which is likely. */
+  public static Finding silent(long id, String node) {
+    return silent(id, node, SINCE);
+  }
+
+  static Finding silent(long id, String node, long since) {
+    Topic topic = Topic.of(MeshId.DEFAULT, "silent", new Subject.OfNode(node, true));
+    Report report =
+        new Report(topic, false, "Silent", since, Confidence.LIKELY, node + " is mute.", List.of());
+    OptionalLong none = OptionalLong.empty();
+    return new Finding(id, report, since + 1, none, id, none, List.of(), false);
+  }
+
+  /** The same finding, now known to be a crash. */
+  public static Finding killed(Finding f) {
+    Report old = f.report();
+    Topic topic = new Topic(old.mesh(), "kill", old.subjects());
+    Report report =
+        new Report(topic, false, "Crashed", old.since(), Confidence.CERTAIN, "Dead.", List.of());
+    return new Finding(
+        f.id(), report, f.foundAt(), f.until(), f.incident(), f.cause(), List.of(), false);
+  }
+
+  public static Finding ended(Finding f) {
+    return end(f, false);
+  }
+
+  public static Finding withdrawn(Finding f) {
+    return end(f, true);
+  }
+
+  private static Finding end(Finding f, boolean isWithdrawn) {
+    OptionalLong until = OptionalLong.of(f.report().since() + 5_000_000_000L);
+    return new Finding(
+        f.id(), f.report(), f.foundAt(), until, f.incident(), f.cause(), List.of(), isWithdrawn);
+  }
+
+  static Finding causedBy(Finding f, Finding cause) {
+    OptionalLong id = OptionalLong.of(cause.id());
+    return new Finding(
+        f.id(), f.report(), f.foundAt(), f.until(), cause.incident(), id, List.of(), false);
+  }
+}

@@ -1,0 +1,187 @@
+package io.meshspan.backend.alerting;
+
+import static io.meshspan.backend.alerting.Findings.causedBy;
+import static io.meshspan.backend.alerting.Findings.ended;
+import static io.meshspan.backend.alerting.Findings.killed;
+import static io.meshspan.backend.alerting.Findings.silent;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.meshspan.backend.api.parameters.InvalidParameterException;
+import io.meshspan.backend.api.parameters.JsonParameter;
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** What a webhook is told as findings change. */
+final class WebhookOutboxTest {
+  private static final AlertText TEXT = new AlertText(FindingKinds.ofBuild(), "https://page");
+
+  private final WebhookOutbox outbox = new WebhookOutbox(TEXT, Clock.systemUTC(), List.of());
+  private final Finding oslo = silent(1, "oslo");
+  private AlertTracker tracker = new AlertTracker(Confidence.LIKELY, List.of(), List.of());
+  private Set<Long> silenced = Set.of();
+
+  private void evaluate(Finding... findings) {
+    outbox.add(tracker.update(List.of(findings), silenced));
+  }
+
+  private List<JsonNode> posts() {
+    List<JsonNode> posts = new ArrayList<>();
+    for (var next = outbox.next(); next.isPresent(); next = outbox.next()) {
+      posts.add(JsonParameter.object(next.get().body(), InvalidParameterException::new));
+      next.get().complete().run();
+    }
+    return posts;
+  }
+
+  /** For example {@code firing [Update] oslo}. */
+  private List<String> told() {
+    return posts().stream()
+        .map(
+            post ->
+                post.path("status").asText()
+                    + " "
+                    + post.path("text").asText().replaceAll("(?s)].*", "] ")
+                    + String.join(",", post.findValuesAsText("subjects")))
+        .toList();
+  }
+
+  @Test
+  void anAlertKeepsItsIdentityWhileItsKindAndConfidenceChange() {
+    evaluate(oslo);
+    evaluate(oslo);
+    evaluate(killed(oslo));
+    evaluate(ended(killed(oslo)));
+    evaluate(ended(killed(oslo)));
+
+    List<JsonNode> posts = posts();
+    assertThat(posts)
+        .map(post -> post.path("status").asText())
+        .containsExactly("firing", "firing", "resolved");
+    for (String identity : List.of("/groupKey", "/alerts/0/labels", "/alerts/0/fingerprint")) {
+      assertThat(posts).map(post -> post.at(identity)).containsOnly(posts.get(0).at(identity));
+    }
+    assertThat(posts.get(2).at("/alerts/0/labels").toString())
+        .contains(
+            "\"incident\":\"1\",\"kind\":\"silent\",\"subjects\":\"oslo\",\"confidence\":\"likely\"");
+    assertThat(posts.get(2).at("/alerts/0/annotations/kind").asText()).isEqualTo("kill");
+    assertThat(posts.get(2).path("text").asText())
+        .isEqualTo("[Resolved] Crashed (certain): Dead.\nhttps://page/diagnosis?incident=1");
+  }
+
+  @Test
+  void otherFaultsWithTheSameNumberHaveOtherFingerprints() {
+    assertThat(List.of(oslo, silent(1, "lima"), silent(1, "oslo", 1_700_000_000_000_000_000L)))
+        .map(each -> Alert.of(each).fingerprint())
+        .doesNotHaveDuplicates()
+        .allMatch(each -> each.matches("[0-9a-f]{16}"));
+  }
+
+  @Test
+  void whatIsOverAtOnceStillFiresButHistoryDoesNot() {
+    tracker = new AlertTracker(Confidence.LIKELY, List.of(), List.of(ended(oslo)));
+
+    evaluate(ended(oslo), ended(silent(2, "lima")));
+    evaluate(ended(oslo), ended(silent(2, "lima")));
+
+    assertThat(told()).containsExactly("firing [Firing] lima", "resolved [Resolved] lima");
+  }
+
+  @Test
+  void aWithdrawnFindingIsResolvedOnlyIfItHasFired() {
+    evaluate(oslo, Findings.withdrawn(silent(2, "lima")));
+    evaluate();
+
+    assertThat(told()).containsExactly("firing [Firing] oslo", "resolved [Withdrawn] oslo");
+  }
+
+  @Test
+  void aSilenceResolvesAnAlertAndItsEndFiresItAgain() {
+    evaluate(oslo);
+    silenced = Set.of(1L, 2L);
+    evaluate(oslo, ended(silent(2, "lima")));
+    silenced = Set.of();
+    evaluate(oslo, ended(silent(2, "lima")));
+
+    assertThat(told())
+        .containsExactly(
+            "firing [Firing] oslo", "resolved [Silenced] oslo", "firing [Firing] oslo");
+  }
+
+  @Test
+  void aConsequenceThatFiredFirstJoinsItsCauseAndKeepsTheIncidentOpen() {
+    Finding lima = silent(2, "lima");
+    evaluate(oslo);
+    evaluate(causedBy(oslo, lima), lima);
+    evaluate(causedBy(oslo, lima), ended(lima), causedBy(silent(3, "bern"), lima));
+
+    assertThat(told())
+        .containsExactly(
+            "firing [Firing] oslo",
+            "resolved [Part of incident 2] oslo",
+            "firing [Firing] lima,oslo");
+    evaluate(ended(causedBy(oslo, lima)), ended(lima));
+    assertThat(told()).containsExactly("resolved [Resolved] lima,oslo");
+  }
+
+  @Test
+  void aThresholdHoldsAnIncidentBackUntilItsConfidenceRises() {
+    tracker = new AlertTracker(Confidence.VERY_LIKELY, List.of(), List.of());
+    Finding lima = silent(2, "lima");
+    evaluate(oslo, lima, ended(silent(3, "bern")));
+    assertThat(told()).isEmpty();
+
+    evaluate(killed(oslo), ended(killed(lima)));
+    assertThat(told())
+        .containsExactly(
+            "firing [Firing] oslo", "firing [Firing] lima", "resolved [Resolved] lima");
+  }
+
+  @Test
+  void aNameCannotMentionAWholeChannel() {
+    evaluate(silent(1, "<!channel>\n"));
+
+    assertThat(posts().get(0).path("text").asText()).contains("&lt;!channel&gt;  is mute.");
+  }
+
+  @Test
+  void aLongOutageDropsWholeIncidentsAndNeverLeavesAnAlertAlone() {
+    long seed = Long.getLong("test.seed", 20_261_226L);
+    Random random = new Random(seed);
+    List<Finding> open = new ArrayList<>();
+    for (long id = 1; id <= WebhookOutbox.MAX_POSTS; id++) {
+      open.add(silent(id, "node-" + id));
+      int other = random.nextInt(open.size());
+      Finding changed = open.get(other);
+      open.set(other, open.size() > 5 ? ended(changed) : killed(changed));
+      silenced = random.nextInt(5) == 0 ? Set.of(open.get(0).id()) : Set.of();
+      evaluate(open.toArray(Finding[]::new));
+      open.removeIf(each -> !each.isOpen());
+    }
+    silenced = Set.of();
+    evaluate(open.toArray(Finding[]::new));
+
+    assertThat(outbox.pending()).isLessThanOrEqualTo(WebhookOutbox.MAX_POSTS);
+    assertThat(outbox.dropped()).isPositive();
+    Map<String, String> firing = new HashMap<>();
+    for (JsonNode post : posts()) {
+      String key = post.at("/alerts/0/fingerprint").asText();
+      if (post.path("status").asText().equals("firing")) {
+        firing.put(key, post.at("/alerts/0/labels/incident").asText());
+      } else {
+        assertThat(firing.remove(key)).as("-Dtest.seed=%d", seed).isNotNull();
+      }
+    }
+    assertThat(firing.values())
+        .containsExactlyInAnyOrderElementsOf(open.stream().map(each -> "" + each.id()).toList());
+  }
+}

@@ -1,0 +1,157 @@
+package io.meshspan.backend.api.findings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.meshspan.backend.Backend;
+import io.meshspan.backend.BackendConfig;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(60)
+final class ControlApiTest {
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  private HttpResponse<String> send(String method, int port, String path, String body)
+      throws IOException, InterruptedException {
+    return http.send(
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+            .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
+            .build(),
+        HttpResponse.BodyHandlers.ofString());
+  }
+
+  /** The status and the body. */
+  private String call(Backend backend, String method, String route, String body)
+      throws IOException, InterruptedException {
+    HttpResponse<String> response =
+        send(method, backend.queryPort(), "/api/meshspan/" + route, body);
+    return response.statusCode() + " " + response.body();
+  }
+
+  private JsonNode get(Backend backend, String route) throws IOException, InterruptedException {
+    return new ObjectMapper().readTree(call(backend, "GET", route, "").substring("200 ".length()));
+  }
+
+  private String metrics(Backend backend) throws IOException, InterruptedException {
+    return send("GET", backend.ports().metrics(), "/metrics", "").body();
+  }
+
+  private void stallOsloInTwoMeshes(Backend backend) throws IOException, InterruptedException {
+    FailedCycle.send(backend, "oslo", "eu", Instant.now());
+    FailedCycle.send(backend, "oslo", "us", Instant.now());
+    await().until(() -> get(backend, "findings").path("findings").size() == 2);
+  }
+
+  @Test
+  void aSilencedFindingIsShownButNotCountedAlsoAfterARestart(@TempDir Path data) throws Exception {
+    String id;
+    try (Backend backend = Backend.start(BackendConfig.onFreePorts().withData(data))) {
+      stallOsloInTwoMeshes(backend);
+
+      assertThat(call(backend, "POST", "silences", "{'subject': 'os*', 'mesh': 'eu', 'for': '1d'}"))
+          .startsWith("200 {\"id\":");
+      id = get(backend, "silences").at("/silences/0/id").asText();
+    }
+    try (Backend backend = Backend.start(BackendConfig.onFreePorts().withData(data))) {
+      assertThat(get(backend, "findings?mesh=eu").findValuesAsText("silencedBy"))
+          .containsExactly(id);
+      assertThat(get(backend, "findings?mesh=us").path("findings"))
+          .singleElement()
+          .matches(each -> !each.has("silencedBy"));
+      assertThat(metrics(backend))
+          .contains(
+              "meshspan_findings{confidence=\"certain\",kind=\"stall\"} 1",
+              "meshspan_findings_silenced{confidence=\"certain\",kind=\"stall\"} 1",
+              "meshspan_silences 1");
+
+      assertThat(call(backend, "DELETE", "silences/" + id, "")).startsWith("200");
+      assertThat(call(backend, "DELETE", "silences/" + id, "")).startsWith("404");
+      assertThat(metrics(backend))
+          .contains("meshspan_findings{confidence=\"certain\",kind=\"stall\"} 2");
+    }
+  }
+
+  @Test
+  void theListSaysWhatIsWatchedAndWhatIsNot() throws Exception {
+    try (Backend backend = Backend.start(BackendConfig.onFreePorts())) {
+      stallOsloInTwoMeshes(backend);
+
+      JsonNode json = get(backend, "findings?mesh=asia");
+      assertThat(json.path("nodes").asInt()).isZero();
+      assertThat(json.path("meshes"))
+          .hasToString("[{\"name\":\"eu\",\"nodes\":1},{\"name\":\"us\",\"nodes\":1}]");
+      assertThat(json.path("notWatched").findValuesAsText("reason"))
+          .contains("unknown_mesh", "without_peers");
+      assertThat(json.path("rules"))
+          .isNotEmpty()
+          .allMatch(rule -> rule.path("healthy").asBoolean());
+      assertThat(metrics(backend))
+          .contains(
+              "meshspan_diagnosis_blind_spots{reason=\"without_peers\"} 2",
+              "meshspan_diagnosis_skipped_total{reason=\"too_many_nodes\"} 0",
+              "meshspan_diagnosis_skipped_total{reason=\"too_many_findings\"} 0",
+              "meshspan_diagnosis_skipped_total{reason=\"failure\"} 0",
+              "meshspan_diagnosis_rule_healthy{rule=\""
+                  + json.at("/rules/0/name").asText()
+                  + "\"} 1");
+    }
+  }
+
+  @Test
+  void anInvalidSilenceIsExplained() throws Exception {
+    Map<String, String> messages =
+        Map.of(
+            "{'kind': 'crash', 'for': '1h'}", "the kinds are clock-skew, cut,",
+            "{'mesh': 'asia', 'for': '1h'}", "the meshes are eu, us",
+            "{'subject': ' ', 'for': '1h'}", "specify a kind, a subject or a mesh",
+            "{'kind': 'cut', 'subjects': 'a', 'for': '1h'}", "there is no field \"subjects\"",
+            "{'kind': 'cut', 'subject': ['a'], 'for': '1h'}", "subject must be a string",
+            "{'kind': 'cut'}", "specify either",
+            "{'kind': 'cut', 'for': '60'}", "is not a duration",
+            "{'kind': 'cut', 'until': '2030-01-31T08:00'}", "is not a time with a zone",
+            "{'kind': 'cut', 'until': '2020-01-31T08:00:00+01:00'}", "specify a later end",
+            "kind=cut", "send a JSON object");
+    try (Backend backend = Backend.start(BackendConfig.onFreePorts())) {
+      stallOsloInTwoMeshes(backend);
+
+      for (Map.Entry<String, String> each : messages.entrySet()) {
+        assertThat(call(backend, "POST", "silences", each.getKey()))
+            .startsWith("400")
+            .contains(each.getValue());
+      }
+      assertThat(get(backend, "silences").path("silences")).isEmpty();
+    }
+  }
+
+  @Test
+  void aNodeOfSeveralMeshesIsForgottenInOne() throws Exception {
+    try (Backend backend = Backend.start(BackendConfig.onFreePorts())) {
+      stallOsloInTwoMeshes(backend);
+
+      assertThat(call(backend, "POST", "forget", "{'node': 'oslo'}"))
+          .startsWith("400 oslo is in several meshes; specify one of eu, us");
+      assertThat(call(backend, "POST", "forget", "{'node': 'lima'}")).startsWith("404");
+      assertThat(call(backend, "POST", "forget", "{'node': 'oslo', 'mesh': 'asia'}"))
+          .contains("the meshes are eu, us");
+
+      assertThat(call(backend, "POST", "forget", "{'node': 'oslo@eu'}"))
+          .isEqualTo("200 {\"mesh\":\"eu\",\"node\":\"oslo\"}");
+      assertThat(get(backend, "findings?mesh=eu").path("nodes").asInt()).isZero();
+      assertThat(call(backend, "POST", "forget", "{'node': 'oslo'}"))
+          .isEqualTo("200 {\"mesh\":\"us\",\"node\":\"oslo\"}");
+    }
+  }
+}
