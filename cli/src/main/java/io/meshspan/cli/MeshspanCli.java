@@ -2,6 +2,7 @@ package io.meshspan.cli;
 
 import io.meshspan.api.catalog.NearestName;
 import io.meshspan.cli.check.CheckCommand;
+import io.meshspan.cli.command.Printable;
 import io.meshspan.cli.command.ProgramName;
 import io.meshspan.cli.command.VersionProvider;
 import io.meshspan.cli.config.ConfigCommand;
@@ -10,6 +11,8 @@ import io.meshspan.cli.demo.FaultCommand;
 import io.meshspan.cli.demo.IdentityCommand;
 import io.meshspan.cli.demo.NodeCommand;
 import io.meshspan.cli.findings.FindingsCommand;
+import io.meshspan.cli.findings.ForgetCommand;
+import io.meshspan.cli.findings.SilenceCommand;
 import io.meshspan.cli.load.LoadCommand;
 import io.meshspan.cli.mcp.McpCommand;
 import io.meshspan.cli.transfer.ExportCommand;
@@ -37,6 +40,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
       NodeCommand.class,
       FaultCommand.class,
       FindingsCommand.class,
+      SilenceCommand.class,
+      ForgetCommand.class,
       McpCommand.class,
       CheckCommand.class,
       ConfigCommand.class,
@@ -76,8 +81,8 @@ public final class MeshspanCli implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "missing command: demo, up, identity, node, fault, findings, check, config, load,"
-            + " export, import or help");
+        "missing command: demo, up, identity, node, fault, findings, silence, forget, mcp,"
+            + " check, config, load, export, import or help");
   }
 
   private static int reportInvalid(ParameterException e, String[] arguments) {
@@ -114,7 +119,8 @@ public final class MeshspanCli implements Runnable {
   }
 
   private static void print(CommandLine command, String message) {
-    command.getErr().println("meshspan: " + message);
+    // Messages quote files and the responses of servers.
+    ("meshspan: " + message).lines().map(Printable::line).forEach(command.getErr()::println);
     command.getErr().flush();
   }
 }

@@ -1,85 +1,186 @@
 package io.meshspan.cli.findings;
 
-import io.meshspan.diagnosis.finding.Change;
-import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.finding.Report;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.meshspan.cli.command.Printable;
+import io.meshspan.diagnosis.support.Times;
 import java.net.URI;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * Findings as text for a terminal.
- *
- * @param clock has the reader's time zone
- * @param page where traces can be opened
- */
-record FindingText(Clock clock, Optional<URI> page) {
+/** The JSON of a diagnosis as text for a terminal. That of an older backend has fewer fields. */
+final class FindingText {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+  private static final int MAX_LINKS = 2;
+
+  private final JsonNode summary;
+  private final Clock clock;
+  private final Optional<URI> page;
+  private final Set<String> meshes = new HashSet<>();
+
+  /**
+   * @param summary the findings with what was watched
+   * @param clock has the reader's time zone
+   * @param page where traces can be opened
+   */
+  FindingText(JsonNode summary, Clock clock, Optional<URI> page) {
+    this.summary = summary;
+    this.clock = clock;
+    this.page = page;
+    summary.path("meshes").forEach(each -> meshes.add(each.path("name").asText()));
+  }
 
   /** All incidents, the oldest first, so that the newest stays on the screen. */
-  String ofAll(List<Finding> findings) {
-    Map<Long, List<Finding>> incidents =
-        findings.stream()
-            .collect(Collectors.groupingBy(Finding::incident, TreeMap::new, Collectors.toList()));
+  String ofAll() {
+    Map<Long, List<JsonNode>> incidents =
+        summary
+            .path("findings")
+            .valueStream()
+            .collect(
+                Collectors.groupingBy(
+                    each -> each.path("incident").asLong(), TreeMap::new, Collectors.toList()));
     List<String> lines = new ArrayList<>();
-    for (List<Finding> incident : incidents.values()) {
+    int open = 0;
+    int silenced = 0;
+    for (List<JsonNode> incident : incidents.values()) {
       incident.stream()
-          .sorted(Comparator.comparing(each -> each.cause().isPresent()))
+          .sorted(Comparator.comparing(each -> each.hasNonNull("cause")))
           .forEach(each -> lines.add(of(each)));
       lines.add("");
+      List<JsonNode> lasting = incident.stream().filter(each -> !each.hasNonNull("until")).toList();
+      open += lasting.isEmpty() ? 0 : 1;
+      silenced +=
+          !lasting.isEmpty() && lasting.stream().allMatch(each -> each.has("silencedBy")) ? 1 : 0;
     }
-    long open = findings.stream().filter(Finding::isOpen).map(Finding::incident).distinct().count();
-    lines.add(
+    String result =
         incidents.isEmpty()
             ? "No findings."
-            : incidents.size()
-                + (incidents.size() == 1 ? " incident, " : " incidents, ")
+            : count(incidents.size(), "incident")
+                + ", "
                 + open
-                + " open.");
+                + (silenced == 0 ? " open." : " open, " + silenced + " of them silenced.");
+    lines.add(result + " " + watched());
+    lines.addAll(notWatched());
     return String.join(System.lineSeparator(), lines);
   }
 
-  String of(Finding finding) {
-    Report report = finding.report();
-    String indent = finding.cause().isPresent() ? "    " : "";
-    String duration =
-        finding.isOpen()
-            ? "open"
-            : "over after "
-                + Math.round((finding.until().getAsLong() - report.since()) / 1e9)
-                + " s";
+  /** For example {@code Watched 5 nodes.} */
+  private String watched() {
+    return (page.isPresent() ? "Watching " : "Watched ")
+        + count(summary.path("nodes").asLong(), "node")
+        + ".";
+  }
+
+  /** A line for each reason why findings may be missing. */
+  List<String> notWatched() {
     List<String> lines = new ArrayList<>();
-    lines.add(
-        "%s%s  %s (%s, %s)"
-            .formatted(
-                indent, time(report.since()), report.kind(), report.confidence().text(), duration));
-    lines.add(indent + "  " + report.sentence());
-    for (Change change : finding.changes()) {
-      lines.add(indent + "  Before, at " + time(change.at()) + ": " + change.sentence());
+    if (summary.path("forming").asBoolean()) {
+      lines.add("The mesh is forming; nodes heard so far: " + summary.path("nodes").asInt() + ".");
+    }
+    for (JsonNode each : summary.path("notWatched")) {
+      lines.add("Not watched: " + each.path("sentence").asText());
+    }
+    for (JsonNode rule : summary.path("rules")) {
+      if (rule.path("failures").asLong() > 0) {
+        lines.add(
+            "Not watched: the rule %s has failed %s, last with %s"
+                .formatted(
+                    rule.path("name").asText(),
+                    count(rule.path("failures").asLong(), "time"),
+                    rule.path("lastError").asText()));
+      }
+    }
+    return lines.stream().map(Printable::line).toList();
+  }
+
+  String of(JsonNode finding) {
+    List<String> lines = new ArrayList<>();
+    lines.add(headline(finding));
+    lines.add("  " + finding.path("sentence").asText());
+    for (JsonNode change : finding.path("changes")) {
+      String at = time(change.path("at"), clock);
+      lines.add("  Before, at " + at + ": " + change.path("sentence").asText());
     }
     String prefix =
         page.map(url -> url.toString().replaceAll("/+$", "") + "/trace/").orElse("trace ");
-    report.traceIds().stream().limit(2).forEach(id -> lines.add(indent + "  " + prefix + id));
-    // Names come from spans, and must not control the terminal.
+    finding
+        .path("traces")
+        .valueStream()
+        .limit(MAX_LINKS)
+        .forEach(id -> lines.add("  " + evidence(finding, id) + prefix + id.asText()));
+    String indent = finding.hasNonNull("cause") ? "    " : "";
     return lines.stream()
-        .map(line -> line.replaceAll("\\p{Cc}", " "))
+        .map(line -> indent + Printable.line(line))
         .collect(Collectors.joining(System.lineSeparator()));
   }
 
-  private String time(long epochNanos) {
-    ZonedDateTime time = Instant.EPOCH.plusNanos(epochNanos).atZone(clock.getZone());
+  private String headline(JsonNode finding) {
+    String state = "open";
+    if (finding.path("withdrawn").asBoolean()) {
+      state = "withdrawn";
+    } else if (finding.hasNonNull("until")) {
+      Duration length =
+          Duration.between(instant(finding.path("since")), instant(finding.path("until")));
+      state = "over after " + Math.round((double) length.toMillis() / 1e3) + " s";
+    }
+    String title = finding.path("title").asText();
+    String mesh = finding.path("mesh").asText();
+    meshes.add(mesh); // a second mesh may start during --watch
+    return "%s  %s%s (%s, %s%s)%s"
+        .formatted(
+            time(finding.path("since"), clock),
+            title.isEmpty() ? "" : title + ": ",
+            finding.path("kind").asText(),
+            finding.path("confidence").asText(),
+            state,
+            finding.has("silencedBy") ? ", silenced by " + finding.get("silencedBy").asText() : "",
+            meshes.size() > 1 ? " in " + mesh : "");
+  }
+
+  /** For example {@code raft.commit on node-2, 301 ms: }; "" if the span is unknown. */
+  private static String evidence(JsonNode finding, JsonNode trace) {
+    return finding
+        .path("evidence")
+        .valueStream()
+        .filter(each -> each.path("trace").equals(trace) && !each.path("span").asText().isEmpty())
+        .findFirst()
+        .map(
+            each -> {
+              String node = each.path("node").asText();
+              return each.path("span").asText()
+                  + (node.isEmpty() ? "" : " on " + node)
+                  + ", "
+                  + Times.text(each.path("durationNano").asLong())
+                  + ": ";
+            })
+        .orElse("");
+  }
+
+  private static String count(long number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
+  }
+
+  private static Instant instant(JsonNode time) {
+    return Instant.parse(time.asText());
+  }
+
+  /** The local time of day, after the date unless that is today. */
+  static String time(JsonNode rfc3339, Clock clock) {
+    ZonedDateTime time = instant(rfc3339).atZone(clock.getZone());
     return (time.toLocalDate().equals(LocalDate.now(clock)) ? "" : time.toLocalDate() + " ")
         + TIME.format(time);
   }

@@ -1,2 +1,2 @@
-/** {@code meshspan findings}: the diagnosis of a running backend, or of files. */
+/** The commands of the diagnosis: {@code findings}, {@code silence} and {@code forget}. */
 package io.meshspan.cli.findings;

@@ -45,6 +45,16 @@ public final class RemoteBackend {
     return send(HttpRequest.newBuilder(at(path)).GET());
   }
 
+  /** Sends a GET request with a header. */
+  public HttpResponse<InputStream> get(String path, String header, String value) {
+    return send(HttpRequest.newBuilder(at(path)).header(header, value).GET());
+  }
+
+  /** Sends a DELETE request. */
+  public HttpResponse<InputStream> delete(String path) {
+    return send(HttpRequest.newBuilder(at(path)).DELETE());
+  }
+
   /** Posts protobuf. Throws the same exceptions as {@link #get}. */
   public HttpResponse<InputStream> post(String path, byte[] message) {
     return post(path, "application/x-protobuf", message);

@@ -8,6 +8,7 @@ import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.cli.CommandOutput;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -48,7 +49,7 @@ final class FindingsCommandTest {
         .contains(
             "silent (likely, open)",
             "etcd n2 sends no spans",
-            "trace %032x".formatted(120),
+            "Range on etcd n2, less than 1 ms: trace %032x".formatted(120),
             "1 incident, 1 open.");
   }
 
@@ -93,7 +94,7 @@ final class FindingsCommandTest {
       assertThat(
               CommandOutput.of("findings", "--endpoint", "http://127.0.0.1:" + backend.queryPort())
                   .out())
-          .startsWith("No findings.");
+          .startsWith("No findings. Watching 0 nodes.");
       assertThat(
               CommandOutput.of(
                       "findings", "--endpoint", "http://127.0.0.1:" + backend.otlpHttpPort())
@@ -103,8 +104,67 @@ final class FindingsCommandTest {
   }
 
   @Test
-  void aWebhookMustBeAnAddress() {
-    assertThat(CommandOutput.of("up", "--webhook", "alerts.example").err())
-        .contains("--webhook: specify an address");
+  void saysWhatWasNotWatchedAndTakesSettingsAsWindowsSavesThem() throws IOException {
+    String spans = recording().toString();
+    Path file = folder.resolve("diagnosis.yaml");
+    Files.writeString(file, "ignore-services:\u00a0et*\r\n", StandardCharsets.UTF_16);
+    String settings = "--diagnosis-settings=" + file;
+    String notice = "Not watched: Spans of services that the settings leave out: 180.";
+
+    assertThat(CommandOutput.of("findings", settings, spans).out())
+        .startsWith("No findings. Watched 0 nodes.")
+        .contains(notice);
+    CommandOutput json = CommandOutput.of("findings", "--json", settings, spans);
+    assertThat(new ObjectMapper().readTree(json.out())).isEmpty();
+    assertThat(json.err()).contains(notice);
+  }
+
+  @Test
+  void aMistakeInTheSettingsNamesItsLineAndTheRightWord() throws IOException {
+    Path file = Files.writeString(folder.resolve("settings"), "# ours\nignore-kinds: clock-skwe");
+    String settings = "--diagnosis-settings=" + file;
+
+    assertThat(CommandOutput.of("findings", settings, "spans.jsonl").err())
+        .contains(file + ": line 2: there is no kind \"clock-skwe\"; did you mean clock-skew?");
+    Files.writeString(file, "min-silense: 5s");
+    assertThat(CommandOutput.of("up", settings).err()).contains("did you mean min-silence?");
+    assertThat(CommandOutput.of("findings", settings).exitCode()).isEqualTo(2);
+  }
+
+  @Test
+  void namesTheMeshIfThereAreSeveralAndShowsOne() throws IOException {
+    Path plain = recording();
+    String inEu =
+        Files.readString(plain)
+            .replace("Id\": \"0", "Id\": \"1")
+            .replace(
+                "\"attributes\": [",
+                "\"attributes\": [{\"key\": \"service.namespace\", \"value\": {\"stringValue\": \"eu\"}},");
+    String eu = Files.writeString(folder.resolve("eu.jsonl"), inEu).toString();
+
+    assertThat(CommandOutput.of("findings", plain.toString(), eu).out())
+        .contains("open) in default", "open) in eu", "2 incidents, 2 open. Watched 4 nodes.");
+    assertThat(CommandOutput.of("findings", "--mesh=eu", plain.toString(), eu).out())
+        .contains("open) in eu", "1 incident, 1 open. Watched 2 nodes.");
+    assertThat(CommandOutput.of("findings", "--mesh=us", plain.toString(), eu).err())
+        .contains("there is no mesh \"us\"; the meshes are default, eu");
+  }
+
+  @Test
+  void namesCannotSteerTheTerminal() throws IOException {
+    String escaped = "et\\u202e\\u009b\\u001b\\u2067\\u200f\\u2028\\u007fcd";
+    Path file = recording();
+    Files.writeString(file, Files.readString(file).replace("etcd", escaped));
+
+    CommandOutput json = CommandOutput.of("findings", "--json", file.toString());
+    String name = new ObjectMapper().readTree('"' + escaped + '"').asText();
+    assertThat(new ObjectMapper().readTree(json.out()).at("/0/subjects/0").asText())
+        .isEqualTo(name + " n2");
+    assertThat(json.text()).matches("[ -~\\r\\n]+");
+    assertThat(CommandOutput.of("findings", file.toString()).text())
+        .contains(escaped + " n2")
+        .matches("[ -~\\r\\n]+");
+    assertThat(CommandOutput.of("findings", "--mesh=" + name, file.toString()).err())
+        .contains(escaped);
   }
 }

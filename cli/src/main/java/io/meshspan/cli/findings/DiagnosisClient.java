@@ -1,0 +1,109 @@
+package io.meshspan.cli.findings;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.meshspan.cli.command.Printable;
+import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.remote.RemoteBackend;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLEncoder;
+import java.net.http.HttpResponse;
+import java.util.Optional;
+import java.util.Set;
+
+/** Calls the routes of a backend's diagnosis. Failures are {@link UserErrorException}s. */
+final class DiagnosisClient {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String API = "/api/meshspan/";
+  private static final Set<Integer> USER_ERRORS = Set.of(400, 403, 404, 421);
+  private static final int MAX_MESSAGE_BYTES = 4_096;
+
+  private final RemoteBackend backend;
+
+  DiagnosisClient(RemoteBackend backend) {
+    this.backend = backend;
+  }
+
+  JsonNode findings(Optional<String> mesh) {
+    return read(backend.get(API + "findings" + query(mesh)), "findings", "return findings");
+  }
+
+  /**
+   * Opens the stream of server-sent events.
+   *
+   * @param lastEventId "" for the first connection
+   */
+  InputStream stream(Optional<String> mesh, String lastEventId) throws IOException {
+    String path = API + "findings/stream" + query(mesh);
+    HttpResponse<InputStream> response =
+        lastEventId.isEmpty() ? backend.get(path) : backend.get(path, "Last-Event-ID", lastEventId);
+    if (response.statusCode() != 200) {
+      response.body().close();
+      throw new UserErrorException(backend + " answers with status " + response.statusCode());
+    }
+    return response.body();
+  }
+
+  JsonNode silences() {
+    return read(backend.get(API + "silences"), "silences", "keep silences").get("silences");
+  }
+
+  JsonNode addSilence(ObjectNode silence) {
+    return read(post("silences", silence), "id", "keep silences");
+  }
+
+  JsonNode removeSilence(String id) {
+    return read(backend.delete(API + "silences/" + encode(id)), "id", "keep silences");
+  }
+
+  JsonNode forget(ObjectNode member) {
+    return read(post("forget", member), "node", "forget nodes");
+  }
+
+  private HttpResponse<InputStream> post(String route, JsonNode body) {
+    return backend.post(API + route, "application/json", body.toString().getBytes(UTF_8));
+  }
+
+  private static String query(Optional<String> mesh) {
+    return mesh.map(name -> "?mesh=" + encode(name)).orElse("");
+  }
+
+  private static String encode(String text) {
+    return URLEncoder.encode(text, UTF_8).replace("+", "%20");
+  }
+
+  /**
+   * Reads a response.
+   *
+   * @param field tells the expected response from that of another server
+   */
+  private JsonNode read(HttpResponse<InputStream> response, String field, String ability) {
+    String wrongServer =
+        backend
+            + " does not "
+            + ability
+            + ": specify the address of the backend's page with --endpoint, such as http://localhost:16686";
+    try (InputStream body = response.body()) {
+      if (response.statusCode() == 200) {
+        JsonNode json = JSON.readTree(body);
+        if (json.has(field)) {
+          return json;
+        }
+      } else if (USER_ERRORS.contains(response.statusCode())) {
+        String message = new String(body.readNBytes(MAX_MESSAGE_BYTES), UTF_8).strip();
+        // Any server has a 404; ours for a silence or node names it.
+        if (response.statusCode() != 404
+            || message.matches("there is no silence .*|.* knows no node .*")) {
+          throw new UserErrorException(Printable.line(message));
+        }
+      }
+    } catch (IOException e) {
+      throw new UserErrorException(wrongServer, e);
+    }
+    throw new UserErrorException(wrongServer);
+  }
+}
