@@ -113,3 +113,33 @@ tests:
             exp_annotations:
               summary: "Meshspan's backend refuses spans over otlp_grpc: malformed"
               description: Malformed spans or a full disk; its log and page say more.
+
+  - name: a rule of the diagnosis fails, and alerts are not delivered
+    interval: 1m
+    input_series:
+      - {series: 'meshspan_diagnosis_rule_healthy{rule="clock"}', values: "1 0x30"}
+      - {series: 'meshspan_diagnosis_rule_healthy{rule="once"}', values: "1x8 0 0 1x20"}
+      - {series: 'meshspan_alert_delivery_failures_total{receiver="webhook", address="down"}', values: "0+4x30"}
+      - {series: 'meshspan_alert_deliveries_total{receiver="webhook", address="down"}', values: "7x30"}
+      - {series: 'meshspan_alert_delivery_failures_total{receiver="alertmanager", address="flaky"}', values: "0+1x30"}
+      - {series: 'meshspan_alert_deliveries_total{receiver="alertmanager", address="flaky"}', values: "0+2x30"}
+      - {series: 'meshspan_alerts_dropped_total{receiver="webhook", address="refusing"}', values: "0x4 1x25"}
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: DiagnosisRuleFails
+        exp_alerts:
+          - exp_labels: {severity: warning, rule: clock}
+            exp_annotations:
+              summary: The rule clock of the diagnosis keeps failing
+              description: Its findings may be missing. meshspan findings shows the last error.
+      - eval_time: 10m
+        alertname: AlertsNotDelivered
+        exp_alerts:
+          - exp_labels: {severity: critical, receiver: webhook, address: down}
+            exp_annotations:
+              summary: The webhook at down does not take Meshspan's alerts
+              description: Incidents reach nobody through it. The backend's log says why.
+          - exp_labels: {severity: critical, receiver: webhook, address: refusing}
+            exp_annotations:
+              summary: The webhook at refusing does not take Meshspan's alerts
+              description: Incidents reach nobody through it. The backend's log says why.

@@ -83,3 +83,20 @@ groups:
         annotations:
           summary: "The diagnosis reports {{ $labels.kind }}"
           description: meshspan findings says where and since when.
+      - alert: DiagnosisRuleFails
+        expr: meshspan_diagnosis_rule_healthy == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The rule {{ $labels.rule }} of the diagnosis keeps failing"
+          description: Its findings may be missing. meshspan findings shows the last error.
+      - alert: AlertsNotDelivered
+        # Not the failures alone: one retry that succeeds loses nothing.
+        expr: |
+          (increase(meshspan_alert_delivery_failures_total[2m]) > 0 unless increase(meshspan_alert_deliveries_total[2m]) > 0)
+            or increase(meshspan_alerts_dropped_total[15m]) > 0
+        for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: "The {{ $labels.receiver }} at {{ $labels.address }} does not take Meshspan's alerts"
+          description: Incidents reach nobody through it. The backend's log says why.
