@@ -107,7 +107,7 @@ final class MeshTools {
         found.isPartial(),
         "not all spans before "
             + Answer.time(found.readFrom())
-            + " were read, so nodes and roles may be missing. Give that time as end to see them.");
+            + " were read, so nodes and roles may be missing. Give an earlier end, a shorter time or a mesh.");
     new FindingsText(new TimeRange(end, end), queries.mesh(), answer)
         .writeSentences(live.findings());
   }

@@ -97,11 +97,17 @@ final class QueryTools {
           span.spanId().hex(),
           answer.attributes(span.attributes()));
     }
-    answer.cutIf(
-        found.isPartial(),
-        "older spans may match, too. "
-            + (limit < MAX_SPANS ? "Raise limit, or give" : "Give")
-            + " an earlier end.");
+    if (found.spans().size() < limit) {
+      answer.cutIf(
+          found.isPartial(),
+          "the search took too long, so older spans were not read. Give an earlier end or a shorter time.");
+    } else {
+      answer.cutIf(
+          found.isPartial(),
+          "older spans may match, too. "
+              + (limit < MAX_SPANS ? "Raise limit, or give" : "Give")
+              + " an earlier end.");
+    }
     if (isMetricsQuery(query)) {
       answer.note(
           "search ignores the metrics function of this query, such as | rate(), and shows the spans that it would count. The tool metrics computes it.");

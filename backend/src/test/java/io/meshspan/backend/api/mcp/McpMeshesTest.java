@@ -7,11 +7,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Client;
+import io.meshspan.backend.query.QueryService;
+import io.meshspan.diagnosis.LiveDiagnosis;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.store.SpanStore;
+import io.meshspan.store.StoreLimits;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -29,9 +36,9 @@ final class McpMeshesTest {
 
   @BeforeAll
   void sendSpans() {
-    send("archive", "node-9", "failed", now.minusSeconds(86_400), 1);
-    send("us", "node-1", "healthy", now, 1);
-    send("eu", "node-1", "failed", now, 1);
+    send("archive", "node-9", "failed", now.minusSeconds(86_400));
+    send("us", "node-1", "healthy", now);
+    send("eu", "node-1", "failed", now);
     await().until(() -> answer("findings", "").contains("newest first: 1"));
   }
 
@@ -40,19 +47,10 @@ final class McpMeshesTest {
     backend.close();
   }
 
-  /** Sends spans that are a millisecond apart, the first at this time. */
-  private void send(String mesh, String node, String outcome, Instant first, int count) {
+  private void send(String mesh, String node, String outcome, Instant at) {
     String span =
-        "{'traceId':'%032x','spanId':'%<016x','name':'mape_k.cycle','startTimeUnixNano':'%d000000','endTimeUnixNano':'%<d500000','attributes':[%s]}";
-    String all =
-        IntStream.range(0, count)
-            .mapToObj(
-                i ->
-                    span.formatted(
-                        ++spans,
-                        first.toEpochMilli() + i,
-                        attribute("mape_k.cycle.outcome", outcome)))
-            .collect(Collectors.joining(","));
+        "{'traceId':'%032x','spanId':'%<016x','name':'mape_k.cycle','startTimeUnixNano':'%d000000','endTimeUnixNano':'%<d500000','attributes':[%s]}"
+            .formatted(++spans, at.toEpochMilli(), attribute("mape_k.cycle.outcome", outcome));
     String resource =
         String.join(
             ",",
@@ -63,7 +61,7 @@ final class McpMeshesTest {
         "{'resourceSpans':[{'resource':{'attributes':["
             + resource
             + "]},'scopeSpans':[{'spans':["
-            + all
+            + span
             + "]}]}]}";
     assertThat(client.postJson(json.replace('\'', '"')).body()).isEqualTo("{}");
   }
@@ -142,15 +140,19 @@ final class McpMeshesTest {
   }
 
   @Test
-  void aBusyNodeHidesNoQuietOne() {
-    Instant start = now.minusSeconds(400_000);
-    send("archive", "quiet", "healthy", start, 1);
-    for (int second = 60; second < 85; second += 5) {
-      send("archive", "busy", "healthy", start.plusSeconds(second), 5_000);
+  void nodesSaysWhenItReadOnlyAPart() throws IOException {
+    DiagnosisSettings settings = DiagnosisSettings.DEFAULTS;
+    Answer answer = new Answer(0);
+    try (SpanStore store = SpanStore.inMemory(new StoreLimits(1_000, 100, 1L << 28));
+        LiveDiagnosis diagnosis =
+            LiveDiagnosis.start(Clock.systemUTC(), Optional.empty(), settings)) {
+      QueryService withoutTime = QueryService.of(store).withScanTime(Duration.ZERO);
+      Tool nodes = new MeshTools(diagnosis, settings).tools().get(1);
+      nodes.handler().answer(new Call(Client.parse("{}"), withoutTime, now), answer);
     }
 
-    assertThat(answer("nodes", "'end':'" + start.plusSeconds(90) + "'"))
-        .contains("- busy:")
-        .containsAnyOf("- quiet:", "[Cut: not all spans before");
+    assertThat(answer.toString())
+        .contains("[Cut: not all spans before", "nodes and roles may be missing");
+    assertThat(answer("nodes", "")).doesNotContain("Cut");
   }
 }
