@@ -69,6 +69,7 @@ public final class Backend implements AutoCloseable {
   private final NodeDirectory nodes = new NodeDirectory();
   private final LiveDiagnosis diagnosis;
   private final DiagnosisSettings diagnosisSettings;
+  private final Silences silences;
   private final Alerting alerting;
   private final FindingsApi findings;
   private final Receivers receivers;
@@ -102,7 +103,7 @@ public final class Backend implements AutoCloseable {
     this.diagnosisSettings = config.diagnosis();
     this.diagnosis =
         LiveDiagnosis.start(clock, dataFile(config, "findings.json"), diagnosisSettings);
-    Silences silences = Silences.open(clock, dataFile(config, "silences.json"));
+    this.silences = Silences.open(clock, dataFile(config, "silences.json"));
     FindingKinds kinds = FindingKinds.ofBuild();
     this.alerting = new Alerting(diagnosis::findings, silences, kinds, clock);
     this.findings = new FindingsApi(diagnosis, silences, kinds, clock);
@@ -206,7 +207,7 @@ public final class Backend implements AutoCloseable {
     mountHealth(server);
     new MeshspanApi(queries, this::statistics, clock).mount(server);
     findings.mount(server);
-    new McpApi(queries, diagnosis, diagnosisSettings, clock, version()).mount(server);
+    new McpApi(queries, diagnosis, diagnosisSettings, silences, clock, version()).mount(server);
     new JaegerV3Api(queries).mount(server);
     new JaegerApi(queries, receivers::decodeOtlpJson, clock).mount(server);
     server.serviceUnder("/", PageService.create());

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -27,9 +28,9 @@ record FindingsText(TimeRange range, Optional<MeshId> mesh, Answer answer) {
   /**
    * Writes whole incidents. What was not watched comes before them, so that it is never cut.
    *
-   * @param silencedBy ids of silences, by the ids of findings
+   * @param silenced ids of findings
    */
-  void write(List<Finding> findings, Map<Long, String> silencedBy, Coverage coverage) {
+  void write(List<Finding> findings, Set<Long> silenced, Coverage coverage) {
     Map<Long, List<Finding>> incidents =
         findings.stream()
             .collect(
@@ -51,7 +52,7 @@ record FindingsText(TimeRange range, Optional<MeshId> mesh, Answer answer) {
     for (List<Finding> incident : incidents.values()) {
       incident.stream()
           .sorted(Comparator.comparing(each -> each.cause().isPresent()))
-          .forEach(each -> write(each, silencedBy.containsKey(each.id()), kinds));
+          .forEach(each -> write(each, silenced.contains(each.id()), kinds));
     }
   }
 

@@ -19,6 +19,7 @@ import io.meshspan.backend.http.PlainText;
 import io.meshspan.backend.query.QueryService;
 import io.meshspan.diagnosis.LiveDiagnosis;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.silence.Silences;
 import io.netty.util.AttributeKey;
 import java.io.IOException;
 import java.time.Clock;
@@ -52,11 +53,14 @@ public final class McpApi {
       QueryService queries,
       LiveDiagnosis diagnosis,
       DiagnosisSettings settings,
+      Silences silences,
       Clock clock,
       String version) {
     List<Tool> tools =
         Stream.of(
-                new MeshTools(diagnosis, settings).tools(), QueryTools.tools(), TraceTools.tools())
+                new MeshTools(diagnosis, settings, silences).tools(),
+                QueryTools.tools(),
+                TraceTools.tools())
             .flatMap(List::stream)
             .toList();
     this.server = new McpServer(tools, queries, clock, version);

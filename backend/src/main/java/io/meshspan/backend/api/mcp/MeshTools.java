@@ -6,6 +6,7 @@ import io.meshspan.diagnosis.LiveDiagnosis;
 import io.meshspan.diagnosis.Replay;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.silence.Silences;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceVisitor;
@@ -13,7 +14,6 @@ import io.meshspan.store.node.MeshId;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** The tools about whole meshes: what is wrong, and who is who. */
@@ -25,10 +25,12 @@ final class MeshTools {
 
   private final LiveDiagnosis live;
   private final DiagnosisSettings settings;
+  private final Silences silences;
 
-  MeshTools(LiveDiagnosis live, DiagnosisSettings settings) {
+  MeshTools(LiveDiagnosis live, DiagnosisSettings settings, Silences silences) {
     this.live = live;
     this.settings = settings;
+    this.silences = silences;
   }
 
   List<Tool> tools() {
@@ -62,10 +64,10 @@ final class MeshTools {
     if (call.arguments().path("replay").asBoolean()) {
       Replay replay = replay(queries, call.range().widenedBy(BASELINE), answer);
       List<Finding> findings = replay.run();
-      text.write(findings, Map.of(), replay.coverage());
+      text.write(findings, Set.of(), replay.coverage());
     } else {
       List<Finding> findings = live.findings();
-      text.write(findings, Map.of(), live.coverage());
+      text.write(findings, silences.silencedBy(findings).keySet(), live.coverage());
     }
   }
 

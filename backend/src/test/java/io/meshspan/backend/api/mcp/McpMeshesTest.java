@@ -10,6 +10,7 @@ import io.meshspan.backend.Client;
 import io.meshspan.backend.query.QueryService;
 import io.meshspan.diagnosis.LiveDiagnosis;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.silence.Silences;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.StoreLimits;
 import java.io.IOException;
@@ -110,6 +111,15 @@ final class McpMeshesTest {
   }
 
   @Test
+  void aSilencedFindingIsShownAsSuch() {
+    assertThat(answer("findings", "")).doesNotContain("silenced");
+
+    post("/api/meshspan/silences", "{'mesh':'eu','for':'1h'}");
+
+    assertThat(answer("findings", "")).contains("node-1@eu (certain; silenced by an operator)");
+  }
+
+  @Test
   void queriesSeeOnlyTheChosenMesh() {
     assertThat(answer("nodes", "'mesh':'us'"))
         .contains("- node-1:")
@@ -147,7 +157,10 @@ final class McpMeshesTest {
         LiveDiagnosis diagnosis =
             LiveDiagnosis.start(Clock.systemUTC(), Optional.empty(), settings)) {
       QueryService withoutTime = QueryService.of(store).withScanTime(Duration.ZERO);
-      Tool nodes = new MeshTools(diagnosis, settings).tools().get(1);
+      Tool nodes =
+          new MeshTools(diagnosis, settings, Silences.open(Clock.systemUTC(), Optional.empty()))
+              .tools()
+              .get(1);
       nodes.handler().answer(new Call(Client.parse("{}"), withoutTime, now), answer);
     }
 

@@ -106,6 +106,11 @@ final class McpTest {
             findings(60, 90),
             "riga stores Raft's log slowly: 300 ms"),
         arguments(
+            "What is that called?",
+            "findings",
+            findings(60, 90),
+            "- Slow disk: slow-follower riga"),
+        arguments(
             "Did writes wait for it?",
             "critical_path",
             Map.of("trace_id", RecordedFaults.write(70)),
