@@ -79,7 +79,8 @@ record FindingsText(TimeRange range, Optional<MeshId> mesh, Answer answer) {
         "Nodes watched: %d.%s",
         mesh.map(only -> coverage.nodesByMesh().getOrDefault(only, 0)).orElse(coverage.nodes()),
         coverage.isForming() ? " A mesh is still forming, so findings may be missing." : "");
-    String label = mesh.isPresent() ? "Not watched, in any mesh" : "Not watched";
+    boolean countsOtherMeshes = mesh.isPresent() && coverage.nodesByMesh().size() > 1;
+    String label = countsOtherMeshes ? "Not watched, in any mesh" : "Not watched";
     List<RuleHealth> failing = coverage.rules().stream().filter(each -> !each.isHealthy()).toList();
     if (coverage.blindSpots().isEmpty() && failing.isEmpty()) {
       answer.line("%s: nothing known.", label);
