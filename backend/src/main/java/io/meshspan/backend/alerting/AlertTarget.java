@@ -61,6 +61,10 @@ public final class AlertTarget {
             parts.group(5) == null ? "" : parts.group(5),
             parts.group(6) == null ? "" : parts.group(6),
             Map.of());
+    if (target.scheme.equals("https") && target.hostAndPort.contains("_")) {
+      throw new IllegalArgumentException(
+          "Java cannot check the certificate of a host name with an underscore; use another name of the host, or http://");
+    }
     try {
       var unused = target.uri();
     } catch (URISyntaxException e) {

@@ -167,7 +167,7 @@ final class WebhookTest {
 
   @Test
   void anAddressShowsOnlyItsHost() {
-    assertThat(AlertTarget.of("HTTPS://me:secret@alert_relay:8080/secret?secret#secret"))
+    assertThat(AlertTarget.of("HTTP://me:secret@alert_relay:8080/secret?secret#secret"))
         .hasToString("alert_relay:8080");
   }
 
@@ -177,6 +177,7 @@ final class WebhookTest {
         "secret.example/hook",
         "ftp://host/secret",
         "http:///secret",
+        "https://alert_relay/secret",
         "http://me:secret/x@host/",
         "http://host:70000/secret",
         "http://host/a secret"

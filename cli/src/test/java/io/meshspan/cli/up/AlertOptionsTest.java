@@ -28,7 +28,7 @@ final class AlertOptionsTest {
   private static AlertingConfig parse(String... arguments) {
     Up up = new Up();
     new CommandLine(up).parseArgs(arguments);
-    return up.options.config(Map.of("HOOK", "https://chat_relay/secret\n", "TOKEN", "$secret"));
+    return up.options.config(Map.of("HOOK", "http://chat_relay/secret\n", "TOKEN", "$secret"));
   }
 
   @Test
