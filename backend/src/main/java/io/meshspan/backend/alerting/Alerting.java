@@ -108,7 +108,8 @@ public final class Alerting implements AutoCloseable {
       if (!timer.isShutdown()) {
         evaluate();
       }
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | OutOfMemoryError e) {
+      // A scheduled task that throws never runs again. A large query may exhaust the heap briefly.
       if (!hasFailed) {
         LOG.warn("Alerts may be missing, since their evaluation failed: {}", e.toString(), e);
       }

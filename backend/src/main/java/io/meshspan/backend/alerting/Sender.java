@@ -61,12 +61,7 @@ final class Sender implements AutoCloseable {
     long backoff = FIRST_BACKOFF.toMillis();
     try {
       while (!Thread.currentThread().isInterrupted()) {
-        wakeUps.drainPermits();
-        Optional<Outbox.Request> request = outbox.next();
-        if (request.isEmpty()) {
-          wakeUps.acquire();
-        } else if (post(request.get().body())) {
-          request.get().complete().run();
+        if (sendNext()) {
           backoff = FIRST_BACKOFF.toMillis();
         } else {
           TimeUnit.MILLISECONDS.sleep(backoff);
@@ -78,15 +73,28 @@ final class Sender implements AutoCloseable {
     }
   }
 
-  /** Returns false if the request is to be repeated. */
-  private boolean post(String body) {
-    int status;
+  /** Sends the request that is due, or waits for one. Returns false if it is to be repeated. */
+  private boolean sendNext() throws InterruptedException {
     try {
-      status = target.post(body);
-    } catch (IOException | RuntimeException e) {
+      wakeUps.drainPermits();
+      Optional<Outbox.Request> request = outbox.next();
+      if (request.isEmpty()) {
+        wakeUps.acquire();
+        return true;
+      }
+      boolean isFinal = isFinal(target.post(request.get().body()));
+      if (isFinal) {
+        request.get().complete().run();
+      }
+      return isFinal;
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
       failed(describe(e) + "; retrying until it is back");
       return false;
     }
+  }
+
+  /** Counts and logs a response. Returns false if the request is to be repeated. */
+  private boolean isFinal(int status) {
     if (status / 100 == 2) {
       delivered.incrementAndGet();
       if (!lastFailure.isEmpty()) {
@@ -106,7 +114,10 @@ final class Sender implements AutoCloseable {
   }
 
   /** Never the exception's message, which may quote the URL. */
-  private static String describe(Exception e) {
+  private static String describe(Throwable e) {
+    if (!(e instanceof IOException)) {
+      return "the backend failed with " + e.getClass().getSimpleName();
+    }
     if (e instanceof UnknownHostException) {
       return "its host name is unknown";
     }

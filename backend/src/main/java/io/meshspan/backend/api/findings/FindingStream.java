@@ -76,7 +76,16 @@ final class FindingStream implements HttpService, AutoCloseable {
 
   private void repeat(Runnable task, Duration period) {
     long millis = period.toMillis();
-    var unused = thread.scheduleWithFixedDelay(task, millis, millis, TimeUnit.MILLISECONDS);
+    Runnable guarded =
+        () -> {
+          try {
+            task.run();
+          } catch (OutOfMemoryError e) {
+            // A large query may exhaust the heap briefly. A task that throws never runs again.
+            clients.forEach(client -> client.response().abort());
+          }
+        };
+    var unused = thread.scheduleWithFixedDelay(guarded, millis, millis, TimeUnit.MILLISECONDS);
   }
 
   /** Takes the findings that the diagnosis has changed. Does not block. */
