@@ -26,8 +26,11 @@ public final class NodeDirectory {
   private static final int MAX_NODES = 10_000;
   private static final int MAX_ID_CHARS = 1_000;
 
-  /** Nodes whose spans are further apart did not run together, and may have the same name. */
-  private static final long TOGETHER = Duration.ofMinutes(1).toNanos();
+  /**
+   * Nodes whose spans are further apart may have the same name. The diagnosis keeps a replica as
+   * long.
+   */
+  private static final long TOGETHER = Duration.ofMinutes(15).toNanos();
 
   private record InMesh(MeshId mesh, String name) {}
 

@@ -4,6 +4,7 @@ import io.meshspan.backend.query.Deadline;
 import io.meshspan.backend.query.QueryService;
 import io.meshspan.backend.query.nodes.ResourcePredicates;
 import io.meshspan.store.AttributeValue;
+import io.meshspan.store.Resource;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -127,20 +129,22 @@ final class ActivityScan {
     return sums.size() < MAX_ACTIVITIES && !deadline.isExpired();
   }
 
+  /** The spans of processes that were not seen, and of the others those names that they lack. */
   private SpanPredicate missing() {
-    Map<ProcessIdentity, Set<String>> seen = new HashMap<>();
+    Map<ProcessIdentity, Set<String>> lacking = new HashMap<>();
     for (Key key : sums.keySet()) {
-      seen.computeIfAbsent(key.sender().process(), any -> new HashSet<>()).add(key.type().name());
+      lacking
+          .computeIfAbsent(key.sender().process(), any -> new HashSet<>(ROLES))
+          .remove(key.type().name());
     }
+    lacking.values().forEach(lack -> lack.addAll(EVENTS));
+    Function<Resource, Set<String>> lackOf = each -> lacking.get(queries.nodes().processOf(each));
     List<SpanPredicate> wanted = new ArrayList<>();
-    wanted.add(new SpanPredicate.OnName(EVENTS::contains));
-    wanted.add(
-        ResourcePredicates.cached(each -> !seen.containsKey(queries.nodes().processOf(each))));
-    for (String role : ROLES) {
-      SpanPredicate lacksRole =
-          ResourcePredicates.cached(
-              each -> !seen.getOrDefault(queries.nodes().processOf(each), Set.of()).contains(role));
-      wanted.add(new SpanPredicate.OnName(role::equals).and(lacksRole));
+    wanted.add(ResourcePredicates.cached(each -> lackOf.apply(each) == null));
+    for (Set<String> lack : Set.copyOf(lacking.values())) {
+      wanted.add(
+          new SpanPredicate.OnName(lack::contains)
+              .and(ResourcePredicates.cached(each -> lack.equals(lackOf.apply(each)))));
     }
     return new SpanPredicate.Any(wanted);
   }

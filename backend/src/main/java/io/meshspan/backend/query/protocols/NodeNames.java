@@ -63,12 +63,11 @@ public final class NodeNames implements Function<Span, String> {
 
   /** The names of the nodes of these spans, as all results of this service have them. */
   public static NodeNames of(QueryService queries, Collection<Span> spans) {
-    return new NodeNames(queries.nodes(), queries.mesh()).with(spans);
-  }
-
-  /** The names that these spans give by themselves; a replica among others may lack its label. */
-  public static NodeNames of(Collection<Span> spans) {
-    return new NodeNames(new NodeDirectory(), Optional.empty()).with(spans);
+    NodeNames names = new NodeNames(queries.nodes(), queries.mesh());
+    for (Span span : spans) {
+      names.add(span.resource(), NodeDirectory.nodeIdOf(span), span.startEpochNanos());
+    }
+    return names;
   }
 
   /** The names of the nodes of these processes. */
@@ -76,13 +75,6 @@ public final class NodeNames implements Function<Span, String> {
     NodeNames names = of(queries, List.of());
     processes.forEach(process -> names.sender(process, ""));
     return names;
-  }
-
-  private NodeNames with(Collection<Span> spans) {
-    for (Span span : spans) {
-      add(span.resource(), NodeDirectory.nodeIdOf(span), span.startEpochNanos());
-    }
-    return this;
   }
 
   /**
