@@ -1,5 +1,5 @@
 // @ts-check
-// The only module that sends requests, with early-request.js. A request returns data or throws an ApiError that says what to do.
+// All requests go through this module and early-request.js. A request returns data or throws an ApiError that says what to do.
 //
 // Times (start, end) are epoch nanoseconds in decimal. minDuration and maxDuration are Go durations in
 // nanoseconds ("1500000ns"). tags is a JSON object of strings, as in Jaeger's API.
@@ -8,6 +8,7 @@ import {request, takeEarly, traceRequest} from './early-request.js';
 import {NO_REGISTRY, readRegistry} from './model/registry.js';
 
 /** @typedef {{start: bigint, end: bigint}} Interval epoch nanoseconds */
+/** @typedef {Interval & {mesh?: string}} Scope all meshes unless it names one */
 
 /** Why a request failed, in words for the reader of the page. */
 export class ApiError extends Error {
@@ -19,19 +20,31 @@ export class ApiError extends Error {
   }
 }
 
+/** A direction character would reverse the text after a name, so answers have its code: ⟪202e⟫. @param {string} json */
+const visible = json => json.replace(/\\\\|\\u(202[a-e]|206[6-9])|[\u202a-\u202e\u2066-\u2069]/gi,
+    (found, code) => (found === '\\\\' ? found : `⟪${code?.toLowerCase() ?? found.charCodeAt(0).toString(16)}⟫`));
+
+/** Restores direction characters, for requests and files. @param {string} text */
+export const original = text => text.replace(/⟪(202[a-e]|206[6-9])⟫/g, (_, code) => String.fromCharCode(parseInt(code, 16)));
+
+/** A list is repeated, and what is empty is left out. @param {object} parameters */
+const queryOf = parameters => new URLSearchParams(Object.entries(parameters)
+    .flatMap(([key, value]) => [value ?? ''].flat().filter(each => each !== '').map(each => [key, original(String(each))])));
+
 /** @param {string} path @param {AbortSignal} [signal] @param {RequestInit} [options] @returns {Promise<any>} */
-async function get(path, signal, options) {
+export async function ask(path, signal, options) {
   let response;
   try {
     response = await (takeEarly(path) ?? request(path, {signal, ...options}));
   } catch (error) {
     if (signal?.aborted) throw error;
-    if (options?.body) throw new ApiError('The file could not be sent', 'It has changed, or the backend does not respond. Open it again.', 'rejected');
+    if (options?.body instanceof File) throw new ApiError('The file could not be sent', 'It has changed, or the backend does not respond. Open it again.', 'rejected');
     throw new ApiError('The backend does not respond',
         'Start it with ./meshspan up if it is not running. This page retries every few seconds.', 'unavailable');
   }
-  if (response.ok) return response.json();
-  const text = (await response.text()).slice(0, 400);
+  const body = visible(await response.text());
+  if (response.ok) return JSON.parse(body || 'null');
+  const text = body.slice(0, 400);
   if (response.status === 404) throw new ApiError('Not found', text, 'missing');
   if (response.status >= 500) throw new ApiError('The backend failed to respond', text || `HTTP ${response.status}`, 'unavailable');
   throw new ApiError('The backend rejected the request', text || `HTTP ${response.status}`, 'rejected');
@@ -49,20 +62,19 @@ export function openFile(file) { opened = file && {file, ids: new Set()}; }
 async function fromFile(path, signal) {
   if (!opened) throw new ApiError('The file is no longer open', 'Reloading the page closes it. Open it again.', 'rejected');
   if (opened.file.size > MAX_FILE_BYTES) throw new ApiError('The file is larger than 64 MB', 'Load it with ./meshspan import.', 'rejected');
-  const {answer, problems} = await get(path.replace('/meshspan/', '/meshspan/file/'), signal, {method: 'POST', body: opened.file});
+  const {answer, problems} = await ask(path.replace('/meshspan/', '/meshspan/file/'), signal, {method: 'POST', body: opened.file});
   return {...answer, problems};
 }
 
 /** Asks the file if it has these traces, else the store. @param {string[]} ids */
-const sourceOf = (...ids) => (ids.every(id => opened?.ids.has(id)) ? fromFile : get);
+const sourceOf = (...ids) => (ids.every(id => opened?.ids.has(id)) ? fromFile : ask);
 
 const FILTERS = ['service', 'operation', 'tags', 'minDuration', 'maxDuration', 'limit', 'grouped', 'q', 'by'];
 
-/** @param {Record<string, string>} filter any of FILTERS, and `file` to search the open file @param {Interval} interval @param {AbortSignal} [signal] */
-export async function search(filter, {start, end}, signal) {
-  const query = new URLSearchParams(FILTERS.filter(key => filter[key]).map(key => [key, filter[key]]));
-  const path = `/api/meshspan/search?${query}${query.size ? '&' : ''}start=${start}&end=${end}`;
-  if (!filter.file) return get(path, signal);
+/** @param {Record<string, string>} filter any of FILTERS, and `file` to search the open file @param {Scope} scope @param {AbortSignal} [signal] */
+export async function search(filter, scope, signal) {
+  const path = `/api/meshspan/search?${queryOf({...Object.fromEntries(FILTERS.map(key => [key, filter[key]])), ...scope})}`;
+  if (!filter.file) return ask(path, signal);
   const ids = opened?.ids;
   const answer = await fromFile(path, signal);
   for (const {traceId} of answer.traces) ids?.add(traceId);
@@ -80,42 +92,36 @@ const NONE = Object.freeze([]);
 const UNSET = Object.freeze({code: 'UNSET'});
 
 /** Adds what the compact form leaves out. @param {any} span @param {any} source */
-function expanded(span, {name, kind, service, nodeId, instance, family, scope, resource}) {
+function expanded(span, {name, kind, service, node, family, scope, resource}) {
   const {spanId, parentSpanId, called, startUnixNano, durationNano, status = UNSET, traceState, attributes = NONE, events = NONE, links = NONE,
     linkedFrom = NONE, droppedAttributes, droppedEvents, droppedLinks} = span;
-  return {spanId, parentSpanId, name, kind, service, nodeId, instance, family, called, startUnixNano, durationNano, status, traceState,
+  return {spanId, parentSpanId, name, kind, service, node, family, called, startUnixNano, durationNano, status, traceState,
     attributes, events, links, linkedFrom, droppedAttributes, droppedEvents, droppedLinks, scope, resource};
 }
 
 /** A trace as one line of OTLP JSON, as `meshspan export` writes it. @param {string} id @param {AbortSignal} [signal] */
-export const otlpLine = async (id, signal) => `${JSON.stringify((await get(`/api/v3/traces/${encodeURIComponent(id)}?raw=true`, signal)).result)}\n`;
+export const otlpLine = async (id, signal) => original(`${JSON.stringify((await ask(`/api/v3/traces/${encodeURIComponent(id)}?raw=true`, signal)).result)}\n`);
 
 /** @param {string} id */
 export const isInFile = id => Boolean(opened?.ids.has(id));
 
 /**
- * One of the routes behind the overview and the protocols. A parameter with a list is repeated.
- * @param {'sums' | 'spans' | 'rates' | 'nodes' | 'completion'} route @param {object} parameters @param {Interval} interval @param {AbortSignal} [signal]
+ * A route that takes a time range and a mesh.
+ * @param {'sums' | 'spans' | 'rates' | 'nodes' | 'meshes' | 'calls' | 'findings' | 'completion'} route @param {object} parameters @param {Scope} scope @param {AbortSignal} [signal]
  */
-export function within(route, parameters, {start, end}, signal) {
-  const pairs = Object.entries({...parameters, start, end}).flatMap(([key, value]) => [value].flat().map(each => [key, String(each)]));
-  return get(`/api/meshspan/${route}?${new URLSearchParams(pairs)}`, signal);
-}
+export const within = (route, parameters, scope, signal) => ask(`/api/meshspan/${route}?${queryOf({...parameters, ...scope})}`, signal);
 
 /** @param {string} first @param {string} second trace IDs @param {AbortSignal} [signal] */
 export const compare = (first, second, signal) => sourceOf(first, second)(`/api/meshspan/compare?${new URLSearchParams({first, second})}`, signal);
 
-/** Calls between processes. @param {Interval} interval @param {AbortSignal} [signal] */
-export const calls = ({start, end}, signal) => get(`/api/meshspan/calls?start=${start}&end=${end}`, signal);
-
-/** The findings of incidents that overlap an interval. @param {Interval} interval @param {AbortSignal} [signal] */
-export const findings = ({start, end}, signal) => get(`/api/meshspan/findings?start=${start}&end=${end}`, signal);
+/** The findings of incidents that overlap an interval. @param {Scope} scope @param {AbortSignal} [signal] */
+export const findings = (scope, signal) => within('findings', {}, scope, signal);
 
 /** @param {AbortSignal} [signal] */
-export const services = signal => get('/api/meshspan/services', signal);
+export const services = signal => ask('/api/meshspan/services', signal);
 
 /** @param {AbortSignal} [signal] */
-export const status = signal => get('/api/meshspan/status', signal);
+export const status = signal => ask('/api/meshspan/status', signal);
 
 /** @type {ReturnType<typeof registry> | null} */
 let conventions = null;
@@ -126,7 +132,7 @@ let conventions = null;
  * @returns {Promise<import('./model/registry.js').Registry>}
  */
 export function registry() {
-  conventions ??= get('/api/meshspan/registry').then(readRegistry, error => {
+  conventions ??= ask('/api/meshspan/registry').then(readRegistry, error => {
     if (error.kind !== 'missing') conventions = null;
     return NO_REGISTRY;
   });

@@ -3,7 +3,7 @@ import {LitElement, html, css, nothing} from 'lit';
 import * as api from './api.js';
 import {VIEWS, viewAt} from './views.js';
 import {normalize} from './model/route.js';
-import {keepTimeRange} from './model/time-range.js';
+import {keepScope} from './model/time-range.js';
 import {timeZone} from './model/time.js';
 import {base} from './parts/base.js';
 import {Loader} from './parts/loader.js';
@@ -91,7 +91,7 @@ class MeshspanApp extends LitElement {
   goTo({path, how = 'push'}) {
     const url = new URL(path, location.href);
     const isOtherView = url.pathname !== location.pathname;
-    if (isOtherView) keepTimeRange(url, this.url);
+    if (isOtherView) keepScope(url, this.url);
     if (url.href === location.href) return;
     if (how === 'replace') history.replaceState(null, '', url);
     else history.pushState(null, '', url);

@@ -1,7 +1,7 @@
 // @ts-check
 // The views of the page. To add one, add a line here and its module, which exports `view`: what to render for a URL.
-// services/services-view.js is a short example. `readState` gives the parameters of the URL with the time range that all
-// views share; `Loader` loads, aborts, shows errors and retries; `Shortcuts` adds keys and their help.
+// services/services-view.js is a short example. `readState` gives the parameters of the URL with the time range and the mesh that
+// all views share; `Loader` loads, aborts, shows errors and retries; `Shortcuts` adds keys and their help.
 
 /**
  * @typedef {object} View

@@ -56,7 +56,7 @@ class AccessibilityTest {
             arguments("/", "Newest requests"),
             arguments("/traces?limit=5", "Requests first"),
             arguments("/traces?limit=20&by=name", "median"),
-            arguments("/diagnosis", "What to check"),
+            arguments("/diagnosis", "Cycles"),
             arguments("/services", "From To Calls"),
             arguments("/health", "Oldest span"),
             arguments(trace + "?span=0000000000000002", "raft.commit.index"),
@@ -98,6 +98,16 @@ class AccessibilityTest {
     chromium.prefers(Chromium.Scheme.DARK);
     chromium.resize(390, 844);
     person.waits("document.scrollingElement.scrollWidth === 390");
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
+  void theFormForASilencePassesWithItsRefusal() throws IOException {
+    person.opens("/diagnosis?live=off");
+    person.clicks("button.new-silence");
+    person.clicks("dialog [type=submit]");
+    person.sees("Not silenced.");
+
     assertThat(violations()).isEmpty();
   }
 

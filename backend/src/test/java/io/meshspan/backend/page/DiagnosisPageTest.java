@@ -29,6 +29,8 @@ class DiagnosisPageTest {
 
       person.sees("<b>oslo's autonomic loop failed in cycle 7.");
       person.clicks("section.notice a");
+      person.seesAtAddress("/diagnosis?incident=");
+      person.sees("mape_k.cycle on <b>oslo");
       person.sees("Open the trace to see which phase fails or times out.");
       person.clicks("dd a");
       person.seesAtAddress("/trace/" + FailedCycle.TRACE);

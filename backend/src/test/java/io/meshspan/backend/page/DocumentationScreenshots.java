@@ -83,7 +83,7 @@ final class DocumentationScreenshots {
   @Test
   void incidents() throws IOException {
     person.opens("/diagnosis");
-    person.sees("What to check");
+    person.waits("all(document, 'mark-chart').length > 0");
     take("diagnosis");
   }
 
@@ -98,9 +98,7 @@ final class DocumentationScreenshots {
     take("raft");
   }
 
-  /**
-   * Two clicks from the first view to the newest fault of each kind, into {@code target/faults}.
-   */
+  /** From the first view to the newest fault of each kind, into {@code target/faults}. */
   @Test
   void faults() throws IOException {
     Path folder = Files.createDirectories(Path.of("target", "faults"));
@@ -112,7 +110,12 @@ final class DocumentationScreenshots {
             person.ask("[...new Set(all(document, '.kind').map(each => each.textContent))]")) {
       person.opens("/?range=24h&live=off");
       person.clicks(".incidents a[href='/diagnosis']");
-      person.clicks("a[aria-label='Picture of " + kind + "']");
+      String title = "all(document, '.kind').find(each => each.textContent === '" + kind + "')";
+      person.waits(title + " !== undefined");
+      person.does(title + ".closest('article').querySelector('h2 a').click()");
+      person.waits("all(document, 'article').length === 1");
+      person.clicks(".actions a");
+      person.seesNoMore("What to check");
       person.waits("all(document, 'mark-chart, trace-waterfall').length > 0");
       Files.write(
           folder.resolve(kind + ".png"),

@@ -177,8 +177,8 @@ class ModelTest {
   private Object hops(long sentAt, long sentFor, long receivedAt) {
     return person.model(
         "trace",
-        "import('/page/model/waterfall.js').then(w => { const span = (spanId, parentSpanId, nodeId,"
-            + " at, takes) => ({spanId, parentSpanId, nodeId, name: 'x', startUnixNano: String(at),"
+        "import('/page/model/waterfall.js').then(w => { const span = (spanId, parentSpanId, node,"
+            + " at, takes) => ({spanId, parentSpanId, node, name: 'x', startUnixNano: String(at),"
             + " durationNano: String(takes)}); const t = m.readTrace({traceId: 't', spans:"
             + " [span('a', '', 'n1', "
             + sentAt
@@ -246,7 +246,7 @@ class ModelTest {
     assertThat(
             person.model(
                 "time-range",
-                "(link => { m.keepTimeRange(link, new URL('http://h"
+                "(link => { m.keepScope(link, new URL('http://h"
                     + current
                     + "')); return link.pathname + link.search; })(new URL('http://h"
                     + link
@@ -367,17 +367,12 @@ class ModelTest {
   }
 
   @Test
-  void processesAreToldApartWhereTheyShareAName() {
-    String uuids =
-        "[{service: 'shop', instance: 'e60b5528'}, {service: 'shop', instance: '7b1c2d34'}]";
-    assertThat(person.model("nodes", uuids + ".map(m.naming(" + uuids + ")).join()"))
-        .isEqualTo("shop e60b5528,shop 7b1c2d34");
-    assertThat(person.model("nodes", uuids + ".map(m.naming(" + uuids + ".slice(1))).join()"))
-        .as("a generated id says nothing where there is one")
-        .isEqualTo("shop,shop");
-    String member = "{service: 'etcd', instance: 'n2'}";
-    assertThat(person.model("nodes", "m.naming([" + member + "])(" + member + ")"))
-        .isEqualTo("etcd n2");
+  void namesFromDifferentAnswersGetOneForm() {
+    String names =
+        "[['n1', 'eu'], ['n1@eu', 'eu'], ['n1', 'default']].map(each => m.namingAmong(%s)(...each)).join()";
+    assertThat(person.model("meshes", names.formatted("['eu']"))).isEqualTo("n1,n1,n1@default");
+    assertThat(person.model("meshes", names.formatted("['default', 'eu']")))
+        .isEqualTo("n1@eu,n1@eu,n1");
   }
 
   @Test

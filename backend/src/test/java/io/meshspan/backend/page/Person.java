@@ -80,6 +80,16 @@ final class Person {
     }
   }
 
+  /** A mark of a chart, by its lane or curve and a part of its label. */
+  void seesMark(String lane, String text) {
+    waits(hasMark(lane, text));
+  }
+
+  static String hasMark(String lane, String text) {
+    return "all(document, 'mark-chart').some(chart => chart.scene.marks.some(mark => mark.label.startsWith('%s,') && mark.label.includes('%s')))"
+        .formatted(lane, text);
+  }
+
   void seesNoMore(String text) {
     wait(() -> !text().contains(text));
   }
@@ -146,6 +156,17 @@ final class Person {
     driver.executeScript(
         FIND + "const f = all(document, arguments[0])[0]; f.focus(); f.select()", field);
     new Actions(driver).sendKeys(text).sendKeys(Keys.ENTER).perform();
+  }
+
+  /** Chooses an option of a menu by its value. */
+  void chooses(String menu, String value) {
+    String option = menu + " option[value='" + value + "']";
+    wait(() -> count(option) > 0);
+    driver.executeScript(
+        FIND
+            + "const o = all(document, arguments[0])[0]; o.selected = true;"
+            + "o.parentNode.dispatchEvent(new Event('change'))",
+        option);
   }
 
   /** Chooses a file as if in the browser's dialog. */

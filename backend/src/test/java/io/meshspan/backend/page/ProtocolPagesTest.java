@@ -54,18 +54,13 @@ class ProtocolPagesTest {
     person.sees("lima Raft leader, term 5");
     person.sees("PUT /orders");
 
-    FailedCycle.send(page.backend(), "oslo", Instant.now());
+    FailedCycle.send(page.backend(), "bonn", Instant.now());
     person.clicks(".incidents li a");
 
     person.seesAtAddress("/protocols/mape_k?range=");
-    person.sees("oslo's autonomic loop failed in cycle 7.");
-    person.waits(hasMark("oslo", "failed"));
+    person.sees("bonn's autonomic loop failed in cycle 7.");
+    person.seesMark("bonn", "failed");
     person.hasNoComplaintFromTheBrowser();
-  }
-
-  private static String hasMark(String lane, String text) {
-    return "all(document, 'mark-chart').some(chart => chart.scene.marks.some(mark => mark.label.startsWith('%s,') && mark.label.includes('%s')))"
-        .formatted(lane, text);
   }
 
   @ParameterizedTest
@@ -90,14 +85,14 @@ class ProtocolPagesTest {
     person.opens("/protocols/" + family);
 
     person.sees(text);
-    person.waits(hasMark(lane, mark));
+    person.seesMark(lane, mark);
     person.hasNoComplaintFromTheBrowser();
   }
 
   @Test
   void aMarkOpensItsTraceByKeyboardAndByPointer() {
     person.opens(raft);
-    person.waits(hasMark("bern", "leader"));
+    person.seesMark("bern", "leader");
     person.does("all(document, '[role=application]')[0].focus()");
     person.presses(Keys.ARROW_RIGHT, Keys.ARROW_DOWN);
     person.waits("all(document, '.tip')[0]?.textContent.startsWith('lima, ') === true");
@@ -105,7 +100,7 @@ class ProtocolPagesTest {
     person.sees("Critical path");
 
     person.goesBack();
-    person.waits(hasMark("bern", "leader"));
+    person.seesMark("bern", "leader");
     person.pointsAt("mark-chart", 200, 22);
     person.seesAtAddress("/trace/");
   }
@@ -113,12 +108,12 @@ class ProtocolPagesTest {
   @Test
   void draggingSelectsATimeThatOtherViewsKeep() {
     person.opens(raft);
-    person.waits(hasMark("bern", "leader"));
+    person.seesMark("bern", "leader");
 
     person.drags("mark-chart", 150, 10, 250, 10);
 
     person.seesNoMore("timed out");
-    person.waits(hasMark("bern", "leader"));
+    person.seesMark("bern", "leader");
     person.clicks("nav a[href='/protocols/dao']");
     person.sees("No dao spans in this time range");
     person.sees("dao.vote_cast");
@@ -145,11 +140,11 @@ class ProtocolPagesTest {
   @Test
   void theQueryLineFiltersAProtocolView() {
     person.opens(raft);
-    person.waits(hasMark("bern", "leader"));
+    person.seesMark("bern", "leader");
 
     person.types("[role=combobox]", "{ span.raft.term = 5 }");
     person.seesNoMore("timed out");
-    person.waits(hasMark("lima", "leader") + " && !" + hasMark("bern", "leader"));
+    person.waits(Person.hasMark("lima", "leader") + " && !" + Person.hasMark("bern", "leader"));
 
     person.types("[role=combobox]", "{ span.raft.term = 99 }");
     person.sees("No spans match the filter");

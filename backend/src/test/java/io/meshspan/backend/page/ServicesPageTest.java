@@ -41,7 +41,7 @@ class ServicesPageTest {
       }
       Person reader = new Person(live::url, chromium);
       reader.opens("/services");
-      reader.sees("api 1 etcd n2 2 api 1 etcd n1 1");
+      reader.sees("api etcd n2 2 api etcd n1 1");
       reader.does(
           "all(document, 'svg a[href*=n1]')[0].dispatchEvent("
               + "new MouseEvent('click', {bubbles: true, cancelable: true, composed: true}))");

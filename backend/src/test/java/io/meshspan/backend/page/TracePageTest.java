@@ -215,8 +215,8 @@ class TracePageTest {
     trace.span(0, "shop/7", "GET", "CLIENT", 400, 100).with("db.system", "redis");
     page.sends(trace);
     person.opens("/trace/" + trace.id() + "?view=table");
-    person.sees("SELECT items shop 7 → PostgreSQL orders");
-    person.sees("GET shop 7 calls");
-    person.sees("GET shop 7 → Redis");
+    person.sees("SELECT items shop → PostgreSQL orders");
+    person.sees("GET shop calls");
+    person.sees("GET shop → Redis");
   }
 }

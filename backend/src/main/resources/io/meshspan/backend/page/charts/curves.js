@@ -1,6 +1,7 @@
 // @ts-check
 // Values over time: a curve for each series, or columns.
 import {html} from 'lit';
+import {shortened} from '../model/meshes.js';
 import {byName, figure, groups} from '../model/sums.js';
 import {ticks} from '../model/time.js';
 import {band, framed, timeOfDay} from './frame.js';
@@ -33,16 +34,25 @@ export function curves(label, all, frame, options = {}) {
     .sort(([, a], [, b]) => highest(b) - highest(a))
     .slice(0, MOST_SERIES)
     .sort(([a], [b]) => byName(a, b));
-  const colourOf = (/** @type {number} */ row) => (series.length === 1 ? frame.colour : COLOURS[row % COLOURS.length]);
+  const highlights = series.map(([name]) => frame.highlighted?.includes(name));
+  /** @param {number} row */
+  const colourOf = row => {
+    if (highlights.includes(true)) return highlights[row] ? 'error' : 'family-other';
+    return series.length === 1 ? frame.colour : COLOURS[row % COLOURS.length];
+  };
+  const styleOf = (/** @type {number} */ row) => ({
+    colour: colourOf(row),
+    dash: highlights[row] ? 0 : row % DASHES.length,
+  });
   return html`<mark-chart
       .label=${label}
-      .layout=${(/** @type {number} */ width) => layout(series, frame, width, options, colourOf)}
+      .layout=${(/** @type {number} */ width) => layout(series, frame, width, options, styleOf)}
     ></mark-chart>
     ${series.length === 1
       ? ''
       : html`<ul class="legend">
           ${series.map(
-            ([name], row) => html` <li><i class="curve dash-${row % DASHES.length} ${colourOf(row)}"></i>${name}</li>`,
+            ([name], row) => html` <li><i class="curve dash-${styleOf(row).dash} ${colourOf(row)}"></i>${name}</li>`,
           )}
           ${found.length > series.length
             ? html`<li>${found.length - series.length} lower curves are not shown.</li>`
@@ -54,9 +64,9 @@ export function curves(label, all, frame, options = {}) {
  * @param {Array<[string, Array<Point & {value: number}>]>} series
  * @param {import('./frame.js').Frame} frame
  * @param {number} width
- * @param {Options} options @param {(row: number) => string} colourOf
+ * @param {Options} options @param {(row: number) => {colour: string, dash: number}} styleOf
  */
-function layout(series, frame, width, {format = figure, fitsRange, asColumns}, colourOf) {
+function layout(series, frame, width, {format = figure, fitsRange, asColumns}, styleOf) {
   const {scene, x, left, right} = framed(frame, width, HEIGHT);
   const points = series.flatMap(([, some]) => some);
   const peak = points.reduce((a, b) => (b.value > a.value ? b : a));
@@ -83,14 +93,14 @@ function layout(series, frame, width, {format = figure, fitsRange, asColumns}, c
     });
   }
   series.forEach(([name, some], row) => {
-    const colour = colourOf(row);
+    const {colour, dash} = styleOf(row);
     if (!asColumns)
       scene.lines.push(
         ...unbroken(some).map(run => ({
           points: run.map(point => [x(point.at), y(point.value)]),
           colour,
-          width: 1.5,
-          dash: DASHES[row % DASHES.length],
+          width: colour === 'error' ? 2.5 : 1.5,
+          dash: DASHES[dash],
         })),
       );
     const thickness = Math.max(1.5, Math.min(10, (x(some[some.length - 1].at) - x(some[0].at)) / some.length / 2));
@@ -106,11 +116,11 @@ function layout(series, frame, width, {format = figure, fitsRange, asColumns}, c
       })),
     );
   });
-  if (series.length > 1 && !fitsRange && peak.value > 0) {
+  if (series.length > 1 && !fitsRange && peak.value > 0 && (frame.highlighted?.includes(peak.series) ?? true)) {
     scene.texts.push({
       x: x(peak.at),
       y: TOP - 11,
-      text: `${peak.series}: ${format(peak.value)}`,
+      text: `${shortened(peak.series, 24)}: ${format(peak.value)}`,
       colour: 'ink',
       isBold: true,
       align: x(peak.at) > width / 2 ? 'right' : 'left',

@@ -9,6 +9,7 @@ import {clock, clockTicks} from '../model/time.js';
  * @property {number} readFrom the time before which there were too many spans to read
  * @property {string} colour of the family
  * @property {import('../model/incidents.js').Finding[]} findings
+ * @property {string[]} [highlighted] in the chart of one finding: the curves that stand out from the others
  */
 
 const AXIS = 20;

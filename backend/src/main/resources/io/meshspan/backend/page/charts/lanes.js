@@ -7,6 +7,7 @@ import {band, framed, timeOfDay} from './frame.js';
 import './mark-chart.js';
 
 /**
+ * @typedef {import('../model/incidents.js').Finding} Finding
  * @typedef {'usual' | 'strong' | 'warning' | 'failure'} Tone
  * @typedef {object} Item a state for a time, or without `to` an event
  * @property {string} lane @property {number} from @property {number} [to]
@@ -63,16 +64,22 @@ export function lanes(label, items, frame, {keepsOrder} = {}) {
 /** @param {Array<[string, Item[]]>} all @param {import('./frame.js').Frame} frame @param {number} width */
 function layout(all, frame, width) {
   const {scene, x, left, right} = framed(frame, width, all.length * LANE);
+  // A lane of a Raft server in a group is called "node · group".
+  const names = (/** @type {Finding} */ finding, /** @type {string} */ lane) =>
+    [lane, ...lane.split(' · ')].some(part => finding.subjects.includes(part));
+  const ofAll = frame.findings.filter(
+    finding =>
+      (frame.highlighted || finding.about.some(({type}) => type === 'mesh')) &&
+      !all.some(([lane]) => names(finding, lane)),
+  );
   all.forEach(([name, items], row) => {
     const [top, middle] = [row * LANE, row * LANE + 22];
     scene.texts.push({x: 0, y: middle, width: left - 8, text: name, colour: 'ink'});
     const captions = [];
-    for (const finding of frame.findings.filter(
-      each => each.subjects.includes(name) || each.subjects.includes('mesh'),
-    )) {
+    for (const finding of frame.findings.filter(each => names(each, name) || ofAll.includes(each))) {
       const area = band(finding, x, top, LANE);
       scene.areas.push(area);
-      if (row === 0 || finding.subjects.includes(name))
+      if (row === 0 || names(finding, name))
         captions.push({x: area.x + 2, text: finding.kind, colour: 'error', isBold: true});
     }
     // Of several states in one step, the worst counts.

@@ -1,8 +1,8 @@
 // @ts-check
 // Nodes on a ring, with their roles, their links, and what is wrong with them. Its styles are in styles.js.
 import {html, svg} from 'lit';
+import {localName, shortened, tracesOf} from '../model/meshes.js';
 import {GONE, linkName} from '../model/protocols.js';
-import {pathTo} from '../model/route.js';
 import {byName} from '../model/sums.js';
 
 /**
@@ -55,7 +55,11 @@ export function meshMap(nodes, links, open, route = []) {
     const isParted = open.some(
       ({kind, subjects}) => kind === 'partition' && subjects.includes(ends[0]) !== subjects.includes(ends[1]),
     );
-    const fault = open.find(finding => finding.subjects.includes(name))?.kind ?? '';
+    const isAbout = (/** @type {import('../model/incidents.js').Finding} */ {subjects, mesh}) =>
+      subjects.includes(name) ||
+      (ends.every(end => end.endsWith(`@${mesh}`)) &&
+        subjects.includes(`${linkName(localName(ends[0], mesh), localName(ends[1], mesh))}@${mesh}`));
+    const fault = open.find(isAbout)?.kind ?? '';
     const isUsed = hops.some(([one, other]) => linkName(one, other) === name);
     return (
       from &&
@@ -70,9 +74,9 @@ export function meshMap(nodes, links, open, route = []) {
       const leads = node.leader && !node.fault && !node.stopped;
       const role = node.fault || (node.stopped ? 'stopped' : leads ? 'leader' : '');
       const side = y < HEIGHT / 2 - 1 ? -1 : 1;
-      return svg`<a href=${pathTo('/traces', {service: node.name})} class="${leads ? 'leader' : ''} ${node.fault ? 'failure' : ''} ${node.isGone || node.stopped ? 'gone' : ''}">
+      return svg`<a href=${tracesOf(node.name)} class="${leads ? 'leader' : ''} ${node.fault ? 'failure' : ''} ${node.isGone || node.stopped ? 'gone' : ''}">
       <circle cx=${x} cy=${y} r="13"></circle><text class="sign" aria-hidden="true" x=${x} y=${y}>${node.isGone ? '×' : node.fault ? '!' : leads ? 'L' : ''}</text>
-      <text x=${x} y=${y + side * 25}>${node.name.length > 16 ? `…${node.name.slice(-15)}` : node.name}</text><text class="role" x=${x} y=${y + side * 40}>${role}</text></a>`;
+      <text x=${x} y=${y + side * 25}>${shortened(node.name, 16)}</text><text class="role" x=${x} y=${y + side * 40}>${role}</text></a>`;
     })}
   </svg>`;
 }

@@ -20,6 +20,7 @@ export const panels = css`
     font-weight: 600;
   }
   h2 {
+    overflow-wrap: anywhere;
     font-size: var(--text);
     font-weight: 600;
   }
@@ -50,8 +51,10 @@ export const panels = css`
     display: flex;
     align-items: center;
     gap: 6px;
+    overflow-wrap: anywhere;
   }
   .legend i {
+    flex: none;
     width: 14px;
     height: 14px;
     background: var(--mark);
@@ -83,6 +86,9 @@ export const panels = css`
     height: 0;
     background: none;
     border-top: 2px solid var(--mark);
+  }
+  .legend .curve.error {
+    --mark: var(--error);
   }
   .legend .dash-1 {
     border-top-style: dashed;

@@ -25,7 +25,7 @@ const scrolling = (label, content) =>
   html`<div class="scrolling" tabindex="0" role="group" aria-label=${label}>${content}</div>`;
 
 /** @param {string} label @param {string[]} heads those that start with # have numbers @param {unknown[][]} rows */
-export function table(label, heads, rows, advice = 'Select a shorter time to see them.') {
+export function table(label, heads, rows, advice = 'Select a shorter time to see them.', most = MOST_ROWS) {
   if (rows.length === 0) return null;
   const align = (/** @type {number} */ column) => (heads[column].startsWith('#') ? 'number' : '');
   return html`${scrolling(
@@ -37,7 +37,7 @@ export function table(label, heads, rows, advice = 'Select a shorter time to see
         </tr>
       </thead>
       <tbody>
-        ${rows.slice(0, MOST_ROWS).map(
+        ${rows.slice(0, most).map(
           row =>
             html`<tr>
               ${row.map((cell, column) => html`<td class=${align(column)}>${cell}</td>`)}
@@ -46,9 +46,7 @@ export function table(label, heads, rows, advice = 'Select a shorter time to see
       </tbody>
     </table>`,
   )}
-  ${rows.length > MOST_ROWS
-    ? html`<p class="muted small">${rows.length - MOST_ROWS} more are not shown. ${advice}</p>`
-    : ''}`;
+  ${rows.length > most ? html`<p class="muted small">${rows.length - most} more are not shown. ${advice}</p>` : ''}`;
 }
 
 /**

@@ -1,56 +1,104 @@
 // @ts-check
-// One incident with its cause, evidence and consequences.
+// One incident with its cause, chart, evidence and consequences.
 import {html} from 'lit';
-import {period, timeOf} from '../model/incidents.js';
-import {pictureOf} from '../model/protocols.js';
-import {tracePath} from '../model/route.js';
-
-/** @typedef {import('../model/incidents.js').Finding} Finding */
+import {namedSubjects, period, stateOf, timeOf} from '../model/incidents.js';
+import {namedMesh} from '../model/meshes.js';
+import {GONE, pictureOf} from '../model/protocols.js';
+import {pathTo, tracePath} from '../model/route.js';
+import {duration} from '../model/time.js';
+import './incident-chart.js';
 
 /**
- * @param {import('../model/incidents.js').Incident} incident
- * @param {import('../model/registry.js').Registry} registry
+ * @typedef {import('../model/incidents.js').Finding} Finding
+ * @typedef {object} Context
+ * @property {import('../model/registry.js').Registry} registry
+ * @property {import('./requests.js').Silence[]} silences
+ * @property {boolean} isExpanded
+ * @property {() => void} toggle
+ * @property {(finding: Finding) => void} silence
+ * @property {(mesh: string, node: string) => void} forget
  */
-export function incident({cause, earlier, consequences, isOpen}, registry) {
+
+/** @param {import('../model/incidents.js').Incident} shown @param {Context} context */
+export function incident(shown, context) {
+  const {cause, isOpen, isSilenced} = shown;
+  const subjects = namedSubjects(cause).join(', ') || namedMesh(cause);
+  return html`<article class="panel ${isOpen && !isSilenced ? 'open' : ''}">
+    <div class="head">
+      <h2>
+        <a href=${pathTo('/diagnosis', {incident: String(cause.incident)})}
+          >${cause.title}${subjects ? html`: <bdi>${subjects}</bdi>` : ''}</a
+        >
+      </h2>
+      <button class="plain toggle" aria-expanded=${context.isExpanded} @click=${context.toggle}>
+        ${context.isExpanded ? 'Hide details' : 'Show details'}
+      </button>
+    </div>
+    <p class="facts">
+      <span class="state">${stateOf(shown)}</span> <span>${period(cause, Date.now())}</span>
+      <code class="kind">${cause.kind}</code> <span class="muted">${cause.confidence}</span>
+    </p>
+    <p>${cause.sentence}</p>
+    ${context.isExpanded ? details(shown, context) : ''}
+  </article>`;
+}
+
+/** @param {import('../model/incidents.js').Incident} shown @param {Context} context */
+function details({cause, earlier, consequences, isOpen}, {registry, silences, silence, forget}) {
   const kind = registry.findings.get(cause.kind);
   const now = Date.now();
-  /** @param {string} name @param {unknown[]} items */
-  const row = (name, items) =>
-    items.length === 0
-      ? ''
-      : html`<dt>${name}</dt>
-          <dd>
-            <ul>
-              ${items.map(item => html`<li>${item}</li>`)}
-            </ul>
-          </dd>`;
   /** @param {Finding} finding */
   const brief = finding =>
-    html`${finding.sentence} <span class="muted">${period(finding, now)}</span> ${links(finding.traces.slice(0, 1))}`;
-  return html`<article class="panel ${isOpen ? 'open' : ''}">
-    <p class="facts">
-      <span class="state">${isOpen ? 'Open' : 'Over'}</span> <span>${period(cause, now)}</span>
-      <code class="kind">${cause.kind}</code> <span class="muted">${cause.confidence}</span>
-      <a href=${pictureOf(cause, registry)} aria-label="Picture of ${cause.kind}">Picture</a>
-    </p>
-    <h2>${cause.sentence}</h2>
+    html`${finding.sentence}
+      <span class="muted">${period(finding, now)}${finding.silencedBy ? ', silenced' : ''}</span>
+      ${finding.evidence.slice(0, 1).map(evidenceLink)}`;
+  const silencing = silences.filter(each => each.id === cause.silencedBy);
+  const isMissing = cause.until === null && GONE.includes(cause.kind);
+  const missing = isMissing ? cause.about.filter(({type}) => type === 'node').flatMap(({names}) => names) : [];
+  const loud = [cause, ...consequences].find(each => !each.silencedBy && (each.until === null || !isOpen));
+  return html`<incident-chart .finding=${cause}></incident-chart>
     <dl>
-      ${row('Evidence', cause.traces.length === 0 ? [] : [links(cause.traces)])}
+      ${row('Evidence', cause.evidence.map(evidenceLink))}
       ${row(
         'Just before',
         cause.changes.map(
-          change =>
-            html`${change.sentence} <span class="muted">${timeOf(change.at, now)}</span> ${links([change.trace])}`,
+          change => html`${change.sentence} <a href=${tracePath(change.trace)}>Trace at ${timeOf(change.at, now)}</a>`,
         ),
       )}
       ${row('Consequences', consequences.map(brief))} ${row('Earlier', earlier.map(brief))}
       ${row('Meaning', kind ? [kind.brief] : [])} ${row('What to check', kind ? [kind.check] : [])}
+      ${row(
+        'Silenced',
+        silencing.map(({until, comment}) => `Until ${timeOf(until, now)}${comment ? `. ${comment}` : ''}`),
+      )}
     </dl>
-  </article>`;
+    <p class="actions">
+      ${loud ? html`<button class="silence" @click=${() => silence(loud)}>Silence…</button>` : ''}
+      ${missing.map(
+        node =>
+          html`<button class="forget" title="It was removed for good" @click=${() => forget(cause.mesh, node)}>
+            Forget <bdi>${node}</bdi>
+          </button>`,
+      )}
+      <a href=${pictureOf(cause, registry)} aria-label="Full picture of ${cause.kind}">Full picture</a>
+    </p>`;
 }
 
-/** @param {string[]} ids */
-const links = ids =>
-  ids.map(
-    id => html`<a class="mono" href=${tracePath(id)} aria-label="Trace ${id.slice(0, 8)}">${id.slice(0, 8)}</a> `,
-  );
+/** @param {string} name @param {unknown[]} items */
+const row = (name, items) =>
+  items.length === 0
+    ? ''
+    : html`<dt>${name}</dt>
+        <dd>
+          <ul>
+            ${items.map(item => html`<li>${item}</li>`)}
+          </ul>
+        </dd>`;
+
+/** Findings that an older version stored have only the trace. @param {import('../model/incidents.js').Evidence} evidence */
+const evidenceLink = ({trace, spanId, span, node, durationNano}) =>
+  span
+    ? html`<a href=${tracePath(trace, {span: spanId})}
+        ><bdi>${span}</bdi> on <bdi>${node}</bdi>, ${duration(durationNano)}</a
+      >`
+    : html`<a href=${tracePath(trace)}>Trace ${trace.slice(0, 8)}</a>`;

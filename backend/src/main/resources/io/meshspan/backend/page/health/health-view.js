@@ -3,9 +3,9 @@ import {LitElement, html} from 'lit';
 import * as api from '../api.js';
 import {panels} from '../charts/styles.js';
 import {table, toned} from '../charts/tables.js';
+import {notWatched, watched} from '../diagnosis/coverage.js';
 import {base} from '../parts/base.js';
 import {Loader} from '../parts/loader.js';
-import {naming} from '../model/nodes.js';
 import {pathTo} from '../model/route.js';
 import {byName, figure, millis, sum} from '../model/sums.js';
 import {TIME_DEFAULTS, interval} from '../model/time-range.js';
@@ -13,7 +13,7 @@ import {ago, duration} from '../model/time.js';
 
 export const view = () => html`<health-view></health-view>`;
 
-/** The way of spans: what applications lose, what arrives and what is refused, the store, and the times of queries. */
+/** The way of spans: what applications lose, what arrives and what is refused, the store, queries and the diagnosis. */
 class HealthView extends LitElement {
   static styles = [base, panels];
 
@@ -25,6 +25,7 @@ class HealthView extends LitElement {
         Promise.all([
           api.status(signal),
           api.within('rates', {by: 'service'}, interval(TIME_DEFAULTS, Date.now()), signal),
+          api.findings(interval(TIME_DEFAULTS, Date.now()), signal),
         ]),
       () => true,
     );
@@ -40,7 +41,7 @@ class HealthView extends LitElement {
       <h1>Health</h1>
       ${this.loader.render(
         'Loading the status',
-        ([status, rates]) =>
+        ([status, rates, diagnosis]) =>
           html` ${status.disk?.trouble
               ? html`<p class="notice failure" role="alert">
                   <strong>The store cannot write.</strong> ${status.disk.trouble}
@@ -82,6 +83,7 @@ class HealthView extends LitElement {
                   ]),
                 'None yet.',
               )}
+              ${rules(diagnosis)}
             </div>`,
       )}
     </div>`;
@@ -94,6 +96,24 @@ const panel = (title, heads, rows, empty) =>
     <h2>${title}</h2>
     ${table(title, heads, rows, 'See the metrics, or /api/meshspan/status.') ?? html`<p class="muted">${empty}</p>`}
   </section>`;
+
+/** Every rule, those that fail first. @param {import('../diagnosis/coverage.js').Coverage} coverage */
+function rules(coverage) {
+  const rows = coverage.rules
+    .toSorted((a, b) => Number(a.healthy) - Number(b.healthy))
+    .map(({name, healthy, failures, lastError}) => [
+      name,
+      healthy ? 'Healthy' : toned('failure', 'Failing'),
+      figure(failures),
+      lastError,
+    ]);
+  return html`<section class="panel">
+    <h2>Rules of the diagnosis</h2>
+    <p>${watched(coverage, '')}</p>
+    ${notWatched(coverage)}
+    ${table('Rules of the diagnosis', ['Rule', 'Now', '#Failures', 'Last error'], rows, '', Infinity)}
+  </section>`;
+}
 
 /** @param {number} bytes */
 function size(bytes) {
@@ -139,7 +159,6 @@ const refusals = ({spansRefused, protocols}) => [
 
 /** Those with losses first, and those that have not reported for a minute last. @param {{exporters: any[]}} status */
 function exporters(status) {
-  const nameOf = naming(status.exporters);
   const lost = (/** @type {any} */ each) =>
     Object.entries(each.spansLost)
       .map(([why, number]) => `${figure(number)} ${why.replaceAll('_', ' ')}`)
@@ -147,9 +166,9 @@ function exporters(status) {
   const rank = (/** @type {any} */ each) =>
     (lost(each) ? 0 : 2) + Number(Date.now() - millis(each.reportedUnixNano) > 60_000);
   return status.exporters
-    .toSorted((a, b) => rank(a) - rank(b) || byName(nameOf(a), nameOf(b)))
+    .toSorted((a, b) => rank(a) - rank(b) || byName(a.node, b.node))
     .map(each => [
-      nameOf(each),
+      each.node,
       ago(BigInt(each.reportedUnixNano), Date.now()),
       figure(each.spansPending),
       lost(each) ? toned('failure', lost(each)) : 'None',

@@ -1,13 +1,12 @@
 // @ts-check
 // What a client span called, from its attributes, for calls whose other side sent no span.
-import {naming} from './nodes.js';
 
 /**
  * @typedef {{key: string, value: unknown}} Attribute
  * @typedef {object} ClientSpan as the API gives it
  * @property {string} [kind]
  * @property {Attribute[]} [attributes]
- * @property {import('./nodes.js').Process} [called] the process that answers at the address
+ * @property {{node: string}} [called] the process that answers at the address
  * @typedef {(key: string, value: string) => string} MemberName the title of a value, such as PostgreSQL for postgresql
  */
 
@@ -31,7 +30,7 @@ export function calleeOf(span, memberName) {
   const values = new Map((span.attributes ?? []).map(({key, value}) => [key, String(value ?? '')]));
   /** @param {string[]} keys */
   const first = keys => keys.map(key => values.get(key)).find(Boolean) ?? '';
-  if (span.called) return naming([span.called])(span.called);
+  if (span.called) return span.called.node;
   if (first(PEER)) return first(PEER);
   /** @param {string[]} keys */
   const system = keys => {

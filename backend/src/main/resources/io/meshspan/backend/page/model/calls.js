@@ -1,27 +1,32 @@
 // @ts-check
 // The graph of calls between processes, laid out on a ring.
-import {naming} from './nodes.js';
+import {shortened} from './meshes.js';
 
 /**
- * @typedef {import('./nodes.js').Process} Process
+ * @typedef {import('./meshes.js').Located} Process
  * @typedef {object} Call
  * @property {string} from @property {string} to names of processes @property {number} count
  * @typedef {object} Place
- * @property {string} name @property {number} x @property {number} y the middle, in pixels
+ * @property {string} name @property {string} label the name, shortened @property {number} x @property {number} y the middle, in pixels
  * @property {number} width of the box around the name
  */
 
 /** Of the box around a name, in pixels. */
 export const HEIGHT = 28;
 
+/** The box of a longer one would leave the graph. */
+const LONGEST_LABEL = 20;
+
 /**
  * @param {{calls?: Array<{caller: Process, callee: Process, callCount: number}>}} answer of /api/meshspan/calls
  * @returns {Call[]}
  */
 export function readCalls(answer) {
-  const calls = answer.calls ?? [];
-  const nameOf = naming(calls.flatMap(({caller, callee}) => [caller, callee]));
-  return calls.map(({caller, callee, callCount}) => ({from: nameOf(caller), to: nameOf(callee), count: callCount}));
+  return (answer.calls ?? []).map(({caller, callee, callCount}) => ({
+    from: caller.node,
+    to: callee.node,
+    count: callCount,
+  }));
 }
 
 /**
@@ -34,11 +39,13 @@ export function ring(calls, {width, height, margin}) {
   return new Map(
     names.map((name, index) => {
       const angle = (index / names.length) * 2 * Math.PI - Math.PI / 2;
+      const label = shortened(name, LONGEST_LABEL);
       return [
         name,
         {
           name,
-          width: 24 + 7.6 * name.length,
+          label,
+          width: 24 + 7.6 * label.length,
           x: width / 2 + Math.cos(angle) * (width / 2 - margin),
           y: height / 2 + Math.sin(angle) * (height / 2 - margin / 2),
         },

@@ -38,10 +38,12 @@ export function completed(typed, option) {
 /**
  * Where a line leads: a trace ID to its trace, all else to a search.
  * @param {string} text
- * @param {import('./time-range.js').TimeRange & {by?: string, file?: string}} state
+ * @param {import('./time-range.js').TimeRange & {mesh?: string, by?: string, file?: string}} state
  */
-export const pathOfQuery = (text, {range, from, to, live, by = '', file = ''}) =>
-  /^[\da-f]{16,32}$/i.test(text) ? tracePath(text) : pathTo('/traces', {q: text, range, from, to, live, by, file});
+export const pathOfQuery = (text, {range, from, to, live, mesh = '', by = '', file = ''}) =>
+  /^[\da-f]{16,32}$/i.test(text)
+    ? tracePath(text)
+    : pathTo('/traces', {q: text, range, from, to, live, mesh, by, file});
 
 /** @param {Record<string, string>} filters of the search form, all valid */
 export function queryOf({service, operation, tags, minDuration, maxDuration}) {

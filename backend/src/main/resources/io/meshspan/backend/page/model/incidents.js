@@ -3,15 +3,21 @@
 import {clock, day} from './time.js';
 
 /**
+ * @typedef {{trace: string, spanId: string, span: string, node: string, durationNano: number}} Evidence
  * @typedef {object} Finding
  * @property {number} id
  * @property {string} kind
+ * @property {string} title of the kind, in plain words
+ * @property {string} mesh
  * @property {string[]} subjects
+ * @property {Array<{type: string, names: string[]}>} about the subjects with their types
  * @property {string} since in RFC 3339
  * @property {string | null} until
  * @property {string} confidence
  * @property {string} sentence
  * @property {string[]} traces
+ * @property {Evidence[]} evidence
+ * @property {string} [silencedBy] the ID of a silence
  * @property {number} incident
  * @property {number | null} cause
  * @property {{at: string, sentence: string, trace: string}[]} changes
@@ -23,9 +29,10 @@ import {clock, day} from './time.js';
  * @property {Finding[]} earlier the same fault a short while before
  * @property {Finding[]} consequences
  * @property {boolean} isOpen
+ * @property {boolean} isSilenced whether it is open and none of its open findings sends alerts
  */
 
-/** Open incidents first, then the newest. @param {Finding[]} findings oldest first @returns {Incident[]} */
+/** Open incidents first, then silenced ones, each newest first. @param {Finding[]} findings oldest first @returns {Incident[]} */
 export function incidents(findings) {
   /** @type {Map<number, Finding[]>} */
   const groups = new Map();
@@ -34,15 +41,28 @@ export function incidents(findings) {
     .map(group => {
       const causes = group.filter(each => each.cause === null);
       const cause = causes.at(-1) ?? group[0];
+      const open = group.filter(each => each.until === null);
       return {
         cause,
         earlier: causes.slice(0, -1),
         consequences: group.filter(each => each.cause !== null && each !== cause),
-        isOpen: group.some(each => each.until === null),
+        isOpen: open.length > 0,
+        isSilenced: open.length > 0 && open.every(each => each.silencedBy),
       };
     })
-    .sort((a, b) => Number(b.isOpen) - Number(a.isOpen) || Date.parse(b.cause.since) - Date.parse(a.cause.since));
+    .sort(
+      (a, b) =>
+        Number(b.isOpen) - Number(a.isOpen) ||
+        Number(a.isSilenced) - Number(b.isSilenced) ||
+        Date.parse(b.cause.since) - Date.parse(a.cause.since),
+    );
 }
+
+/** Without the subject "mesh", which names nothing. @param {Finding} finding */
+export const namedSubjects = ({subjects, about}) => subjects.filter((_, index) => about[index].type !== 'mesh');
+
+/** @param {Pick<Incident, 'isOpen' | 'isSilenced'>} incident */
+export const stateOf = ({isOpen, isSilenced}) => (isSilenced ? 'Silenced' : isOpen ? 'Open' : 'Over');
 
 /** @param {number} millis */
 const nanos = millis => BigInt(millis) * 1000000n;

@@ -1,5 +1,6 @@
 // @ts-check
 // The families that have a view, and which view shows a finding.
+import {namedMesh} from './meshes.js';
 import {pathTo, tracePath} from './route.js';
 import {epochNanos} from './sums.js';
 
@@ -42,16 +43,17 @@ export function concerns({kind}, family, {findings}) {
  * @param {Finding} finding
  * @param {import('./registry.js').Registry} registry
  */
-export function pictureOf({kind, since, until, traces}, registry) {
+export function pictureOf(finding, registry) {
+  const {kind, since, until, traces} = finding;
   const family = registry.findings.get(kind)?.family ?? '';
-  if (!Object.hasOwn(PROTOCOLS, family) || kind === 'clock-skew' || kind === 'slow-replica')
+  if (!Object.hasOwn(PROTOCOLS, family) || ['clock-skew', 'slow-replica', 'failing-requests'].includes(kind))
     return traces.length > 0 ? tracePath(traces[traces.length - 1]) : '/diagnosis';
   const start = Date.parse(since) - 60_000;
   const range =
     until === null
       ? {range: `${Math.ceil((Date.now() - start) / 60_000) + 1}m`}
       : {from: `${epochNanos(start)}`, to: `${epochNanos(Date.parse(until) + 45_000)}`};
-  return pathTo(`/protocols/${family}`, /** @type {any} */ (range));
+  return pathTo(`/protocols/${family}`, /** @type {any} */ ({...range, mesh: namedMesh(finding)}));
 }
 
 /** The name that findings give to a link. @param {string} one @param {string} other */

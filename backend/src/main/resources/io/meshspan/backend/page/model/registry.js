@@ -11,7 +11,7 @@
  * @typedef {Map<string, Described>} ByName
  * @typedef {object} Registry
  * @property {ByName} spans @property {ByName} attributes @property {ByName} events @property {ByName} families
- * @property {Map<string, {brief?: string, check?: string, family?: string, explains?: string[]}>} findings the kinds of findings
+ * @property {Map<string, {title?: string, brief?: string, check?: string, family?: string, explains?: string[]}>} findings the kinds of findings
  * @property {ByName} openTelemetry attributes of OpenTelemetry's own conventions
  */
 

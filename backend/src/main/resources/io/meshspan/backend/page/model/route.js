@@ -8,13 +8,13 @@ import {TIME_DEFAULTS} from './time-range.js';
 const SEARCH = ['service', 'operation', 'tags', 'minDuration', 'maxDuration', 'family', 'shortest', 'longest', 'sort', 'limit', 'group', 'hide', 'q'];
 
 /**
- * The parameters of a view, the time range included. The values of a repeated one are joined, so that none is lost.
+ * The parameters of a view, the time range and the mesh included. The values of a repeated one are joined, so that none is lost.
  * @template {Parameters} T
  * @param {URL} url @param {T} defaults the values of parameters that are not in the URL
- * @returns {T & import('./time-range.js').TimeRange}
+ * @returns {T & import('./time-range.js').TimeRange & {mesh: string}}
  */
 export function readState(url, defaults) {
-  const all = {...defaults, ...TIME_DEFAULTS};
+  const all = {...defaults, ...TIME_DEFAULTS, mesh: ''};
   /** @param {string} key */
   const read = key => [...new Set(url.searchParams.getAll(key))].filter(Boolean).join(key === 'tags' ? ' ' : ', ');
   return /** @type {any} */ (Object.fromEntries(Object.entries(all).map(([key, value]) => [key, read(key) || value])));

@@ -1,7 +1,7 @@
 // @ts-check
 // The traces that a search found, as the list and the scatter plot show them.
 import {FAMILIES, colourOf, placesOf, shownFamily} from './families.js';
-import {naming} from './nodes.js';
+import {meshesOf, namingAmong} from './meshes.js';
 import {isFixed} from './time-range.js';
 import {parseDuration} from './time.js';
 
@@ -28,7 +28,8 @@ import {parseDuration} from './time.js';
 export function summaries(answer) {
   /** @type {any[]} */
   const traces = answer.traces;
-  const nameOf = naming(traces.flatMap(trace => trace.nodes));
+  const among = namingAmong(meshesOf(traces.flatMap(trace => trace.nodes))); // the backend names nodes trace by trace
+  const nameOf = (/** @type {import('./meshes.js').Located} */ {node, mesh}) => among(node, mesh);
   const services = placesOf(traces.flatMap(trace => trace.nodes.map((/** @type {any} */ node) => node.service)));
   return traces.map(trace => ({
     id: trace.traceId,

@@ -5,13 +5,14 @@ import {tracePath} from './route.js';
 /**
  * @typedef {{count: number, min: number, max: number, sum: number, last: number}} Value
  * @typedef {object} Cell spans of a node that are alike, in one step of time
- * @property {string} node @property {string} name @property {string} kind
+ * @property {string} node @property {string} mesh @property {string} service @property {string} name @property {string} kind
  * @property {Record<string, string>} by @property {Record<string, Value | undefined>} values
  * @property {number} from @property {number} to @property {number} at the start of the newest span
  * @property {number} count @property {number} errors @property {number} mean @property {number} max
  * @property {string} href of a failed trace, else of the slowest
  * @typedef {object} Span
  * @property {string} node
+ * @property {string} mesh
  * @property {string} name
  * @property {string} kind
  * @property {string} trace
@@ -64,6 +65,7 @@ export const readSpans = answer =>
   /** @type {any[]} */ (answer.spans)
     .map(span => ({
       node: span.node,
+      mesh: span.mesh,
       name: span.name,
       kind: span.kind,
       trace: span.traceId,

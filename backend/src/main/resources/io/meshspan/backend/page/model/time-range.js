@@ -56,16 +56,20 @@ export function interval(time, nowMillis) {
   return {start: end - BigInt(Math.round(parseDuration(time.range) ?? 0)), end};
 }
 
+export const ALWAYS = Object.freeze({start: 0n, end: 2n ** 63n - 1n});
+
+/** The interval and the mesh of a view. @param {TimeRange & {mesh: string}} state @param {number} nowMillis */
+export const scope = (state, nowMillis) => ({...interval(state, nowMillis), mesh: state.mesh});
+
 /** Without the time before the oldest span. @param {{start: bigint, end: bigint}} time @param {{oldestUnixNano?: string}} status of the backend */
 export function stored({start, end}, {oldestUnixNano = '0'}) {
   const oldest = BigInt(oldestUnixNano);
   return {start: oldest > start && oldest < end ? oldest : start, end};
 }
 
-/** Takes the time range along to another view, unless the link has its own. @param {URL} link @param {URL} current */
-export function keepTimeRange(link, current) {
-  if (KEYS.some(key => link.searchParams.has(key))) return;
-  for (const key of KEYS) {
+/** Takes the time range and the mesh along to another view, unless the link has its own. @param {URL} link @param {URL} current */
+export function keepScope(link, current) {
+  for (const key of [KEYS, ['mesh']].filter(keys => !keys.some(each => link.searchParams.has(each))).flat()) {
     const value = current.searchParams.get(key);
     if (value) link.searchParams.set(key, value);
   }

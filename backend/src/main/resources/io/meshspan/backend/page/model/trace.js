@@ -2,7 +2,6 @@
 // A trace in columns: row i of every column is the same span, in the order in which spans are shown.
 import {calleeOf} from './callee.js';
 import {colourOf, placesOf, shownFamily} from './families.js';
-import {naming} from './nodes.js';
 import {NO_REGISTRY, memberTitle} from './registry.js';
 import {arrange, subtreeEnds, sumBelow} from './span-tree.js';
 
@@ -49,7 +48,7 @@ export function readTrace(answer, registry = NO_REGISTRY) {
   const from = Float64Array.from(rows, index => offsets[index]);
   const to = from.map((at, row) => at + Number(spans[row].durationNano ?? 0));
   const failed = Uint8Array.from(spans, span => (isError(span) ? 1 : 0));
-  const place = spans.map(naming(spans));
+  const place = spans.map(span => span.node);
   const family = spans.map(span => shownFamily(span.family));
   const services = placesOf(spans.map(span => span.service));
   const rowOf = new Map(spans.map((span, row) => /** @type {[string, number]} */ ([span.spanId, row])).reverse());

@@ -1,30 +1,34 @@
 // @ts-check
 // The newest incidents, one line each.
 import {html} from 'lit';
-import {incidents, period} from '../model/incidents.js';
+import {notWatched} from '../diagnosis/coverage.js';
+import {incidents, period, stateOf} from '../model/incidents.js';
+import {sentenceOf} from '../model/meshes.js';
 import {pictureOf} from '../model/protocols.js';
 import {counted} from '../model/sums.js';
 
 const MOST_INCIDENTS = 4;
 
 /** @param {any} diagnosis @param {import('../model/registry.js').Registry} registry */
-export function incidentPanel({findings, forming, nodes}, registry) {
+export function incidentPanel(diagnosis, registry) {
+  const {findings, forming, nodes} = diagnosis;
   const all = incidents(findings);
   const calm = forming
     ? 'The mesh is forming'
     : nodes === 0
       ? 'No diagnosis: it reads only spans that have just ended'
       : 'Nothing unusual in this time range';
-  return html`<section class="panel incidents ${all[0]?.isOpen ? 'open' : ''}">
+  return html`<section class="panel incidents ${all[0]?.isOpen && !all[0].isSilenced ? 'open' : ''}">
     <h2>${all.length === 0 ? calm : counted(all.length, 'incident')}</h2>
     ${all.length === 0
-      ? ''
+      ? notWatched(diagnosis)
       : html`<ul>
             ${all.slice(0, MOST_INCIDENTS).map(
-              ({cause, isOpen, consequences}) =>
+              ({cause, isOpen, isSilenced, consequences}) =>
                 html` <li>
-                  <span class="state ${isOpen ? 'error' : 'muted'}">${isOpen ? 'Open' : 'Over'}</span
-                  ><a href=${pictureOf(cause, registry)}>${cause.sentence}</a>
+                  <span class="state ${isOpen && !isSilenced ? 'error' : 'muted'}"
+                    >${stateOf({isOpen, isSilenced})}</span
+                  ><a href=${pictureOf(cause, registry)}>${sentenceOf(cause)}</a>
                   <span class="muted"
                     >${period(cause, Date.now())}${consequences.length > 0
                       ? `; ${counted(consequences.length, 'consequence')}`

@@ -7,15 +7,17 @@ import {base, detail, go, marks} from '../parts/base.js';
 import {invalidFilters} from '../parts/invalid-filters.js';
 import {Loader} from '../parts/loader.js';
 import {Shortcuts} from '../parts/shortcuts.js';
+import '../parts/mesh-chooser.js';
 import '../parts/query-line.js';
 import '../parts/time-range.js';
 import '../traces/first-span.js';
-import {readCalls} from '../model/calls.js';
 import {pathOfQuery} from '../model/completion.js';
+import {findingsAmong, meshesOf, namingAmong} from '../model/meshes.js';
 import {isOpenAt} from '../model/protocols.js';
 import {pathTo, readState} from '../model/route.js';
 import {counted, millis} from '../model/sums.js';
-import {interval, isLive, stored, timeProblems} from '../model/time-range.js';
+import {isLive, scope, stored, timeProblems} from '../model/time-range.js';
+import {clock} from '../model/time.js';
 import {familyRows} from './family-rows.js';
 import {incidentPanel} from './incident-panel.js';
 import {nodeTable, requestTable} from './tables.js';
@@ -89,6 +91,15 @@ class OverviewView extends LitElement {
       td:first-child {
         white-space: nowrap;
       }
+      .name {
+        display: block;
+        max-width: min(16em, 40vw);
+        overflow: hidden;
+        text-overflow: ellipsis;
+      }
+      td + td {
+        overflow-wrap: anywhere;
+      }
       td .mark {
         margin-right: 6px;
       }
@@ -130,20 +141,23 @@ class OverviewView extends LitElement {
 
   /** @param {AbortSignal} signal */
   async load(signal) {
-    const time = interval(this.state, Date.now());
-    const [status, registry, diagnosis, {nodes}, rates, messages, found] = await Promise.all([
-      api.status(signal),
-      api.registry(),
-      api.findings(time, signal),
-      api.within('nodes', {}, time, signal),
-      api.within('rates', {}, time, signal),
-      api.within('sums', {name: 'mesh.message_forward', by: 'mesh.next_hop.id', spans: 2000}, time, signal),
-      api.search({grouped: 'true', limit: '20'}, time, signal),
-    ]);
+    const time = scope(this.state, Date.now());
+    const [status, registry, diagnosis, {nodes, readFromUnixNano, partial}, rates, messages, found] = await Promise.all(
+      [
+        api.status(signal),
+        api.registry(),
+        api.findings(time, signal),
+        api.within('nodes', {}, time, signal),
+        api.within('rates', {}, time, signal),
+        api.within('sums', {name: 'mesh.message_forward', by: 'mesh.next_hop.id', spans: 2000}, time, signal),
+        api.search({grouped: 'true', limit: '20'}, time, signal),
+      ],
+    );
+    const nameOf = namingAmong(meshesOf(nodes));
     /** @type {string[][]} */
-    let links = messages.series
-      .map((/** @type {any} */ each) => [each.node, each.by['mesh.next_hop.id']])
-      .filter((/** @type {string[]} */ [, to]) => to);
+    let links = /** @type {any[]} */ (messages.series)
+      .filter(({by}) => by['mesh.next_hop.id'])
+      .map(({node, mesh, by}) => [nameOf(node, mesh), nameOf(by['mesh.next_hop.id'], mesh)]);
     if (links.length === 0 && nodes.length > 1) {
       const end = BigInt(
         nodes
@@ -151,13 +165,17 @@ class OverviewView extends LitElement {
           .sort()
           .at(-1),
       );
-      links = readCalls(await api.calls({start: end - 20_000_000_000n, end}, signal)).map(call => [call.from, call.to]);
+      const {calls} = await api.within('calls', {}, {...time, start: end - 20_000_000_000n, end}, signal);
+      links = /** @type {any[]} */ (calls).map(({caller, callee}) =>
+        [caller, callee].map(({node, mesh}) => nameOf(node, mesh)),
+      );
     }
     return {
       status,
       registry,
       diagnosis,
       nodes,
+      nodesReadFrom: partial ? BigInt(readFromUnixNano ?? time.end) : null,
       rates,
       links,
       time,
@@ -175,6 +193,11 @@ class OverviewView extends LitElement {
       <h1 class="unseen">Overview</h1>
       <div class="top">
         <query-line .time=${this.state} @query=${detail(text => go(this, pathOfQuery(text, this.state)))}></query-line>
+        <mesh-chooser
+          .state=${this.state}
+          .watched=${this.loader.value?.diagnosis.meshes}
+          @state-change=${detail(change => this.write(change))}
+        ></mesh-chooser>
         <time-range
           .time=${this.state}
           .isLive=${isLive(this.state)}
@@ -188,7 +211,7 @@ class OverviewView extends LitElement {
   }
 
   /** @param {Awaited<ReturnType<OverviewView['load']>>} loaded */
-  content({status, registry, diagnosis, nodes, rates, links, time, requests}) {
+  content({status, registry, diagnosis, nodes, nodesReadFrom, rates, links, time, requests}) {
     if (status.spansHeld === 0) return html`<first-span .port=${status.ports.otlpHttp}></first-span>`;
     if (nodes.length === 0 && diagnosis.findings.length === 0) {
       return html`<page-state
@@ -198,17 +221,28 @@ class OverviewView extends LitElement {
         <button @click=${() => this.write({range: '7d', from: '', to: ''})}>Show the last 7 days</button></page-state
       >`;
     }
-    const open = diagnosis.findings.filter((/** @type {any} */ finding) => isOpenAt(finding, millis(time.end)));
+    const open = findingsAmong(diagnosis.findings, meshesOf(nodes)).filter(finding =>
+      isOpenAt(finding, millis(time.end)),
+    );
     const all = withState(nodes, open);
+    const ratesFrom = BigInt(rates.readFromUnixNano ?? time.start);
     return html`${incidentPanel(diagnosis, registry)}
       <div class="halves">
         <section class="panel">
           <h2>${counted(all.length, 'node')}</h2>
           ${meshMap(all, links, open)}${nodeTable(all)}
+          ${nodesReadFrom === null
+            ? ''
+            : html`<p class="muted small">
+                There are too many spans to read. Nodes that were last heard before ${clock(nodesReadFrom)} may be
+                missing.
+              </p>`}
         </section>
         <section class="panel">
-          <h2>Protocols</h2>
-          ${familyRows(rates, stored(time, status))}${requestTable(requests)}
+          <h2>
+            Protocols ${rates.readFromUnixNano ? html`<span class="muted small">since ${clock(ratesFrom)}</span>` : ''}
+          </h2>
+          ${familyRows(rates, stored({...time, start: ratesFrom}, status))}${requestTable(requests)}
         </section>
       </div>`;
   }

@@ -1,7 +1,8 @@
 // @ts-check
 // The tables of nodes and of the newest requests.
 import {html} from 'lit';
-import {pathTo, tracePath} from '../model/route.js';
+import {tracesOf} from '../model/meshes.js';
+import {tracePath} from '../model/route.js';
 import {counted} from '../model/sums.js';
 import {clock, duration} from '../model/time.js';
 
@@ -22,7 +23,7 @@ export function nodeTable(nodes) {
           .map(
             node =>
               html` <tr>
-                <td><a href=${pathTo('/traces', {service: node.name})}>${node.name}</a></td>
+                <td><a class="name" title=${node.name} href=${tracesOf(node.name)}>${node.name}</a></td>
                 <td class="small">
                   ${node.fault
                     ? html`<strong class="error">${node.fault}</strong> `

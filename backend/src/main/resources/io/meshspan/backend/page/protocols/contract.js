@@ -55,6 +55,7 @@ export const panels = ({calls, failures}) => [
   },
   {
     title: 'Calls by function',
+    shows: ['revert', 'out-of-gas'],
     source: 'calls',
     draw: (frame, title) =>
       lanes(

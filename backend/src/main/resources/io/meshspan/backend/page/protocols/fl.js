@@ -44,6 +44,7 @@ export function panels({rounds, sums}) {
     },
     {
       title: 'Time to train',
+      shows: ['straggler'],
       source: 'sums',
       draw: (frame, title) =>
         curves(

@@ -51,6 +51,7 @@ export function panels({messages, changes, processes, routes, failures}, {route,
     },
     {
       title: 'Links',
+      shows: ['partition', 'cut', 'drop', 'delay'],
       source: 'changes',
       draw: (frame, title) =>
         lanes(
@@ -94,6 +95,7 @@ export function panels({messages, changes, processes, routes, failures}, {route,
     },
     {
       title: 'Messages that were not delivered',
+      shows: ['routing-loop'],
       source: 'failures',
       draw: (_, title) =>
         table(

@@ -2,8 +2,9 @@
 // What a family's view says besides its charts: its findings, or how to record its first span.
 import {html} from 'lit';
 import {period} from '../model/incidents.js';
+import {sentenceOf} from '../model/meshes.js';
 import {pictureOf} from '../model/protocols.js';
-import {tracePath} from '../model/route.js';
+import {pathTo} from '../model/route.js';
 
 const MOST_FINDINGS = 4;
 
@@ -16,7 +17,10 @@ export function findingsAbove(findings, family, registry) {
   if (findings.length === 0) return '';
   const weight = (/** @type {typeof findings[0]} */ {kind, until}) =>
     2 * Number(until === null) + Number(registry.findings.get(kind)?.family === family);
-  return html`<ul class="notice ${findings.some(each => each.until === null) ? 'failure' : ''}" aria-label="Findings">
+  return html`<ul
+    class="notice ${findings.some(each => each.until === null && !each.silencedBy) ? 'failure' : ''}"
+    aria-label="Findings"
+  >
     ${findings
       .toSorted((a, b) => weight(a) - weight(b))
       .slice(-MOST_FINDINGS)
@@ -24,9 +28,9 @@ export function findingsAbove(findings, family, registry) {
       .map(
         each =>
           html`<li>
-            ${each.until === null ? html`<strong>${each.sentence}</strong>` : each.sentence}
-            <a href=${pictureOf(each, registry)}>${period(each, Date.now())}</a>
-            ${each.traces.length > 0 ? html` · <a href=${tracePath(each.traces[0])}>Evidence</a>` : ''}
+            ${each.until === null && !each.silencedBy ? html`<strong>${sentenceOf(each)}</strong>` : sentenceOf(each)}
+            <a href=${pictureOf(each, registry)}>${period(each, Date.now())}</a>${each.silencedBy ? ' · silenced' : ''}
+            · <a href=${pathTo('/diagnosis', {incident: String(each.incident)})}>Evidence</a>
           </li>`,
       )}
     ${findings.length > MOST_FINDINGS

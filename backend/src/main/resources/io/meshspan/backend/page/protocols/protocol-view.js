@@ -8,24 +8,30 @@ import {panels} from '../charts/styles.js';
 import {base, detail, go, marks} from '../parts/base.js';
 import {invalidFilters} from '../parts/invalid-filters.js';
 import {Loader} from '../parts/loader.js';
+import '../parts/mesh-chooser.js';
 import '../parts/query-line.js';
 import '../parts/time-range.js';
+import {findingsAmong, meshesOf} from '../model/meshes.js';
 import {PROTOCOLS, concerns} from '../model/protocols.js';
 import {lastSegment, pathTo, readState} from '../model/route.js';
-import {counted, epochNanos, millis, readSpans, readSums} from '../model/sums.js';
+import {counted, epochNanos, millis} from '../model/sums.js';
 import {interval, isLive, stored, timeProblems} from '../model/time-range.js';
 import {findingsAbove, firstSpan} from './notices.js';
+import {itemsOf, loadSources, moduleOf} from './sources.js';
 
 /**
- * @typedef {{name: string[], by?: string[], value?: string[], steps?: number} | {q: string, limit: number}} Source
  * @typedef {object} Panel
  * @property {string} title @property {string} source the one that limits its time
+ * @property {string[]} [shows] the kinds of findings that have it as their chart; others have the first panel
  * @property {(frame: import('../charts/frame.js').Frame, title: string) => unknown} draw null where there is nothing to
  *   show
  * @typedef {{route: string, pathWith: (change: Record<string, string>) => string}} Selection
  */
 
 const DEFAULTS = Object.freeze({route: '', filter: ''});
+
+/** Without a chosen mesh, each has its own panels. */
+const MOST_MESHES = 4;
 
 /** @param {URL} url */
 export const view = url =>
@@ -107,20 +113,14 @@ class ProtocolView extends LitElement {
   async load(signal) {
     const {
       family,
-      state: {filter},
+      state: {filter, mesh},
     } = this;
-    const [module, status, registry] = await Promise.all([
-      import(`./${family.replace('_', '-')}.js`),
-      api.status(signal),
-      api.registry(),
-    ]);
-    const time = stored(interval(this.state, Date.now()), status);
-    const [{findings}, rates, ...sources] = await Promise.all([
+    const [module, status, registry] = await Promise.all([moduleOf(family), api.status(signal), api.registry()]);
+    const time = {...stored(interval(this.state, Date.now()), status), mesh};
+    const [{findings}, rates, sources] = await Promise.all([
       api.findings(time, signal),
       api.within('rates', {family}, time, signal),
-      ...Object.entries(module.sources).map(
-        async ([name, source]) => /** @type {const} */ ([name, await read({...source, filter}, time, signal)]),
-      ),
+      loadSources(module.sources, filter, time, signal),
     ]);
     const overlaps = (/** @type {any} */ {since, until}) =>
       Date.parse(since) <= millis(time.end) && (until === null || Date.parse(until) >= millis(time.start));
@@ -129,7 +129,7 @@ class ProtocolView extends LitElement {
       registry,
       rates,
       filter,
-      sources: Object.fromEntries(sources),
+      sources,
       frame: {
         from: millis(time.start),
         to: millis(time.end),
@@ -158,7 +158,7 @@ class ProtocolView extends LitElement {
           ([family, title]) =>
             html` <a
               class="family-${family}"
-              href=${pathTo(`/protocols/${family}`, {filter: this.state.filter})}
+              href=${pathTo(`/protocols/${family}`, {filter: this.state.filter, mesh: this.state.mesh})}
               aria-current=${family === this.family ? 'page' : nothing}
               ><span class="mark"></span>${title}</a
             >`,
@@ -170,9 +170,10 @@ class ProtocolView extends LitElement {
           .query=${this.state.filter}
           .time=${this.state}
           label="Filter of spans in TraceQL"
-          example='Filter: { resource.service.namespace = "eu" }'
+          example='Filter: { resource.service.name = "orders" }'
           @query=${detail(filter => this.write({filter}))}
         ></query-line>
+        <mesh-chooser .state=${this.state} @state-change=${detail(change => this.write(change))}></mesh-chooser>
         <time-range
           .time=${this.state}
           .isLive=${isLive(this.state)}
@@ -192,14 +193,18 @@ class ProtocolView extends LitElement {
 
   /** @param {Awaited<ReturnType<ProtocolView['load']>>} loaded */
   content({module, registry, rates, filter, sources, frame}) {
-    const data = Object.fromEntries(Object.entries(sources).map(([name, {items}]) => [name, items]));
     const selection = {route: this.state.route, pathWith: this.pathWith.bind(this)};
-    const drawn = /** @type {Panel[]} */ (module.panels(data, selection))
-      .map(({title, source, draw}) => ({
-        title,
-        ...sources[source],
-        body: draw({...frame, readFrom: sources[source].readFrom}, title),
-      }))
+    const meshes = meshesOf(Object.values(sources).flatMap(source => source.items));
+    const drawn = meshes
+      .slice(0, MOST_MESHES)
+      .flatMap(mesh => {
+        const findings = findingsAmong(frame.findings, [mesh]).filter(finding => finding.mesh === mesh);
+        return /** @type {Panel[]} */ (module.panels(itemsOf(sources, mesh), selection)).map(panel => {
+          const title = meshes.length > 1 ? `${panel.title} in ${mesh}` : panel.title;
+          const {readFrom, isPartial} = sources[panel.source];
+          return {title, readFrom, isPartial, body: panel.draw({...frame, findings, readFrom}, title)};
+        });
+      })
       .filter(panel => panel.body);
     if (drawn.length === 0 && rates.groups.length === 0)
       return html`${findingsAbove(frame.findings, this.family, registry)}${firstSpan(this.family, registry)}`;
@@ -208,6 +213,9 @@ class ProtocolView extends LitElement {
         ><button @click=${() => this.write({filter: ''})}>Clear the filter</button></page-state
       >`;
     return html`${findingsAbove(frame.findings, this.family, registry)}
+      ${meshes.length > MOST_MESHES
+        ? html`<p class="notice">${MOST_MESHES} of ${meshes.length} meshes are shown. Choose one above.</p>`
+        : ''}
       ${drawn.map(
         ({title, readFrom, isPartial, body}) =>
           html`<section class="panel family-${this.family}">
@@ -226,7 +234,12 @@ class ProtocolView extends LitElement {
         ? ''
         : html` <section class="panel">
             <h2>All spans, a minute</h2>
-            ${curves('Spans a minute', this.perMinute(rates), frame, {asColumns: true})}
+            ${curves(
+              'Spans a minute',
+              this.perMinute(rates),
+              {...frame, readFrom: millis(rates.readFromUnixNano ?? '0')},
+              {asColumns: true},
+            )}
           </section>`}
       <p class="muted small">
         A mark opens its trace. Drag over a chart to select a time.
@@ -248,17 +261,6 @@ class ProtocolView extends LitElement {
       }),
     }));
   }
-}
-
-/** @param {Source & {filter: string}} source @param {import('../api.js').Interval} time @param {AbortSignal} signal */
-async function read(source, time, signal) {
-  if ('q' in source) {
-    const answer = await api.within('spans', source, time, signal);
-    const items = readSpans(answer);
-    return {items, readFrom: answer.partial ? (items[0]?.at ?? millis(time.end)) : 0, isPartial: false};
-  }
-  const answer = await api.within('sums', {steps: 120, ...source}, time, signal);
-  return {items: readSums(answer), readFrom: millis(answer.readFromUnixNano ?? '0'), isPartial: answer.partial};
 }
 
 customElements.define('protocol-view', ProtocolView);

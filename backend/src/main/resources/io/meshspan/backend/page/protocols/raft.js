@@ -19,16 +19,30 @@ export const sources = {
     by: ['raft.role', 'raft.group.id', 'raft.follower.id', 'raft.replication.outcome'],
     value: ['raft.term', 'raft.commit.index', 'raft.log.flush_time'],
   },
+  preVotes: {name: ['raft.pre_vote'], by: ['raft.group.id', 'raft.pre_vote.outcome']},
   elections: {q: '{ name = "raft.leader_election" }', limit: 100},
 };
 
 /** @type {Record<string, Tone>} */
-const TONES = {won: 'strong', lost: 'warning', timed_out: 'failure', rejected: 'warning', unreachable: 'failure'};
+const TONES = {
+  won: 'strong',
+  lost: 'warning',
+  timed_out: 'failure',
+  rejected: 'warning',
+  unreachable: 'failure',
+  unanswered: 'failure',
+};
 
-/** @param {{log: Cell[], elections: Span[]}} data @returns {Panel[]} */
-export function panels({log, elections}) {
+/** @param {{log: Cell[], preVotes: Cell[], elections: Span[]}} data @returns {Panel[]} */
+export function panels({log, preVotes, elections}) {
   const commits = named(log, 'raft.commit');
-  const hasGroups = new Set(commits.map(cell => cell.by['raft.group.id']).filter(Boolean)).size > 1;
+  const hasGroups =
+    new Set(
+      [
+        ...[...log, ...preVotes].map(cell => cell.by['raft.group.id']),
+        ...elections.map(span => span.attributes['raft.group.id']),
+      ].filter(Boolean),
+    ).size > 1;
   const server = (/** @type {string} */ node, /** @type {string | undefined} */ group) =>
     hasGroups && group ? `${node} · ${group}` : node;
   const indexes = commits.map(cell => ({
@@ -44,8 +58,12 @@ export function panels({log, elections}) {
         lanes(
           title,
           [
-            // Replications name no group.
-            ...(hasGroups ? commits : log).map(cell => role(cell, server(cell.node, cell.by['raft.group.id']))),
+            ...log
+              .filter(cell => !hasGroups || cell.name === 'raft.commit' || cell.by['raft.group.id'])
+              .map(cell => role(cell, server(cell.node, cell.by['raft.group.id']))),
+            ...preVotes
+              .filter(cell => cell.by['raft.pre_vote.outcome'] in TONES)
+              .map(cell => preVote(cell, server(cell.node, cell.by['raft.group.id']))),
             ...elections.map(span => candidacy(span, server(span.node, span.attributes['raft.group.id']))),
           ],
           frame,
@@ -53,11 +71,12 @@ export function panels({log, elections}) {
     },
     {
       title: 'Time to store an entry',
+      shows: ['slow-follower'],
       source: 'log',
       draw: (frame, title) =>
         curves(
           title,
-          [
+          slowest([
             ...named(log, 'raft.log_replicate', 'SERVER').map(cell => ({...cell, series: cell.node, value: cell.mean})),
             ...commits
               .filter(cell => cell.by['raft.role'] !== 'follower')
@@ -67,7 +86,7 @@ export function panels({log, elections}) {
                 value: (mean(cell.values['raft.log.flush_time']) ?? NaN) * 1e9,
                 detail: 'A flush of its own log',
               })),
-          ],
+          ]),
           frame,
           {format: duration},
         ),
@@ -96,6 +115,18 @@ export function panels({log, elections}) {
   ];
 }
 
+/**
+ * One point for each server and step, though it has several groups and measures.
+ * @param {Array<Cell & {series: string, value: number}>} points
+ */
+const slowest = points =>
+  [
+    ...groups(
+      points.filter(point => Number.isFinite(point.value)),
+      point => `${point.from} ${point.series}`,
+    ).values(),
+  ].map(same => same.reduce((a, b) => (b.value > a.value ? b : a)));
+
 /** Only a leader replicates to others. @param {Cell} cell @param {string} lane @returns {Item} */
 function role(cell, lane) {
   const leads = cell.by['raft.role'] === 'leader' || cell.kind === 'CLIENT';
@@ -108,6 +139,12 @@ function role(cell, lane) {
     detail: term,
     caption: leads ? term : '',
   };
+}
+
+/** A group without a majority has failed pre-votes and no elections. @param {Cell} cell @param {string} lane @returns {Item} */
+function preVote(cell, lane) {
+  const outcome = cell.by['raft.pre_vote.outcome'];
+  return {...cell, lane, tone: TONES[outcome], state: `pre-vote ${outcome}`, detail: counted(cell.count, 'attempt')};
 }
 
 /** @param {Span} span @param {string} lane @returns {Item} */

@@ -58,6 +58,7 @@ export function panels({handshakes, certificates}) {
     },
     {
       title: 'Handshakes, as either side reports them',
+      shows: ['untrusted-peer', 'revoked-peer', 'svid-not-yet-valid'],
       source: 'handshakes',
       draw: () =>
         grid(

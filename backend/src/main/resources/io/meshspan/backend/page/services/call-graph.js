@@ -2,7 +2,7 @@
 // Processes on a ring, with an arrow for the calls between them.
 import {html, svg} from 'lit';
 import {HEIGHT, curve} from '../model/calls.js';
-import {pathTo} from '../model/route.js';
+import {tracesOf} from '../model/meshes.js';
 import {count} from '../model/time.js';
 
 export const SIZE = {width: 900, height: 420, margin: 90};
@@ -35,11 +35,8 @@ export function graph(calls, places) {
       <title>${call.from} → ${call.to}: ${count(call.count)}</title></path>`,
     )}
     ${[...places.values()].map(
-      ({name, x, y, width}) => svg`<a href=${tracesOf(name)}>
-      <rect x=${x - width / 2} y=${y - HEIGHT / 2} width=${width} height=${HEIGHT} rx="6"></rect><text x=${x} y=${y}>${name}</text></a>`,
+      ({name, label, x, y, width}) => svg`<a href=${tracesOf(name)}><title>${name}</title>
+      <rect x=${x - width / 2} y=${y - HEIGHT / 2} width=${width} height=${HEIGHT} rx="6"></rect><text x=${x} y=${y}>${label}</text></a>`,
     )}
   </svg>`;
 }
-
-/** @param {string} service */
-export const tracesOf = service => pathTo('/traces', {service});

@@ -4,12 +4,14 @@ import * as api from '../api.js';
 import {base, detail, go} from '../parts/base.js';
 import {invalidFilters} from '../parts/invalid-filters.js';
 import {Loader} from '../parts/loader.js';
+import '../parts/mesh-chooser.js';
 import '../parts/time-range.js';
 import {readCalls, ring} from '../model/calls.js';
+import {tracesOf} from '../model/meshes.js';
 import {pathTo, readState} from '../model/route.js';
-import {interval, timeProblems} from '../model/time-range.js';
+import {scope, timeProblems} from '../model/time-range.js';
 import {count} from '../model/time.js';
-import {SIZE, graph, tracesOf} from './call-graph.js';
+import {SIZE, graph} from './call-graph.js';
 
 const MOST_DRAWN = 16;
 
@@ -91,7 +93,7 @@ class ServicesView extends LitElement {
     /** @type {any} */
     this.state = {};
     this.calls = new Loader(this, async signal => {
-      const answer = await api.calls(interval(this.state, Date.now()), signal);
+      const answer = await api.within('calls', {}, scope(this.state, Date.now()), signal);
       return {calls: readCalls(answer), isPartial: answer.partial};
     });
   }
@@ -115,6 +117,7 @@ class ServicesView extends LitElement {
     return html`<div class="body">
       <div class="top">
         <h1>Calls between services</h1>
+        <mesh-chooser .state=${this.state} @state-change=${detail(change => this.write(change))}></mesh-chooser>
         <time-range .time=${this.state} @state-change=${detail(change => this.write(change))}></time-range>
         <button @click=${this.refresh}>Refresh</button>
       </div>

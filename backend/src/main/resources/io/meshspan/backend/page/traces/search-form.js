@@ -1,6 +1,7 @@
 // @ts-check
 import {LitElement, html, css} from 'lit';
 import {base, detail, send} from '../parts/base.js';
+import '../parts/mesh-chooser.js';
 import '../parts/time-range.js';
 import {isFixed, isLive} from '../model/time-range.js';
 import {duration, parseDuration} from '../model/time.js';
@@ -57,6 +58,7 @@ class SearchForm extends LitElement {
       ${this.field('tags', 'raft.term=7 error=true', 'tags')}
       ${this.field('minDuration', '1.5ms', 'short')}
       ${this.field('maxDuration', '2s', 'short')}
+      ${this.state.file ? '' : html`<mesh-chooser .state=${this.state} @state-change=${detail(change => send(this, 'state-change', change))}></mesh-chooser>`}
       <time-range ?hidden=${this.state.file && !isFixed(this.state)} .time=${this.state} .isLive=${isLive(this.state)} .isPaused=${this.isPaused} @switch-live=${() => send(this, 'switch-live')}
         @state-change=${detail(change => send(this, 'state-change', {...change, shortest: '', longest: ''}))}>
         ${shortest === null || longest === null ? '' : `· ${duration(shortest)} to ${duration(longest)}`}</time-range>

@@ -8,7 +8,7 @@ import {Shortcuts} from '../parts/shortcuts.js';
 import {pathOfQuery, queryOf} from '../model/completion.js';
 import {searchProblems} from '../model/filters.js';
 import {pathTo, readState} from '../model/route.js';
-import {interval, isFixed, isLive} from '../model/time-range.js';
+import {ALWAYS, isFixed, isLive, scope} from '../model/time-range.js';
 import {extent, summaries} from '../model/summaries.js';
 import {parseTags} from '../model/tags.js';
 import {apiDuration, parseDuration} from '../model/time.js';
@@ -29,8 +29,6 @@ const FIELDS = ['service', 'operation', 'tags', 'minDuration', 'maxDuration'];
 
 /** Parameters that change how results are shown: no steps to go back to. */
 const DISPLAY = ['sort', 'live', 'group', 'hide', 'open'];
-
-const ALWAYS = Object.freeze({start: 0n, end: 2n ** 63n - 1n});
 
 /** @param {URL} url */
 export const view = url => html`<search-view .state=${readState(url, DEFAULTS)}></search-view>`;
@@ -73,7 +71,7 @@ class SearchView extends LitElement {
   /** @param {AbortSignal} signal */
   async load(signal) {
     const isWholeFile = this.state.file && !isFixed(this.state);
-    const time = isWholeFile ? ALWAYS : interval(this.state, Date.now());
+    const time = isWholeFile ? ALWAYS : scope(this.state, Date.now());
     const [answer, services, registry] = await Promise.all([
       api.search(filter(this.state), time, signal), api.services(signal).catch(() => null), api.registry()]);
     const status = answer.traces.length > 0 ? null : await api.status(signal).catch(() => null);
@@ -118,7 +116,7 @@ class SearchView extends LitElement {
   render() {
     return html`<div class="body">
       <h1 class="unseen">Traces</h1>
-      ${this.state.file ? '' : html`<open-incidents></open-incidents>`}
+      ${this.state.file ? '' : html`<open-incidents .mesh=${this.state.mesh}></open-incidents>`}
       <section class="panel"><search-form .state=${this.state} .services=${this.search.value?.services ?? []} .isPaused=${this.search.isPaused}
         .problems=${this.problems} @state-change=${detail(change => this.write(FIELDS.some(key => key in change) ? {...change, q: ''} : change))} @switch-live=${this.switchLive}></search-form>
         <div class="line"><query-line .query=${this.state.q || (this.isValid ? queryOf(this.state) : '')} .time=${this.state} @query=${detail(text => go(this, pathOfQuery(text, this.state)))}></query-line>
@@ -133,7 +131,7 @@ class SearchView extends LitElement {
 
   /** @param {{status: any, services: string[]}} found */
   empty({status, services}) {
-    const isFiltered = ['q', ...FIELDS].some(key => this.state[key]) || isFixed(this.state);
+    const isFiltered = ['q', 'mesh', ...FIELDS].some(key => this.state[key]) || isFixed(this.state);
     if (!isFiltered && !this.state.file && !status?.spansReceived && services.length === 0) {
       return html`<first-span .port=${status?.ports?.otlpHttp ?? 4318}></first-span>`;
     }

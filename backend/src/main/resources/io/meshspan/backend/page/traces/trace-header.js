@@ -57,6 +57,7 @@ class TraceHeader extends LitElement {
         display: flex;
         gap: 6px;
         align-items: center;
+        overflow-wrap: anywhere;
       }
       .failure {
         display: grid;

@@ -1,0 +1,32 @@
+// @ts-check
+// What the diagnosis watches and what it does not, so that "no findings" is not taken for more than it says.
+import {html} from 'lit';
+import {counted} from '../model/sums.js';
+
+/**
+ * @typedef {object} Coverage as /api/meshspan/findings has it
+ * @property {number} nodes
+ * @property {boolean} forming
+ * @property {Array<{name: string, nodes: number}>} meshes
+ * @property {Array<{reason: string, count: number, sentence: string}>} notWatched
+ * @property {Array<{name: string, healthy: boolean, failures: number, lastError: string}>} rules
+ */
+
+/** For example "Watching 12 nodes in 2 meshes." @param {Coverage} coverage @param {string} mesh the chosen one, or '' */
+export function watched({nodes, meshes}, mesh) {
+  const withNodes = meshes.filter(each => each.nodes > 0).length;
+  const where = mesh ? ` in ${mesh}` : withNodes > 1 ? ` in ${withNodes} meshes` : '';
+  return `Watching ${counted(nodes, 'node')}${where}.`;
+}
+
+/** @param {Coverage} coverage */
+export function notWatched({notWatched: spots}) {
+  return spots.length === 0
+    ? ''
+    : html`<div class="notice">
+        <strong>Not watched</strong>
+        <ul>
+          ${spots.map(spot => html`<li>${spot.sentence}</li>`)}
+        </ul>
+      </div>`;
+}

@@ -1,0 +1,100 @@
+// @ts-check
+import {LitElement, html, css} from 'lit';
+import * as api from '../api.js';
+import {narrowed} from '../charts/frame.js';
+import {panels} from '../charts/styles.js';
+import {base, marks} from '../parts/base.js';
+import {Loader} from '../parts/loader.js';
+import {findingsAmong} from '../model/meshes.js';
+import {PROTOCOLS} from '../model/protocols.js';
+import {epochNanos} from '../model/sums.js';
+import {itemsOf, loadSources} from '../protocols/sources.js';
+import {picturesOf} from './pictures.js';
+
+/** @typedef {import('../model/incidents.js').Finding} Finding */
+
+// The beginning shows what changed, also for a finding that lasts for hours.
+const BEFORE_MILLIS = 90_000;
+const AFTER_MILLIS = 30_000;
+const LONGEST_MILLIS = 300_000;
+
+/** @param {Finding} finding */
+const endOf = ({since, until}) =>
+  Math.min(Date.parse(since) + LONGEST_MILLIS, until === null ? Infinity : Date.parse(until) + AFTER_MILLIS);
+
+/** The chart that shows a finding, with the finding's time shaded. */
+class IncidentChart extends LitElement {
+  static properties = {finding: {}};
+  static styles = [
+    base,
+    marks,
+    panels,
+    css`
+      figure {
+        display: grid;
+        grid-template-columns: minmax(0, 1fr);
+        gap: var(--s1);
+      }
+      figcaption {
+        overflow-wrap: anywhere;
+      }
+    `,
+  ];
+
+  constructor() {
+    super();
+    this.finding = /** @type {Finding} */ ({});
+    this.chart = new Loader(
+      this,
+      signal => this.load(signal),
+      () => Date.now() < endOf(this.finding) + AFTER_MILLIS,
+    );
+  }
+
+  /** @param {Map<string, Finding | undefined>} changed */
+  willUpdate(changed) {
+    if (!changed.has('finding')) return;
+    const before = changed.get('finding');
+    if (before?.id !== this.finding.id) this.chart.restart();
+    else if (before.kind !== this.finding.kind || before.until !== this.finding.until) this.chart.run();
+  }
+
+  /** @param {AbortSignal} signal */
+  async load(signal) {
+    const [finding] = findingsAmong([this.finding], [this.finding.mesh]);
+    const registry = await api.registry();
+    const family = registry.findings.get(finding.kind)?.family ?? '';
+    const since = Date.parse(finding.since);
+    /** @param {import('./pictures.js').Picture} picture @param {number} from @param {number} to */
+    const draw = async ({sources, filter, panel: panelOf}, from, to) => {
+      const scope = {start: epochNanos(from), end: epochNanos(to), mesh: finding.mesh};
+      const loaded = await loadSources(sources, filter, scope, signal);
+      const panel = panelOf(itemsOf(loaded, finding.mesh));
+      const {readFrom} = loaded[panel.source];
+      const colour = `family-${Object.hasOwn(PROTOCOLS, family) ? family : 'other'}`;
+      const frame = narrowed({from, to, readFrom, colour, findings: [finding], highlighted: finding.subjects});
+      return {title: panel.title, readFrom, body: panel.draw(frame, panel.title)};
+    };
+    const to = Math.max(since, Math.min(Date.now(), endOf(finding)));
+    for (const picture of await picturesOf(finding, registry)) {
+      let drawn = await draw(picture, since - BEFORE_MILLIS, to);
+      // The backend reads the newest spans of a busy time. As many fit around the beginning.
+      const half = (to - drawn.readFrom) / 2;
+      if (drawn.readFrom > since - half) drawn = await draw(picture, since - half, Math.min(to, since + half));
+      if (drawn.body) return drawn;
+    }
+    return null;
+  }
+
+  render() {
+    const {value, error} = this.chart;
+    if (error && !value) return html`<p class="muted small">No chart. ${error.title}: ${error.message}</p>`;
+    return value
+      ? html`<figure>
+          <figcaption class="muted small">${value.title}</figcaption>
+          ${value.body}
+        </figure>`
+      : '';
+  }
+}
+customElements.define('incident-chart', IncidentChart);

@@ -1,0 +1,146 @@
+// @ts-check
+// Which chart shows a finding: a panel of its family's view, or one that compares its nodes with their peers.
+import {curves} from '../charts/curves.js';
+import {GONE, PROTOCOLS} from '../model/protocols.js';
+import {counted, figure, groups, sum} from '../model/sums.js';
+import {duration} from '../model/time.js';
+import {moduleOf} from '../protocols/sources.js';
+
+/**
+ * @typedef {import('../model/incidents.js').Finding} Finding
+ * @typedef {import('../model/sums.js').Cell} Cell
+ * @typedef {import('../charts/frame.js').Frame} Frame
+ * @typedef {import('../protocols/protocol-view.js').Panel} Panel
+ * @typedef {object} Picture
+ * @property {Record<string, import('../protocols/sources.js').Source>} sources
+ * @property {string} filter of spans, in TraceQL
+ * @property {(data: any) => Panel} panel
+ */
+
+const STEPS = 40;
+const MOST_PEERS = 5;
+
+/** Exporters send in batches, so the last seconds would look like silence. */
+const BATCH_MILLIS = 6000;
+
+/**
+ * @param {Finding} finding with the names that its subjects have within their mesh
+ * @param {import('../model/registry.js').Registry} registry
+ * @returns {Promise<Picture[]>} the best first
+ */
+export async function picturesOf(finding, registry) {
+  const {kind, subjects} = finding;
+  if (kind === 'clock-skew') return []; // only a trace shows the order of its spans
+  const activity = comparison('Spans a second', [], (cells, frame, title) =>
+    curves(title, perSecond(cells, subjects, frame), frame),
+  );
+  if (GONE.includes(kind)) return [activity];
+  const operation = finding.evidence.find(each => each.span)?.span ?? '';
+  const family = registry.findings.get(kind)?.family ?? '';
+  if (kind === 'slow-replica' && operation) {
+    return [
+      comparison(`Mean duration of ${operation}`, [operation], (cells, frame, title) => {
+        const points = besidePeers(ofOneKind(cells, subjects), subjects);
+        return curves(title, byStep(points, meanDuration), frame, {format: duration});
+      }),
+    ];
+  }
+  if (kind === 'failing-requests' && operation) {
+    return [
+      comparison(`Share of ${operation} that fails`, [operation], (cells, frame, title) => {
+        const points = besidePeers(ofOneKind(cells, subjects), subjects);
+        return curves(title, byStep(points, errorPercent), frame, {format: share => `${figure(share)} %`});
+      }),
+    ];
+  }
+  return Object.hasOwn(PROTOCOLS, family) ? [await panelOf(family, finding), activity] : [activity];
+}
+
+/** @param {string} family @param {Finding} finding @returns {Promise<Picture>} */
+async function panelOf(family, {kind, about}) {
+  const module = await moduleOf(family);
+  const group = about.find(subject => subject.type === 'group')?.names[0];
+  return {
+    sources: module.sources,
+    filter: family === 'raft' && group ? `{ span.raft.group.id = ${JSON.stringify(group)} }` : '',
+    panel(data) {
+      /** @type {Panel[]} */
+      const all = module.panels(data, {route: '', pathWith: () => `/protocols/${family}`});
+      return all.find(panel => panel.shows?.includes(kind)) ?? all[0];
+    },
+  };
+}
+
+/**
+ * @param {string} title
+ * @param {string[]} name of the spans; empty for all
+ * @param {(cells: Cell[], frame: Frame, title: string) => unknown} draw
+ * @returns {Picture}
+ */
+const comparison = (title, name, draw) => ({
+  sources: {cells: {name, steps: STEPS}},
+  filter: '',
+  panel: ({cells}) => ({title, source: 'cells', draw: frame => draw(cells, frame, title)}),
+});
+
+/** A subject is a node or a service. @param {string[]} subjects @returns {(cell: Cell) => boolean} */
+const isOf = subjects => cell => subjects.includes(cell.node) || subjects.includes(cell.service);
+
+/** A client's span may have the name of the server's. @param {Cell[]} cells @param {string[]} subjects */
+function ofOneKind(cells, subjects) {
+  const own = cells.filter(isOf(subjects));
+  const kind = own.some(cell => cell.kind === 'SERVER') ? 'SERVER' : own[0]?.kind;
+  return cells.filter(cell => cell.kind === (kind ?? cell.kind));
+}
+
+/**
+ * The cells of the subjects and of their busiest peers: nodes of the same service, or any where it has no others.
+ * @param {Cell[]} cells
+ * @param {string[]} subjects
+ */
+function besidePeers(cells, subjects) {
+  const own = cells.filter(isOf(subjects));
+  const services = new Set(own.map(cell => cell.service));
+  const others = cells.filter(cell => !isOf(subjects)(cell));
+  const replicas = others.filter(cell => services.has(cell.service));
+  const peers = [...groups(replicas.length > 0 ? replicas : others, cell => cell.node).values()]
+    .sort((a, b) => spans(b) - spans(a))
+    .slice(0, MOST_PEERS);
+  return [...own.map(cell => (subjects.includes(cell.node) ? cell : {...cell, node: cell.service})), ...peers.flat()];
+}
+
+/** @param {Cell[]} cells */
+const spans = cells => sum(cells, cell => cell.count);
+
+/** @param {Cell[]} cells */
+const meanDuration = cells => sum(cells, cell => cell.mean * cell.count) / spans(cells);
+
+/** @param {Cell[]} cells */
+const errorPercent = cells => (100 * sum(cells, cell => cell.errors)) / spans(cells);
+
+/** A point for each node and step. @param {Cell[]} cells @param {(cells: Cell[]) => number} valueOf */
+const byStep = (cells, valueOf) =>
+  [...groups(cells, cell => `${cell.from} ${cell.node}`).values()].map(same => ({
+    series: same[0].node,
+    at: (same[0].from + same[0].to) / 2,
+    value: valueOf(same),
+    href: (same.find(cell => cell.errors > 0) ?? same[0]).href,
+    detail: counted(spans(same), 'span'),
+  }));
+
+/** Whole steps only, and 0 for a step without spans. @param {Cell[]} cells @param {string[]} subjects @param {Frame} frame */
+function perSecond(cells, subjects, frame) {
+  if (cells.length === 0) return [];
+  const step = cells[0].to - cells[0].from;
+  const first = cells[0].from + Math.ceil((frame.from - cells[0].from) / step) * step;
+  const length = Math.floor((Math.min(frame.to, Date.now() - BATCH_MILLIS) - first) / step);
+  return [...groups(besidePeers(cells, subjects), cell => cell.node)].flatMap(([series, own]) => {
+    const steps = groups(own, cell => Math.round((cell.from - first) / step));
+    return Array.from({length}, (_, index) => ({
+      series,
+      at: first + (index + 0.5) * step,
+      value: (1000 * spans(steps.get(index) ?? [])) / step,
+      href: steps.get(index)?.[0].href ?? '',
+    }));
+  });
+}

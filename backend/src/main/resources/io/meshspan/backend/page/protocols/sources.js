@@ -1,0 +1,55 @@
+// @ts-check
+// Loads the sums and spans that panels draw.
+import * as api from '../api.js';
+import {localName} from '../model/meshes.js';
+import {millis, readSpans, readSums} from '../model/sums.js';
+
+/**
+ * @typedef {{name: string[], by?: string[], value?: string[], steps?: number} | {q: string, limit: number}} Source
+ * @typedef {object} Loaded
+ * @property {import('../model/meshes.js').Located[]} items cells or spans
+ * @property {number} readFrom the time before which there were too many spans to read
+ * @property {boolean} isPartial
+ */
+
+/** The module of a family, which exports `sources` and `panels`. @param {string} family */
+export const moduleOf = family => import(`./${family.replace('_', '-')}.js`);
+
+/**
+ * @param {Record<string, Source>} sources
+ * @param {string} filter in TraceQL; '' for none
+ * @param {api.Scope} scope
+ * @param {AbortSignal} signal
+ * @returns {Promise<Record<string, Loaded>>}
+ */
+export async function loadSources(sources, filter, scope, signal) {
+  return Object.fromEntries(
+    await Promise.all(
+      Object.entries(sources).map(async ([name, source]) => [name, await load({...source, filter}, scope, signal)]),
+    ),
+  );
+}
+
+/** @param {Source & {filter: string}} source @param {api.Scope} scope @param {AbortSignal} signal */
+async function load(source, scope, signal) {
+  if ('q' in source) {
+    const answer = await api.within('spans', source, scope, signal);
+    const items = readSpans(answer);
+    return {items, readFrom: answer.partial ? (items[0]?.at ?? millis(scope.end)) : 0, isPartial: false};
+  }
+  const answer = await api.within('sums', {steps: 120, ...source}, scope, signal);
+  return {items: readSums(answer), readFrom: millis(answer.readFromUnixNano ?? '0'), isPartial: answer.partial};
+}
+
+/**
+ * The items of one mesh, by source. Nodes have the names that their peers use in attributes.
+ * @param {Record<string, Loaded>} loaded
+ * @param {string} mesh
+ */
+export const itemsOf = (loaded, mesh) =>
+  Object.fromEntries(
+    Object.entries(loaded).map(([name, {items}]) => [
+      name,
+      items.filter(item => item.mesh === mesh).map(item => ({...item, node: localName(item.node, mesh)})),
+    ]),
+  );

@@ -1,0 +1,171 @@
+package io.meshspan.backend.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.meshspan.backend.Client;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What an operator sees of an incident, and does about it. */
+@ExtendWith(OpenPage.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
+class IncidentPageTest {
+  private final Chromium chromium;
+  private PageUnderTest page;
+  private Person person;
+
+  IncidentPageTest(Chromium chromium) {
+    this.chromium = chromium;
+  }
+
+  @BeforeAll
+  void start(@TempDir Path data) throws IOException {
+    page = StoredFindings.open(data);
+    person = new Person(page::url, chromium);
+  }
+
+  @BeforeEach
+  void sitDown() {
+    person.sitsDown();
+  }
+
+  @AfterAll
+  void stop() {
+    person.opens("/health/live"); // a live view would keep asking
+    page.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        StoredFindings.SLOW_DISK + " | Time to store an entry | riga | 300",
+        StoredFindings.MISSING + " | Spans a second | bern | : 0",
+        StoredFindings.NO_LEADER + " | Roles and terms | oslo | election timed out",
+        StoredFindings.SLOW_REPLICA + " | Mean duration of raft.log_replicate | oslo | 400",
+        StoredFindings.CUT + " | Links | oslo--riga | down",
+        StoredFindings.FAILING + " | Share of contract.call that fails | riga | 100 %"
+      })
+  void aLinkOpensOneIncidentWithItsChartWhateverTheTimeRange(
+      int id, String chart, String series, String mark) {
+    person.opens("/diagnosis?range=1s&incident=" + id);
+
+    person.sees(chart);
+    person.seesMark(series, mark);
+    person.waits(
+        "all(document, 'mark-chart')[0].scene.areas.some(area => area.colour === 'error')");
+    assertThat(person.count("article")).isOne();
+    person.hasNoComplaintFromTheBrowser();
+  }
+
+  @Test
+  void evidenceNamesItsSpanAndOpensIt() {
+    person.opens("/diagnosis?incident=" + StoredFindings.SLOW_DISK);
+    person.sees("Slow disk: riga");
+    person.sees("raft.log_replicate on riga, 300 ms");
+
+    person.clicks("dd a");
+
+    person.seesAtAddress("/trace/" + RecordedFaults.write(70) + "?span=" + TraceScript.spanId(7));
+    person.waits("all(document, 'span-detail').length === 1");
+  }
+
+  @Test
+  void onlyExpandedIncidentsLoadAChart() {
+    person.opens("/diagnosis");
+    person.seesMark("bern", ": 0");
+    assertThat(person.count("article")).isEqualTo(6);
+    assertThat(person.count("incident-chart")).isOne();
+
+    person.clicks(".toggle[aria-expanded=false]");
+    person.sees("Share of contract.call that fails");
+  }
+
+  @Test
+  void aLinkToAnIncidentThatIsGoneSaysWhy() {
+    person.opens("/diagnosis?incident=99");
+    person.sees("There is no incident 99");
+    person.clicks(".top a");
+    person.sees("Slow disk: riga");
+  }
+
+  @Test
+  void aSilenceMarksItsFindingUntilItIsRemoved() {
+    person.opens("/diagnosis");
+    person.clicks("button.silence");
+    person.types("input[name=comment]", "moving to rack 4");
+
+    person.sees("Silenced Since");
+    person.sees("of bern in default, until");
+    person.presses("o");
+    person.sees("Silenced Something is wrong with bern.");
+
+    person.presses("d");
+    person.sees("moving to rack 4");
+    person.clicks(".silences button");
+    person.sees("Open Since");
+    person.seesNoMore("moving to rack 4");
+    person.hasNoComplaintFromTheBrowser();
+  }
+
+  @Test
+  void refusalsAreShownInWords() {
+    person.opens("/diagnosis?live=off");
+    person.sees("Slow disk: riga");
+    person.clicks("button.new-silence");
+    person.types("input[name=comment]", "everything");
+    person.sees("Not silenced.");
+    assertThat(person.ask("all(document, 'dialog .notice')[0].textContent").toString())
+        .contains("kind", "subject", "mesh");
+
+    person.types("input[name=subject]", "oslo");
+    person.sees("All findings of oslo");
+    Client client = new Client(page.backend());
+    String silence =
+        "/api/meshspan/silences/" + client.json("/api/meshspan/silences").findValue("id").asText();
+    client.send(HttpRequest.newBuilder(URI.create(page.url(silence))).DELETE().build());
+    person.clicks(".silences button");
+    person.sees("The silence was not removed. there is no silence");
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE) // it ends the only open incident
+  void forgettingAMissingMemberEndsItsIncident() {
+    person.opens("/diagnosis?incident=" + StoredFindings.MISSING);
+    person.sees("Open Since");
+
+    person.clicks("button.forget");
+
+    person.sees("bern is forgotten.");
+    person.seesNoMore("Open Since");
+  }
+
+  @Test
+  void healthListsEveryRuleAndWhatIsNotWatched() {
+    person.opens("/health");
+    person.sees("Rule Now Failures Last error");
+
+    var coverage = new Client(page.backend()).json("/api/meshspan/findings");
+    assertThat(coverage.path("rules"))
+        .isNotEmpty()
+        .allSatisfy(rule -> person.sees(rule.path("name").asText() + " Healthy 0"));
+    person.sees("Not watched");
+  }
+}
