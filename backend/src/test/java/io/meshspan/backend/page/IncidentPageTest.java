@@ -53,6 +53,7 @@ class IncidentPageTest {
   }
 
   @ParameterizedTest
+  @Tag("soak")
   @CsvSource(
       delimiter = '|',
       value = {
@@ -77,7 +78,7 @@ class IncidentPageTest {
 
   @Test
   void evidenceNamesItsSpanAndOpensIt() {
-    person.opens("/diagnosis?incident=" + StoredFindings.SLOW_DISK);
+    person.opens("/diagnosis?range=1s&incident=" + StoredFindings.SLOW_DISK);
     person.sees("Slow disk: riga");
     person.sees("raft.log_replicate on riga, 300 ms");
 
@@ -112,6 +113,7 @@ class IncidentPageTest {
     person.clicks("button.silence");
     person.types("input[name=comment]", "moving to rack 4");
 
+    person.sees("The silence is in effect until");
     person.sees("Silenced Since");
     person.sees("of bern in default, until");
     person.presses("o");

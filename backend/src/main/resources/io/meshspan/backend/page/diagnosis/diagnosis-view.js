@@ -6,7 +6,7 @@ import {invalidFilters} from '../parts/invalid-filters.js';
 import {Loader} from '../parts/loader.js';
 import '../parts/mesh-chooser.js';
 import '../parts/time-range.js';
-import {incidents, namedSubjects} from '../model/incidents.js';
+import {incidents, namedSubjects, timeOf} from '../model/incidents.js';
 import {localName} from '../model/meshes.js';
 import {pathTo, readState} from '../model/route.js';
 import {ALWAYS, isLive, scope, timeProblems} from '../model/time-range.js';
@@ -104,10 +104,15 @@ class DiagnosisView extends LitElement {
   async act(request, done, refused) {
     try {
       await request;
-      this.outcome = {text: done, isRefused: false};
+      await this.report(done);
     } catch (error) {
-      this.outcome = {text: `${refused} ${/** @type {Error} */ (error).message}`, isRefused: true};
+      await this.report(`${refused} ${/** @type {Error} */ (error).message}`, {isRefused: true});
     }
+  }
+
+  /** Says what came of an action, and shows its effect. @param {string} text */
+  async report(text, {isRefused = false} = {}) {
+    this.outcome = {text, isRefused};
     this.findings.run();
     await this.updateComplete;
     this.renderRoot.querySelector('.outcome')?.scrollIntoView({block: 'nearest'});
@@ -147,7 +152,7 @@ class DiagnosisView extends LitElement {
       <silence-dialog
         .kinds=${loaded?.kinds ?? new Map()}
         .meshes=${loaded?.coverage.meshes.map(mesh => mesh.name) ?? []}
-        @silenced=${() => this.findings.run()}
+        @silenced=${detail(({until}) => this.report(`The silence is in effect until ${timeOf(until, Date.now())}.`))}
       ></silence-dialog>`;
   }
 

@@ -73,7 +73,7 @@ class IncidentChart extends LitElement {
       const {readFrom} = loaded[panel.source];
       const colour = `family-${Object.hasOwn(PROTOCOLS, family) ? family : 'other'}`;
       const frame = narrowed({from, to, readFrom, colour, findings: [finding], highlighted: finding.subjects});
-      return {title: panel.title, readFrom, body: panel.draw(frame, panel.title)};
+      return {title: panel.title, colour, readFrom, body: panel.draw(frame, panel.title)};
     };
     const to = Math.max(since, Math.min(Date.now(), endOf(finding)));
     for (const picture of await picturesOf(finding, registry)) {
@@ -90,7 +90,7 @@ class IncidentChart extends LitElement {
     const {value, error} = this.chart;
     if (error && !value) return html`<p class="muted small">No chart. ${error.title}: ${error.message}</p>`;
     return value
-      ? html`<figure>
+      ? html`<figure class=${value.colour}>
           <figcaption class="muted small">${value.title}</figcaption>
           ${value.body}
         </figure>`

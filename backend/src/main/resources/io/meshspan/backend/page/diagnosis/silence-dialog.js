@@ -13,7 +13,7 @@ const DURATIONS = Object.freeze({
   '168h': '7 days',
 });
 
-/** The form for a new silence. Sends `silenced` once the backend has it. */
+/** The form for a new silence. Sends `silenced` with it, once the backend has it. */
 class SilenceDialog extends LitElement {
   static properties = {
     kinds: {},
@@ -93,9 +93,9 @@ class SilenceDialog extends LitElement {
     const fields = [...new FormData(/** @type {HTMLFormElement} */ (event.target))];
     this.isSending = true;
     try {
-      await addSilence(Object.fromEntries(fields.map(([name, text]) => [name, String(text).trim()])));
+      const silence = await addSilence(Object.fromEntries(fields.map(([name, text]) => [name, String(text).trim()])));
       this.close();
-      send(this, 'silenced');
+      send(this, 'silenced', silence);
     } catch (error) {
       this.refusal = /** @type {Error} */ (error).message;
     }
