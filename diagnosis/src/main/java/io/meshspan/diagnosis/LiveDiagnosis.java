@@ -1,11 +1,14 @@
 package io.meshspan.diagnosis;
 
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.coverage.Coverage;
+
+import static io.meshspan.diagnosis.support.Times.MILLI;
+import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.diagnosis.coverage.Coverage;
-import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.finding.FindingKinds;
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.store.Span;
 import io.meshspan.store.node.MeshId;
 import java.nio.file.Path;
@@ -31,6 +34,13 @@ public final class LiveDiagnosis implements AutoCloseable {
   /** While findings are open, so that a restart knows how long they have lasted. */
   private static final long SAVE_EVERY = 30 * SECOND;
 
+  /**
+   * Saving findings and counting nodes take longer the more there are, and so happen less often.
+   */
+  private static final long PAUSE_FOR_EACH_FINDING = 20 * MILLI;
+
+  private static final long PAUSE_FOR_EACH_NODE = 4 * MILLI;
+
   /** Often enough that the queue stays short. */
   private static final int DRAINS_PER_EVALUATION = 5;
 
@@ -52,13 +62,15 @@ public final class LiveDiagnosis implements AutoCloseable {
   private final Diagnosis diagnosis;
   private long drains;
   private long savedAt;
+  private long coveredAt;
+  private boolean isSaved = true;
   private boolean hasFailed;
 
   private LiveDiagnosis(Clock clock, Optional<Path> path, DiagnosisSettings settings) {
     this.clock = clock;
     this.diagnosis = new Diagnosis(FindingKinds.ofBuild(), settings);
     this.file = path.map(FindingsFile::new);
-    file.map(FindingsFile::read)
+    file.flatMap(FindingsFile::read)
         .ifPresent(stored -> diagnosis.restore(stored.findings(), stored.savedAt(), now()));
     this.findings = diagnosis.findings();
     this.coverage = diagnosis.coverage(now());
@@ -111,10 +123,17 @@ public final class LiveDiagnosis implements AutoCloseable {
     long now = now();
     List<Finding> changed = diagnosis.evaluate(now);
     findings = diagnosis.findings();
-    coverage = diagnosis.coverage(now);
-    boolean isDue = now - savedAt > SAVE_EVERY && findings.stream().anyMatch(Finding::isOpen);
-    if (isDue || !changed.isEmpty()) {
+    if (Math.abs(now - coveredAt) >= coverage.nodes() * PAUSE_FOR_EACH_NODE) {
+      coveredAt = now;
+      coverage = diagnosis.coverage(now);
+    }
+    isSaved &= changed.isEmpty();
+    long unsavedFor = Math.abs(now - savedAt);
+    if (isSaved
+        ? unsavedFor > SAVE_EVERY && findings.stream().anyMatch(Finding::isOpen)
+        : unsavedFor >= findings.size() * PAUSE_FOR_EACH_FINDING) {
       savedAt = now;
+      isSaved = true;
       file.ifPresent(to -> to.write(findings, now));
     }
     if (!changed.isEmpty()) {
@@ -127,7 +146,7 @@ public final class LiveDiagnosis implements AutoCloseable {
     return findings;
   }
 
-  /** What was watched at the last evaluation. */
+  /** What is watched; some seconds old if there are thousands of nodes. */
   public Coverage coverage() {
     return coverage;
   }
@@ -141,6 +160,7 @@ public final class LiveDiagnosis implements AutoCloseable {
     return CompletableFuture.supplyAsync(
             () -> {
               boolean isKnown = diagnosis.forget(mesh, node);
+              coveredAt = NEVER;
               evaluate();
               return isKnown;
             },
@@ -167,7 +187,7 @@ public final class LiveDiagnosis implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    if (!findings.isEmpty()) {
+    if (!findings.isEmpty() || !isSaved) {
       file.ifPresent(to -> to.write(findings, now()));
     }
   }

@@ -38,6 +38,7 @@ public final class FindingLog {
   private final RecentChanges changes = new RecentChanges();
   private final Map<Long, Finding> all = new LinkedHashMap<>();
   private final Map<Topic, Open> open = new HashMap<>();
+  private final Map<Topic, Long> latestIds = new HashMap<>();
   private final Set<Long> updated = new LinkedHashSet<>();
   private final List<Finding> withdrawn = new ArrayList<>();
   private long lastId;
@@ -58,6 +59,7 @@ public final class FindingLog {
   public void restore(List<Finding> stored, long savedAt, long now) {
     for (Finding each : stored) {
       all.put(each.id(), each);
+      latestIds.put(keyOf(each), each.id());
       lastId = Math.max(lastId, each.id());
       if (each.isOpen()) {
         open.put(keyOf(each), new Open(each.id(), savedAt, now + MINUTE));
@@ -102,10 +104,7 @@ public final class FindingLog {
   }
 
   private Optional<Finding> latest(Topic topic) {
-    Topic key = topic.stable();
-    return all.values().stream()
-        .filter(each -> keyOf(each).equals(key))
-        .reduce((older, newer) -> newer);
+    return Optional.ofNullable(latestIds.get(topic.stable())).map(all::get);
   }
 
   private long add(Report report, long now) {
@@ -115,13 +114,11 @@ public final class FindingLog {
             .filter(earlier -> isSameFault(earlier, report))
             .map(Finding::incident)
             .orElse(id);
+    latestIds.put(report.topic().stable(), id);
     OptionalLong none = OptionalLong.empty();
     put(new Finding(id, report, now, none, incident, none, changes.before(report), false));
     if (all.size() > MAX_FINDINGS) {
-      all.values().stream()
-          .filter(each -> !each.isOpen())
-          .findFirst()
-          .ifPresent(oldest -> all.remove(oldest.id()));
+      all.values().stream().filter(each -> !each.isOpen()).findFirst().ifPresent(this::remove);
     }
     return id;
   }
@@ -142,6 +139,11 @@ public final class FindingLog {
       updated.add(finding.id());
     }
     return finding.id();
+  }
+
+  private void remove(Finding finding) {
+    all.remove(finding.id());
+    latestIds.remove(keyOf(finding), finding.id());
   }
 
   private void put(Finding finding) {
@@ -175,7 +177,8 @@ public final class FindingLog {
     }
     long id = found.get().id();
     open.remove(topic.stable());
-    withdrawn.add(all.remove(id).withdrawn());
+    remove(found.get());
+    withdrawn.add(found.get().withdrawn());
     for (Finding each : consequencesOf(id)) {
       move(each.inIncident(each.id(), OptionalLong.empty()));
     }
@@ -227,13 +230,20 @@ public final class FindingLog {
   /** Compares only pairs in which one has changed: there may be a thousand findings. */
   private void linkCauses(long now) {
     Set<Long> changed = Set.copyOf(updated);
-    for (long id : List.copyOf(all.keySet())) {
+    List<Finding> causes =
+        changed.stream()
+            .map(all::get)
+            .filter(Objects::nonNull)
+            .filter(incidents::mayExplain)
+            .toList();
+    for (long id :
+        all.values().stream()
+            .filter(each -> each.foundAt() > now - MINUTE)
+            .map(Finding::id)
+            .toList()) {
       Finding each = all.get(id);
-      if (each.cause().isEmpty() && each.foundAt() > now - MINUTE) {
-        Collection<Finding> candidates =
-            changed.contains(id)
-                ? all.values()
-                : changed.stream().map(all::get).filter(Objects::nonNull).toList();
+      if (each.cause().isEmpty()) {
+        Collection<Finding> candidates = changed.contains(id) ? all.values() : causes;
         incidents
             .causeOf(each, candidates, all)
             .ifPresent(

@@ -20,6 +20,10 @@ final class Incidents {
     this.endOf = endOf;
   }
 
+  boolean mayExplain(Finding finding) {
+    return !kinds.get(finding.report().kind()).explains().isEmpty();
+  }
+
   /** The latest of the candidates that explain a finding. */
   Optional<Finding> causeOf(
       Finding effect, Collection<Finding> candidates, Map<Long, Finding> all) {
@@ -31,9 +35,9 @@ final class Incidents {
   private boolean explains(Finding cause, Finding effect) {
     Report first = cause.report();
     Report second = effect.report();
-    return kinds.get(first.kind()).explains().contains(second.kind())
+    return second.since() >= first.since() - LEAD
         && first.mesh().equals(second.mesh())
-        && second.since() >= first.since() - LEAD
+        && kinds.get(first.kind()).explains().contains(second.kind())
         && second.since() - kinds.get(second.kind()).lagNanos() <= endOf.applyAsLong(cause)
         && (first.kind().equals(second.kind())
             ? isAboutFunction(first) && !isAboutFunction(second)

@@ -1,7 +1,8 @@
 package io.meshspan.diagnosis.finding;
 
-import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.diagnosis.support.Times;
+import io.meshspan.diagnosis.support.Texts;
+
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanId;
 import io.meshspan.store.TraceId;

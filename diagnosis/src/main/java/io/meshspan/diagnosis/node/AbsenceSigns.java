@@ -4,6 +4,7 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import java.util.Collection;
 import java.util.Map;
 
 /** The signs that a node is gone. {@link Lifecycle} turns them into states. */
@@ -19,6 +20,8 @@ final class AbsenceSigns {
 
   /** OpenTelemetry's exporters send a batch every five seconds. */
   private static final long BATCH_DELAY = 6 * SECOND;
+
+  private static final long MUTUAL = 15 * SECOND;
 
   private long skippedAt = NEVER;
 
@@ -44,7 +47,7 @@ final class AbsenceSigns {
           && node.unansweredCall(now).isPresent()
           && wouldHaveServed(node);
     }
-    Map<Node, Failure> failures = node.failuresSinceSeen();
+    Collection<Failure> failures = failuresOf(node);
     if (failures.isEmpty()) {
       return false;
     }
@@ -56,13 +59,27 @@ final class AbsenceSigns {
     }
     return node.activity().hasBaseline()
         ? countPeersGoingOn(node, node.activity().silenceLimit(true)).goingOn() > 0
-        : failures.values().stream().anyMatch(each -> now - each.at() > BATCH_DELAY);
+        : failures.stream().anyMatch(each -> now - each.at() > BATCH_DELAY);
+  }
+
+  /** In an idle cluster, nodes that lose each other say so once, and one of them says it last. */
+  private static Collection<Failure> failuresOf(Node node) {
+    return node.failuresSinceSeen().entrySet().stream()
+        .filter(
+            each -> {
+              Failure converse = each.getKey().failures().get(node);
+              return node.activity().hasBaseline()
+                  || converse == null
+                  || converse.at() < each.getValue().at() - MUTUAL;
+            })
+        .map(Map.Entry::getValue)
+        .toList();
   }
 
   /** A failure detector has waited already, so this needs no baseline: the cluster may be idle. */
   private boolean isDeclaredLost(Node node, long now) {
     long wait = Math.min(node.activity().silenceLimit(true), BATCH_DELAY);
-    return node.failuresSinceSeen().values().stream()
+    return failuresOf(node).stream()
         .anyMatch(
             each ->
                 each.isVerdict()

@@ -134,7 +134,7 @@ public final class Activity {
     return lastEnd == NEVER ? at : lastEnd + (at - lastSeenAt);
   }
 
-  long firstSeenAt() {
+  public long firstSeenAt() {
     return firstSeenAt;
   }
 

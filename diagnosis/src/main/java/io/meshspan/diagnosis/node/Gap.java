@@ -1,8 +1,9 @@
 package io.meshspan.diagnosis.node;
 
+import io.meshspan.diagnosis.finding.SpanRef;
+
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
 import java.util.ArrayList;
@@ -107,6 +108,11 @@ public final class Gap {
    */
   public List<Span> coveringSpans() {
     return wasWaiting ? List.of() : List.copyOf(covering);
+  }
+
+  /** Whether it would be a silence even if no peer had missed the node. */
+  public boolean isLong() {
+    return until - from > 2 * usual;
   }
 
   public long from() {

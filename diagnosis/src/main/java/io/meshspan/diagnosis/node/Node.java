@@ -1,8 +1,11 @@
 package io.meshspan.diagnosis.node;
 
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.finding.Subject;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
 import io.meshspan.store.node.MeshId;
@@ -236,6 +239,16 @@ public final class Node {
       activity.onSignOfLife(now);
     }
     return wasMissed;
+  }
+
+  /** Forgets attempts long after which both nodes were heard. */
+  void dropOldFailures() {
+    failures
+        .entrySet()
+        .removeIf(
+            each ->
+                Math.min(activity.lastSeenAt(), each.getKey().activity.lastSeenAt())
+                    > each.getValue().at() + MINUTE);
   }
 
   /** The latest failed attempts to reach it, by caller. */

@@ -1,12 +1,13 @@
 package io.meshspan.diagnosis.node;
 
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.coverage.BlindSpots;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.coverage.BlindSpot;
+
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.diagnosis.coverage.BlindSpot;
-import io.meshspan.diagnosis.coverage.BlindSpots;
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.store.Span;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.NodeKey;
@@ -38,6 +39,7 @@ public final class Nodes {
   private final AbsenceSigns signs = new AbsenceSigns();
   private final Map<Node, Long> shifts = new HashMap<>();
   private List<Restart> restarts = List.of();
+  private List<Node> noteworthy = List.of();
   private long announcedAt = NEVER;
   private int downMembers;
 
@@ -133,7 +135,7 @@ public final class Nodes {
   /** Updates the states of all nodes. Called before the rules are evaluated. */
   public void update(long now) {
     restarts = senders.successions().update(now);
-    List<Node> expired = new ArrayList<>();
+    List<Node> quiet = new ArrayList<>();
     Set<Node> reduced = new HashSet<>();
     for (Node node : all()) {
       if (node.sampling().takeDecrease() && !reduced.contains(node)) {
@@ -141,27 +143,44 @@ public final class Nodes {
         reduced.addAll(node.peersAndSelf());
       }
       node.activity().update(node.state(), node.startedAt(), now);
+      if (node.state() != NodeState.RUNNING || isNoteworthy(node) || signs.isOverdue(node, now)) {
+        quiet.add(node);
+      }
     }
     reduced.forEach(node -> node.activity().onSamplingReduced(now));
     downMembers = 0;
-    for (Node node : all()) {
+    for (Node node : quiet) {
       update(node, now);
       downMembers += node.state() == NodeState.DOWN && node.isMember() ? 1 : 0;
       if (node.lifecycle().hasExpired(now)) {
-        expired.add(node);
+        directory.remove(node);
       }
     }
-    expired.forEach(directory::remove);
+    noteworthy = quiet.stream().filter(node -> !node.isRetired() && isNoteworthy(node)).toList();
     shifts.keySet().removeIf(node -> !node.isUp());
   }
 
   private void update(Node node, long now) {
+    if (!node.failures().isEmpty()) {
+      node.dropOldFailures();
+    }
     NodeState before = node.state();
     node.lifecycle().update(signs, now);
     if (node.state() == NodeState.LEFT && before != NodeState.LEFT) {
       node.service().onReplicaLeft(now);
       blindSpots.add(BlindSpot.Reason.REPLICAS_LEFT, before.isMissing() ? 0 : 1);
     }
+  }
+
+  private static boolean isNoteworthy(Node node) {
+    return node.state().isMissing()
+        || node.activity().gap().isPresent()
+        || !node.failures().isEmpty();
+  }
+
+  /** The nodes that are missing, have had a gap lately, or that others have failed to reach. */
+  public List<Node> noteworthy() {
+    return noteworthy;
   }
 
   /** The number of members that are {@link NodeState#DOWN}. */

@@ -1,7 +1,8 @@
 package io.meshspan.diagnosis.node;
 
-import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.finding.Subject;
+
 import java.util.List;
 
 /** Two nodes, in either order. */

@@ -2,6 +2,7 @@ package io.meshspan.diagnosis.node;
 
 import io.meshspan.diagnosis.finding.SpanRef;
 
+
 /**
  * A node's process was replaced without announcing its stop.
  *

@@ -1,17 +1,21 @@
 package io.meshspan.diagnosis.node;
 
+import io.meshspan.diagnosis.support.Times;
+
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.diagnosis.support.Times;
 
 /**
  * Tells a process's current spans from imported or spooled ones. Spans that keep pace with time are
  * current however old they seem: the process has a wrong clock, or a Collector holds them back.
  */
 final class SpanAge {
-  static final long MAX_AGE = MINUTE;
+  private static final long MAX_AGE = MINUTE;
+
+  /** Spans that are further from the usual age may have a new one. */
+  private static final long USUAL = MAX_AGE / 2;
 
   /** The age of the newest span of a batch varies by about the exporter's delay. */
   private static final long JITTER = 6 * SECOND;
@@ -19,7 +23,7 @@ final class SpanAge {
   /** Spans must keep pace for this long. */
   private static final long PROOF = 15 * SECOND;
 
-  /** The usual age, if it is beyond {@link #MAX_AGE}; negative for spans from the future. */
+  /** The usual age, or 0 if it is small; negative for spans from the future. */
   private long shift;
 
   // The spans of another age: when they began to keep pace, and the latest.
@@ -30,10 +34,10 @@ final class SpanAge {
 
   boolean isCurrent(long end, long now) {
     long age = now - Times.bounded(end);
-    if (Math.abs(age) < MAX_AGE && Math.abs(age - shift) >= MAX_AGE / 2) {
+    if (Math.abs(age) < USUAL && Math.abs(age - shift) >= USUAL) {
       shift = 0;
     }
-    if (Math.abs(age - shift) < MAX_AGE) {
+    if (Math.abs(age - shift) < USUAL) {
       paceAt = NEVER;
       batchAt = NEVER;
       return true;
@@ -44,7 +48,7 @@ final class SpanAge {
       batchEnd = 0;
     }
     batchEnd = Math.max(batchEnd, now - age);
-    return false;
+    return Math.abs(age - shift) < MAX_AGE;
   }
 
   private void onBatchEnd() {
@@ -59,7 +63,8 @@ final class SpanAge {
     }
   }
 
+  /** The usual age if it is beyond {@link #MAX_AGE}, else 0. */
   long shift() {
-    return shift;
+    return Math.abs(shift) < MAX_AGE ? 0 : shift;
   }
 }

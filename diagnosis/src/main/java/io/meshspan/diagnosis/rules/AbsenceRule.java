@@ -1,26 +1,28 @@
 package io.meshspan.diagnosis.rules;
 
+import io.meshspan.diagnosis.contact.Child;
+import io.meshspan.diagnosis.node.Restart;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.node.Failure;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.node.Gap;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.node.NodeState;
+import io.meshspan.diagnosis.contact.Contact;
+
+import static io.meshspan.diagnosis.rules.Absence.KILL;
+import static io.meshspan.diagnosis.rules.Absence.PAUSE;
+import static io.meshspan.diagnosis.rules.Absence.SILENT;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.diagnosis.contact.Child;
-import io.meshspan.diagnosis.contact.Contact;
-import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.finding.Report;
-import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.finding.Topic;
-import io.meshspan.diagnosis.node.Failure;
-import io.meshspan.diagnosis.node.Gap;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.node.NodeState;
-import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.node.Restart;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.verdict.Verdict;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -35,47 +37,17 @@ import java.util.Set;
  * is evidence of the cause. The absence of spans is one sign, and no evidence of either.
  */
 final class AbsenceRule implements Rule {
-  private static final String SILENT = "silent";
-  private static final String KILL = "kill";
-  private static final String PAUSE = "pause";
-
-  /** The spans that tell a gap's cause come in the first batches after it. */
-  private static final long FIRST_BATCHES = SECOND;
-
   private final Nodes nodes;
   private final Reporter reporter;
   private final Crashes crashes;
+  private final Returns returns;
   private final Map<Node, Absence> absences = new LinkedHashMap<>();
-
-  /** The latest absence of a node. */
-  private static final class Absence {
-    final Topic topic;
-    final long since;
-    final List<SpanRef> evidence = new ArrayList<>();
-    String kind = SILENT;
-    boolean isReported;
-    boolean isWitnessed;
-
-    /** Null while the node is missing. */
-    Gap gap;
-
-    boolean isConcluded;
-    boolean isFinal;
-
-    Absence(Node node, long since) {
-      this.topic = node.topic(SILENT);
-      this.since = since;
-    }
-
-    Topic as(String newKind) {
-      return new Topic(topic.mesh(), newKind, topic.subjects());
-    }
-  }
 
   AbsenceRule(Nodes nodes, Reporter reporter) {
     this.nodes = nodes;
     this.reporter = reporter;
     this.crashes = new Crashes(reporter);
+    this.returns = new Returns(reporter);
   }
 
   @Override
@@ -117,7 +89,7 @@ final class AbsenceRule implements Rule {
   public void evaluate(long now) {
     nodes.restarts().forEach(restart -> onRestart(restart, now));
     crashes.expire(now);
-    for (Node node : nodes.all()) {
+    for (Node node : nodes.noteworthy()) {
       if (node.state().isMissing()) {
         whileMissing(node, now);
       } else if (node.activity().gap().isPresent()) {
@@ -218,7 +190,13 @@ final class AbsenceRule implements Rule {
             .orElse(lastSeenAt);
     Absence absence = new Absence(node, node.activity().spanTime(since));
     node.lastSpan().ifPresent(absence.evidence::add);
-    absences.put(node, absence);
+    Absence earlier = absences.put(node, absence);
+    if (earlier != null
+        && earlier.isOneOperation
+        && Math.abs(absence.since - earlier.gap.until()) < SECOND) {
+      absence.followsOperation = true;
+      reporter.withdraw(earlier.topic, earlier.since);
+    }
     return absence;
   }
 
@@ -252,66 +230,6 @@ final class AbsenceRule implements Rule {
       absence.gap = gap;
       absences.put(node, absence);
     }
-    if (absence.isFinal || now - absence.gap.returnedAt() < FIRST_BATCHES) {
-      return;
-    }
-    if (absence.gap.isFilled()) {
-      absence.isFinal = true;
-      onKeptWorking(node, absence, now);
-    } else if (!absence.isConcluded) {
-      conclude(node, absence, now);
-    }
-    absence.isConcluded = true;
-  }
-
-  private void onKeptWorking(Node node, Absence absence, long now) {
-    if (absence.isWitnessed) {
-      reportOver(node, absence, SILENT, Sentence.WAS_CUT_OFF, Confidence.VERY_LIKELY, now);
-    } else if (absence.isReported) {
-      reporter.withdraw(absence.topic, absence.since);
-    }
-  }
-
-  /** The same process is back, or one that cannot be told from it. */
-  private void conclude(Node node, Absence absence, long now) {
-    Gap gap = absence.gap;
-    gap.coveringSpans().forEach(span -> absence.evidence.add(0, SpanRef.of(span, node.name())));
-    gap.delayedCall().ifPresent(call -> absence.evidence.add(0, call));
-    int signs =
-        gap.coveringSpans().size()
-            + (gap.delayedCall().isPresent() ? 2 : 0)
-            + (absence.kind.equals(PAUSE) || (absence.isWitnessed && node.showsRestarts()) ? 2 : 0);
-    Confidence confidence = signs > 1 ? Confidence.VERY_LIKELY : Confidence.LIKELY;
-    if (!absence.isReported) {
-      // It was never missed: it is a replica, or its peers stood still too.
-      if (signs > 1 && gap.until() - gap.from() > node.activity().silenceLimit(false)) {
-        absence.isReported = true;
-        reporter.report(verdict(node, absence, PAUSE, Sentence.WAS_FROZEN, confidence), now);
-      }
-    } else if (signs > 0 && !(absence.kind.equals(KILL) && gap.coveringSpans().isEmpty())) {
-      reportOver(node, absence, PAUSE, Sentence.WAS_FROZEN, confidence, now);
-    } else {
-      boolean isUnsampled = node.activity().samplingReducedAt() >= gap.returnedAt();
-      Sentence sentence = isUnsampled ? Sentence.WAS_UNSAMPLED : Sentence.WAS_SILENT;
-      reportOver(node, absence, absence.kind, sentence, Confidence.LIKELY, now);
-    }
-  }
-
-  private void reportOver(
-      Node node, Absence absence, String kind, Sentence sentence, Confidence confidence, long now) {
-    reporter.report(verdict(node, absence, kind, sentence, confidence), now);
-    reporter.expire(absence.topic);
-  }
-
-  private static Verdict verdict(
-      Node node, Absence absence, String kind, Sentence sentence, Confidence confidence) {
-    long until = Math.max(absence.since, absence.gap.until());
-    return new Verdict(
-        absence.as(kind),
-        confidence,
-        absence.since,
-        until,
-        sentence.with(node, Duration.ofNanos(until - absence.since)),
-        absence.evidence);
+    returns.explain(node, absence, now);
   }
 }

@@ -1,13 +1,14 @@
 package io.meshspan.diagnosis.rules;
 
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.support.Texts;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.contact.RecentSpans;
+
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.diagnosis.contact.RecentSpans;
-import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.store.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;

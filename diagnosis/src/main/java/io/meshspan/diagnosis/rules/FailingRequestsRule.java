@@ -1,20 +1,21 @@
 package io.meshspan.diagnosis.rules;
 
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.support.Texts;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.node.Service;
+
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.finding.Topic;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.node.Service;
-import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.support.Texts;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.verdict.Verdict;
 import io.meshspan.store.Span;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,10 +47,15 @@ final class FailingRequestsRule implements Rule {
   private final Map<Service, Requests> byService = new HashMap<>();
   private Requests last;
 
+  private static final class Counts {
+    int all;
+    int failed;
+  }
+
   /** The requests of a service: in the past, and in the present step. */
   private static final class Requests {
     final Service service;
-    final Map<Node, Integer> failedOn = new HashMap<>();
+    final Map<Node, Counts> byReplica = new HashMap<>();
     final List<SpanRef> evidence = new ArrayList<>();
     double pastCount;
     double pastFailed;
@@ -88,7 +94,10 @@ final class FailingRequestsRule implements Rule {
     }
     last.count++;
     last.lastAt = now;
+    Counts own = last.byReplica.computeIfAbsent(node, any -> new Counts());
+    own.all++;
     if (span.failed() && !isClientsFault(span)) {
+      own.failed++;
       addFailed(last, span, node);
     }
   }
@@ -105,7 +114,7 @@ final class FailingRequestsRule implements Rule {
       requests.evidence.clear();
     }
     requests.lastEnd = span.endEpochNanos();
-    requests.failedOn.merge(node, 1, Integer::sum);
+
     String message = span.status().message();
     requests.error =
         Texts.shortened(
@@ -130,7 +139,13 @@ final class FailingRequestsRule implements Rule {
   }
 
   private void endStep(Requests requests, long now) {
-    double share = (double) requests.failed / requests.count;
+    Optional<Node> culprit = culprit(requests);
+    // One replica of many may fail all of its requests, and few of the service's.
+    double share =
+        culprit
+            .map(requests.byReplica::get)
+            .map(own -> (double) own.failed / own.all)
+            .orElse((double) requests.failed / requests.count);
     double usual = requests.pastFailed / Math.max(1, requests.pastCount);
     boolean wasFailing = requests.failed > 0 && reporter.isOpen(requests.topic());
     boolean isFailing =
@@ -143,12 +158,12 @@ final class FailingRequestsRule implements Rule {
       requests.pastFailed = requests.pastFailed * FADING + requests.failed;
     } else if ((++requests.failingSteps >= 2 || wasFailing)
         && !callsFailingService(requests, wasFailing)) {
-      report(requests, share, usual, now);
+      report(requests, culprit, share, usual, now);
     }
     requests.stepAt = now;
     requests.count = 0;
     requests.failed = 0;
-    requests.failedOn.clear();
+    requests.byReplica.clear();
   }
 
   /** Three times the usual number, and five standard deviations more. */
@@ -168,19 +183,22 @@ final class FailingRequestsRule implements Rule {
                         && !caller.service.callers().contains(each.service));
   }
 
-  private void report(Requests requests, double share, double usual, long now) {
-    Optional<Node> culprit =
-        requests.failedOn.entrySet().stream()
-            .filter(
-                each -> requests.service.hasReplicas() && each.getValue() > 0.9 * requests.failed)
-            .map(Map.Entry::getKey)
-            .findFirst();
+  /** The one replica on which nearly all of the failures happen. */
+  private static Optional<Node> culprit(Requests requests) {
+    return requests.byReplica.entrySet().stream()
+        .filter(each -> requests.byReplica.size() > 1 && each.getValue().all >= MIN_REQUESTS / 2)
+        .filter(each -> each.getValue().failed > 0.9 * requests.failed)
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+
+  private void report(
+      Requests requests, Optional<Node> culprit, double share, double usual, long now) {
     Statement statement =
         Sentence.FAILING.with(
-            requests.service.name(),
+            culprit.map(Node::name).orElse(requests.service.name()),
             Math.round(100 * share),
             Math.round(100 * usual),
-            culprit.<Object>map(Sentence.FAILING_ON_ONE::with).orElse(""),
             requests.error.isEmpty() ? "" : Sentence.FAILING_WITH.with(requests.error));
     Confidence confidence =
         requests.lastEnd - requests.since > LASTING ? Confidence.VERY_LIKELY : Confidence.LIKELY;

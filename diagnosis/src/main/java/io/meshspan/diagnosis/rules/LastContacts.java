@@ -1,13 +1,14 @@
 package io.meshspan.diagnosis.rules;
 
+import io.meshspan.diagnosis.contact.Child;
+import io.meshspan.diagnosis.node.Pair;
+import io.meshspan.diagnosis.contact.Contact;
+import io.meshspan.diagnosis.support.BoundedMap;
+import io.meshspan.diagnosis.node.Node;
+
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
-import io.meshspan.diagnosis.contact.Child;
-import io.meshspan.diagnosis.contact.Contact;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.node.Pair;
-import io.meshspan.diagnosis.support.BoundedMap;
 import java.util.stream.Stream;
 
 /** When each pair of members last heard each other. */
@@ -19,6 +20,7 @@ final class LastContacts implements Rule {
   static final class Last {
     final Pair pair;
     long at = NEVER;
+    long count;
     Child child; // null if only a failure detector has told
 
     Last(Pair pair) {
@@ -41,6 +43,7 @@ final class LastContacts implements Rule {
     if (from.isMember() && to.isMember() && from.mesh().equals(to.mesh())) {
       from.worksWith(to);
       Last last = byPair.getOrAdd(Pair.of(from, to), Last::new, contact.at());
+      last.count++;
       if (contact.earliest() > last.at) {
         last.at = contact.earliest();
         last.child = contact.child();

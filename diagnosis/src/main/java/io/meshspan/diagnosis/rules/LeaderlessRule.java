@@ -1,18 +1,19 @@
 package io.meshspan.diagnosis.rules;
 
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.node.Failure;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.node.NodeState;
+
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.finding.FindingLog;
-import io.meshspan.diagnosis.node.Failure;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.node.NodeState;
-import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.verdict.Verdict;
 import io.meshspan.store.Span;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,8 +74,7 @@ final class LeaderlessRule implements Rule, RaftGroups.Listener {
       groups.name(group);
     }
     boolean isForming =
-        !group.hasHadLeader
-            && now - failed.beganAt <= RaftGroups.FORMING
+        group.isForming(now)
             && !reporter.isOpen(group.topic(SPLIT_VOTE))
             && !reporter.isOpen(group.topic(NO_LEADER));
     if (isForming || failed.count < 2 || now - failed.lastAt > FindingLog.EXPIRY / 2) {

@@ -1,8 +1,9 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.node.Pair;
 import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.node.Pair;
+import io.meshspan.diagnosis.node.Node;
+
 
 /** Tells the faults of a link from the effects of a fault of its nodes. */
 record LinkSuspects(PartitionRule partitions, Reporter reporter) {

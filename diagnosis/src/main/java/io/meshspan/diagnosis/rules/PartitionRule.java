@@ -1,22 +1,24 @@
 package io.meshspan.diagnosis.rules;
 
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.node.Activity;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.node.Failure;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.node.Pair;
+import io.meshspan.diagnosis.node.NodeState;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.finding.Report;
-import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.finding.Topic;
-import io.meshspan.diagnosis.node.Activity;
-import io.meshspan.diagnosis.node.Failure;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.node.NodeState;
-import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.node.Pair;
-import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -40,6 +42,9 @@ final class PartitionRule implements Rule {
 
   /** Failures of one partition are reported within this time of each other. */
   private static final long RECENT = 20 * SECOND;
+
+  private static final long FORMING = MINUTE;
+  private static final int MIN_CONTACTS = 50;
 
   private final Nodes nodes;
   private final LastContacts contacts;
@@ -116,12 +121,9 @@ final class PartitionRule implements Rule {
   /** Pairs of running members that have had no contact since one failed to reach the other. */
   private Map<Pair, Failure> failingPairs(long now) {
     Map<Pair, Failure> failing = new LinkedHashMap<>();
-    for (Node node : nodes.all()) {
+    for (Node node : nodes.noteworthy()) {
       if (!node.failures().isEmpty()) {
-        node.failures()
-            .values()
-            .removeIf(
-                each -> now - each.at() > RECENT && each.at() <= node.activity().lastSeenAt());
+
         node.failures()
             .forEach(
                 (caller, failure) -> {
@@ -181,7 +183,7 @@ final class PartitionRule implements Rule {
             && failing.stream()
                 .flatMap(pair -> pair.nodes().stream())
                 .allMatch(node -> hasGoneOn(node, beganAt, failedAt));
-    if (!isConfirmed) {
+    if (!isConfirmed || !wereConnected(sides, failedAt)) {
       return Optional.empty();
     }
     List<SpanRef> evidence =
@@ -189,6 +191,18 @@ final class PartitionRule implements Rule {
     last.map(each -> each.child).ifPresent(child -> evidence.add(child.ref()));
     long since = others.iterator().next().activity().spanTime(beganAt);
     return Optional.of(new Split(group, others, sides.topic(), beganAt, since, evidence));
+  }
+
+  /** Members that start together fail to reach each other for a while. */
+  private boolean wereConnected(Split split, long failedAt) {
+    return split.group().stream()
+            .allMatch(node -> failedAt - node.activity().firstSeenAt() > FORMING)
+        || contacts
+                .all()
+                .filter(each -> split.separates(each.pair))
+                .mapToLong(each -> each.count)
+                .sum()
+            >= MIN_CONTACTS;
   }
 
   /** In an idle cluster, a node's own report of the others is its only span. */

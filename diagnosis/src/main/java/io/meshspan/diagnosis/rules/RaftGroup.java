@@ -1,13 +1,15 @@
 package io.meshspan.diagnosis.rules;
 
-import static io.meshspan.diagnosis.support.Times.NEVER;
-
+import io.meshspan.diagnosis.verdict.Statement;
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.finding.Topic;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.finding.Subject;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
+
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -16,6 +18,9 @@ import java.util.Set;
 
 /** What is known of one Raft group: its servers, its leader, and elections that are failing. */
 final class RaftGroup {
+  /** A group that starts needs a while to find a leader that stays. */
+  static final long FORMING = MINUTE;
+
   /** Larger groups do not exist; more ids mean that servers were replaced. */
   private static final int MAX_SERVERS = 32;
 
@@ -25,8 +30,10 @@ final class RaftGroup {
   final String id;
 
   final Set<Node> servers = new LinkedHashSet<>();
+  private final long firstSeenAt;
   long usedAt;
   boolean hasHadLeader;
+  boolean hasCommitted;
   boolean holdsElections;
 
   /** When it last committed or elected a leader. */
@@ -65,7 +72,8 @@ final class RaftGroup {
     }
   }
 
-  RaftGroup(MeshId mesh, String id) {
+  RaftGroup(MeshId mesh, String id, long now) {
+    this.firstSeenAt = now;
     this.mesh = mesh;
     this.id = id;
   }
@@ -78,6 +86,12 @@ final class RaftGroup {
         servers.add(node);
       }
     }
+  }
+
+  /** Whether it is starting, so that failed and repeated elections are usual. */
+  boolean isForming(long now) {
+    return (!hasCommitted && now - firstSeenAt <= FORMING)
+        || (!hasHadLeader && failing != null && now - failing.beganAt <= FORMING);
   }
 
   Topic topic(String kind) {

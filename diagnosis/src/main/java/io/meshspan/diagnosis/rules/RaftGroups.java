@@ -1,17 +1,18 @@
 package io.meshspan.diagnosis.rules;
 
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.support.Texts;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.support.BoundedMap;
+import io.meshspan.diagnosis.finding.Subject;
+
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.support.BoundedMap;
-import io.meshspan.diagnosis.support.Texts;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
 import io.meshspan.store.node.MeshId;
@@ -26,8 +27,8 @@ import java.util.Set;
 
 /** Follows the elections and commits of each Raft group, for the rules about its leader. */
 final class RaftGroups implements Rule {
-  /** A group that starts needs a while to find its first leader. */
-  static final long FORMING = MINUTE;
+  /** Candidacies that failed longer ago say nothing about the present. */
+  private static final long STALE = MINUTE;
 
   private static final int MAX_GROUPS = 10_000;
   private static final int MAX_NAME = 200;
@@ -83,14 +84,14 @@ final class RaftGroups implements Rule {
   private RaftGroup groupOf(Span span, Node node, long now) {
     String id = Texts.shortened(Attributes.text(span, "raft.group.id"), MAX_NAME);
     if (last == null || !last.id.equals(id) || !last.mesh.equals(node.mesh())) {
-      last = groups.getOrAdd(new Key(node.mesh(), id), this::create, now);
+      last = groups.getOrAdd(new Key(node.mesh(), id), key -> create(key, now), now);
     }
     last.usedAt = now;
     last.addServer(node);
     return last;
   }
 
-  private RaftGroup create(Key key) {
+  private RaftGroup create(Key key, long now) {
     if (onlyGroup.size() > MAX_GROUPS) {
       onlyGroup.clear();
     }
@@ -98,7 +99,7 @@ final class RaftGroups implements Rule {
       onlyGroup.merge(
           key.mesh(), Optional.of(key.id()), (one, other) -> one.filter(key.id()::equals));
     }
-    return new RaftGroup(key.mesh(), key.id());
+    return new RaftGroup(key.mesh(), key.id(), now);
   }
 
   /** Chooses the subjects of a group's findings. They stay while one is open. */
@@ -126,6 +127,7 @@ final class RaftGroups implements Rule {
   }
 
   private void onCommit(RaftGroup group, Span span, long now) {
+    group.hasCommitted = true;
     group.hasHadLeader = true;
     if (group.failing == null
         || (now - span.durationNanos() > group.failing.beganAt + OVERLAP
@@ -198,7 +200,7 @@ final class RaftGroups implements Rule {
 
   private void onFailed(RaftGroup group, Span span, Node node, double term, long now) {
     if (group.failing == null) {
-      long duration = Math.min(span.durationNanos(), FORMING);
+      long duration = Math.min(span.durationNanos(), STALE);
       group.failing = new RaftGroup.Candidacies(now - duration, span.endEpochNanos() - duration);
       failing.add(group);
     }
@@ -220,7 +222,7 @@ final class RaftGroups implements Rule {
   public void evaluate(long now) {
     // The candidates have given up or are gone, and the group may just be idle.
     failing.stream()
-        .filter(group -> now - group.failing.lastAt > FORMING)
+        .filter(group -> now - group.failing.lastAt > STALE)
         .forEach(group -> group.failing = null);
     failing.removeIf(group -> group.failing == null);
   }
@@ -236,7 +238,6 @@ final class RaftGroups implements Rule {
 
   /** Whether a group is holding its first elections. */
   boolean isForming(long now) {
-    return failing.stream()
-        .anyMatch(group -> !group.hasHadLeader && now - group.failing.beganAt <= FORMING);
+    return failing.stream().anyMatch(group -> group.isForming(now));
   }
 }

@@ -1,7 +1,8 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.contact.Contact;
 import io.meshspan.diagnosis.coverage.RuleHealth;
+import io.meshspan.diagnosis.contact.Contact;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

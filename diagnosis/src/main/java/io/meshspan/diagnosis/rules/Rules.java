@@ -1,19 +1,20 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.contact.ContactFinder;
-import io.meshspan.diagnosis.contact.RecentSpans;
-import io.meshspan.diagnosis.coverage.BlindSpot;
-import io.meshspan.diagnosis.coverage.BlindSpots;
-import io.meshspan.diagnosis.coverage.RuleHealth;
-import io.meshspan.diagnosis.finding.Evidence;
-import io.meshspan.diagnosis.finding.FindingKind;
-import io.meshspan.diagnosis.finding.FindingKinds;
-import io.meshspan.diagnosis.finding.FindingLog;
-import io.meshspan.diagnosis.finding.Report;
-import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.coverage.BlindSpots;
+import io.meshspan.diagnosis.contact.ContactFinder;
 import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.FindingKind;
+import io.meshspan.diagnosis.finding.Evidence;
+import io.meshspan.diagnosis.coverage.RuleHealth;
+import io.meshspan.diagnosis.coverage.BlindSpot;
+import io.meshspan.diagnosis.contact.RecentSpans;
+
 import io.meshspan.store.Resource;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
@@ -71,7 +72,7 @@ public final class Rules {
             new RaftGroups(nodes, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_GROUPS)));
     rules.add(
         "raft", new LeaderlessRule(nodes, groups, reporter, settings.noLeaderFor().toNanos()));
-    rules.add("raft", new UnstableLeaderRule(groups, reporter));
+    rules.add("raft", new UnstableLeaderRule(groups, partitions, reporter));
     rules.add("slow-replica", new SlowReplicaRule(reporter, minSlowdown, onOperationDropped));
     rules.add("failing-requests", new FailingRequestsRule(reporter, settings.minErrorShare()));
     ContractRule contracts = rules.add("contracts", new ContractRule(reporter, onOperationDropped));

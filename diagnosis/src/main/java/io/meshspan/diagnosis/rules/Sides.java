@@ -1,7 +1,8 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Pair;
+import io.meshspan.diagnosis.node.Node;
+
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,15 +1,17 @@
 package io.meshspan.diagnosis.rules;
 
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.node.Pair;
+
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.finding.FindingLog;
-import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Verdict;
 import io.meshspan.store.Span;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -25,12 +27,13 @@ final class UnstableLeaderRule implements Rule, RaftGroups.Listener {
   private static final int MIN_ELECTIONS = 4;
   private static final long WINDOW = 3 * MINUTE;
 
-  /** The time in which it shows that the old leader has stopped or crashed. */
-  private static final long WAIT = 3 * SECOND;
+  /** The time in which it shows that the old leader has stopped, crashed or is cut off. */
+  private static final long WAIT = 5 * SECOND;
 
   private static final int MAX_ELECTIONS = 50_000;
 
   private final RaftGroups groups;
+  private final PartitionRule partitions;
   private final Reporter reporter;
   private final Deque<Election> undecided = new ArrayDeque<>();
   private final Map<RaftGroup, Deque<Election>> unexplained = new HashMap<>();
@@ -38,7 +41,8 @@ final class UnstableLeaderRule implements Rule, RaftGroups.Listener {
   private record Election(
       RaftGroup group, Node deposed, Node winner, long at, long end, SpanRef span) {}
 
-  UnstableLeaderRule(RaftGroups groups, Reporter reporter) {
+  UnstableLeaderRule(RaftGroups groups, PartitionRule partitions, Reporter reporter) {
+    this.partitions = partitions;
     this.groups = groups;
     this.reporter = reporter;
     groups.addListener(this);
@@ -46,7 +50,11 @@ final class UnstableLeaderRule implements Rule, RaftGroups.Listener {
 
   @Override
   public void onElected(RaftGroup group, Node leader, Span span, long now) {
-    if (group.leader != null && undecided.size() < MAX_ELECTIONS) {
+    // An election that ends a time without a leader belongs to that finding.
+    if (group.leader != null
+        && !group.isForming(now)
+        && !group.isReported
+        && undecided.size() < MAX_ELECTIONS) {
       undecided.addLast(
           new Election(
               group,
@@ -66,7 +74,8 @@ final class UnstableLeaderRule implements Rule, RaftGroups.Listener {
       // After a start, leadership is often handed back to the preferred server.
       if (deposed.isSettled(now)
           && deposed.missingAt() < election.at() - WAIT
-          && election.winner().isSettled(now)) {
+          && election.winner().isSettled(now)
+          && !partitions.separates(Pair.of(deposed, election.winner()))) {
         add(election, now);
       }
     }

@@ -51,8 +51,8 @@ public enum Sentence {
   ELECTED_FOR_TERM("{0} was elected leader for term {1}."),
 
   SLOW_REPLICA("{subject} serves {operation} slowly: {value}, the other replicas {others}."),
-  FAILING("{0} fails {1} % of its requests; before, {2} %.{3}{4}"),
-  FAILING_ON_ONE(" Nearly all fail on {0}."),
+  FAILING("{0} fails {1} % of its requests; before, {2} %.{3}"),
+
   FAILING_WITH(" The latest: {0}"),
 
   REJECTED("The contract rejects {0} from {1}."),

@@ -1,0 +1,97 @@
+package io.meshspan.diagnosis.rules;
+
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.node.Gap;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.finding.Confidence;
+
+import static io.meshspan.diagnosis.rules.Absence.KILL;
+import static io.meshspan.diagnosis.rules.Absence.PAUSE;
+import static io.meshspan.diagnosis.rules.Absence.SILENT;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import java.time.Duration;
+
+/** Decides what a gap was, once the node's process is back: a freeze, a silence, or nothing. */
+final class Returns {
+  /** The spans that tell a gap's cause come in the first batches after it. */
+  private static final long FIRST_BATCHES = SECOND;
+
+  private final Reporter reporter;
+
+  Returns(Reporter reporter) {
+    this.reporter = reporter;
+  }
+
+  /** Called with each evaluation, while late spans may still fill the gap. */
+  void explain(Node node, Absence absence, long now) {
+    if (absence.isFinal || now - absence.gap.returnedAt() < FIRST_BATCHES) {
+      return;
+    }
+    if (absence.gap.isFilled()) {
+      absence.isFinal = true;
+      onKeptWorking(node, absence, now);
+    } else if (!absence.isConcluded) {
+      conclude(node, absence, now);
+    }
+    absence.isConcluded = true;
+  }
+
+  private void onKeptWorking(Node node, Absence absence, long now) {
+    if (absence.isWitnessed) {
+      reportOver(node, absence, SILENT, Sentence.WAS_CUT_OFF, Confidence.VERY_LIKELY, now);
+    } else if (absence.isReported) {
+      reporter.withdraw(absence.topic, absence.since);
+    }
+  }
+
+  /** The same process is back, or one that cannot be told from it. */
+  private void conclude(Node node, Absence absence, long now) {
+    Gap gap = absence.gap;
+    gap.coveringSpans().forEach(span -> absence.evidence.add(0, SpanRef.of(span, node.name())));
+    gap.delayedCall().ifPresent(call -> absence.evidence.add(0, call));
+    // A caller without an answer counts twice: with the silence, it makes a freeze very likely.
+    int signs =
+        gap.coveringSpans().size()
+            + (gap.delayedCall().isPresent() ? 2 : 0)
+            + (absence.kind.equals(PAUSE) || (absence.isWitnessed && node.showsRestarts()) ? 2 : 0);
+    Confidence confidence = signs > 1 ? Confidence.VERY_LIKELY : Confidence.LIKELY;
+    absence.isOneOperation = signs == 1;
+    if (absence.isOneOperation && absence.followsOperation) {
+      reporter.withdraw(absence.topic, absence.since); // one slow operation after another
+    } else if (!absence.isReported) {
+      // It was never missed: it is a replica, or its peers stood still too.
+      if (signs > 1 && gap.isLong()) {
+        absence.isReported = true;
+        reporter.report(verdict(node, absence, PAUSE, Sentence.WAS_FROZEN, confidence), now);
+      }
+    } else if (signs > 0 && !(absence.kind.equals(KILL) && gap.coveringSpans().isEmpty())) {
+      reportOver(node, absence, PAUSE, Sentence.WAS_FROZEN, confidence, now);
+    } else {
+      boolean isUnsampled = node.activity().samplingReducedAt() >= gap.returnedAt();
+      Sentence sentence = isUnsampled ? Sentence.WAS_UNSAMPLED : Sentence.WAS_SILENT;
+      reportOver(node, absence, absence.kind, sentence, Confidence.LIKELY, now);
+    }
+  }
+
+  private void reportOver(
+      Node node, Absence absence, String kind, Sentence sentence, Confidence confidence, long now) {
+    reporter.report(verdict(node, absence, kind, sentence, confidence), now);
+    reporter.expire(absence.topic);
+  }
+
+  private static Verdict verdict(
+      Node node, Absence absence, String kind, Sentence sentence, Confidence confidence) {
+    long until = Math.max(absence.since, absence.gap.until());
+    return new Verdict(
+        absence.as(kind),
+        confidence,
+        absence.since,
+        until,
+        sentence.with(node, Duration.ofNanos(until - absence.since)),
+        absence.evidence);
+  }
+}
