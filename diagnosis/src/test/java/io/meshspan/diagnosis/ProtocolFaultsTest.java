@@ -1,14 +1,15 @@
 package io.meshspan.diagnosis;
 
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.Change;
+
 import static io.meshspan.diagnosis.Scene.names;
 import static io.meshspan.diagnosis.Scene.seconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.meshspan.diagnosis.finding.Change;
-import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.finding.FindingKinds;
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
 import java.io.IOException;

@@ -1,9 +1,11 @@
 package io.meshspan.diagnosis;
 
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.finding.Finding;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.store.Attribute;
 import io.meshspan.store.Event;
 import io.meshspan.store.Link;
@@ -11,6 +13,7 @@ import io.meshspan.store.Resource;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanId;
 import io.meshspan.store.SpanKind;
+import io.meshspan.store.Status;
 import io.meshspan.store.TraceId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,7 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 /**
  * Simulated spans of nodes that differ from the reference mesh in names, size and pace. Times are
@@ -42,6 +49,7 @@ final class Scene {
     private final List<Event> events = new ArrayList<>();
     private final List<Link> links = new ArrayList<>();
     private double seconds = 0.002;
+    private Status status = Status.UNSET;
     private SpanKind kind = SpanKind.INTERNAL;
     private Optional<Span> parent = Optional.empty();
 
@@ -69,6 +77,11 @@ final class Scene {
       return this;
     }
 
+    Draft failing(String message) {
+      status = new Status(Status.Code.ERROR, message);
+      return this;
+    }
+
     Draft as(SpanKind other) {
       kind = other;
       return this;
@@ -90,6 +103,7 @@ final class Scene {
           Span.builder(trace, new SpanId(random.nextLong()), name)
               .parent(parent.map(Span::spanId))
               .kind(kind)
+              .status(status)
               .lasting(nanos(start), nanos(start + seconds))
               .attributes(attributes)
               .events(events)
@@ -177,9 +191,35 @@ final class Scene {
     return spans;
   }
 
-  List<Finding> findings() {
-    Replay replay = new Replay(DiagnosisSettings.DEFAULTS);
+  Replay replay(DiagnosisSettings settings) {
+    Replay replay = new Replay(settings);
     spans.forEach(replay::add);
+    return replay;
+  }
+
+  /** Runs a diagnosis at which each span arrives at the given second. */
+  Diagnosis deliver(ToDoubleFunction<Span> arrival) {
+    return deliver(arrival, changed -> {});
+  }
+
+  Diagnosis deliver(ToDoubleFunction<Span> arrival, Consumer<Finding> changes) {
+    Diagnosis diagnosis = new Diagnosis(FindingKinds.ofBuild(), DiagnosisSettings.DEFAULTS);
+    TreeMap<Integer, List<Span>> byStep =
+        spans.stream()
+            .collect(
+                Collectors.groupingBy(
+                    span -> (int) Math.ceil(2 * arrival.applyAsDouble(span)),
+                    TreeMap::new,
+                    Collectors.toList()));
+    for (int step = byStep.firstKey(); step <= byStep.lastKey(); step++) {
+      diagnosis.observe(byStep.getOrDefault(step, List.of()), nanos(step / 2.0));
+      diagnosis.evaluate(nanos(step / 2.0)).forEach(changes);
+    }
+    return diagnosis;
+  }
+
+  List<Finding> findings() {
+    Replay replay = replay(DiagnosisSettings.DEFAULTS);
     List<Finding> findings = replay.run();
     assertThat(replay.coverage().rules()).allMatch(rule -> rule.failures() == 0);
     return findings;

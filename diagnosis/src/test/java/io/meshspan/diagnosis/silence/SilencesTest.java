@@ -1,13 +1,14 @@
 package io.meshspan.diagnosis.silence;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-
+import io.meshspan.diagnosis.finding.Topic;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.Report;
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.finding.Topic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
 import io.meshspan.store.node.MeshId;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,0 +1,97 @@
+package io.meshspan.diagnosis;
+
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.Report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.meshspan.store.Span;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The findings for real spans of the reference mesh, into which faults were injected. */
+final class RecordingsTest {
+  /** Each fault, and the second of the recording in which it was injected. */
+  private static final Map<String, Map<String, Double>> FAULTS =
+      Map.of(
+          "partition-and-slow-disk", Map.of("partition node-4", 15.3, "slow-follower node-4", 47.4),
+          "crash", Map.of("kill node-4", 16.8),
+          "freeze", Map.of("pause node-5", 16.5),
+          "split-vote", Map.of("split-vote mesh", 13.8));
+
+  private static void assertNamesItsFaults(String recording, List<Finding> findings, long start) {
+    List<Report> causes =
+        findings.stream()
+            .filter(each -> each.cause().isEmpty() && each.report().mesh().name().equals(recording))
+            .map(Finding::report)
+            .toList();
+    assertThat(causes)
+        .map(RecordingsTest::name)
+        .containsExactlyInAnyOrderElementsOf(FAULTS.get(recording).keySet());
+    for (Report each : causes) {
+      double injected = FAULTS.get(recording).get(name(each));
+      assertThat((each.since() - start) / 1e9).as(name(each)).isBetween(injected - 2, injected + 4);
+    }
+  }
+
+  private static String name(Report report) {
+    return report.kind() + " " + report.subjects().get(0).text();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"partition-and-slow-disk", "crash", "freeze", "split-vote"})
+  void aFileGivesTheInjectedFaultsAndNothingElse(String recording) throws IOException {
+    Replay replay = new Replay(DiagnosisSettings.DEFAULTS);
+    Recording.read(recording, Scene.START).forEach(replay::add);
+
+    assertNamesItsFaults(recording, replay.run(), Scene.START);
+  }
+
+  /** In real time, and all recordings at once. */
+  @Test
+  @Tag("soak")
+  void aLiveDiagnosisGivesTheSameFindings() throws IOException {
+    long start = now();
+    Queue<Span> unsent = new PriorityQueue<>(Comparator.comparingLong(Span::endEpochNanos));
+    for (String recording : FAULTS.keySet()) {
+      unsent.addAll(Recording.read(recording, start));
+    }
+
+    try (LiveDiagnosis live =
+        LiveDiagnosis.start(Clock.systemUTC(), Optional.empty(), DiagnosisSettings.DEFAULTS)) {
+      await()
+          .atMost(Duration.ofMinutes(3))
+          .pollInterval(Duration.ofMillis(200))
+          .until(
+              () -> {
+                List<Span> batch = new ArrayList<>();
+                while (!unsent.isEmpty() && unsent.peek().endEpochNanos() <= now()) {
+                  batch.add(unsent.remove());
+                }
+                live.observe(batch);
+                return unsent.isEmpty();
+              });
+
+      FAULTS.keySet().forEach(recording -> assertNamesItsFaults(recording, live.findings(), start));
+    }
+  }
+
+  private static long now() {
+    return TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
+  }
+}

@@ -1,0 +1,225 @@
+package io.meshspan.diagnosis;
+
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Finding;
+
+import static io.meshspan.diagnosis.Scene.names;
+import static io.meshspan.diagnosis.Scene.seconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.meshspan.store.SpanKind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Services with plain OpenTelemetry spans. */
+final class ReplicasTest {
+  private final Scene scene = new Scene();
+
+  private void serve(String replica, double from, double to, double every, double seconds) {
+    for (double time = from; time < to; time += every) {
+      scene.span(replica, "GET /cart", time).as(SpanKind.SERVER).lasting(seconds).add();
+    }
+  }
+
+  private void serve(String replica, double from, double to) {
+    serve(replica, from, to, 0.5, 0.02);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.5, 0.3", "0.5, 3", "0.5, 20", "10, 0.3", "10, 3"})
+  void aSlowReplicaIsOneFindingWhileItLasts(double every, double slow) {
+    serve("web a", 0, 1_800, every, 0.02);
+    serve("web b", 0, 1_800, every, 0.02);
+    serve("web c", 0, 600, every, 0.02);
+    serve("web c", 600, 900, every, slow);
+    serve("web c", 908, 909, every, 0.02); // it stalls once, and has a cached answer
+    serve("web c", 910, 1_800 - slow, every, slow);
+
+    List<Finding> found = scene.findings();
+
+    assertThat(names(found)).containsExactly("slow-replica web c");
+    assertThat(found.get(0).isOpen()).isTrue();
+    assertThat(found.get(0).report().confidence()).isEqualTo(Confidence.VERY_LIKELY);
+    assertThat(seconds(found.get(0).report().since())).isBetween(599.9, 601.0);
+  }
+
+  @Test
+  void theSlowerAReplicaTheSoonerItIsFound() {
+    List<Double> foundAt = new ArrayList<>();
+    for (double slow : List.of(0.1, 1.5)) {
+      Scene other = new Scene();
+      for (double time = 0; time < 400; time += 2) {
+        for (String replica : List.of("web a", "web b", "web c")) {
+          boolean isSlow = time >= 100 && replica.equals("web c");
+          other.span(replica, "GET", time).as(SpanKind.SERVER).lasting(isSlow ? slow : 0.02).add();
+        }
+      }
+      foundAt.add(seconds(other.findings().get(0).foundAt()));
+    }
+
+    assertThat(foundAt.get(1)).isLessThan(foundAt.get(0));
+  }
+
+  @Test
+  void aDatabaseThatSlowsAllReplicasAccusesNone() {
+    for (String replica : List.of("web a", "web b", "web c")) {
+      double phase = scene.random.nextDouble();
+      serve(replica, phase, 100 + phase, 0.2, 0.005);
+      serve(replica, 100 + phase, 200, 0.2, 2);
+    }
+
+    assertThat(scene.findings()).isEmpty();
+  }
+
+  @Test
+  void aReplicaThatStopsIsLikelyMissingInAFixedFleetAndForFiveMinutes() {
+    serve("web a", 0, 600);
+    serve("web b", 0, 600);
+    serve("web c", 0, 60);
+
+    List<Finding> found = scene.findings();
+
+    assertThat(names(found)).containsExactly("silent web c");
+    assertThat(found.get(0).report().confidence()).isEqualTo(Confidence.LIKELY);
+    assertThat(seconds(found.get(0).until().orElseThrow())).isBetween(350.0, 370.0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void inAServiceThatScalesAReplicaIsMissedOnlyIfCallsFail(boolean callsFail) {
+    List<String> replicas = List.of("web a", "web b", "web c");
+    for (int i = 0; i < 1_200; i++) {
+      double time = i / 6.0;
+      String replica = replicas.get(time < 30 ? i % 2 : i % 3);
+      boolean isGone = time > 120 && replica.equals("web c");
+      Scene.Draft call = scene.span("gateway", "GET", time).as(SpanKind.CLIENT).lasting(0.03);
+      if (isGone && callsFail) {
+        call.failing("connection refused").add();
+      } else {
+        scene
+            .span(isGone ? "web a" : replica, "GET /cart", time + 0.001)
+            .as(SpanKind.SERVER)
+            .below(call.add())
+            .add();
+      }
+    }
+
+    assertThat(scene.findings())
+        .extracting(each -> each.report().subjectTexts() + " " + each.report().confidence().text())
+        .isEqualTo(callsFail ? List.of("[web c] very likely") : List.of());
+  }
+
+  @Test
+  void aCrashWithAQuickRestartStaysOpenForAMinute() {
+    serve("web a", 0, 100);
+    scene.describe("web c", "process.pid", "100");
+    serve("web c", 0, 60);
+    scene.describe("web c", "process.pid", "101");
+    serve("web c", 60.5, 100);
+
+    assertThat(scene.findings())
+        .singleElement()
+        .matches(each -> each.isOpen() && each.report().kind().equals("kill"));
+  }
+
+  @Test
+  void aNewVersionIsNoCrash() {
+    serve("web a", 0, 200);
+    scene.describe("web c", "process.pid", "100", "service.version", "1");
+    serve("web c", 0, 60);
+    scene.describe("web c", "process.pid", "101", "service.version", "2");
+    serve("web c", 100, 200);
+
+    assertThat(scene.findings()).isEmpty();
+  }
+
+  @Test
+  void aCrashLoopIsOneIncident() {
+    serve("web a", 0, 1_200);
+    double time = 0;
+    for (int backOff : List.of(1, 10, 20, 40, 80, 160, 300, 300)) {
+      scene.describe("web c", "k8s.pod.name", "web-c", "service.instance.id", "run" + time);
+      serve("web c", time, time + (time == 0 ? 60 : 12));
+      time += (time == 0 ? 60 : 12) + backOff;
+    }
+
+    List<Finding> found = scene.findings();
+
+    assertThat(found).extracting(Finding::incident).containsOnly(1L);
+    assertThat(found).anyMatch(each -> each.report().sentence().startsWith("web c keeps crashing"));
+  }
+
+  @Test
+  void aCronJobOnAHostIsNoCrashLoop() {
+    for (int run = 0; run < 10; run++) {
+      scene.describe("backup host", "process.pid", "" + run);
+      for (double time = 0; time < 50; time += 0.3) {
+        scene.span("backup host", "copy", 60 * run + time).add();
+      }
+    }
+
+    assertThat(scene.findings()).isEmpty();
+  }
+
+  @Test
+  void aReplicaWhoseRequestsAllStandStillWasFrozen() {
+    serve("web a", 0, 150);
+    serve("web c", 0, 60);
+    serve("web c", 59.6, 60, 0.2, 10);
+    serve("web c", 70, 150);
+
+    assertThat(scene.findings())
+        .extracting(each -> each.report().sentence())
+        .containsExactly("web c was frozen for 10 s.");
+  }
+
+  @Test
+  void oneReplicaOfTwentyThatFailsIsNamed() {
+    for (double time = 0; time < 200; time += 0.5) {
+      for (int i = 0; i < 20; i++) {
+        Scene.Draft request = scene.span("web w" + i, "GET", time).as(SpanKind.SERVER);
+        (i == 7 && time > 100 ? request.failing("") : request).add();
+      }
+    }
+
+    assertThat(scene.findings())
+        .extracting(each -> each.report().sentence())
+        .containsExactly("web w7 fails 100 % of its requests; before, 0 %.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"500, 0, 1", "404, 0, 0", "500, 1, 0"})
+  void aServiceThatBeginsToFailIsReportedWithoutItsCallers(
+      int status, int alwaysFailed, int findings) {
+    for (double time = 0; time < 300; time += 0.25) {
+      Scene.Draft root = scene.span("shop", "POST /orders", time).as(SpanKind.SERVER).lasting(0.01);
+      Scene.Draft served = scene.span("stock", "GET", time + 0.002).as(SpanKind.SERVER);
+      if (time > 150 || alwaysFailed == 1) {
+        List.of(root, served)
+            .forEach(
+                each -> each.with("http.response.status_code", status).failing("no such column"));
+      }
+      served
+          .below(
+              scene
+                  .span("shop", "GET", time + 0.001)
+                  .as(SpanKind.CLIENT)
+                  .lasting(0.005)
+                  .below(root.add())
+                  .add())
+          .add();
+    }
+
+    assertThat(scene.findings())
+        .extracting(each -> each.report().sentence())
+        .isEqualTo(
+            Collections.nCopies(
+                findings,
+                "stock fails 100 % of its requests; before, 0 %. The latest: no such column"));
+  }
+}

@@ -1,0 +1,203 @@
+package io.meshspan.diagnosis.cluster;
+
+import io.meshspan.diagnosis.Diagnosis;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.finding.Finding;
+
+import io.meshspan.store.Span;
+import io.meshspan.store.SpanBuilder;
+import io.meshspan.store.SpanId;
+import io.meshspan.store.SpanKind;
+import io.meshspan.store.Status;
+import io.meshspan.store.TraceId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * A simulated Kubernetes cluster in which nothing is wrong: 200 services with deployments,
+ * autoscaling, cron jobs, nights, queues, sampling, steady errors and Collectors that restart.
+ */
+final class Cluster {
+  private static final int SERVICES = 200;
+  private static final int DAY = 24 * 3_600;
+
+  final List<Workloads> services = new ArrayList<>();
+  final Diagnosis diagnosis = new Diagnosis(FindingKinds.ofBuild(), DiagnosisSettings.DEFAULTS);
+
+  /** All that were ever open, also those that were withdrawn. */
+  final Map<Long, Finding> findings = new TreeMap<>();
+
+  long spans;
+
+  private final Random random = new Random(Long.getLong("test.seed", 20_261_226L));
+  private final double[] rates = new double[SERVICES];
+  private final Map<Pod, Double> pollingSince = new HashMap<>();
+  private final List<Pod> jobs = new ArrayList<>();
+  private final List<List<Span>> held = new ArrayList<>();
+  private int now;
+
+  /** Starts at this hour of the day. */
+  Cluster(int hour) {
+    now = hour * 3_600;
+    for (int i = 0; i < SERVICES; i++) {
+      services.add(new Workloads("service" + i, i % 20 == 7, random));
+      rates[i] = i == 0 ? 3 : Math.min(3, 0.1 * Math.exp(1.3 * random.nextGaussian()));
+    }
+  }
+
+  void run(int seconds) {
+    for (int end = now + seconds; now < end; now++) {
+      int hour = now % DAY / 3_600;
+      // Traffic falls to a fiftieth at ten, all at once.
+      double load =
+          hour >= 22 || hour < 6
+              ? 0.02
+              : 0.3 + 0.7 * Math.sin(Math.PI * (now % DAY / 3_600.0 - 6) / 16);
+      for (int i = 0; i < SERVICES; i++) {
+        services.get(i).step(now, load);
+        for (double at = gap(rates[i] * load); at < 1; at += gap(rates[i] * load)) {
+          request(i, now + at);
+        }
+      }
+      runJobs();
+      deliver();
+      for (double half : new double[] {0, 0.5}) {
+        diagnosis
+            .evaluate(Pod.nanos(now + half))
+            .forEach(each -> findings.merge(each.id(), each, Cluster::surer));
+      }
+    }
+  }
+
+  private static Finding surer(Finding old, Finding newer) {
+    return newer.report().confidence().compareTo(old.report().confidence()) >= 0 ? newer : old;
+  }
+
+  private double gap(double rate) {
+    return -Math.log(1 - random.nextDouble()) / rate;
+  }
+
+  private void request(int service, double at) {
+    TraceId trace = new TraceId(1, random.nextLong() | 1);
+    // Every tenth service keeps a quarter of its traces for half of the day, and does not say so.
+    boolean isDropped = service % 10 == 3 && now % DAY > DAY / 2 && random.nextInt(4) > 0;
+    Optional<Pod> pod = services.get(service).pick();
+    if (!isDropped && pod.isPresent()) {
+      var unused = serve(service, pod.get(), trace, Optional.empty(), at);
+    }
+  }
+
+  /** Returns the duration. */
+  private double serve(int service, Pod pod, TraceId trace, Optional<SpanId> parent, double at) {
+    int route = random.nextInt(3);
+    boolean missesCache = route == 2 && random.nextInt(5) == 0;
+    double warmUp = 1 + 20 * Math.exp(-(at - pod.startedAt) / 15);
+    double own =
+        (missesCache ? 0.4 : 0.01) * Math.exp(0.8 * random.nextGaussian()) * warmUp * pod.slowdown;
+    SpanId id = new SpanId(random.nextLong() | 1);
+    int next = 2 * service + 1 + random.nextInt(2);
+    double length =
+        own
+            + (next < SERVICES && random.nextInt(3) == 0
+                ? call(pod, next, trace, id, at + own)
+                : 0);
+    SpanBuilder span =
+        pod.span(trace, "GET /route" + route, SpanKind.SERVER, at, length).parent(parent);
+    if (random.nextDouble() < (service % 25 == 4 ? 0.3 : 0.005)) {
+      span.status(new Status(Status.Code.ERROR, "500"));
+    }
+    pod.record(span, id);
+    return length;
+  }
+
+  private double call(Pod caller, int service, TraceId trace, SpanId parent, double at) {
+    Optional<Pod> callee = services.get(service).pick();
+    SpanId id = new SpanId(random.nextLong() | 1);
+    if (service % 10 == 9) {
+      caller.record(
+          caller.span(trace, "send", SpanKind.PRODUCER, at, 0.002).parent(Optional.of(parent)), id);
+      callee.ifPresent(consumer -> consume(consumer, trace, id, at));
+      return 0.002;
+    }
+    boolean timesOut = callee.isEmpty() || random.nextInt(500) == 0;
+    double length =
+        timesOut ? 2 : 0.002 + serve(service, callee.get(), trace, Optional.of(id), at + 0.001);
+    SpanBuilder span =
+        caller.span(trace, "GET", SpanKind.CLIENT, at, length).parent(Optional.of(parent));
+    caller.record(timesOut ? span.status(new Status(Status.Code.ERROR, "timeout")) : span, id);
+    return length;
+  }
+
+  /** The consumer's span begins with its poll, long before the message. */
+  private void consume(Pod consumer, TraceId trace, SpanId message, double sentAt) {
+    double end = sentAt + 0.01 + (random.nextInt(10) == 0 ? 30 * random.nextDouble() : 0);
+    double start =
+        Math.min(
+            end, pollingSince.getOrDefault(consumer, Math.max(consumer.startedAt, sentAt - 5)));
+    pollingSince.put(consumer, end);
+    consumer.record(
+        consumer
+            .span(trace, "receive", SpanKind.CONSUMER, start, end - start)
+            .parent(Optional.of(message)),
+        new SpanId(random.nextLong() | 1));
+  }
+
+  /**
+   * Ten cron jobs of three parallel pods, every quarter of an hour. Half say that they are jobs.
+   */
+  private void runJobs() {
+    int job = now % 900 / 90;
+    for (int i = 0; now % 90 == 0 && i < 3; i++) {
+      String name = "job" + job + "-" + now + "-" + "bcd".charAt(i) + "x7kq";
+      Pod pod =
+          new Pod(
+              "job" + job,
+              name,
+              now,
+              random,
+              job % 2 == 0 ? "k8s.cronjob.name" : "team",
+              "job" + job);
+      pod.stopsAt = now + 20 + random.nextInt(200);
+      jobs.add(pod);
+    }
+    for (Pod pod : jobs) {
+      if (now < pod.stopsAt) {
+        pod.record(
+            pod.span(new TraceId(2, random.nextLong() | 1), "copy", SpanKind.INTERNAL, now, 0.5),
+            new SpanId(random.nextLong() | 1));
+      }
+    }
+    jobs.removeIf(pod -> pod.isGone(now));
+  }
+
+  /**
+   * Each hour, one host's Collector restarts and loses 30 s. Every third hour the central one does,
+   * and the spans of 45 s come late.
+   */
+  private void deliver() {
+    int lostHost = now % 3_600 >= 600 && now % 3_600 < 630 ? now / 3_600 % 20 : -1;
+    for (List<Pod> pods :
+        Stream.concat(services.stream().map(each -> each.pods), Stream.of(jobs)).toList()) {
+      for (Pod pod : pods) {
+        List<Span> batch = pod.export(now);
+        if (!batch.isEmpty() && pod.host != lostHost) {
+          held.add(batch);
+        }
+      }
+    }
+    if (now % 10_800 < 1_200 || now % 10_800 >= 1_245) {
+      for (List<Span> batch : held) {
+        spans += batch.size();
+        diagnosis.observe(batch, Pod.nanos(now));
+      }
+      held.clear();
+    }
+  }
+}
