@@ -24,6 +24,7 @@ import java.util.TreeMap;
 final class Score {
   private final Map<String, List<OptionalDouble>> delays = new TreeMap<>();
   private final List<String> remarks = new ArrayList<>();
+  private final Map<String, int[]> rightAndAllByConfidence = new TreeMap<>();
   private int faultsWithoutEffect;
   private int findingsLeftOut;
   private int causes;
@@ -82,6 +83,11 @@ final class Score {
   private void addFinding(String run, JsonNode finding, boolean isRight) {
     if (isCause(finding)) {
       causes++;
+      int[] counts =
+          rightAndAllByConfidence.computeIfAbsent(
+              finding.path("confidence").asText(), any -> new int[2]);
+      counts[0] += isRight ? 1 : 0;
+      counts[1]++;
       rightCauses += isRight ? 1 : 0;
     } else {
       consequences++;
@@ -89,11 +95,12 @@ final class Score {
     }
     if (!isRight) {
       remarks.add(
-          "other   %s %s %s: %s"
+          "other   %s %s %s (%s): %s"
               .formatted(
                   run,
                   finding.path("foundAt").asText(),
                   finding.path("kind").asText(),
+                  finding.path("confidence").asText() + (isCause(finding) ? "" : ", consequence"),
                   finding.path("sentence").asText()));
     }
   }
@@ -141,6 +148,8 @@ final class Score {
     lines.add(row("all", delays.values().stream().flatMap(List::stream).toList()));
     lines.add("");
     lines.add("Causes that name an injected fault: %d of %d".formatted(rightCauses, causes));
+    rightAndAllByConfidence.forEach(
+        (word, counts) -> lines.add("  %s: %d of %d".formatted(word, counts[0], counts[1])));
     lines.add(
         "Consequences that the diagnosis attributes to such a cause: %d of %d"
             .formatted(consequencesOfRightCauses, consequences));

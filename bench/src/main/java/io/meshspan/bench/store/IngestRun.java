@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Random;
-import java.util.function.ObjLongConsumer;
 
 /**
  * Writes spans of the synthetic mesh to a store on one thread. The store's processor time is that
@@ -30,12 +29,12 @@ import java.util.function.ObjLongConsumer;
 final class IngestRun implements AutoCloseable {
   private static final long START = 1_764_000_000_000_000_000L;
 
+  private static final long NANOS_PER_SPAN = 1_000_000;
   private static final int BATCH_SIZE = 512;
   private static final int SAMPLED_TRACES = 20_000;
 
   private final SpanStore store;
-  private final long nanosPerSpan;
-  private final ObjLongConsumer<List<Span>> observer;
+
   private final OtlpDecoder decoder = new OtlpDecoder(ReceiveLimits.standard());
   private final SyntheticMesh mesh;
   private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
@@ -47,22 +46,13 @@ final class IngestRun implements AutoCloseable {
   private long now = START;
   private long storeCpuNanos; // on this thread
   private long storeNanos;
-  private long decodeCpuNanos;
+
   private long spans;
   private long rejections;
 
   /** The mesh creates about a thousand spans per second of simulated time. */
   IngestRun(SpanStore store) {
-    this(store, 1_000_000, (batch, now) -> {});
-  }
-
-  /**
-   * @param observer gets each stored batch, and the simulated time
-   */
-  IngestRun(SpanStore store, long nanosPerSpan, ObjLongConsumer<List<Span>> observer) {
     this.store = store;
-    this.nanosPerSpan = nanosPerSpan;
-    this.observer = observer;
     this.mesh = SyntheticMesh.seeded(42).exportingTo(new StoreExporter(), BATCH_SIZE);
   }
 
@@ -78,7 +68,7 @@ final class IngestRun implements AutoCloseable {
     long processBefore = process.getProcessCpuTime();
     long threadBefore = threads.getCurrentThreadCpuTime();
     while (spans < size) {
-      now += mesh.play(now) * nanosPerSpan;
+      now += mesh.play(now) * NANOS_PER_SPAN;
     }
     long outside =
         threads.getCurrentThreadCpuTime() - threadBefore - (storeCpuNanos - storeCpuBefore);
@@ -87,11 +77,6 @@ final class IngestRun implements AutoCloseable {
         (process.getProcessCpuTime() - processBefore - outside) / 1e9,
         (storeNanos - storeBefore) / 1e9,
         rejections - rejectionsBefore);
-  }
-
-  /** The processor time for decoding so far, which is not part of {@link Cost}. */
-  long decodeCpuNanos() {
-    return decodeCpuNanos;
   }
 
   /** The simulated time, in nanoseconds since 1970. */
@@ -112,7 +97,7 @@ final class IngestRun implements AutoCloseable {
     }
     storeNanos += System.nanoTime() - before;
     storeCpuNanos += threads.getCurrentThreadCpuTime() - cpuBefore;
-    observer.accept(batch, now);
+
     spans += batch.size();
     TraceId id = batch.get(0).traceId();
     batches++;
@@ -134,10 +119,7 @@ final class IngestRun implements AutoCloseable {
       ByteArrayOutputStream request = new ByteArrayOutputStream();
       try {
         TraceRequestMarshaler.create(batch).writeBinaryTo(request);
-        long before = threads.getCurrentThreadCpuTime();
-        List<Span> decoded = decoder.decode(request.toByteArray()).spans();
-        decodeCpuNanos += threads.getCurrentThreadCpuTime() - before;
-        append(decoded);
+        append(decoder.decode(request.toByteArray()).spans());
       } catch (IOException | RejectedMessageException e) {
         throw new IllegalStateException(e);
       }
