@@ -26,7 +26,7 @@ class GenerateTest {
   @Test
   void writesTheTargetIntoTheFolder(@TempDir Path folder) throws IOException {
     assertThat(Generate.run(new String[] {"registry-json", folder.toString()}, errors)).isTrue();
-    assertThat(folder.resolve("io/meshspan/registry.json")).isNotEmptyFile();
+    assertThat(folder.resolve("io/meshspan/conventions/registry.json")).isNotEmptyFile();
   }
 
   @Test

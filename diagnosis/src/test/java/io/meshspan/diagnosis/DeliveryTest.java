@@ -1,14 +1,13 @@
 package io.meshspan.diagnosis;
 
-import io.meshspan.diagnosis.finding.FindingKinds;
-import io.meshspan.diagnosis.coverage.BlindSpot;
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.diagnosis.finding.Finding;
-
 import static io.meshspan.diagnosis.Scene.names;
 import static io.meshspan.diagnosis.Scene.seconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.diagnosis.coverage.BlindSpot;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.store.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;

@@ -1,11 +1,10 @@
 package io.meshspan.diagnosis;
 
-import io.meshspan.diagnosis.finding.Finding;
-
 import static io.meshspan.diagnosis.Scene.names;
 import static io.meshspan.diagnosis.Scene.seconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
 import java.util.Collections;

@@ -1,15 +1,14 @@
 package io.meshspan.diagnosis;
 
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.diagnosis.finding.FindingKinds;
-import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.finding.Change;
-
 import static io.meshspan.diagnosis.Scene.names;
 import static io.meshspan.diagnosis.Scene.seconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.meshspan.diagnosis.finding.Change;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
 import java.io.IOException;
@@ -291,7 +290,8 @@ final class ProtocolFaultsTest {
     List<String> names = List.copyOf(new TreeSet<>(FindingKinds.ofBuild().spans()));
     List<String> keys =
         new ObjectMapper()
-            .readTree(FindingKinds.class.getResourceAsStream("/io/meshspan/registry.json"))
+            .readTree(
+                FindingKinds.class.getResourceAsStream("/io/meshspan/conventions/registry.json"))
             .path("attributes")
             .propertyStream()
             .map(Map.Entry::getKey)

@@ -1,12 +1,11 @@
 package io.meshspan.diagnosis;
 
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.finding.Report;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.store.Span;
 import java.io.IOException;
 import java.time.Clock;

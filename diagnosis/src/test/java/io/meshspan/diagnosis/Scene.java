@@ -1,11 +1,10 @@
 package io.meshspan.diagnosis;
 
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.diagnosis.finding.FindingKinds;
-import io.meshspan.diagnosis.finding.Finding;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.store.Attribute;
 import io.meshspan.store.Event;
 import io.meshspan.store.Link;

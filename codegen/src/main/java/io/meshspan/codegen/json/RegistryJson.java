@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * {@code events}, {@code metrics} and {@code findings} by name. Empty texts are omitted.
  */
 public final class RegistryJson {
-  private static final String PATH = "io/meshspan/registry.json";
+  private static final String PATH = "io/meshspan/conventions/registry.json";
 
   private RegistryJson() {}
 

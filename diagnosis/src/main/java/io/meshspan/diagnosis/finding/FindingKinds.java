@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 public record FindingKinds(Map<String, FindingKind> byName, Set<String> spans) {
   /** Reads the registry that is part of this build. */
   public static FindingKinds ofBuild() {
-    try (InputStream json = FindingKinds.class.getResourceAsStream("/io/meshspan/registry.json")) {
+    try (InputStream json =
+        FindingKinds.class.getResourceAsStream("/io/meshspan/conventions/registry.json")) {
       return of(new ObjectMapper().readTree(json));
     } catch (IOException e) {
       throw new UncheckedIOException("the convention registry in this build cannot be read", e);

@@ -1,10 +1,9 @@
 package io.meshspan.diagnosis.cluster;
 
 import io.meshspan.diagnosis.Diagnosis;
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.Finding;
-
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanBuilder;
 import io.meshspan.store.SpanId;

@@ -1,10 +1,9 @@
 package io.meshspan.diagnosis.cluster;
 
-import io.meshspan.diagnosis.finding.FindingJson;
-import io.meshspan.diagnosis.finding.Finding;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingJson;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

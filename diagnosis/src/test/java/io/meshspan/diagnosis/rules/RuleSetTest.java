@@ -1,11 +1,10 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.coverage.RuleHealth;
-
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.diagnosis.coverage.RuleHealth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,14 +1,13 @@
 package io.meshspan.diagnosis.silence;
 
-import io.meshspan.diagnosis.finding.Topic;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.Report;
 import io.meshspan.diagnosis.finding.Subject;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-
+import io.meshspan.diagnosis.finding.Topic;
 import io.meshspan.store.node.MeshId;
 import java.io.IOException;
 import java.nio.file.Files;

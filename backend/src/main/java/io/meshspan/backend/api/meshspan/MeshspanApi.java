@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 
 /** The API of the page, below {@code /api/meshspan}. */
 public final class MeshspanApi {
-  private static final String REGISTRY = "/io/meshspan/registry.json";
+  private static final String REGISTRY = "/io/meshspan/conventions/registry.json";
   private static final Duration DEFAULT_RANGE = Duration.ofMinutes(15);
 
   private final QueryService queries;

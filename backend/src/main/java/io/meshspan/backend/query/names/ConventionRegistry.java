@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
 
 /** Reads the convention registry that is part of the build. */
 public final class ConventionRegistry {
-  private static final String PATH = "/io/meshspan/registry.json";
+  private static final String PATH = "/io/meshspan/conventions/registry.json";
 
   private ConventionRegistry() {}
 
