@@ -1,9 +1,8 @@
 package io.meshspan.diagnosis;
 
-import io.meshspan.diagnosis.support.Times;
-
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.support.Times;
 import io.meshspan.store.Resource;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanId;

@@ -1,17 +1,16 @@
 package io.meshspan.diagnosis;
 
-import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.diagnosis.finding.FindingLog;
-import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.BlindSpots;
-import io.meshspan.diagnosis.finding.FindingKinds;
-import io.meshspan.diagnosis.rules.Rules;
 import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.coverage.BlindSpot;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.NodeState;
-
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.rules.Rules;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.store.Resource;
 import io.meshspan.store.Span;
 import io.meshspan.store.node.MeshId;

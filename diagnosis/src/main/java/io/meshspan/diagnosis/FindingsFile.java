@@ -1,11 +1,10 @@
 package io.meshspan.diagnosis;
 
-import io.meshspan.diagnosis.state.StateFile;
-import io.meshspan.diagnosis.finding.FindingJson;
-import io.meshspan.diagnosis.finding.Finding;
-
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingJson;
+import io.meshspan.diagnosis.state.StateFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,13 @@
 package io.meshspan.diagnosis;
 
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.diagnosis.finding.FindingKinds;
-import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.coverage.Coverage;
-
 import static io.meshspan.diagnosis.support.Times.MILLI;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.coverage.Coverage;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.store.Span;
 import io.meshspan.store.node.MeshId;
 import java.nio.file.Path;

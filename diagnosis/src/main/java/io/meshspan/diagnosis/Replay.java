@@ -1,13 +1,12 @@
 package io.meshspan.diagnosis;
 
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+
+import io.meshspan.diagnosis.coverage.Coverage;
+import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.support.Times;
-import io.meshspan.diagnosis.coverage.Coverage;
-import io.meshspan.diagnosis.finding.Finding;
-
-import static io.meshspan.diagnosis.support.Times.MINUTE;
-
 import io.meshspan.store.Resource;
 import io.meshspan.store.Span;
 import java.util.ArrayList;

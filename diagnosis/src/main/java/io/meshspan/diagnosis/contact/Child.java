@@ -2,7 +2,6 @@ package io.meshspan.diagnosis.contact;
 
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Node;
-
 import io.meshspan.store.SpanId;
 import io.meshspan.store.SpanKind;
 import io.meshspan.store.TraceId;

@@ -2,7 +2,6 @@ package io.meshspan.diagnosis.contact;
 
 import io.meshspan.diagnosis.node.Node;
 
-
 /**
  * Proof that one node has heard another: a span whose parent is on that node.
  *

@@ -1,9 +1,8 @@
 package io.meshspan.diagnosis.contact;
 
-import io.meshspan.diagnosis.node.Node;
-
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
+import io.meshspan.diagnosis.node.Node;
 import io.meshspan.store.Aliases;
 import io.meshspan.store.Link;
 import io.meshspan.store.Span;

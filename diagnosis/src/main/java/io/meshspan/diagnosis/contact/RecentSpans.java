@@ -1,10 +1,9 @@
 package io.meshspan.diagnosis.contact;
 
-import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.node.Node;
-
 import static io.meshspan.diagnosis.support.Times.MILLI;
 
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.store.Aliases;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;

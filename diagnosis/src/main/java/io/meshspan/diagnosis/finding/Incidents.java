@@ -41,7 +41,12 @@ final class Incidents {
         && second.since() - kinds.get(second.kind()).lagNanos() <= endOf.applyAsLong(cause)
         && (first.kind().equals(second.kind())
             ? isAboutFunction(first) && !isAboutFunction(second)
-            : first.kind().equals("partition") || first.topic().overlaps(second.topic()));
+            : first.topic().overlaps(second.topic()) || changesRoutes(first, second));
+  }
+
+  /** A partition also upsets the routes of the nodes on its larger side. */
+  private static boolean changesRoutes(Report first, Report second) {
+    return first.kind().equals("partition") && second.kind().equals("routing-loop");
   }
 
   private static boolean isAboutFunction(Report report) {

@@ -1,8 +1,7 @@
 package io.meshspan.diagnosis.finding;
 
-import io.meshspan.diagnosis.support.Times;
 import io.meshspan.diagnosis.support.Texts;
-
+import io.meshspan.diagnosis.support.Times;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanId;
 import io.meshspan.store.TraceId;
@@ -12,6 +11,7 @@ import java.util.Optional;
  * A span that shows a finding.
  *
  * @param spanId empty if only the trace is known; name and node are "" then
+ * @param durationNanos of the span, or of the part of it that is slow
  */
 public record SpanRef(
     TraceId trace, Optional<SpanId> spanId, String name, String node, long durationNanos) {

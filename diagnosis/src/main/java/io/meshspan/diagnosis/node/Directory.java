@@ -1,7 +1,6 @@
 package io.meshspan.diagnosis.node;
 
 import io.meshspan.diagnosis.support.BoundedMap;
-
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.NodeKey;
 import io.meshspan.store.node.NodeLabels;

@@ -2,7 +2,6 @@ package io.meshspan.diagnosis.node;
 
 import io.meshspan.diagnosis.finding.SpanRef;
 
-
 /**
  * A failed attempt to reach a node.
  *

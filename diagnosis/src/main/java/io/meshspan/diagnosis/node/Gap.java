@@ -1,9 +1,8 @@
 package io.meshspan.diagnosis.node;
 
-import io.meshspan.diagnosis.finding.SpanRef;
-
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
 import java.util.ArrayList;

@@ -1,11 +1,10 @@
 package io.meshspan.diagnosis.node;
 
-import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.finding.Topic;
-import io.meshspan.diagnosis.finding.Subject;
-
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.finding.Topic;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
 import io.meshspan.store.node.MeshId;
@@ -28,6 +27,7 @@ public final class Node {
 
   private final int number;
   private final NodeKey key;
+  private final MeshId mesh;
   private final ProcessIdentity firstProcess; // null for a member that only others have named
   private final Service service;
   private final Activity activity;
@@ -41,6 +41,7 @@ public final class Node {
   /** The members that it works with, and itself; empty for a replica. */
   private Set<Node> cluster = Set.of();
 
+  private boolean isMember;
   private boolean speaksProtocol;
   private boolean isRetired;
   private Span lastSpan; // null before the first
@@ -55,6 +56,7 @@ public final class Node {
       long now) {
     this.number = number;
     this.key = key;
+    this.mesh = service.mesh();
     this.name = name;
     this.firstProcess = firstProcess;
     this.service = service;
@@ -109,7 +111,7 @@ public final class Node {
   }
 
   public MeshId mesh() {
-    return key.mesh();
+    return mesh;
   }
 
   /** The topic of a finding about this node. */
@@ -149,7 +151,7 @@ public final class Node {
 
   /** Whether its peers count on it; if not, it is a replica. */
   public boolean isMember() {
-    return !cluster.isEmpty();
+    return isMember;
   }
 
   /** Whether it has sent typed spans, or others have named it in theirs. */
@@ -160,6 +162,7 @@ public final class Node {
   void becomeMember(boolean isTyped) {
     speaksProtocol |= isTyped;
     if (!isMember()) {
+      isMember = true;
       cluster = new LinkedHashSet<>(List.of(this));
       service.directory().members().add(this);
       service.nodes().stream()
@@ -317,6 +320,7 @@ public final class Node {
     if (isMember()) {
       cluster.remove(this);
       cluster = Set.of();
+      isMember = false;
     }
   }
 

@@ -1,13 +1,12 @@
 package io.meshspan.diagnosis.node;
 
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.diagnosis.coverage.BlindSpots;
-import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.coverage.BlindSpot;
-
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.coverage.BlindSpot;
+import io.meshspan.diagnosis.coverage.BlindSpots;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.store.Span;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.NodeKey;

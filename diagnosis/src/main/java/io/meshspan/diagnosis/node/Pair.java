@@ -1,9 +1,9 @@
 package io.meshspan.diagnosis.node;
 
-import io.meshspan.diagnosis.finding.Topic;
 import io.meshspan.diagnosis.finding.Subject;
-
+import io.meshspan.diagnosis.finding.Topic;
 import java.util.List;
+import java.util.Set;
 
 /** Two nodes, in either order. */
 public record Pair(Node low, Node high) {
@@ -16,6 +16,12 @@ public record Pair(Node low, Node high) {
 
   public boolean isRetired() {
     return low.isRetired() || high.isRetired();
+  }
+
+  /** Whether one of the two is in each set. */
+  public boolean isBetween(Set<Node> one, Set<Node> other) {
+    return (one.contains(low) && other.contains(high))
+        || (one.contains(high) && other.contains(low));
   }
 
   public List<Node> nodes() {

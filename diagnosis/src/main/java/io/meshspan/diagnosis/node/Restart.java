@@ -2,7 +2,6 @@ package io.meshspan.diagnosis.node;
 
 import io.meshspan.diagnosis.finding.SpanRef;
 
-
 /**
  * A node's process was replaced without announcing its stop.
  *

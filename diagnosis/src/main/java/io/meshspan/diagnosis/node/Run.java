@@ -1,10 +1,9 @@
 package io.meshspan.diagnosis.node;
 
-import io.meshspan.diagnosis.finding.SpanRef;
-
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
 import io.meshspan.store.node.ProcessIdentity;

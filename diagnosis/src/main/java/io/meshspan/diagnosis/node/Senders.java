@@ -2,7 +2,6 @@ package io.meshspan.diagnosis.node;
 
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.support.BoundedMap;
-
 import io.meshspan.store.Resource;
 import io.meshspan.store.Span;
 import io.meshspan.store.node.NodeKey;

@@ -1,11 +1,10 @@
 package io.meshspan.diagnosis.node;
 
-import io.meshspan.diagnosis.support.Times;
-
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.support.Times;
 
 /**
  * Tells a process's current spans from imported or spooled ones. Spans that keep pace with time are

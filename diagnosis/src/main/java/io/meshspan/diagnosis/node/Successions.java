@@ -1,11 +1,10 @@
 package io.meshspan.diagnosis.node;
 
-import io.meshspan.diagnosis.finding.SpanRef;
-
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.store.Span;
 import io.meshspan.store.node.Workload;
 import java.util.ArrayList;

@@ -1,11 +1,10 @@
 package io.meshspan.diagnosis.node;
 
-import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.support.Attributes;
-
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.store.Span;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,11 +1,9 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.node.Gap;
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.finding.Topic;
-
-
+import io.meshspan.diagnosis.node.Gap;
+import io.meshspan.diagnosis.node.Node;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,28 +1,27 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.contact.Child;
-import io.meshspan.diagnosis.node.Restart;
-import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.verdict.Verdict;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.node.Failure;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.finding.Report;
-import io.meshspan.diagnosis.node.Gap;
-import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.node.NodeState;
-import io.meshspan.diagnosis.contact.Contact;
-
 import static io.meshspan.diagnosis.rules.Absence.KILL;
 import static io.meshspan.diagnosis.rules.Absence.PAUSE;
 import static io.meshspan.diagnosis.rules.Absence.SILENT;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.contact.Child;
+import io.meshspan.diagnosis.contact.Contact;
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.node.Failure;
+import io.meshspan.diagnosis.node.Gap;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.NodeState;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.node.Restart;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,20 +1,19 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.contact.Child;
-import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.verdict.Verdict;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.finding.FindingLog;
-import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.contact.Contact;
-
 import static io.meshspan.diagnosis.support.Times.MILLI;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.contact.Child;
+import io.meshspan.diagnosis.contact.Contact;
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Verdict;
 import io.meshspan.store.SpanKind;
 import java.time.Duration;
 import java.util.ArrayDeque;

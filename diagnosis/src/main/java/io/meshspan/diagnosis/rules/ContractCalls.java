@@ -1,14 +1,13 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.support.Texts;
-import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.contact.RecentSpans;
-
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.contact.RecentSpans;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.store.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
@@ -35,6 +34,7 @@ final class ContractCalls implements Rule {
 
   private final ContractRule rule;
   private final RecentSpans recent;
+  private int evaluations;
   private final List<Call> pending = new ArrayList<>();
 
   /** Hashes of recent calls. One may replace another, which then counts twice at worst. */
@@ -122,7 +122,12 @@ final class ContractCalls implements Rule {
 
   @Override
   public void evaluate(long now) {
-    pending.removeIf(call -> findSender(call, now) || now - call.at() > ROOT_TIMEOUT);
+    // The sender of a call that has waited for a while is looked for less often.
+    boolean triesAll = ++evaluations % 4 == 0;
+    pending.removeIf(
+        call ->
+            (triesAll || now - call.at() < SECOND)
+                && (findSender(call, now) || now - call.at() > ROOT_TIMEOUT));
   }
 
   /** Returns false while the sender is unknown. */

@@ -1,17 +1,16 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.verdict.Verdict;
-import io.meshspan.diagnosis.finding.Topic;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.support.Samples;
-import io.meshspan.diagnosis.support.BoundedMap;
-import io.meshspan.diagnosis.finding.Subject;
-
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.support.BoundedMap;
+import io.meshspan.diagnosis.support.Samples;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Verdict;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
 import java.util.HashMap;

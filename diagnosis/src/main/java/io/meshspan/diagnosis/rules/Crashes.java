@@ -1,15 +1,14 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.node.Restart;
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.verdict.Verdict;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Reporter;
-
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.Restart;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.verdict.Verdict;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,20 +1,19 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.verdict.Verdict;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.finding.Topic;
-import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.finding.FindingKind;
-import io.meshspan.diagnosis.finding.Evidence;
-import io.meshspan.diagnosis.finding.Subject;
-
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Evidence;
+import io.meshspan.diagnosis.finding.FindingKind;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.verdict.Verdict;
 import io.meshspan.store.Attribute;
 import io.meshspan.store.Event;
 import io.meshspan.store.Span;

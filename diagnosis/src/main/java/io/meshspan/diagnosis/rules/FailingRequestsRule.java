@@ -1,21 +1,20 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.verdict.Verdict;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.finding.Topic;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.support.Texts;
-import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.node.Service;
-
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.Service;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.support.Texts;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.verdict.Verdict;
 import io.meshspan.store.Span;
 import java.util.ArrayList;
 import java.util.HashMap;

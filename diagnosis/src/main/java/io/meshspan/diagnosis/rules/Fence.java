@@ -1,12 +1,11 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.support.Texts;
-import io.meshspan.diagnosis.coverage.RuleHealth;
-import io.meshspan.diagnosis.contact.Contact;
-
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
+import io.meshspan.diagnosis.contact.Contact;
+import io.meshspan.diagnosis.coverage.RuleHealth;
+import io.meshspan.diagnosis.support.Texts;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

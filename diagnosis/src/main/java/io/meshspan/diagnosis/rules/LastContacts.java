@@ -1,14 +1,15 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.contact.Child;
-import io.meshspan.diagnosis.node.Pair;
-import io.meshspan.diagnosis.contact.Contact;
-import io.meshspan.diagnosis.support.BoundedMap;
-import io.meshspan.diagnosis.node.Node;
-
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
+import io.meshspan.diagnosis.contact.Child;
+import io.meshspan.diagnosis.contact.Contact;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.Pair;
+import io.meshspan.diagnosis.support.BoundedMap;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** When each pair of members last heard each other. */
@@ -60,8 +61,15 @@ final class LastContacts implements Rule {
     return last == null ? NEVER : last.at;
   }
 
-  Stream<Last> all() {
-    return byPair.values().stream();
+  /** The contacts between a node of one set and a node of the other. */
+  Stream<Last> between(Set<Node> one, Set<Node> other) {
+    if ((long) one.size() * other.size() > byPair.values().size()) {
+      return byPair.values().stream().filter(each -> each.pair.isBetween(one, other));
+    }
+    return one.stream()
+        .flatMap(first -> other.stream().map(second -> byPair.get(Pair.of(first, second))))
+        .filter(Objects::nonNull)
+        .distinct();
   }
 
   @Override

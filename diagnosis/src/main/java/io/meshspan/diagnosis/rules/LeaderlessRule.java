@@ -1,19 +1,18 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.verdict.Verdict;
-import io.meshspan.diagnosis.finding.FindingLog;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.node.Failure;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.node.NodeState;
-
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.node.Failure;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.NodeState;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.verdict.Verdict;
 import io.meshspan.store.Span;
 import java.time.Duration;
 import java.util.ArrayList;

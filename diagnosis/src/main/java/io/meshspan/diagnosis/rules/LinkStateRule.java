@@ -1,23 +1,22 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.verdict.Verdict;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.node.Activity;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.node.Failure;
-import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.support.BoundedMap;
-import io.meshspan.diagnosis.node.Pair;
-
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.node.Activity;
+import io.meshspan.diagnosis.node.Failure;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.node.Pair;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.support.BoundedMap;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.verdict.Verdict;
 import io.meshspan.store.Span;
 import java.time.Duration;
 import java.util.LinkedHashMap;

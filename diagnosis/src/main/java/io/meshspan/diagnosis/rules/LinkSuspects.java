@@ -1,9 +1,8 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.node.Pair;
 import io.meshspan.diagnosis.node.Node;
-
+import io.meshspan.diagnosis.node.Pair;
+import io.meshspan.diagnosis.verdict.Reporter;
 
 /** Tells the faults of a link from the effects of a fault of its nodes. */
 record LinkSuspects(PartitionRule partitions, Reporter reporter) {

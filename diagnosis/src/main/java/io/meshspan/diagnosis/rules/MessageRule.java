@@ -1,24 +1,23 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.verdict.Verdict;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.node.Activity;
-import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.contact.ContactFinder;
-import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.support.Samples;
-import io.meshspan.diagnosis.support.BoundedMap;
-import io.meshspan.diagnosis.node.Pair;
-import io.meshspan.diagnosis.contact.RecentSpans;
-import io.meshspan.diagnosis.contact.Contact;
-
 import static io.meshspan.diagnosis.support.Times.MILLI;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.contact.Contact;
+import io.meshspan.diagnosis.contact.ContactFinder;
+import io.meshspan.diagnosis.contact.RecentSpans;
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.node.Activity;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.node.Pair;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.support.BoundedMap;
+import io.meshspan.diagnosis.support.Samples;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Verdict;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanId;
 import io.meshspan.store.SpanKind;

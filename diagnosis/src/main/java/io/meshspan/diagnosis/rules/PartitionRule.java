@@ -1,24 +1,23 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.verdict.Verdict;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.finding.Topic;
-import io.meshspan.diagnosis.node.Activity;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.node.Failure;
-import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.finding.Report;
-import io.meshspan.diagnosis.node.Pair;
-import io.meshspan.diagnosis.node.NodeState;
-
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.node.Activity;
+import io.meshspan.diagnosis.node.Failure;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.NodeState;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.node.Pair;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -68,8 +67,7 @@ final class PartitionRule implements Rule {
       long since,
       List<SpanRef> evidence) {
     boolean separates(Pair pair) {
-      return (group.contains(pair.low()) && others.contains(pair.high()))
-          || (group.contains(pair.high()) && others.contains(pair.low()));
+      return pair.isBetween(group, others);
     }
   }
 
@@ -111,8 +109,13 @@ final class PartitionRule implements Rule {
     Set<Node> done = new HashSet<>();
     for (Pair pair : failures.keySet()) {
       if (!done.contains(pair.low())) {
-        done.addAll(pair.low().peersAndSelf());
-        findSplits(pair.low().peersAndSelf(), failures, now);
+        Set<Node> members = pair.low().peersAndSelf();
+        done.addAll(members);
+        Map<Pair, Failure> own = new LinkedHashMap<>(failures);
+        own.keySet().removeIf(each -> !members.contains(each.low()));
+        if (own.size() > 1 || !unansweredAt.isEmpty()) {
+          findSplits(members, own, now);
+        }
       }
     }
     splits.removeIf(split -> !goesOn(split, now));
@@ -197,11 +200,7 @@ final class PartitionRule implements Rule {
   private boolean wereConnected(Split split, long failedAt) {
     return split.group().stream()
             .allMatch(node -> failedAt - node.activity().firstSeenAt() > FORMING)
-        || contacts
-                .all()
-                .filter(each -> split.separates(each.pair))
-                .mapToLong(each -> each.count)
-                .sum()
+        || contacts.between(split.group(), split.others()).mapToLong(each -> each.count).sum()
             >= MIN_CONTACTS;
   }
 
@@ -221,8 +220,7 @@ final class PartitionRule implements Rule {
 
   private Optional<LastContacts.Last> lastContact(Split split) {
     return contacts
-        .all()
-        .filter(each -> split.separates(each.pair))
+        .between(split.group(), split.others())
         .max(Comparator.comparingLong(each -> each.at));
   }
 

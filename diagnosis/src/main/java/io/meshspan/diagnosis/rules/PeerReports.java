@@ -1,12 +1,11 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Failure;
-import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.node.Pair;
-
+import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.store.Event;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;

@@ -1,15 +1,14 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.finding.Topic;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.finding.Subject;
-
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Statement;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,18 +1,17 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.support.Texts;
-import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.support.BoundedMap;
-import io.meshspan.diagnosis.finding.Subject;
-
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.support.BoundedMap;
+import io.meshspan.diagnosis.support.Texts;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
 import io.meshspan.store.node.MeshId;

@@ -1,18 +1,17 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.node.Gap;
-import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.verdict.Verdict;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.finding.Confidence;
-
 import static io.meshspan.diagnosis.rules.Absence.KILL;
 import static io.meshspan.diagnosis.rules.Absence.PAUSE;
 import static io.meshspan.diagnosis.rules.Absence.SILENT;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.node.Gap;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Verdict;
 import java.time.Duration;
 
 /** Decides what a gap was, once the node's process is back: a freeze, a silence, or nothing. */

@@ -1,9 +1,8 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.finding.Report;
 import io.meshspan.diagnosis.contact.Contact;
+import io.meshspan.diagnosis.finding.Report;
 import io.meshspan.diagnosis.node.Node;
-
 import io.meshspan.store.Span;
 import java.util.function.Consumer;
 

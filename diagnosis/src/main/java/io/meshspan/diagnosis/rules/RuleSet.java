@@ -1,8 +1,7 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.coverage.RuleHealth;
 import io.meshspan.diagnosis.contact.Contact;
-
+import io.meshspan.diagnosis.coverage.RuleHealth;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

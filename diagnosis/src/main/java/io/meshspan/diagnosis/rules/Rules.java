@@ -1,20 +1,19 @@
 package io.meshspan.diagnosis.rules;
 
+import io.meshspan.diagnosis.contact.ContactFinder;
+import io.meshspan.diagnosis.contact.RecentSpans;
+import io.meshspan.diagnosis.coverage.BlindSpot;
+import io.meshspan.diagnosis.coverage.BlindSpots;
+import io.meshspan.diagnosis.coverage.RuleHealth;
+import io.meshspan.diagnosis.finding.Evidence;
+import io.meshspan.diagnosis.finding.FindingKind;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.diagnosis.finding.FindingLog;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.finding.FindingKinds;
-import io.meshspan.diagnosis.coverage.BlindSpots;
-import io.meshspan.diagnosis.contact.ContactFinder;
 import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.finding.Report;
-import io.meshspan.diagnosis.finding.FindingKind;
-import io.meshspan.diagnosis.finding.Evidence;
-import io.meshspan.diagnosis.coverage.RuleHealth;
-import io.meshspan.diagnosis.coverage.BlindSpot;
-import io.meshspan.diagnosis.contact.RecentSpans;
-
 import io.meshspan.store.Resource;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;

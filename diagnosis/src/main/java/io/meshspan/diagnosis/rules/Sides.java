@@ -1,8 +1,7 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.node.Pair;
 import io.meshspan.diagnosis.node.Node;
-
+import io.meshspan.diagnosis.node.Pair;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,8 +32,7 @@ final class Sides {
   static List<Set<Node>> of(List<Node> members, Set<Pair> failing, LastContacts contacts) {
     Sides sides = new Sides(members, failing);
     contacts
-        .all()
-        .filter(each -> sides.groupOf.keySet().containsAll(each.pair.nodes()))
+        .between(sides.groupOf.keySet(), sides.groupOf.keySet())
         .sorted(Comparator.comparingLong(each -> -each.at))
         .forEach(each -> sides.join(each.pair.low(), each.pair.high()));
     List<Node> heads = sides.groups().stream().map(group -> group.iterator().next()).toList();
@@ -48,18 +46,13 @@ final class Sides {
   private void join(Node one, Node other) {
     Set<Node> first = groupOf.get(one);
     Set<Node> second = groupOf.get(other);
-    if (first != second && failing.stream().noneMatch(pair -> isBetween(pair, first, second))) {
+    if (first != second && failing.stream().noneMatch(pair -> pair.isBetween(first, second))) {
       Set<Node> larger = first.size() >= second.size() ? first : second;
       for (Node each : larger == first ? second : first) {
         larger.add(each);
         groupOf.put(each, larger);
       }
     }
-  }
-
-  private static boolean isBetween(Pair pair, Set<Node> one, Set<Node> other) {
-    return (one.contains(pair.low()) && other.contains(pair.high()))
-        || (one.contains(pair.high()) && other.contains(pair.low()));
   }
 
   private List<Set<Node>> groups() {

@@ -1,15 +1,14 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.finding.FindingKind;
-import io.meshspan.diagnosis.finding.Evidence;
-
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Evidence;
+import io.meshspan.diagnosis.finding.FindingKind;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.verdict.Reporter;
 import io.meshspan.store.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.HashMap;

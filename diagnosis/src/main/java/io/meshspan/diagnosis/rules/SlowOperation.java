@@ -1,15 +1,14 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.verdict.Verdict;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.finding.FindingLog;
-import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.verdict.Reporter;
-
 import static io.meshspan.diagnosis.support.Times.MILLI;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.verdict.Verdict;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Map;

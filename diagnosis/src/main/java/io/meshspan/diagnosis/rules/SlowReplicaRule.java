@@ -1,14 +1,13 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.support.BoundedMap;
-
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.support.BoundedMap;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
 import io.meshspan.store.Span;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

@@ -2,11 +2,11 @@ package io.meshspan.diagnosis.rules;
 
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Node;
-
 import io.meshspan.store.Span;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /** The durations of one operation on one node: what is usual, and its slow ones in a row. */
 final class Timings {
@@ -82,7 +82,8 @@ final class Timings {
     }
     fastestSlow = Math.min(fastestSlow, nanos);
     if (evidence.size() < MAX_EVIDENCE) {
-      evidence.add(SpanRef.of(span, node.name()));
+      evidence.add(
+          new SpanRef(span.traceId(), Optional.of(span.spanId()), span.name(), node.name(), nanos));
     }
   }
 

@@ -1,7 +1,6 @@
 package io.meshspan.diagnosis.settings;
 
 import io.meshspan.diagnosis.support.Wildcards;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,8 @@
 package io.meshspan.diagnosis.silence;
 
 import io.meshspan.diagnosis.finding.Report;
-import io.meshspan.diagnosis.support.Wildcards;
 import io.meshspan.diagnosis.finding.Subject;
-
+import io.meshspan.diagnosis.support.Wildcards;
 
 /**
  * Selects the findings that match all its fields. An empty field matches all; at least one is set.

@@ -1,11 +1,10 @@
 package io.meshspan.diagnosis.silence;
 
-import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.state.StateFile;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.state.StateFile;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,12 +1,11 @@
 package io.meshspan.diagnosis.summary;
 
-import io.meshspan.diagnosis.finding.FindingJson;
-import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.coverage.Coverage;
-
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.meshspan.diagnosis.coverage.Coverage;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingJson;
 import io.meshspan.store.node.MeshId;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,12 @@
 package io.meshspan.diagnosis.verdict;
 
-import io.meshspan.diagnosis.finding.FindingKinds;
-import io.meshspan.diagnosis.finding.Report;
 import io.meshspan.diagnosis.finding.Change;
-import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.finding.Report;
 import io.meshspan.diagnosis.finding.Subject;
-
+import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.node.Node;
 import io.meshspan.store.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.Set;

@@ -1,9 +1,8 @@
 package io.meshspan.diagnosis.verdict;
 
+import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.diagnosis.support.Times;
-import io.meshspan.diagnosis.node.Node;
-
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Locale;

@@ -1,9 +1,8 @@
 package io.meshspan.diagnosis.verdict;
 
+import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Topic;
-import io.meshspan.diagnosis.finding.Confidence;
-
 import java.util.List;
 
 /**

@@ -39,6 +39,17 @@ public record MeshId(String name) implements Comparable<MeshId> {
     return equals(DEFAULT) ? local : local + "@" + name;
   }
 
+  /** Tries identity first: the diagnosis compares meshes for most spans, and shares their ids. */
+  @Override
+  public boolean equals(Object other) {
+    return this == other || (other instanceof MeshId mesh && name.equals(mesh.name));
+  }
+
+  @Override
+  public int hashCode() {
+    return name.hashCode();
+  }
+
   @Override
   public int compareTo(MeshId other) {
     return name.compareTo(other.name);

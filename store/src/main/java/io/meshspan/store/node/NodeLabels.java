@@ -28,7 +28,8 @@ public final class NodeLabels {
           process.label().equals(service) ? service : (service + " " + process.label()).strip();
       // Ids that begin with a time, such as UUIDs of version 7, differ at their end.
       String withTail = labelled + "…" + id.substring(Math.max(0, id.length() - TAIL));
-      names = Stream.of(isAlone ? service : labelled, labelled, withTail, whole);
+      names =
+          Stream.of(isAlone ? service : labelled, labelled, id.isEmpty() ? whole : withTail, whole);
     }
     return Stream.concat(names, Stream.iterate(2, n -> n + 1).map(n -> whole + " #" + n))
         .filter(isTaken.negate())
