@@ -1,6 +1,7 @@
 package io.meshspan.diagnosis;
 
 import static io.meshspan.diagnosis.Scene.names;
+import static io.meshspan.diagnosis.Scene.seconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.diagnosis.coverage.BlindSpot;
@@ -83,6 +84,44 @@ final class MeshesTest {
     }
 
     assertThat(scene.findings()).isEmpty();
+  }
+
+  @Test
+  void aMemberWhoseProcessesOnceOverlappedCanStillStopAndCrash() {
+    commit("bern", 0, 1_200);
+    for (String process : List.of("kv old", "kv new", "kv third", "kv fourth")) {
+      scene.describe(process, "mesh.node.id", "oslo");
+    }
+    commit("kv old", 0, 70);
+    commit("kv new", 60, 100);
+    scene.span("kv new", "mesh.node_stop", 100).add();
+    scene.span("kv third", "mesh.node_start", 130).add();
+    commit("kv third", 130, 1_000);
+    commit("kv fourth", 1_001, 1_200);
+
+    List<Finding> found = scene.findings();
+
+    assertThat(names(found)).containsExactly("kill oslo");
+    assertThat(seconds(found.get(0).report().since())).isBetween(999.0, 1_000.0);
+  }
+
+  @Test
+  void theSpoolOfAnEarlierProcessIsNoRestart() {
+    commit("bern", 0, 200);
+    scene.describe("kv old", "mesh.node.id", "oslo");
+    scene.describe("kv new", "mesh.node.id", "oslo");
+    commit("kv old", 0, 10);
+    commit("kv new", 20, 100);
+    scene.span("kv new", "mesh.node_stop", 100).add();
+
+    Diagnosis diagnosis =
+        scene.deliver(
+            span ->
+                span.resource().text("service.instance.id").orElseThrow().equals("old")
+                    ? 30
+                    : seconds(span.endEpochNanos()));
+
+    assertThat(diagnosis.findings()).isEmpty();
   }
 
   @Test

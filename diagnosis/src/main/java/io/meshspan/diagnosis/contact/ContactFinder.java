@@ -86,6 +86,7 @@ public final class ContactFinder {
     size = 0;
     for (List<Child> children : waiting) {
       if (Integer.bitCount(round++) <= 1) {
+        recent.prefetchParents(children);
         children.removeIf(this::join);
       }
       size += children.size();

@@ -97,6 +97,15 @@ public final class RecentSpans {
     slots[0] = (int) sum; // keeps the compiler from removing the loads
   }
 
+  /** Loads the slots of these children's parents, like {@link #prefetch}. */
+  void prefetchParents(List<Child> children) {
+    long sum = 0;
+    for (int i = 0; i < children.size(); i++) {
+      sum += fields[slotOf(children.get(i).parent()) * FIELDS + ID];
+    }
+    slots[0] = (int) sum;
+  }
+
   /** Returns a slot that is valid until the next {@link #add}, or {@link #MISSING}. */
   public int find(long id) {
     int slot = slotOf(id);

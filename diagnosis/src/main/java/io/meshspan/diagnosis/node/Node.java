@@ -250,8 +250,9 @@ public final class Node {
         .entrySet()
         .removeIf(
             each ->
-                Math.min(activity.lastSeenAt(), each.getKey().activity.lastSeenAt())
-                    > each.getValue().at() + MINUTE);
+                activity.lastSeenAt() > each.getValue().at() + MINUTE
+                    && (each.getKey().isRetired
+                        || each.getKey().activity.lastSeenAt() > each.getValue().at() + MINUTE));
   }
 
   /** The latest failed attempts to reach it, by caller. */

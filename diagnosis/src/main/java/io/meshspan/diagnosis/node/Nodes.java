@@ -112,7 +112,7 @@ public final class Nodes {
       announcedAt = now;
     } else if (span.name().equals(STOP)) {
       run.hasStopped = true;
-      if (node.runs().isLatest(run) && !node.runs().hasWorkers()) {
+      if (!node.runs().hasSuccessor(run)) {
         node.lifecycle().onStop(now);
       }
     } else if (!node.speaksProtocol() && !OF_ANY_SERVICE.contains(span.name())) {

@@ -1,43 +1,67 @@
 package io.meshspan.diagnosis.node;
 
-import java.util.HashMap;
-import java.util.Map;
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
-/** The processes of one node. Several may run at once: forked workers, or different services. */
+/**
+ * The recent processes of one node. Several may run at once: forked workers, or different services.
+ */
 final class Runs {
-  private static final int MAX_SERVICES = 16;
+  private static final int MAX_RUNS = 32;
 
-  private final Map<String, Run> latestByService = new HashMap<>(2);
-  private boolean hasWorkers;
+  /** A worker with little to do may take this long to show that it still runs. */
+  private static final long OVERLAP_IS_KEPT = 10 * MINUTE;
+
+  private final List<Run> runs = new ArrayList<>(2);
+  private long overlappedAt = NEVER;
 
   /** Adds a run, and returns the one of its service that it may succeed. */
   Optional<Run> add(Run run) {
-    if (latestByService.size() >= MAX_SERVICES) {
-      latestByService.keySet().retainAll(Set.of(run.process.service()));
+    Optional<Run> old = siblingsOf(run).max(Comparator.comparingLong(each -> each.lastEnd));
+    if (runs.size() >= MAX_RUNS) {
+      runs.remove(Collections.min(runs, Comparator.comparingLong(each -> each.lastSeenAt)));
     }
-    return Optional.ofNullable(latestByService.put(run.process.service(), run));
+    runs.add(run);
+    // A new process may deliver the spool of an earlier one.
+    return old.filter(each -> each.firstEnd <= run.firstEnd);
+  }
+
+  private Stream<Run> siblingsOf(Run run) {
+    return runs.stream()
+        .filter(each -> !each.equals(run) && each.process.service().equals(run.process.service()));
   }
 
   void remove(Run run) {
-    latestByService.remove(run.process.service(), run);
+    runs.remove(run);
   }
 
-  boolean isLatest(Run run) {
-    return run.equals(latestByService.get(run.process.service()));
+  /** Whether a process of its service has started after it, and has not stopped. */
+  boolean hasSuccessor(Run run) {
+    return siblingsOf(run).anyMatch(each -> each.firstEnd > run.firstEnd && !each.hasStopped);
+  }
+
+  /** Whether another process of its service has worked at the same time. */
+  boolean overlapsAny(Run run) {
+    return siblingsOf(run).anyMatch(each -> each.overlaps(run));
   }
 
   void onStop() {
-    latestByService.values().forEach(run -> run.hasStopped = true);
+    runs.forEach(run -> run.hasStopped = true);
   }
 
-  /** Two processes of one service have overlapped, so a new one says nothing about the others. */
-  void onOverlap() {
-    hasWorkers = true;
+  void onOverlap(long now) {
+    overlappedAt = now;
   }
 
-  boolean hasWorkers() {
-    return hasWorkers;
+  /** Whether processes have overlapped lately, so that a new one says nothing about the others. */
+  boolean hasWorkers(long now) {
+    return overlappedAt != NEVER && now - overlappedAt < OVERLAP_IS_KEPT;
   }
 }

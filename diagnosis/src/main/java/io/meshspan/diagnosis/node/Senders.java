@@ -96,7 +96,7 @@ final class Senders {
   private void onOverlap(Run run) {
     Sender sender = byIdentity.get(run.process);
     if (run.node.isNamed() || run.node.key().equals(run.process.key())) {
-      run.node.runs().onOverlap();
+      run.node.runs().onOverlap(run.lastSeenAt);
     } else if (sender != null) {
       var unused = directory.add(run.process.key(), run.process, run.lastSeenAt);
       run.node.runs().remove(run);

@@ -51,10 +51,10 @@ final class Successions {
   }
 
   void onNewRun(Run old, Run next, long now) {
-    if (!next.node.runs().hasWorkers() || !next.node.isUp()) {
-      if (pending.size() < Nodes.MAX_NODES && !next.node.runs().hasWorkers()) {
-        pending.add(new Succession(old, next));
-      }
+    if (pending.size() < Nodes.MAX_NODES) {
+      pending.add(new Succession(old, next));
+    }
+    if (!next.node.runs().hasWorkers(now) || !next.node.isUp()) {
       next.node.lifecycle().onStart(now);
     }
   }
@@ -67,7 +67,7 @@ final class Successions {
             ? start > run.firstEnd + Lifecycle.SETTLING && !run.process.showsRestarts()
             : start > run.announcedEnd + SECOND;
     Node node = run.node;
-    if (isAgain && !run.hasStopped && !node.runs().hasWorkers()) {
+    if (isAgain && !run.hasStopped && !node.runs().hasWorkers(now)) {
       Optional<Gap> gap =
           node.activity()
               .gap()
@@ -104,7 +104,7 @@ final class Successions {
     if (old.node.isRetired()) {
       return true;
     }
-    if (old.overlaps(next)) {
+    if (old.node.runs().overlapsAny(next)) {
       overlapping.add(next);
       if (succession.decidedAt != NEVER) {
         add(succession, Restart.Kind.DISPROVED);
@@ -117,7 +117,7 @@ final class Successions {
             || now - old.lastSeenAt > old.node.activity().silenceLimit(false))) {
       succession.decidedAt = now;
       succession.from = old.lastEnd;
-      kindOf(succession).ifPresent(kind -> add(succession, kind));
+      kindOf(succession, now).ifPresent(kind -> add(succession, kind));
     }
     return succession.decidedAt != NEVER && now - succession.decidedAt > DOUBT;
   }
@@ -128,10 +128,10 @@ final class Successions {
   }
 
   /** Empty if the old process's end is routine. */
-  private static Optional<Restart.Kind> kindOf(Succession succession) {
+  private static Optional<Restart.Kind> kindOf(Succession succession, long now) {
     Run old = succession.old;
     Node node = old.node;
-    if (old.hasStopped || node.runs().hasWorkers() || old.process.workload() == Workload.JOB) {
+    if (old.hasStopped || node.runs().hasWorkers(now) || old.process.workload() == Workload.JOB) {
       return Optional.empty();
     }
     if (old.announcedEnd != NEVER && node.sampling().keepsAll()) {
