@@ -2,6 +2,7 @@ package io.meshspan.bench.diagnosis;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.ByteString;
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.bench.process.TemporaryDirectory;
@@ -103,12 +104,12 @@ public final class DiagnosisCost implements Callable<Integer> {
   }
 
   /** This client does all its work on the calling thread, which is not counted. */
-  private static void post(URI receiver, byte[] body) throws IOException {
+  private static void post(URI receiver, ByteString body) throws IOException {
     HttpURLConnection connection = (HttpURLConnection) receiver.toURL().openConnection();
     connection.setDoOutput(true);
     connection.setRequestProperty("Content-Type", "application/x-protobuf");
     try (OutputStream out = connection.getOutputStream()) {
-      out.write(body);
+      body.writeTo(out);
     }
     connection.getInputStream().close(); // throws unless the spans were taken
   }

@@ -1,5 +1,6 @@
 package io.meshspan.bench.diagnosis;
 
+import com.google.protobuf.ByteString;
 import io.meshspan.cli.load.mesh.SyntheticMesh;
 import io.opentelemetry.exporter.internal.otlp.traces.TraceRequestMarshaler;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
@@ -27,7 +28,7 @@ final class MeshTraffic implements SpanExporter {
   private long elapsed;
 
   /** A node's batch, and when it is sent, in nanoseconds from the start. */
-  record Request(long at, int spans, byte[] body) {}
+  record Request(long at, int spans, ByteString body) {}
 
   private MeshTraffic() {}
 
@@ -64,7 +65,7 @@ final class MeshTraffic implements SpanExporter {
               .findFirst()
               .orElseGet(() -> resource.addAttributesBuilder().setKey("service.namespace"));
       attribute.getValueBuilder().setStringValue(namespace);
-      requests.add(new Request(elapsed, batch.size(), request.build().toByteArray()));
+      requests.add(new Request(elapsed, batch.size(), request.build().toByteString()));
       return CompletableResultCode.ofSuccess();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -25,8 +25,7 @@ public final class DayOfSpans implements Callable<Integer> {
     DiskStoreOptions options =
         DiskStoreOptions.standard().with(new Retention(Duration.ofDays(36_500), Long.MAX_VALUE));
     try (DiskStore store = DiskStore.open(directory, options);
-        IngestRun run =
-            new IngestRun(store, Duration.ofDays(1).toNanos() / SPANS, (batch, now) -> {})) {
+        IngestRun run = new IngestRun(store, Duration.ofDays(1).toNanos() / SPANS)) {
       long stored = store.counts().spans();
       if (stored == 0) {
         System.out.println("Writing " + SPANS + " spans to " + directory + ", once");

@@ -29,11 +29,11 @@ import java.util.Random;
 final class IngestRun implements AutoCloseable {
   private static final long START = 1_764_000_000_000_000_000L;
 
-  private static final long NANOS_PER_SPAN = 1_000_000;
   private static final int BATCH_SIZE = 512;
   private static final int SAMPLED_TRACES = 20_000;
 
   private final SpanStore store;
+  private final long nanosPerSpan;
 
   private final OtlpDecoder decoder = new OtlpDecoder(ReceiveLimits.standard());
   private final SyntheticMesh mesh;
@@ -52,6 +52,11 @@ final class IngestRun implements AutoCloseable {
 
   /** The mesh creates about a thousand spans per second of simulated time. */
   IngestRun(SpanStore store) {
+    this(store, 1_000_000);
+  }
+
+  IngestRun(SpanStore store, long nanosPerSpan) {
+    this.nanosPerSpan = nanosPerSpan;
     this.store = store;
     this.mesh = SyntheticMesh.seeded(42).exportingTo(new StoreExporter(), BATCH_SIZE);
   }
@@ -68,7 +73,7 @@ final class IngestRun implements AutoCloseable {
     long processBefore = process.getProcessCpuTime();
     long threadBefore = threads.getCurrentThreadCpuTime();
     while (spans < size) {
-      now += mesh.play(now) * NANOS_PER_SPAN;
+      now += mesh.play(now) * nanosPerSpan;
     }
     long outside =
         threads.getCurrentThreadCpuTime() - threadBefore - (storeCpuNanos - storeCpuBefore);
