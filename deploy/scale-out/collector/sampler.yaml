@@ -40,6 +40,7 @@ processors:
           error_mode: ignore
           span:
             - span.name == "raft.leader_election"
+            - span.name == "raft.pre_vote"
             - span.name == "mesh.link_change"
             - span.name == "mesh.node_stop"
             - span.name == "fl.aggregation"
