@@ -36,7 +36,7 @@ public final class LiveDiagnosis implements AutoCloseable {
   /**
    * Saving findings and counting nodes take longer the more there are, and so happen less often.
    */
-  private static final long PAUSE_FOR_EACH_FINDING = 20 * MILLI;
+  private static final long PAUSE_FOR_EACH_FINDING = 30 * MILLI;
 
   private static final long PAUSE_FOR_EACH_NODE = 4 * MILLI;
 

@@ -3,8 +3,8 @@ package io.meshspan.diagnosis.finding;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -230,22 +231,31 @@ public final class FindingLog {
   /** Compares only pairs in which one has changed: there may be a thousand findings. */
   private void linkCauses(long now) {
     Set<Long> changed = Set.copyOf(updated);
-    List<Finding> causes =
+    Set<MeshId> meshes =
         changed.stream()
             .map(all::get)
             .filter(Objects::nonNull)
-            .filter(incidents::mayExplain)
-            .toList();
-    for (long id :
-        all.values().stream()
-            .filter(each -> each.foundAt() > now - MINUTE)
-            .map(Finding::id)
-            .toList()) {
+            .map(each -> each.report().mesh())
+            .collect(Collectors.toSet());
+    all.values().stream()
+        .filter(each -> meshes.contains(each.report().mesh()))
+        .collect(
+            Collectors.groupingBy(
+                each -> each.report().mesh(),
+                LinkedHashMap::new,
+                Collectors.mapping(Finding::id, Collectors.toList())))
+        .values()
+        .forEach(ids -> linkCauses(ids, changed, now));
+  }
+
+  private void linkCauses(List<Long> ofOneMesh, Set<Long> changed, long now) {
+    List<Long> changedHere = ofOneMesh.stream().filter(changed::contains).toList();
+    for (long id : ofOneMesh) {
       Finding each = all.get(id);
-      if (each.cause().isEmpty()) {
-        Collection<Finding> candidates = changed.contains(id) ? all.values() : causes;
+      if (each.cause().isEmpty() && each.foundAt() > now - MINUTE) {
         incidents
-            .causeOf(each, candidates, all)
+            .causeOf(
+                each, (changed.contains(id) ? ofOneMesh : changedHere).stream().map(all::get), all)
             .ifPresent(
                 cause -> move(each.inIncident(cause.incident(), OptionalLong.of(cause.id()))));
       }

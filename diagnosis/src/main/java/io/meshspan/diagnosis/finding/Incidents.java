@@ -1,11 +1,11 @@
 package io.meshspan.diagnosis.finding;
 
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** Decides which finding is a consequence of which. */
 final class Incidents {
@@ -20,14 +20,9 @@ final class Incidents {
     this.endOf = endOf;
   }
 
-  boolean mayExplain(Finding finding) {
-    return !kinds.get(finding.report().kind()).explains().isEmpty();
-  }
-
-  /** The latest of the candidates that explain a finding. */
-  Optional<Finding> causeOf(
-      Finding effect, Collection<Finding> candidates, Map<Long, Finding> all) {
-    return candidates.stream()
+  /** The latest of the candidates, all of its mesh, that explain a finding. */
+  Optional<Finding> causeOf(Finding effect, Stream<Finding> candidates, Map<Long, Finding> all) {
+    return candidates
         .filter(cause -> explains(cause, effect) && !descendsFrom(cause, effect, all))
         .max(Comparator.comparingLong(cause -> cause.report().since()));
   }
@@ -36,7 +31,6 @@ final class Incidents {
     Report first = cause.report();
     Report second = effect.report();
     return second.since() >= first.since() - LEAD
-        && first.mesh().equals(second.mesh())
         && kinds.get(first.kind()).explains().contains(second.kind())
         && second.since() - kinds.get(second.kind()).lagNanos() <= endOf.applyAsLong(cause)
         && (first.kind().equals(second.kind())

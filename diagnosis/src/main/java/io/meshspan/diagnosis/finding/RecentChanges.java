@@ -14,10 +14,10 @@ final class RecentChanges {
 
   private final Deque<Entry> entries = new ArrayDeque<>();
 
-  private record Entry(Change change, Predicate<Topic> mayCause) {}
+  private record Entry(long at, Change change, Predicate<Topic> mayCause) {}
 
   void add(Change change, Predicate<Topic> mayCause) {
-    entries.addLast(new Entry(change, mayCause));
+    entries.addLast(new Entry(change.at(), change, mayCause));
     if (entries.size() > MAX_CHANGES) {
       entries.removeFirst();
     }
@@ -26,8 +26,8 @@ final class RecentChanges {
   /** Those of the minute before a finding began, newest first. */
   List<Change> before(Report report) {
     return entries.stream()
-        .filter(each -> each.change().at() < report.since())
-        .filter(each -> each.change().at() > report.since() - MINUTE)
+        .filter(each -> each.at() < report.since())
+        .filter(each -> each.at() > report.since() - MINUTE)
         .filter(each -> each.mayCause().test(report.topic()))
         .map(Entry::change)
         .sorted(Comparator.comparingLong(Change::at).reversed())

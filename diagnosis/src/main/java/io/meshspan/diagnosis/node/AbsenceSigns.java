@@ -34,9 +34,15 @@ final class AbsenceSigns {
     return now - Math.max(skippedAt, node.activity().lastSeenAt());
   }
 
-  boolean isOverdue(Node node, long now) {
+  /** When a node that nobody has failed to reach is overdue at the earliest. */
+  static long overdueAt(Node node) {
     Activity activity = node.activity();
-    return silence(node, now) > (activity.hasBaseline() ? activity.silenceLimit(true) : BATCH_DELAY)
+    return activity.lastSeenAt()
+        + (activity.hasBaseline() ? activity.silenceLimit(true) : BATCH_DELAY);
+  }
+
+  boolean isOverdue(Node node, long now) {
+    return node.activity().lastSeenAt() + silence(node, now) > overdueAt(node)
         || (!node.failures().isEmpty() && isDeclaredLost(node, now));
   }
 

@@ -91,6 +91,7 @@ final class Lifecycle {
   }
 
   private void enter(NodeState next) {
+    node.dueAt(NEVER);
     state = next;
     seenAtEntry = node.activity().lastSeenAt();
   }

@@ -1,6 +1,7 @@
 package io.meshspan.diagnosis.node;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
 
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
@@ -44,6 +45,7 @@ public final class Node {
   private boolean isMember;
   private boolean speaksProtocol;
   private boolean isRetired;
+  private long dueAt = NEVER;
   private Span lastSpan; // null before the first
 
   Node(
@@ -66,6 +68,7 @@ public final class Node {
   }
 
   void add(Span span, boolean isCurrent, long now) {
+    dueAt = NEVER;
     activity.add(span, isCurrent, state().isMissing(), now);
     if (!isCurrent) {
       return;
@@ -216,6 +219,7 @@ public final class Node {
     if (isRetired) {
       return;
     }
+    dueAt = NEVER;
     becomeMember(true);
     worksWith(caller);
     if (failures.size() >= MAX_FAILURES && !failures.containsKey(caller)) {
@@ -335,6 +339,16 @@ public final class Node {
 
   public Sampling sampling() {
     return sampling;
+  }
+
+  /** Whether its state can change now. Most nodes need no look between two of their batches. */
+  boolean isDue(long now) {
+    return now >= dueAt;
+  }
+
+  /** Nothing changes until this time, unless there is news of the node. */
+  void dueAt(long time) {
+    dueAt = time;
   }
 
   Lifecycle lifecycle() {

@@ -53,13 +53,16 @@ public final class Nodes {
   /**
    * Takes a span, and returns its node. Returns null if rules must skip the span, which is then
    * counted as a blind spot.
+   *
+   * @param isRead whether a rule reads spans of its name
    */
-  public Node add(Span span, boolean isTyped, long now) {
+  public Node add(Span span, boolean isTyped, boolean isRead, long now) {
     Sender sender = senders.of(span.resource(), now);
     if (sender.isIgnored) {
       return skip(BlindSpot.Reason.IGNORED_SERVICES);
     }
-    String id = isTyped ? Attributes.text(span, ProcessIdentity.NODE_ID) : "";
+    String id =
+        isTyped && sender.mayNameNode(isRead) ? Attributes.text(span, ProcessIdentity.NODE_ID) : "";
     id = !id.isEmpty() && sender.identity.namesOtherNode(id) ? id.strip() : "";
     Run run = Senders.knownRun(sender, id);
     if (!sender.age.isCurrent(span.endEpochNanos(), now)) {
@@ -137,6 +140,9 @@ public final class Nodes {
     List<Node> quiet = new ArrayList<>();
     Set<Node> reduced = new HashSet<>();
     for (Node node : all()) {
+      if (!node.isDue(now)) {
+        continue;
+      }
       if (node.sampling().takeDecrease() && !reduced.contains(node)) {
         // Peers mostly get the same setting, and their next span may be far away.
         reduced.addAll(node.peersAndSelf());
@@ -144,6 +150,8 @@ public final class Nodes {
       node.activity().update(node.state(), node.startedAt(), now);
       if (node.state() != NodeState.RUNNING || isNoteworthy(node) || signs.isOverdue(node, now)) {
         quiet.add(node);
+      } else {
+        node.dueAt(AbsenceSigns.overdueAt(node));
       }
     }
     reduced.forEach(node -> node.activity().onSamplingReduced(now));

@@ -108,6 +108,7 @@ final class Senders {
   private void host(Sender sender, String id, Run run) {
     sender.named.values().removeIf(each -> each.node.isRetired());
     sender.named.put(id, run);
+    sender.hostsOthers = true;
     if (!sender.identity.nodeId().isEmpty()) {
       return;
     }

@@ -112,7 +112,7 @@ public final class Rules {
   private void observe(Span span, long now) {
     List<Rule.Handler> handlers = rules.handlersOf(span.name());
     boolean isTyped = handlers != null;
-    Node node = nodes.add(span, isTyped, now);
+    Node node = nodes.add(span, isTyped, isTyped && !handlers.isEmpty(), now);
     if (node == null) {
       return;
     }
