@@ -61,6 +61,25 @@ final class DeliveryTest {
   }
 
   @Test
+  void aGapKeepsItsLengthIfSeveralBatchesFollowItBeforeAnEvaluation() {
+    scene.gossip(ALL, 0, 60);
+    scene.gossip(ALL.subList(0, 3), 60, 70);
+    Diagnosis diagnosis = scene.deliver(span -> seconds(span.endEpochNanos()));
+
+    // The first ones were still in the exporter's queue.
+    double arrival = 70.6;
+    for (double time : new double[] {60.1, 60.2, 70.5}) {
+      arrival += 0.1;
+      diagnosis.observe(List.of(scene.span("riga", "work", time).add()), Scene.nanos(arrival));
+    }
+    var unused = List.of(diagnosis.evaluate(Scene.nanos(71)), diagnosis.evaluate(Scene.nanos(72)));
+
+    assertThat(diagnosis.findings())
+        .extracting(each -> each.report().sentence())
+        .containsExactly("riga sent no spans for 10 s.");
+  }
+
+  @Test
   void spansThatACollectorLosesAreOnlyALikelySilence() {
     scene.gossip(ALL, 0, 130);
     scene.spans().removeIf(span -> isOslos(span, 60, 90));

@@ -31,8 +31,8 @@ public final class FindingLog {
   /** Leaves room for history while very many things are wrong. */
   private static final int MAX_OPEN = 500;
 
-  /** Kubernetes waits up to five minutes before it restarts a container that keeps crashing. */
-  private static final long CRASH_LOOP = 10 * MINUTE;
+  /** A process that crashes within this time of its start continues the crash before it. */
+  private static final long CRASH_LOOP = 5 * MINUTE;
 
   private final Incidents incidents;
   private final Runnable onDropped;

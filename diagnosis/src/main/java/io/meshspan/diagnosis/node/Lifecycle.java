@@ -54,6 +54,11 @@ final class Lifecycle {
     return state;
   }
 
+  /** Whether it is missing, and no span has arrived since the last update either. */
+  boolean isStillMissing() {
+    return state.isMissing() && node.activity().lastSeenAt() <= seenAtEntry;
+  }
+
   long startedAt() {
     return startedAt;
   }

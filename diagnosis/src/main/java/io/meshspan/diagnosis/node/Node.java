@@ -69,7 +69,7 @@ public final class Node {
 
   void add(Span span, boolean isCurrent, long now) {
     dueAt = NEVER;
-    activity.add(span, isCurrent, state().isMissing(), now);
+    activity.add(span, isCurrent, lifecycle.isStillMissing(), now);
     if (!isCurrent) {
       return;
     }
