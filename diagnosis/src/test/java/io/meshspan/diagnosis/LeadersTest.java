@@ -91,6 +91,23 @@ final class LeadersTest {
   }
 
   @Test
+  void oneCandidateIsEnoughIfItsPreVotesPass() {
+    win("oslo", 1, 0);
+    commit(ALL, 1, 70, 0.5);
+    scene.gossip(ALL, 0, 90);
+    for (int term = 2; term < 12; term++) {
+      scene.span("bern", "raft.pre_vote", 70 + term).with("raft.pre_vote.outcome", "passed").add();
+      scene
+          .span("bern", "raft.leader_election", 70.1 + term)
+          .with("raft.term", term)
+          .with("raft.election.outcome", "timed_out")
+          .add();
+    }
+
+    assertThat(names(scene.findings())).containsExactly("split-vote mesh");
+  }
+
+  @Test
   void aLeaderWhoseFollowersAreDownHasNoMajority() {
     win("oslo", 1, 0);
     commit(ALL, 1, 60, 0.5);

@@ -25,7 +25,8 @@ import java.util.function.Predicate;
 /**
  * Finds a Raft group without a leader or a majority: {@code split-vote} if elections fail in rising
  * terms, else {@code no-leader}. One server that is cut off also keeps standing for election, so
- * the servers that stand or are missing must be enough to break the majority.
+ * the servers that stand or are missing must be enough to break the majority, unless a pre-vote has
+ * passed.
  */
 final class LeaderlessRule implements Rule, RaftGroups.Listener {
   private static final String SPLIT_VOTE = "split-vote";
@@ -136,7 +137,7 @@ final class LeaderlessRule implements Rule, RaftGroups.Listener {
                 || node.state() == NodeState.DOWN
                 || node.state() == NodeState.LEFT;
     Predicate<Node> isMissing = saysSo.or(node -> !node.isUp());
-    if (breaksMajority(group, saysSo)) {
+    if (failed.isConfirmed || breaksMajority(group, saysSo)) {
       return Optional.of(Confidence.CERTAIN);
     }
     if (breaksMajority(group, isMissing)

@@ -59,6 +59,10 @@ final class RaftGroup {
     final long since;
     final Set<Node> candidates = new LinkedHashSet<>();
     final List<SpanRef> evidence = new ArrayList<>();
+
+    /** Whether a majority has said in a pre-vote that it has no leader. */
+    boolean isConfirmed;
+
     int count;
     long lastAt;
     long lastEnd;

@@ -161,9 +161,12 @@ final class RaftGroups implements Rule {
   private void onPreVote(Span span, Node node, long now) {
     RaftGroup group = groupOf(span, node, now);
     String outcome = Attributes.text(span, "raft.pre_vote.outcome");
-    if (!outcome.isEmpty()
-        && !outcome.equals("passed")
-        && span.startEpochNanos() > group.electedEnd) {
+    if (outcome.isEmpty() || span.startEpochNanos() <= group.electedEnd) {
+      return;
+    }
+    if (outcome.equals("passed")) {
+      Optional.ofNullable(group.failing).ifPresent(failed -> failed.isConfirmed = true);
+    } else {
       onFailed(group, span, node, Double.NaN, now);
     }
   }
