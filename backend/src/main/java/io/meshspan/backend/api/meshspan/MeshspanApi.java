@@ -41,6 +41,7 @@ public final class MeshspanApi {
         .service("/api/meshspan/status", get(this::status));
     new TraceApi(queries, this::range).mount(server);
     new ProtocolApi(queries, this::range).mount(server);
+    new ServiceApi(queries, this::range).mount(server);
   }
 
   private static Endpoint get(Endpoint.Handler handler) {

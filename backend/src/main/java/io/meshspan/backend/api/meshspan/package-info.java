@@ -1,6 +1,7 @@
 /**
- * The JSON API of the page, below {@code /api/meshspan}. The routes of the overview and of
- * protocols, and the fields for the critical path and for health, are in docs/reference/api.md.
+ * The JSON API of the page, below {@code /api/meshspan}. The routes of the overview, of services
+ * and of protocols, and the fields for the critical path and for health, are in
+ * docs/reference/api.md.
  *
  * <p>Ids are lower-case hex: 32 digits for traces, 16 for spans. Times and durations are
  * nanoseconds as decimal <em>strings</em>, since they exceed the exact range of JavaScript numbers.

@@ -36,6 +36,13 @@ import java.util.stream.Collectors;
  * @param beyondQuorum replications that were not waited for
  */
 public record CriticalPath(List<Section> sections, List<Span> beyondQuorum) {
+  private static final long MILLISECOND = Duration.ofMillis(1).toNanos();
+
+  /** The clock error that is tolerated: this time, or this share of a span if that is more. */
+  private static final long SKEW_NANOS = 2 * MILLISECOND;
+
+  private static final double SKEW_SHARE = 0.05;
+
   /** A time in which the trace waited for this span itself, or for its message to arrive. */
   public record Section(Span span, long start, long end) {}
 
@@ -44,15 +51,19 @@ public record CriticalPath(List<Section> sections, List<Span> beyondQuorum) {
     return new Walk(new TraceTree(trace)).run();
   }
 
+  /**
+   * Whether a span with this start and end was done by a deadline, as far as clocks can tell. Half
+   * of it must be before the deadline, or short spans that run in parallel would count. A start
+   * that is rounded to milliseconds, as in JavaScript's SDK, can move even a short span by one.
+   */
+  public static boolean endsBy(long start, long end, long deadline) {
+    long skew = Math.max(SKEW_NANOS, (long) (SKEW_SHARE * (double) (end - start)));
+    long rounding = start % MILLISECOND == 0 ? MILLISECOND : 0;
+    return end - deadline <= Math.max(rounding, Math.min(skew, (end - start) / 2));
+  }
+
   /** Without recursion: a trace may be 50,000 spans deep. */
   private static final class Walk {
-    private static final long MILLISECOND = Duration.ofMillis(1).toNanos();
-
-    /** The clock error that is tolerated: this time, or this share of a span if that is more. */
-    private static final long SKEW_NANOS = 2 * MILLISECOND;
-
-    private static final double SKEW_SHARE = 0.05;
-
     private final TraceTree tree;
     private final Map<Integer, List<Integer>> children = new HashMap<>();
 
@@ -160,16 +171,8 @@ public record CriticalPath(List<Section> sections, List<Span> beyondQuorum) {
       add(wait, wait.from(), cursor);
     }
 
-    /**
-     * Whether a span with this end was done by a deadline, as far as clocks can tell. Half of it
-     * must be before the deadline, or short spans that run in parallel would count. A start that is
-     * rounded to milliseconds, as in JavaScript's SDK, can move even a short span by one.
-     */
     private boolean endsBy(int i, long end, long deadline) {
-      long start = tree.span(i).startEpochNanos();
-      long skew = Math.max(SKEW_NANOS, (long) (SKEW_SHARE * (double) (end - start)));
-      long rounding = start % MILLISECOND == 0 ? MILLISECOND : 0;
-      return end - deadline <= Math.max(rounding, Math.min(skew, (end - start) / 2));
+      return CriticalPath.endsBy(tree.span(i).startEpochNanos(), end, deadline);
     }
 
     /** Adds a time in which a span waited for no child. */

@@ -1,0 +1,67 @@
+package io.meshspan.backend.api.meshspan;
+
+import com.linecorp.armeria.server.ServerBuilder;
+import io.meshspan.backend.api.endpoint.ApiRequest;
+import io.meshspan.backend.api.endpoint.Endpoint;
+import io.meshspan.backend.api.endpoint.JsonResponse;
+import io.meshspan.backend.api.endpoint.NotFoundException;
+import io.meshspan.backend.api.endpoint.ResponseBody;
+import io.meshspan.backend.api.parameters.InvalidParameterException;
+import io.meshspan.backend.http.PlainText;
+import io.meshspan.backend.query.QueryService;
+import io.meshspan.backend.query.services.ServiceDetails;
+import io.meshspan.backend.query.services.ServiceMap;
+import io.meshspan.backend.query.services.UnknownComponentException;
+import io.meshspan.store.TimeRange;
+import java.util.function.Function;
+
+/** The routes of the service map and of one service; see docs/reference/api.md. */
+final class ServiceApi {
+  private final QueryService queries;
+  private final Function<ApiRequest, TimeRange> ranges;
+
+  ServiceApi(QueryService queries, Function<ApiRequest, TimeRange> ranges) {
+    this.queries = queries;
+    this.ranges = ranges;
+  }
+
+  void mount(ServerBuilder server) {
+    server
+        .service("/api/meshspan/service-map", Endpoint.get(PlainText::of, this::map))
+        .service("/api/meshspan/service", Endpoint.get(PlainText::of, this::service));
+  }
+
+  private ResponseBody map(ApiRequest request) {
+    ServiceMap map = ServiceMap.of(MeshParameter.queriesOf(request, queries), range(request));
+    return JsonResponse.of(json -> ServiceJson.write(map, json));
+  }
+
+  private ResponseBody service(ApiRequest request) {
+    String name =
+        request
+            .parameters()
+            .text("name")
+            .orElseThrow(
+                () ->
+                    new InvalidParameterException(
+                        "param 'name' is required: give a name from service-map"));
+    TimeRange range = range(request);
+    long before = request.parameters().integer("before").orElse(ServiceDetails.middleOf(range));
+    try {
+      ServiceDetails details =
+          ServiceDetails.of(MeshParameter.queriesOf(request, queries), name, range, any -> before);
+      return JsonResponse.of(json -> ServiceJson.write(details, json));
+    } catch (UnknownComponentException e) {
+      throw new NotFoundException(e.getMessage());
+    }
+  }
+
+  private TimeRange range(ApiRequest request) {
+    TimeRange range = ranges.apply(request);
+    if (range.startEpochNanos() == range.endEpochNanos()) {
+      throw new InvalidParameterException(
+          "params 'start' and 'end' are equal, so there is no rate: give an earlier 'start'");
+    }
+    return range;
+  }
+}

@@ -1,0 +1,101 @@
+package io.meshspan.backend.query.services;
+
+import io.meshspan.store.Attribute;
+import io.meshspan.store.Span;
+import io.meshspan.store.SpanKind;
+import io.meshspan.store.node.CallTarget;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What a single span says about its request or call. */
+final class SpanFacts {
+  /** Attributes by which typed client spans name the node that they call. */
+  static final List<String> PEER_KEYS =
+      List.of("raft.follower.id", "ledger.sync.peer", "spiffe.server.id");
+
+  /** Micrometer's key is the last. */
+  private static final List<String> HTTP_STATUS_KEYS =
+      List.of("http.response.status_code", "http.status_code", "status");
+
+  private static final List<String> MESSAGING_OPERATION_KEYS =
+      List.of("messaging.operation.type", "messaging.operation");
+  private static final Set<String> CONSUMING = Set.of("receive", "process", "settle");
+
+  /** A statement's operation, database and table, or a name of Go's otelsql: sql.conn.query. */
+  private static final Pattern STATEMENT =
+      Pattern.compile(
+          "(?:SELECT|INSERT|UPDATE|DELETE|MERGE)(?: (?:([\\w$-]+)\\.)?[\\w$-]+)?|sql\\.[a-z_.]+");
+
+  private static final Pattern THRESHOLD =
+      Pattern.compile("(?:^|,)\\s*ot=(?:[^,]*;)?th:([0-9a-f]{1,14})(?![0-9a-f])");
+
+  private SpanFacts() {}
+
+  /** An HTTP status of 4xx is no failure, and 5xx is one, whatever the span's status. */
+  static boolean failed(Span span) {
+    String status = first(span, HTTP_STATUS_KEYS);
+    boolean isHttp =
+        status.length() == 3
+            && Character.isDigit(status.charAt(1))
+            && (span.kind() == SpanKind.SERVER || span.kind() == SpanKind.CLIENT);
+    return (isHttp && status.charAt(0) >= '4' && status.charAt(0) <= '5')
+        ? status.charAt(0) == '5'
+        : span.failed();
+  }
+
+  /** The inverse of the sampling probability in the trace state: 4 for {@code ot=th:c}. */
+  static double adjustedCount(Span span) {
+    if (span.traceState().isEmpty()) {
+      return 1;
+    }
+    Matcher threshold = THRESHOLD.matcher(span.traceState());
+    if (!threshold.find()) {
+      return 1;
+    }
+    long range = 1L << (4 * threshold.group(1).length());
+    return (double) range / (double) (range - Long.parseLong(threshold.group(1), 16));
+  }
+
+  /** Like {@link CallTarget#of}, but also reads typed spans and the names of statements. */
+  static Optional<CallTarget> target(Span span) {
+    Optional<CallTarget> target = CallTarget.of(span);
+    if (target.isPresent() || span.kind() != SpanKind.CLIENT) {
+      return target;
+    }
+    String peer = first(span, PEER_KEYS);
+    if (!peer.isEmpty()) {
+      return Optional.of(new CallTarget(CallTarget.Type.SERVER, peerName(peer), ""));
+    }
+    Matcher statement = STATEMENT.matcher(span.name());
+    // DELETE alone is more often HTTP's method.
+    if (!statement.matches() || span.name().equals("DELETE")) {
+      return Optional.empty();
+    }
+    String name = statement.group(1) == null ? "SQL" : "SQL " + statement.group(1);
+    return Optional.of(new CallTarget(CallTarget.Type.DATABASE, name, ""));
+  }
+
+  /** The last segment of a SPIFFE ID; other ids are unchanged. */
+  static String peerName(String id) {
+    return id.substring(id.lastIndexOf('/') + 1);
+  }
+
+  /** Whether it sends a request or a message. A client span that polls a queue does not. */
+  static boolean isOutgoing(Span span) {
+    return span.kind() == SpanKind.PRODUCER
+        || (span.kind() == SpanKind.CLIENT
+            && !CONSUMING.contains(first(span, MESSAGING_OPERATION_KEYS)));
+  }
+
+  private static String first(Span span, List<String> keys) {
+    for (Attribute attribute : span.attributes()) {
+      if (keys.contains(attribute.key())) {
+        return attribute.value().text();
+      }
+    }
+    return "";
+  }
+}
