@@ -59,6 +59,7 @@ public final class McpApi {
     List<Tool> tools =
         Stream.of(
                 new MeshTools(diagnosis, settings, silences).tools(),
+                new ServiceTools(diagnosis).tools(),
                 QueryTools.tools(),
                 TraceTools.tools())
             .flatMap(List::stream)

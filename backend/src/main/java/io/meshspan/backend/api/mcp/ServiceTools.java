@@ -1,0 +1,84 @@
+package io.meshspan.backend.api.mcp;
+
+import io.meshspan.backend.api.endpoint.NotFoundException;
+import io.meshspan.backend.api.parameters.InvalidParameterException;
+import io.meshspan.backend.query.QueryService;
+import io.meshspan.backend.query.services.ServiceDetails;
+import io.meshspan.backend.query.services.ServiceMap;
+import io.meshspan.backend.query.services.UnknownComponentException;
+import io.meshspan.diagnosis.LiveDiagnosis;
+import io.meshspan.store.TimeRange;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+
+/** The tools about services and their dependencies. */
+final class ServiceTools {
+  private final LiveDiagnosis live;
+
+  ServiceTools(LiveDiagnosis live) {
+    this.live = live;
+  }
+
+  List<Tool> tools() {
+    return List.of(
+        new Tool(
+            "service_map",
+            "Who calls whom: services, databases, queues and other servers, with rate, errors and p95. Those with an open incident come first.",
+            Tool.withRange(MeshArgument.PARAMETER),
+            this::map),
+        new Tool(
+            "service",
+            "One service or dependency, now against before: where a request's time goes, its operations, callers, callees and versions, with traces to open.",
+            Tool.withRange(
+                Tool.Parameter.required("name", "As in service_map, such as PostgreSQL orders."),
+                Tool.Parameter.optional(
+                    "before",
+                    "string",
+                    "The time that divides before from now, in the forms of end. Default: the start of its open incident, else the middle of the range."),
+                MeshArgument.PARAMETER),
+            this::service));
+  }
+
+  private void map(Call call, Answer answer) {
+    TimeRange range = call.range();
+    ServiceMap map = ServiceMap.of(MeshArgument.queries(call), range);
+    new ServiceText(OpenFindings.at(range.endEpochNanos(), live.findings()), answer).write(map);
+  }
+
+  private void service(Call call, Answer answer) {
+    QueryService queries = MeshArgument.queries(call);
+    TimeRange range = call.range();
+    OpenFindings open = OpenFindings.at(range.endEpochNanos(), live.findings());
+    Optional<Long> given = call.text("before").map(text -> dividingTime(text, call, range));
+    try {
+      ServiceDetails details =
+          ServiceDetails.of(
+              queries,
+              call.required("name").strip(),
+              range,
+              component ->
+                  given
+                      .or(() -> open.since(component).filter(range::contains))
+                      .orElse(ServiceDetails.middleOf(range)));
+      new ServiceText(open, answer).write(details);
+    } catch (UnknownComponentException e) {
+      throw new NotFoundException(e.getMessage());
+    }
+  }
+
+  private static long dividingTime(String text, Call call, TimeRange range) {
+    long now = ChronoUnit.NANOS.between(Instant.EPOCH, call.now());
+    long time = TimeArgument.parse("before", text, now, range.endEpochNanos());
+    if (!range.contains(time)) {
+      throw new InvalidParameterException(
+          "before is %s, but must be from start to end: %s to %s. Give a longer range."
+              .formatted(
+                  Answer.time(time),
+                  Answer.time(range.startEpochNanos()),
+                  Answer.time(range.endEpochNanos())));
+    }
+    return time;
+  }
+}
