@@ -42,6 +42,7 @@ final class SpringSettings {
     Map<String, String> resource = new HashMap<>();
     value("spring.application.name").ifPresent(name -> resource.put("service.name", name));
     value("spring.application.group").ifPresent(group -> resource.put("service.namespace", group));
+    value("spring.application.version").ifPresent(each -> resource.put("service.version", each));
     resource.putAll(map("management.opentelemetry.resource-attributes"));
     resource.putAll(map(Settings.RESOURCE_ATTRIBUTES.property()));
     return builder.resourceAttributes(resource).headers(map(HEADERS)).settings(settings());

@@ -17,6 +17,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.micrometer.tracing.opentelemetry.autoconfigure.OpenTelemetryTracingAutoConfiguration;
@@ -66,6 +68,27 @@ class MeshspanAutoConfigurationTest {
               .hasSingleBean(OtelTracer.class);
           tracesAnElection(context);
         });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "versioned, spring.application.version=1.4.0, 1.4.0",
+    "overridden, otel.resource.attributes.service.version=2.0.0, 2.0.0"
+  })
+  void theApplicationsVersionIsTheServicesUnlessOneIsSet(
+      String service, String property, String version) {
+    application
+        .withPropertyValues(
+            "spring.application.name=" + service, "spring.application.version=1.4.0", property)
+        .run(
+            context -> {
+              tracesAnElection(context);
+              assertThat(new ReceivedSpans(BACKEND).of(service))
+                  .singleElement()
+                  .satisfies(
+                      span ->
+                          assertThat(span.resource()).containsEntry("service.version", version));
+            });
   }
 
   @Test
