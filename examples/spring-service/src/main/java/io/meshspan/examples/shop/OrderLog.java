@@ -1,5 +1,7 @@
 package io.meshspan.examples.shop;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.meshspan.api.Meshspan;
 import io.meshspan.api.annotation.SpanAttribute;
 import io.meshspan.api.annotation.Traced;
@@ -29,10 +31,12 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.TimeDuration;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
-/** Stores orders in a Raft log, with a single member to keep the example small. */
+/** Stores orders in a Raft log. Each replica has its own, to keep the example small. */
 @Component
+@Profile("!prices")
 class OrderLog {
   private final RaftServer server;
   private final RaftClient client;
@@ -45,11 +49,13 @@ class OrderLog {
    */
   OrderLog(
       ObjectProvider<Meshspan> meshspan,
+      @Value("${shop.raft.id}") String id,
       @Value("${shop.raft.port}") int port,
       @Value("${shop.raft.directory}") Path directory)
       throws IOException {
-    RaftPeer self = RaftPeer.newBuilder().setId("shop-1").setAddress("127.0.0.1:" + port).build();
-    RaftGroup group = RaftGroup.valueOf(RaftGroupId.valueOf(new UUID(0, 1)), self);
+    RaftPeer self = RaftPeer.newBuilder().setId(id).setAddress("127.0.0.1:" + port).build();
+    RaftGroupId groupId = RaftGroupId.valueOf(UUID.nameUUIDFromBytes(id.getBytes(UTF_8)));
+    RaftGroup group = RaftGroup.valueOf(groupId, self);
     RaftProperties properties = new RaftProperties();
     GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
     GrpcConfigKeys.Server.setPort(properties, port);
@@ -58,7 +64,7 @@ class OrderLog {
     StateMachine orders = new BaseStateMachine();
     Meshspan spans = meshspan.getIfAvailable();
     if (spans != null) {
-      RatisTracing tracing = RatisTracing.of(spans, "shop-1");
+      RatisTracing tracing = RatisTracing.of(spans, id);
       tracing.configure(properties, parameters);
       orders = tracing.traced(orders);
     }

@@ -80,6 +80,10 @@ class ShopWithAgentIT {
             "--server.port=" + port,
             "--spring.datasource.url=jdbc:postgresql://localhost:" + postgres.port() + "/postgres",
             "--spring.data.redis.port=" + redis.port(),
+            // the first calls are slow while the agent instruments their classes
+            "--spring.data.redis.timeout=1m",
+            "--spring.http.clients.read-timeout=1m",
+            "--spring.http.client.read-timeout=1m",
             "--shop.raft.port=" + FreePorts.one(),
             "--shop.raft.directory=" + folder);
     command
@@ -108,6 +112,9 @@ class ShopWithAgentIT {
             .findFirst()
             .orElseThrow()
             .trace();
+    assertThat(spans)
+        .filteredOn(span -> span.name().equals("PUT /orders/{id}"))
+        .allSatisfy(span -> assertThat(span.attributes()).containsEntry("tenant.id", "guest"));
     assertThat(spans.stream().filter(span -> span.trace().equals(trace)))
         .extracting(Received::name, Received::parent)
         .containsOnlyOnce(
