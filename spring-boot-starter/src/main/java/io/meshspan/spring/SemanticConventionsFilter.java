@@ -7,6 +7,7 @@ import io.micrometer.observation.transport.ReceiverContext;
 import io.micrometer.observation.transport.SenderContext;
 import io.micrometer.tracing.handler.TracingObservationHandler.TracingContext;
 import io.micrometer.tracing.otel.bridge.OtelSpan;
+import io.opentelemetry.api.trace.Span;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -22,7 +23,7 @@ final class SemanticConventionsFilter implements ObservationFilter {
     TracingContext tracing = context.get(TracingContext.class);
     if (tracing != null && tracing.getSpan() instanceof OtelSpan span && !span.isNoop()) {
       try {
-        describe(context, new HttpSpan(context, OtelSpan.toOtel(span)));
+        describe(context, OtelSpan.toOtel(span));
       } catch (RuntimeException e) { // such as a request that its container has recycled
         LOG.debug("A span lacks some of OpenTelemetry's attributes", e);
       }
@@ -30,14 +31,16 @@ final class SemanticConventionsFilter implements ObservationFilter {
     return context;
   }
 
-  private static void describe(Observation.Context context, HttpSpan span) {
+  private static void describe(Observation.Context context, Span span) {
+    HttpSpan http = new HttpSpan(context, span);
     KeyValue command = context.getLowCardinalityKeyValue("db.operation");
     if (command != null) {
       context.setContextualName(command.getValue());
-    } else if (context instanceof ReceiverContext && span.isHttp()) {
-      span.describeServer();
-    } else if (context instanceof SenderContext && span.isHttp()) {
-      span.describeClient();
+      RedisSpan.describe(context, command.getValue(), span);
+    } else if (context instanceof ReceiverContext && http.isHttp()) {
+      http.describeServer();
+    } else if (context instanceof SenderContext && http.isHttp()) {
+      http.describeClient();
     }
   }
 }
