@@ -20,12 +20,9 @@ final class ComponentLookup {
 
   /** The stored service that a name such as {@code stock} or {@code stock@eu} stands for. */
   static Optional<String> service(String name, Set<String> services) {
-    for (int end = name.length(); end > 0; end = name.lastIndexOf('@', end - 1)) {
-      if (services.contains(name.substring(0, end))) {
-        return Optional.of(name.substring(0, end));
-      }
-    }
-    return Optional.empty();
+    return services.stream()
+        .filter(each -> name.equals(each) || name.startsWith(each + "@"))
+        .max(Comparator.comparingInt(String::length));
   }
 
   /** Throws {@link UnknownComponentException} unless the name stands for one component. */

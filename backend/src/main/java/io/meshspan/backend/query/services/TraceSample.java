@@ -44,6 +44,11 @@ final class TraceSample {
   private long matchesRead;
 
   /**
+   * Those in the step that was read. A long trace is read in many steps, but kept only in parts.
+   */
+  private long spansKept;
+
+  /**
    * What was read.
    *
    * @param share of the matching spans, from 0 to 1
@@ -83,6 +88,7 @@ final class TraceSample {
     }
     spansRead = 0;
     matchesRead = 0;
+    spansKept = 0;
     return readSample(census);
   }
 
@@ -153,7 +159,7 @@ final class TraceSample {
   }
 
   private boolean isExhausted() {
-    return deadline.isExpired() || spansRead > (long) MAX_OVERRUN * budget;
+    return deadline.isExpired() || spansKept > (long) MAX_OVERRUN * budget;
   }
 
   private void readStep(int step, long[] starts, SpanCensus census, int quota, Traffic traffic) {
@@ -198,8 +204,9 @@ final class TraceSample {
   private void count(Trace trace, TimeRange range) {
     spansRead += trace.spans().size();
     for (Span span : trace.spans()) {
-      if (range.contains(span.startEpochNanos()) && testInMesh.passes(span)) {
-        matchesRead++;
+      if (range.contains(span.startEpochNanos())) {
+        spansKept++;
+        matchesRead += testInMesh.passes(span) ? 1 : 0;
       }
     }
   }

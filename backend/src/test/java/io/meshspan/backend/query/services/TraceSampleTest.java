@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.meshspan.backend.query.QueryService;
 import io.meshspan.backend.query.services.TestTraces.Draft;
+import io.meshspan.store.SpanKind;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.disk.DiskStore;
 import io.meshspan.store.disk.DiskStoreOptions;
@@ -98,6 +99,20 @@ final class TraceSampleTest {
                 .figures()
                 .count())
         .isEqualTo(1);
+  }
+
+  @Test
+  void aLongTraceThatManyRunsReadCostsNoSteps() {
+    Draft job = traces.request("web", "job", 0, 60_000);
+    for (int i = 0; i < 6_000; i++) {
+      job.child("web", SpanKind.INTERNAL, "item", i * 10L, i * 10L + 1);
+    }
+
+    ServiceDetails web =
+        ServiceDetailsQuery.run(traces.queries(), "web", MINUTE, any -> START, 11_000);
+
+    assertThat(web.precision().readShare()).isLessThan(1);
+    assertThat(web.total().series()).hasSize(60);
   }
 
   @Test
