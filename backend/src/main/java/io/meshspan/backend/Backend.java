@@ -102,7 +102,7 @@ public final class Backend implements AutoCloseable {
             clock);
     this.diagnosisSettings = config.diagnosis();
     this.diagnosis =
-        LiveDiagnosis.start(clock, dataFile(config, "findings.json"), diagnosisSettings);
+        LiveDiagnosis.start(clock, config.data().map(data -> data.path()), diagnosisSettings);
     this.silences = Silences.open(clock, dataFile(config, "silences.json"));
     FindingKinds kinds = FindingKinds.ofBuild();
     this.alerting = new Alerting(diagnosis::findings, silences, kinds, clock);

@@ -372,7 +372,8 @@ groups:
     brief: A node sends no spans, while its peers go on or cannot reach it.
     check: Check its process, its host, and its connection to the backend.
     explains:
-      [split-vote, missed-quorum, straggler, slow-follower, slow-replica, stall, full-buffer, routing-loop]
+      [split-vote, missed-quorum, straggler, slow-follower, slow-replica, stall, full-buffer, routing-loop,
+       unanswered-calls]
 
   - id: finding.kill
     type: finding
@@ -382,7 +383,7 @@ groups:
     check: Read the end of its log, and look for the kernel's out-of-memory killer.
     explains:
       [split-vote, no-leader, unstable-leader, missed-quorum, straggler, slow-follower, slow-replica, stall,
-       full-buffer, routing-loop]
+       full-buffer, routing-loop, unanswered-calls]
 
   - id: finding.pause
     type: finding
@@ -394,7 +395,7 @@ groups:
       Look for long garbage collections, swapping, CPU throttling or a suspended virtual machine.
     explains:
       [split-vote, no-leader, unstable-leader, missed-quorum, straggler, slow-follower, slow-replica, stall,
-       full-buffer, routing-loop]
+       full-buffer, routing-loop, unanswered-calls, slow-calls, slow-service]
 
   - id: finding.slow-replica
     type: finding
@@ -402,13 +403,88 @@ groups:
     title: Slow replica
     brief: A replica serves an operation much more slowly than the others and than before.
     check: Compare its traces with another replica's, and check its host.
+    explains: [slow-service, slow-calls, unanswered-calls]
+
+  - id: finding.slow-service
+    type: finding
+    stability: development
+    title: Slow service
+    brief: >-
+      A service spends much more time outside its calls than before.
+    check: >-
+      Open a slow trace. Check the service's processor, garbage collection, locks and pools.
+
+  - id: finding.slow-calls
+    type: finding
+    stability: development
+    title: Slow calls
+    brief: >-
+      Calls take much longer for the client than for the server.
+    check: >-
+      Check the network and proxies on the way, and whether this service lacks processor time or threads.
+
+  - id: finding.slow-dependency
+    type: finding
+    stability: development
+    title: Slow dependency
+    brief: >-
+      A database, broker or server that sends no spans answers much more slowly than before.
+    check: >-
+      Check its load, its locks and the plan of the named statement.
 
   - id: finding.failing-requests
     type: finding
     stability: development
     title: Requests fail
-    brief: A service fails far more of its requests than before. Answers of class 4xx do not count.
-    check: Open a failed trace, and look for its deepest failing span.
+    brief: >-
+      A service fails far more requests than before, and no other service causes it. 4xx does not count.
+    check: >-
+      Read the error, open a failed trace, and check what was deployed or migrated.
+
+  - id: finding.failing-dependency
+    type: finding
+    stability: development
+    title: Dependency fails
+    brief: >-
+      A server that sends no spans answers with errors, or a database does so for several services.
+    check: >-
+      Read the error, and check the dependency's log or status page.
+
+  - id: finding.unanswered-calls
+    type: finding
+    stability: development
+    title: No answer
+    brief: >-
+      Calls time out, lose their connection, or fail before they reach the service.
+    check: >-
+      Check that it runs and can be reached. If callers get no connection, check their pools too.
+
+  - id: finding.queue-delay
+    type: finding
+    stability: development
+    title: Queue delay
+    brief: >-
+      Messages wait much longer for their consumer than before.
+    check: >-
+      Check that all consumers run, and how long each message takes.
+
+  - id: finding.incomplete-requests
+    type: finding
+    stability: development
+    title: Requests end early
+    brief: >-
+      Requests succeed without calls that they used to make. This is a hint, and fires no alert.
+    check: >-
+      Compare a trace with an earlier one. A swallowed exception, a new cache or other users may be why.
+
+  - id: finding.affected-service
+    type: finding
+    stability: development
+    title: Affected service
+    brief: >-
+      A service is slow or fails because of something that it calls. It is always a consequence.
+    check: >-
+      Start with the cause of the incident.
 
   - id: finding.partition
     type: finding

@@ -345,7 +345,7 @@ groups:
     evidence:
       - {span: raft.log_replicate, span_kind: server, slow: duration}
       - {span: raft.commit, slow: raft.log.flush_time}
-    explains: [straggler, unstable-leader]
+    explains: [straggler, unstable-leader, slow-service]
 
   - id: finding.split-vote
     type: finding

@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.BlindSpots;
 import io.meshspan.diagnosis.coverage.Coverage;
@@ -9,6 +10,7 @@ import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.NodeState;
 import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.requests.graph.BaselinesJson;
 import io.meshspan.diagnosis.rules.Rules;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.store.Resource;
@@ -40,6 +42,20 @@ public final class Diagnosis {
   public void restore(List<Finding> stored, long savedAt, long now) {
     log.restore(stored, savedAt, now);
     log.open().toList().forEach(open -> rules.restore(open, now));
+  }
+
+  /**
+   * Takes the {@link #baselines} of an earlier run. To be called before the first span.
+   *
+   * @throws IllegalArgumentException if they are damaged
+   */
+  void restoreBaselines(JsonNode baselines, long now) {
+    BaselinesJson.read(baselines, rules.services(), now);
+  }
+
+  /** What is usual for the services. */
+  JsonNode baselines() {
+    return BaselinesJson.write(rules.services());
   }
 
   /** Takes spans that arrive now. */
@@ -85,6 +101,7 @@ public final class Diagnosis {
         withoutPeers += node.hasPeers() ? 0 : 1;
       }
     }
+    rules.countBlindSpots(now);
     blindSpots.set(BlindSpot.Reason.STILL_LEARNING, learning);
     blindSpots.set(BlindSpot.Reason.WITHOUT_PEERS, withoutPeers);
     return new Coverage(nodesByMesh, rules.isForming(now), blindSpots.list(), rules.health(now));

@@ -1,6 +1,7 @@
 package io.meshspan.diagnosis;
 
 import static io.meshspan.diagnosis.support.Times.MILLI;
+import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
@@ -40,11 +41,14 @@ public final class LiveDiagnosis implements AutoCloseable {
 
   private static final long PAUSE_FOR_EACH_NODE = 4 * MILLI;
 
+  private static final long SAVE_BASELINES_EVERY = 2 * MINUTE;
+
   /** Often enough that the queue stays short. */
   private static final int DRAINS_PER_EVALUATION = 5;
 
   private final Clock clock;
   private final Optional<FindingsFile> file;
+  private final Optional<BaselinesFile> baselines;
   private final SpanQueue queue = new SpanQueue();
   private final List<Consumer<List<Finding>>> listeners = new CopyOnWriteArrayList<>();
   private final ScheduledExecutorService thread =
@@ -61,14 +65,18 @@ public final class LiveDiagnosis implements AutoCloseable {
   private final Diagnosis diagnosis;
   private long drains;
   private long savedAt;
+  private long baselinesSavedAt;
   private long coveredAt;
   private boolean isSaved = true;
   private boolean hasFailed;
 
-  private LiveDiagnosis(Clock clock, Optional<Path> path, DiagnosisSettings settings) {
+  private LiveDiagnosis(Clock clock, Optional<Path> directory, DiagnosisSettings settings) {
     this.clock = clock;
     this.diagnosis = new Diagnosis(FindingKinds.ofBuild(), settings);
-    this.file = path.map(FindingsFile::new);
+    this.file = directory.map(each -> new FindingsFile(each.resolve("findings.json")));
+    this.baselines = directory.map(each -> new BaselinesFile(each.resolve("baselines.json")));
+    baselines.ifPresent(each -> each.readInto(diagnosis, now()));
+    this.baselinesSavedAt = now();
     file.flatMap(FindingsFile::read)
         .ifPresent(stored -> diagnosis.restore(stored.findings(), stored.savedAt(), now()));
     this.findings = diagnosis.findings();
@@ -78,10 +86,11 @@ public final class LiveDiagnosis implements AutoCloseable {
   /**
    * Starts the diagnosis.
    *
-   * @param file keeps findings across restarts
+   * @param directory keeps findings and baselines across restarts
    */
-  public static LiveDiagnosis start(Clock clock, Optional<Path> file, DiagnosisSettings settings) {
-    LiveDiagnosis live = new LiveDiagnosis(clock, file, settings);
+  public static LiveDiagnosis start(
+      Clock clock, Optional<Path> directory, DiagnosisSettings settings) {
+    LiveDiagnosis live = new LiveDiagnosis(clock, directory, settings);
     long millis = Diagnosis.INTERVAL.toMillis() / DRAINS_PER_EVALUATION;
     var unused =
         live.thread.scheduleWithFixedDelay(live::step, millis, millis, TimeUnit.MILLISECONDS);
@@ -138,6 +147,14 @@ public final class LiveDiagnosis implements AutoCloseable {
     if (!changed.isEmpty()) {
       listeners.forEach(listener -> guarded(() -> listener.accept(changed)));
     }
+    if (Math.abs(now - baselinesSavedAt) > SAVE_BASELINES_EVERY) {
+      baselinesSavedAt = now;
+      saveBaselines();
+    }
+  }
+
+  private void saveBaselines() {
+    baselines.ifPresent(to -> to.write(diagnosis));
   }
 
   /** The findings at the last evaluation, oldest first. */
@@ -179,6 +196,9 @@ public final class LiveDiagnosis implements AutoCloseable {
 
   @Override
   public void close() {
+    if (!thread.isShutdown()) {
+      thread.execute(() -> guarded(this::saveBaselines));
+    }
     thread.shutdown();
     try {
       // A write must not outlast the lock of the data directory.

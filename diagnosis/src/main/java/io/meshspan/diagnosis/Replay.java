@@ -2,6 +2,8 @@ package io.meshspan.diagnosis;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
@@ -46,7 +48,7 @@ public final class Replay {
 
   /** Runs the diagnosis, once. Findings that last to the end of the recording stay open. */
   public List<Finding> run() {
-    return runAfter(List.of());
+    return runAfter(List.of(), MissingNode.getInstance());
   }
 
   /** What was watched, after {@link #run}. */
@@ -54,12 +56,17 @@ public final class Replay {
     return diagnosis.coverage(now);
   }
 
-  /** Runs like a backend that starts with stored findings. */
-  List<Finding> runAfter(List<Finding> stored) {
+  JsonNode baselines() {
+    return diagnosis.baselines();
+  }
+
+  /** Runs like a backend that starts with stored findings and baselines. */
+  List<Finding> runAfter(List<Finding> stored, JsonNode baselines) {
     List<Arrival> arrivals = arrivals();
     long step = Diagnosis.INTERVAL.toNanos();
     now = arrivals.isEmpty() ? 0 : arrivals.get(0).at();
     diagnosis.restore(stored, now, now);
+    diagnosis.restoreBaselines(baselines, now);
     List<Span> batch = new ArrayList<>();
     Span previous = null;
     for (Arrival each : arrivals) {

@@ -8,7 +8,6 @@ import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.store.SpanKind;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,14 +64,14 @@ final class ReplicasTest {
   }
 
   @Test
-  void aDatabaseThatSlowsAllReplicasAccusesNone() {
+  void aServiceThatIsSlowOnAllReplicasAccusesNoneOfThem() {
     for (String replica : List.of("web a", "web b", "web c")) {
       double phase = scene.random.nextDouble();
       serve(replica, phase, 100 + phase, 0.2, 0.005);
       serve(replica, 100 + phase, 200, 0.2, 2);
     }
 
-    assertThat(scene.findings()).isEmpty();
+    assertThat(names(scene.findings())).containsExactly("slow-service web");
   }
 
   @Test
@@ -108,7 +107,7 @@ final class ReplicasTest {
       }
     }
 
-    assertThat(scene.findings())
+    assertThat(Shop.causes(scene.findings()))
         .extracting(each -> each.report().subjectTexts() + " " + each.report().confidence().text())
         .isEqualTo(callsFail ? List.of("[web c] very likely") : List.of());
   }
@@ -189,36 +188,5 @@ final class ReplicasTest {
     assertThat(scene.findings())
         .extracting(each -> each.report().sentence())
         .containsExactly("web w7 fails 100 % of its requests; before, 0 %.");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"500, 0, 1", "404, 0, 0", "500, 1, 0"})
-  void aServiceThatBeginsToFailIsReportedWithoutItsCallers(
-      int status, int alwaysFailed, int findings) {
-    for (double time = 0; time < 300; time += 0.25) {
-      Scene.Draft root = scene.span("shop", "POST /orders", time).as(SpanKind.SERVER).lasting(0.01);
-      Scene.Draft served = scene.span("stock", "GET", time + 0.002).as(SpanKind.SERVER);
-      if (time > 150 || alwaysFailed == 1) {
-        List.of(root, served)
-            .forEach(
-                each -> each.with("http.response.status_code", status).failing("no such column"));
-      }
-      served
-          .below(
-              scene
-                  .span("shop", "GET", time + 0.001)
-                  .as(SpanKind.CLIENT)
-                  .lasting(0.005)
-                  .below(root.add())
-                  .add())
-          .add();
-    }
-
-    assertThat(scene.findings())
-        .extracting(each -> each.report().sentence())
-        .isEqualTo(
-            Collections.nCopies(
-                findings,
-                "stock fails 100 % of its requests; before, 0 %. The latest: no such column"));
   }
 }

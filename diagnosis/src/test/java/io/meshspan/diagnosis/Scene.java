@@ -71,6 +71,18 @@ final class Scene {
       return this;
     }
 
+    /** Fails with an exception, as OpenTelemetry's Java agent records it. */
+    Draft throwing(String type, String message) {
+      events.add(
+          new Event(
+              "exception",
+              nanos(start),
+              List.of(
+                  Attribute.of("exception.type", type), Attribute.of("exception.message", message)),
+              0));
+      return failing("");
+    }
+
     Draft lasting(double length) {
       seconds = length;
       return this;
@@ -229,7 +241,8 @@ final class Scene {
     Replay before = new Replay(DiagnosisSettings.DEFAULTS);
     Replay after = new Replay(DiagnosisSettings.DEFAULTS);
     spans.forEach(span -> (span.endEpochNanos() < nanos(time) ? before : after).add(span));
-    return after.runAfter(before.run());
+    List<Finding> stored = before.run();
+    return after.runAfter(stored, before.baselines());
   }
 
   /** For example {@code kill oslo}. */

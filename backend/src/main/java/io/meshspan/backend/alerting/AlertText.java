@@ -2,11 +2,16 @@ package io.meshspan.backend.alerting;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.meshspan.diagnosis.finding.Change;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKind;
 import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.Report;
 import io.meshspan.store.node.MeshId;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The words and links of alerts.
@@ -32,7 +37,16 @@ record AlertText(FindingKinds kinds, String page) {
             .put("confidence", report.confidence().text())
             .put("incident", Long.toString(finding.incident()));
     report.traceIds().stream().limit(1).forEach(id -> json.put("trace", page + "/trace/" + id));
-    return json;
+    String details = String.join(" ", details(finding));
+    return details.isEmpty() ? json : json.put("details", details);
+  }
+
+  /** Its notes, and the changes just before it. */
+  private static List<String> details(Finding finding) {
+    return Stream.concat(
+            finding.report().notes().stream().map(Note::sentence),
+            finding.changes().stream().map(Change::sentence))
+        .toList();
   }
 
   /** A message for a chat. */
@@ -56,7 +70,8 @@ record AlertText(FindingKinds kinds, String page) {
                 kinds.get(report.kind()).title(),
                 report.confidence().text(),
                 mesh,
-                report.sentence());
+                Stream.concat(Stream.of(report.sentence()), details(finding).stream())
+                    .collect(Collectors.joining(" ")));
     // Names come from spans. In Slack, <!channel> would notify everybody.
     return text.replaceAll("[\\p{Cc}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]", " ")
             .replace("&", "&amp;")

@@ -4,6 +4,7 @@ import io.meshspan.backend.alerting.DeliveryCounts;
 import io.meshspan.diagnosis.LiveDiagnosis;
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.Coverage;
+import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.silence.Silences;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
@@ -73,6 +74,8 @@ final class DiagnosisMetrics {
         findings.stream().filter(Finding::isOpen).map(Finding::id).collect(Collectors.toSet());
     findings.stream()
         .filter(each -> each.isOpen() && !open.contains(each.cause().orElse(0)))
+        // Alert rules that exclude "likely" must not fire on less.
+        .filter(each -> each.report().confidence() != Confidence.POSSIBLE)
         .filter(each -> silencedBy.containsKey(each.id()) == areSilenced)
         .map(each -> List.of(each.report().kind(), each.report().confidence().text()))
         .collect(Collectors.groupingBy(labels -> labels, Collectors.counting()))

@@ -111,6 +111,10 @@ final class FindingText {
     List<String> lines = new ArrayList<>();
     lines.add(headline(finding));
     lines.add("  " + finding.path("sentence").asText());
+    for (JsonNode note : finding.path("notes")) {
+      boolean isImpact = note.path("type").asText().equals("impact");
+      lines.add("  " + (isImpact ? "Impact: " : "") + note.path("sentence").asText());
+    }
     for (JsonNode change : finding.path("changes")) {
       String at = time(change.path("at"), clock);
       lines.add("  Before, at " + at + ": " + change.path("sentence").asText());

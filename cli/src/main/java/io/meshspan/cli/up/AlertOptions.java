@@ -216,7 +216,7 @@ final class AlertOptions {
     public Confidence convert(String text) {
       String words = text.strip().toLowerCase(Locale.ROOT).replaceAll("[-_]", " ");
       return Stream.of(Confidence.values())
-          .filter(each -> each.text().equals(words))
+          .filter(each -> each != Confidence.POSSIBLE && each.text().equals(words))
           .findFirst()
           .orElseThrow(
               () ->

@@ -22,6 +22,7 @@ public final class ContactFinder {
 
   private final RecentSpans recent;
   private final Consumer<Contact> listener;
+  private final Consumer<Child> onAnswer;
   private final List<Child> arrived = new ArrayList<>();
 
   /** The children without a parent, for each round since they arrived. */
@@ -31,7 +32,13 @@ public final class ContactFinder {
   private int size;
   private long overflowedAt = NEVER;
 
-  public ContactFinder(RecentSpans recent, Consumer<Contact> listener) {
+  /**
+   * Creates a finder.
+   *
+   * @param onAnswer takes each server span whose parent is an untyped client span, also on one node
+   */
+  public ContactFinder(RecentSpans recent, Consumer<Contact> listener, Consumer<Child> onAnswer) {
+    this.onAnswer = onAnswer;
     this.recent = recent;
     this.listener = listener;
   }
@@ -101,14 +108,15 @@ public final class ContactFinder {
     if (slot == RecentSpans.MISSING) {
       return false;
     }
+    boolean mayAnswer = child.kind() == SpanKind.SERVER && !child.isLinked();
+    long waited = mayAnswer ? recent.callerWaited(slot) : Contact.NO_CALL;
+    if (waited != Contact.NO_CALL) {
+      onAnswer.accept(child);
+    }
     Node from = recent.node(slot);
     if (!from.equals(child.node()) && !from.isRetired()) {
       recent.markRemoteChild(slot);
-      long offset = child.start() - recent.start(slot);
-      boolean mayAnswer = child.kind() == SpanKind.SERVER && !child.isLinked();
-      listener.accept(
-          new Contact(
-              from, child, offset, mayAnswer ? recent.callerWaited(slot) : Contact.NO_CALL));
+      listener.accept(new Contact(from, child, child.start() - recent.start(slot), waited));
     }
     return true;
   }

@@ -7,6 +7,10 @@ public record BlindSpot(Reason reason, long count) {
   /** Why something was not watched. */
   public enum Reason {
     STILL_LEARNING(false, "Nodes whose usual behaviour is still being learnt: %,d."),
+    SERVICES_LEARNING(false, "Services whose usual requests are still being learnt: %,d."),
+    SERVICES_SAMPLED(
+        false,
+        "Services so busy that only a sample of their requests is compared with their past: %,d."),
     WITHOUT_PEERS(false, "Nodes that would not be missed, as they have no peer or replica: %,d."),
     IGNORED_KINDS(false, "Kinds of finding that the settings leave out: %,d."),
     IGNORED_SERVICES(true, "Spans of services that the settings leave out: %,d."),
@@ -19,6 +23,9 @@ public record BlindSpot(Reason reason, long count) {
     OVERLOAD(true, "Spans that were stored but not diagnosed, as they came too fast: %,d."),
     LONG_NAMES(true, "Spans that were skipped because their node's name is too long: %,d."),
     TOO_MANY_NODES(true, "Active nodes that were dropped at the limit of 10,000 nodes: %,d."),
+    TOO_MANY_SERVICES(
+        true,
+        "Active services and dependencies that were dropped at the limit of 2,000 each: %,d."),
     TOO_MANY_GROUPS(true, "Active Raft groups that were dropped at the limit of 10,000: %,d."),
     TOO_MANY_OPERATIONS(
         true, "Active operations that were dropped at the limit of their number: %,d."),

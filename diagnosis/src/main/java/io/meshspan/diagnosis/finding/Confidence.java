@@ -4,6 +4,8 @@ import java.util.Locale;
 
 /** How well a finding is supported, in ascending order. */
 public enum Confidence {
+  /** A hint that may have a harmless reason. It never fires an alert. */
+  POSSIBLE,
   /** One sign. The absence of spans is never more than that. */
   LIKELY,
   /** Two independent signs. */

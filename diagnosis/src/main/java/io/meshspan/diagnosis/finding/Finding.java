@@ -11,7 +11,7 @@ import java.util.OptionalLong;
  * @param until empty while it lasts
  * @param incident the id of the incident's first finding
  * @param cause the id of the finding that explains this one
- * @param changes related changes in the minute before it began
+ * @param changes related changes shortly before it began
  * @param isWithdrawn whether late spans disproved it; it has ended then, and is not kept
  */
 public record Finding(

@@ -48,6 +48,12 @@ public final class FindingJson {
     json.put("mesh", report.mesh().name()).put("title", report.title());
     json.putArray("about").addAll(report.subjects().stream().map(SubjectJson::write).toList());
     json.putArray("evidence").addAll(report.evidence().stream().map(FindingJson::write).toList());
+    for (Note each : report.notes()) {
+      json.withArray("notes")
+          .addObject()
+          .put("type", each.type().label())
+          .put("sentence", each.sentence());
+    }
     return finding.isWithdrawn() ? json.put("withdrawn", true) : json;
   }
 
@@ -102,7 +108,14 @@ public final class FindingJson {
         json.required("sentence").asText(),
         json.has("evidence")
             ? json.get("evidence").valueStream().map(FindingJson::spanRef).toList()
-            : json.path("traces").valueStream().map(id -> SpanRef.of(trace(id))).toList());
+            : json.path("traces").valueStream().map(id -> SpanRef.of(trace(id))).toList(),
+        json.path("notes").valueStream().map(FindingJson::note).toList());
+  }
+
+  private static Note note(JsonNode json) {
+    return new Note(
+        Note.Type.valueOf(json.required("type").asText().toUpperCase(Locale.ROOT)),
+        json.required("sentence").asText());
   }
 
   private static SpanRef spanRef(JsonNode json) {

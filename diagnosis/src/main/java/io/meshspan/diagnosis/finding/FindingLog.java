@@ -194,9 +194,53 @@ public final class FindingLog {
     return open.values().stream().map(each -> all.get(each.id()).report());
   }
 
-  /** Notes a change, which is shown with the findings that it may have caused. */
-  public void changed(Change change, Predicate<Topic> mayCause) {
-    changes.add(change, mayCause);
+  /** The open finding of a topic. */
+  public Optional<Report> find(Topic topic) {
+    return findOpen(topic).map(Finding::report);
+  }
+
+  /** The latest finding of a topic, also if it has ended. */
+  public Optional<Report> findLatest(Topic topic) {
+    return latest(topic).map(Finding::report);
+  }
+
+  private Optional<Finding> findOpen(Topic topic) {
+    return Optional.ofNullable(open.get(topic.stable())).map(each -> all.get(each.id()));
+  }
+
+  /** Replaces the notes of a finding, if it is open. */
+  public void annotate(Topic topic, List<Note> notes) {
+    findOpen(topic)
+        .ifPresent(each -> all.put(each.id(), each.reportedAs(each.report().with(notes))));
+  }
+
+  /**
+   * Makes an open finding the consequence of the latest one of another topic. If it was the other's
+   * cause until now, the two change places.
+   */
+  public void explain(Topic effectTopic, Topic causeTopic) {
+    Finding effect = findOpen(effectTopic).orElse(null);
+    Finding cause = latest(causeTopic).orElse(null);
+    if (effect == null
+        || cause == null
+        || effect.id() == cause.id()
+        || !effectTopic.mesh().equals(causeTopic.mesh())
+        || effect.cause().equals(OptionalLong.of(cause.id()))) {
+      return;
+    }
+    if (Incidents.descendsFrom(cause, effect, all)) {
+      put(cause.inIncident(cause.incident(), effect.cause()));
+    }
+    move(effect.inIncident(cause.incident(), OptionalLong.of(cause.id())));
+  }
+
+  /**
+   * Notes a change, which is shown with the findings that it may have caused.
+   *
+   * @param reach they begin within this time
+   */
+  public void changed(Change change, long reach, Predicate<Topic> mayCause) {
+    changes.add(change, reach, mayCause);
   }
 
   /**

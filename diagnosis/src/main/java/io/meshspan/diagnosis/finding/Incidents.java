@@ -48,7 +48,7 @@ final class Incidents {
   }
 
   /** Kinds may explain each other, but findings must not. */
-  private static boolean descendsFrom(Finding finding, Finding ancestor, Map<Long, Finding> all) {
+  static boolean descendsFrom(Finding finding, Finding ancestor, Map<Long, Finding> all) {
     Finding each = finding;
     for (int i = 0; i < all.size() && each != null && each.id() != ancestor.id(); i++) {
       each = each.cause().isPresent() ? all.get(each.cause().getAsLong()) : null;

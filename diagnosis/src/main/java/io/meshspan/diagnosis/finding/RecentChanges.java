@@ -1,7 +1,5 @@
 package io.meshspan.diagnosis.finding;
 
-import static io.meshspan.diagnosis.support.Times.MINUTE;
-
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -14,20 +12,20 @@ final class RecentChanges {
 
   private final Deque<Entry> entries = new ArrayDeque<>();
 
-  private record Entry(long at, Change change, Predicate<Topic> mayCause) {}
+  private record Entry(long at, long reach, Change change, Predicate<Topic> mayCause) {}
 
-  void add(Change change, Predicate<Topic> mayCause) {
-    entries.addLast(new Entry(change.at(), change, mayCause));
+  void add(Change change, long reach, Predicate<Topic> mayCause) {
+    entries.addLast(new Entry(change.at(), reach, change, mayCause));
     if (entries.size() > MAX_CHANGES) {
       entries.removeFirst();
     }
   }
 
-  /** Those of the minute before a finding began, newest first. */
+  /** Those shortly before a finding began, newest first. */
   List<Change> before(Report report) {
     return entries.stream()
         .filter(each -> each.at() < report.since())
-        .filter(each -> each.at() > report.since() - MINUTE)
+        .filter(each -> each.at() > report.since() - each.reach())
         .filter(each -> each.mayCause().test(report.topic()))
         .map(Entry::change)
         .sorted(Comparator.comparingLong(Change::at).reversed())

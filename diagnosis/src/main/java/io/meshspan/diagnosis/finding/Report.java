@@ -23,7 +23,8 @@ public record Report(
     long since,
     Confidence confidence,
     String sentence,
-    List<SpanRef> evidence) {
+    List<SpanRef> evidence,
+    List<Note> notes) {
   private static final int MAX_SENTENCE = 500;
   private static final int MAX_EVIDENCE = 5;
 
@@ -32,6 +33,23 @@ public record Report(
     Map<TraceId, SpanRef> byTrace = new LinkedHashMap<>();
     evidence.forEach(each -> byTrace.putIfAbsent(each.trace(), each));
     evidence = byTrace.values().stream().limit(MAX_EVIDENCE).toList();
+    notes = List.copyOf(notes);
+  }
+
+  /** Creates a report without notes. */
+  public Report(
+      Topic topic,
+      boolean namesMesh,
+      String title,
+      long since,
+      Confidence confidence,
+      String sentence,
+      List<SpanRef> evidence) {
+    this(topic, namesMesh, title, since, confidence, sentence, evidence, List.of());
+  }
+
+  Report with(List<Note> otherNotes) {
+    return new Report(topic, namesMesh, title, since, confidence, sentence, evidence, otherNotes);
   }
 
   public String kind() {
@@ -69,6 +87,7 @@ public record Report(
             ? Collections.max(List.of(old.confidence, confidence))
             : confidence,
         sentence,
-        Stream.concat(old.evidence.stream(), evidence.stream()).toList());
+        Stream.concat(old.evidence.stream(), evidence.stream()).toList(),
+        old.notes);
   }
 }

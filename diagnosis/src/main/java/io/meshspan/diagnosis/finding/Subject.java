@@ -56,6 +56,9 @@ public sealed interface Subject {
   /** All replicas of a service. */
   record OfService(String text) implements Subject {}
 
+  /** A database, queue or server that sends no spans, such as {@code PostgreSQL orders}. */
+  record OfDependency(String text) implements Subject {}
+
   /** A Raft group. */
   record OfGroup(String text) implements Subject {}
 

@@ -11,13 +11,22 @@ import java.util.Map;
 final class SubjectJson {
   private static final Map<Class<?>, String> TYPES =
       Map.of(
-          Subject.OfNode.class, "node",
-          Subject.OfLink.class, "link",
-          Subject.OfService.class, "service",
-          Subject.OfGroup.class, "group",
-          Subject.OfFunction.class, "function",
-          Subject.OfAccount.class, "account",
-          Subject.Whole.class, "mesh");
+          Subject.OfNode.class,
+          "node",
+          Subject.OfLink.class,
+          "link",
+          Subject.OfService.class,
+          "service",
+          Subject.OfDependency.class,
+          "dependency",
+          Subject.OfGroup.class,
+          "group",
+          Subject.OfFunction.class,
+          "function",
+          Subject.OfAccount.class,
+          "account",
+          Subject.Whole.class,
+          "mesh");
 
   private SubjectJson() {}
 
@@ -50,6 +59,7 @@ final class SubjectJson {
       case "node" -> new Subject.OfNode(name, json.path("member").asBoolean());
       case "link" -> new Subject.OfLink(name, json.get("names").required(1).asText());
       case "service" -> new Subject.OfService(name);
+      case "dependency" -> new Subject.OfDependency(name);
       case "group" -> new Subject.OfGroup(name);
       case "function" -> new Subject.OfFunction(name);
       case "account" -> new Subject.OfAccount(name);

@@ -47,6 +47,7 @@ public final class Node {
   private boolean isRetired;
   private long dueAt = NEVER;
   private Span lastSpan; // null before the first
+  private ProcessIdentity lastProcess;
 
   Node(
       int number,
@@ -61,6 +62,7 @@ public final class Node {
     this.mesh = service.mesh();
     this.name = name;
     this.firstProcess = firstProcess;
+    this.lastProcess = firstProcess;
     this.service = service;
     this.activity = new Activity(minSilence, now);
     this.lifecycle = new Lifecycle(this, now);
@@ -129,6 +131,15 @@ public final class Node {
   /** Whether a new process would have another resource. */
   public boolean showsRestarts() {
     return firstProcess != null && firstProcess.showsRestarts();
+  }
+
+  /** The process that sent its latest span; null for a member that only others have named. */
+  public ProcessIdentity process() {
+    return lastProcess;
+  }
+
+  void sentBy(ProcessIdentity process) {
+    lastProcess = process;
   }
 
   /** The service of its first process. */

@@ -79,6 +79,7 @@ public final class Nodes {
     }
     Node node = run.node;
     run.add(span, now);
+    node.sentBy(sender.identity);
     node.add(span, true, now);
     if (sender.age.shift() != 0 || !shifts.isEmpty()) {
       noteShift(node, sender.age.shift());

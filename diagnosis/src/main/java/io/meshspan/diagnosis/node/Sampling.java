@@ -40,6 +40,11 @@ public final class Sampling {
     }
   }
 
+  /** How many requests the node's latest span stands for. */
+  public float lastWeight() {
+    return lastThreshold == 0 ? 1 : (float) RANGE / (RANGE - lastThreshold);
+  }
+
   public boolean keepsAll() {
     return threshold == 0;
   }

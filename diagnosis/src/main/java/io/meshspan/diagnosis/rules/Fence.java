@@ -3,10 +3,10 @@ package io.meshspan.diagnosis.rules;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
-import io.meshspan.diagnosis.contact.Contact;
 import io.meshspan.diagnosis.coverage.RuleHealth;
 import io.meshspan.diagnosis.support.Texts;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,12 +44,12 @@ final class Fence {
     };
   }
 
-  Consumer<Contact> aroundContacts(Consumer<Contact> handler) {
-    return contact -> {
+  <T> Consumer<T> around(Consumer<T> handler, ToLongFunction<T> timeOf) {
+    return value -> {
       try {
-        handler.accept(contact);
+        handler.accept(value);
       } catch (RuntimeException | StackOverflowError e) {
-        failed(e, contact.child().arrivedAt());
+        failed(e, timeOf.applyAsLong(value));
       }
     };
   }

@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.rules;
 
+import io.meshspan.diagnosis.contact.Child;
 import io.meshspan.diagnosis.contact.Contact;
 import io.meshspan.diagnosis.finding.Report;
 import io.meshspan.diagnosis.node.Node;
@@ -21,7 +22,16 @@ interface Rule {
     /** Server spans that are not typed. */
     void addRequests(Handler handler);
 
+    /** All spans that are not typed. */
+    void addUntyped(Handler handler);
+
+    /** All typed spans. */
+    void addTyped(Handler handler);
+
     void addContacts(Consumer<Contact> handler);
+
+    /** Server spans whose client span has arrived. */
+    void addAnswers(Consumer<Child> handler);
   }
 
   default void subscribe(Subscriptions spans) {}

@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.rules;
 
+import io.meshspan.diagnosis.contact.Child;
 import io.meshspan.diagnosis.contact.Contact;
 import io.meshspan.diagnosis.coverage.RuleHealth;
 import java.util.ArrayList;
@@ -18,6 +19,10 @@ final class RuleSet {
   private final Map<String, List<Rule.Handler>> bySpanName = new HashMap<>();
   private final List<Rule.Handler> ofRequests = new ArrayList<>();
   private final List<Consumer<Contact>> ofContacts = new ArrayList<>();
+
+  private final List<Rule.Handler> ofUntyped = new ArrayList<>();
+  private final List<Rule.Handler> ofTyped = new ArrayList<>();
+  private final List<Consumer<Child>> ofAnswers = new ArrayList<>();
 
   private record Fenced(Rule rule, Fence fence) {}
 
@@ -50,7 +55,22 @@ final class RuleSet {
 
           @Override
           public void addContacts(Consumer<Contact> handler) {
-            ofContacts.add(fence.aroundContacts(handler));
+            ofContacts.add(fence.around(handler, contact -> contact.child().arrivedAt()));
+          }
+
+          @Override
+          public void addUntyped(Rule.Handler handler) {
+            ofUntyped.add(fence.around(handler));
+          }
+
+          @Override
+          public void addTyped(Rule.Handler handler) {
+            ofTyped.add(fence.around(handler));
+          }
+
+          @Override
+          public void addAnswers(Consumer<Child> handler) {
+            ofAnswers.add(fence.around(handler, Child::arrivedAt));
           }
         });
     return rule;
@@ -63,6 +83,16 @@ final class RuleSet {
 
   List<Rule.Handler> requestHandlers() {
     return ofRequests;
+  }
+
+  List<Rule.Handler> handlersOfAll(boolean isTyped) {
+    return isTyped ? ofTyped : ofUntyped;
+  }
+
+  void onAnswer(Child answer) {
+    for (int i = 0; i < ofAnswers.size(); i++) {
+      ofAnswers.get(i).accept(answer);
+    }
   }
 
   void onContact(Contact contact) {

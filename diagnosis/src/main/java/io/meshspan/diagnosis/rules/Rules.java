@@ -12,6 +12,8 @@ import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.finding.Report;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.requests.graph.ServiceGraph;
+import io.meshspan.diagnosis.requests.measure.SpanReducer;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.verdict.Reporter;
 import io.meshspan.store.Resource;
@@ -21,20 +23,18 @@ import io.meshspan.store.node.ProcessIdentity;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** All rules, and the pass over spans that feeds them. */
 public final class Rules {
-  /** What is read of spans that no rule has subscribed to. */
-  private static final Set<String> ALWAYS_READ =
-      Set.of(
-          ProcessIdentity.NODE_ID, "http.response.status_code", "http.status_code", "error.type");
-
   private final Nodes nodes;
   private final RuleSet rules;
   private final Fence ofNodes;
   private final RecentSpans recent = new RecentSpans();
   private final ContactFinder contacts;
   private final RaftGroups groups;
+  private final RequestRule requests;
+  private final SpanReducer reducer = new SpanReducer();
   private final Set<String> events = new HashSet<>(PeerReports.EVENTS);
 
   public Rules(
@@ -46,7 +46,7 @@ public final class Rules {
     this.nodes = nodes;
     rules = new RuleSet(kinds.spans(), blindSpots.counter(BlindSpot.Reason.FAILURE));
     ofNodes = rules.fence("nodes");
-    contacts = new ContactFinder(recent, rules::onContact);
+    contacts = new ContactFinder(recent, rules::onContact, rules::onAnswer);
     Reporter reporter = new Reporter(log, kinds, settings.ignoredKinds(), nodes::hasSeveralMeshes);
     Runnable onLinkDropped = blindSpots.counter(BlindSpot.Reason.TOO_MANY_LINKS);
     Runnable onOperationDropped = blindSpots.counter(BlindSpot.Reason.TOO_MANY_OPERATIONS);
@@ -73,7 +73,7 @@ public final class Rules {
         "raft", new LeaderlessRule(nodes, groups, reporter, settings.noLeaderFor().toNanos()));
     rules.add("raft", new UnstableLeaderRule(groups, partitions, reporter));
     rules.add("slow-replica", new SlowReplicaRule(reporter, minSlowdown, onOperationDropped));
-    rules.add("failing-requests", new FailingRequestsRule(reporter, settings.minErrorShare()));
+    requests = rules.add("requests", new RequestRule(settings, reporter, blindSpots));
     ContractRule contracts = rules.add("contracts", new ContractRule(reporter, onOperationDropped));
     rules.add("contracts", new ContractCalls(recent, contracts));
     for (FindingKind kind : kinds.byName().values()) {
@@ -123,7 +123,14 @@ public final class Rules {
     if (!isTyped && span.kind() == SpanKind.SERVER) {
       handlers = rules.requestHandlers();
     }
-    for (int i = 0; handlers != null && i < handlers.size(); i++) {
+    if (handlers != null) {
+      pass(span, node, handlers, now);
+    }
+    pass(span, node, rules.handlersOfAll(isTyped), now);
+  }
+
+  private static void pass(Span span, Node node, List<Rule.Handler> handlers, long now) {
+    for (int i = 0; i < handlers.size(); i++) {
       handlers.get(i).on(span, node, now);
     }
   }
@@ -132,6 +139,7 @@ public final class Rules {
   public void onSpansSkipped(long now) {
     nodes.onSpansSkipped(now);
     contacts.onSpansSkipped(now);
+    requests.onSpansSkipped(now);
   }
 
   public void evaluate(long now) {
@@ -151,15 +159,17 @@ public final class Rules {
         .status(span.status())
         .traceState(span.traceState())
         .attributes(
-            span.attributes().stream()
-                .filter(
-                    each ->
-                        isRead
-                            || ((handlers != null || span.failed())
-                                && ALWAYS_READ.contains(each.key())))
+            handlers == null
+                ? reducer.attributes(span)
+                : span.attributes().stream()
+                    .filter(each -> isRead || each.key().equals(ProcessIdentity.NODE_ID))
+                    .toList())
+        .events(
+            Stream.concat(
+                    span.events().stream().filter(each -> events.contains(each.name())),
+                    reducer.events(span))
                 .toList())
-        .events(span.events().stream().filter(each -> events.contains(each.name())).toList())
-        .links(span.links().stream().limit(1).toList())
+        .links(span.links().stream().limit(handlers == null ? SpanReducer.MAX_LINKS : 1).toList())
         .resource(resource)
         .build();
   }
@@ -167,6 +177,16 @@ public final class Rules {
   /** Whether a mesh is starting, so that the absence of findings says little. */
   public boolean isForming(long now) {
     return nodes.isForming(now) || groups.isForming(now);
+  }
+
+  /** Updates the counts of services that are not fully watched. */
+  public void countBlindSpots(long now) {
+    requests.countBlindSpots(now);
+  }
+
+  /** The services, with what is usual for them. */
+  public ServiceGraph services() {
+    return requests.graph();
   }
 
   public List<RuleHealth> health(long now) {

@@ -11,6 +11,7 @@ import io.meshspan.diagnosis.verdict.Statement;
 import io.meshspan.diagnosis.verdict.Verdict;
 import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -71,6 +72,16 @@ final class SlowOperation {
             .sorted()
             .toArray();
     return others.length == 0 ? OptionalLong.empty() : OptionalLong.of(others[others.length / 2]);
+  }
+
+  /** Whether most peers have slow operations too, though not in a row. */
+  boolean isSlowOnPeers(Timings own, long now) {
+    List<Timings> peers =
+        all.stream()
+            .filter(each -> !each.equals(own) && now - each.lastAt < MINUTE)
+            .limit(SOME_PEERS)
+            .toList();
+    return 2 * peers.stream().filter(each -> each.wasAsSlowAs(own)).count() > peers.size();
   }
 
   static boolean lasts(Timings own) {

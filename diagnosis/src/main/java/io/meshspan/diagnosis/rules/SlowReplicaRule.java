@@ -64,7 +64,11 @@ final class SlowReplicaRule implements Rule {
   }
 
   private void onRequest(Span span, Node node, long now) {
-    if (!node.service().hasReplicas() || span.name().length() > MAX_NAME || !node.isSettled(now)) {
+    // A request that fails has mostly waited for a timeout.
+    if (!node.service().hasReplicas()
+        || span.failed()
+        || span.name().length() > MAX_NAME
+        || !node.isSettled(now)) {
       return;
     }
     Key key = new Key(node, span.name());
@@ -116,7 +120,9 @@ final class SlowReplicaRule implements Rule {
 
   private void compare(Replica replica, long now) {
     Timings own = replica.timings();
-    if (!own.isReported && !isBeyondChance(own, replica.operation().past())) {
+    if (!own.isReported
+        && (!isBeyondChance(own, replica.operation().past())
+            || own.operation.isSlowOnPeers(own, now))) {
       return;
     }
     // A slow database slows all replicas, but one of them first.

@@ -1,5 +1,7 @@
 package io.meshspan.diagnosis.rules;
 
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.store.Span;
@@ -12,6 +14,7 @@ import java.util.Optional;
 final class Timings {
   private static final int USUAL = 32;
   private static final int MAX_EVIDENCE = 4;
+  private static final long LATELY = 10 * SECOND;
 
   final Node node;
   final SlowOperation operation;
@@ -45,6 +48,10 @@ final class Timings {
 
   private int fastInARow;
 
+  // One of its slowest operations of the last seconds.
+  private long slowest;
+  private long slowestEnd;
+
   Timings(Node node, SlowOperation operation, long now) {
     this.node = node;
     this.operation = operation;
@@ -75,6 +82,10 @@ final class Timings {
 
   private void addSlow(Span span, long nanos) {
     fastInARow = 0;
+    if (nanos >= slowest / 2 || lastEnd - slowestEnd > LATELY) {
+      slowest = nanos;
+      slowestEnd = lastEnd;
+    }
     if (streak++ == 0) {
       streakStart = span.startEpochNanos();
       fastestSlow = nanos;
@@ -85,6 +96,11 @@ final class Timings {
       evidence.add(
           new SpanRef(span.traceId(), Optional.of(span.spanId()), span.name(), node.name(), nanos));
     }
+  }
+
+  /** Whether it has lately had an operation about as slow as those of another's streak. */
+  boolean wasAsSlowAs(Timings other) {
+    return slowest >= other.fastestSlow / 2 && other.lastEnd - slowestEnd < LATELY;
   }
 
   /** What the operation takes at present. */

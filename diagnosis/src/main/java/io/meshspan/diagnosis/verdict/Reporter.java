@@ -1,16 +1,23 @@
 package io.meshspan.diagnosis.verdict;
 
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+
 import io.meshspan.diagnosis.finding.Change;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.Report;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.finding.Topic;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.store.Span;
 import io.meshspan.store.node.MeshId;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Turns the verdicts of rules into findings. */
 public final class Reporter {
@@ -76,14 +83,42 @@ public final class Reporter {
     return log.isOpen(topic);
   }
 
+  /** The open finding of a topic. */
+  public Optional<Report> find(Topic topic) {
+    return log.find(topic);
+  }
+
+  /** Replaces the notes of a finding, if it is open. */
+  public void annotate(Topic topic, List<Note> notes) {
+    log.annotate(topic, notes);
+  }
+
+  /** Makes an open finding the consequence of another. */
+  public void explain(Topic effect, Topic cause) {
+    log.explain(effect, cause);
+  }
+
   /** Whether an open finding about this node alone may cause findings of this kind. */
   public boolean hasCauseOf(String kind, Node node) {
+    return topicsOfCauses(kind, node).anyMatch(this::isOpen);
+  }
+
+  /** The latest findings about this node alone that may cause this kind, also ended ones. */
+  public Stream<Report> latestCausesOf(String kind, Node node) {
+    return topicsOfCauses(kind, node)
+        .flatMap(
+            topic -> log.findLatest(topic).filter(each -> each.topic().equals(topic)).stream());
+  }
+
+  private Stream<Topic> topicsOfCauses(String kind, Node node) {
     return kinds.byName().values().stream()
-        .anyMatch(
-            each ->
-                each.explains().contains(kind)
-                    && !each.name().equals("partition")
-                    && isOpen(node.topic(each.name())));
+        .filter(each -> each.explains().contains(kind) && !each.name().equals("partition"))
+        .map(each -> node.topic(each.name()));
+  }
+
+  /** Notes a change, which is shown with the findings that it may cause within a time. */
+  public void changed(Change change, long reach, Predicate<Topic> mayCause) {
+    log.changed(change, reach, mayCause);
   }
 
   /** Notes a change of a node, which is shown with the findings about it that follow. */
@@ -92,6 +127,7 @@ public final class Reporter {
     String name = node.name();
     log.changed(
         new Change(span.endEpochNanos(), name, statement.text(), span.traceId()),
+        MINUTE,
         topic ->
             topic.mesh().equals(mesh)
                 && topic.subjects().stream().anyMatch(each -> each.nodes().contains(name)));
@@ -102,6 +138,7 @@ public final class Reporter {
     log.changed(
         new Change(
             span.endEpochNanos(), Subject.Whole.MESH.text(), statement.text(), span.traceId()),
+        MINUTE,
         topic -> topic.mesh().equals(mesh) && topic.kind().equals(kind));
   }
 }

@@ -114,7 +114,7 @@ final class ControlApiTest {
   void anInvalidSilenceIsExplained() throws Exception {
     Map<String, String> messages =
         Map.of(
-            "{'kind': 'crash', 'for': '1h'}", "the kinds are clock-skew, cut,",
+            "{'kind': 'crash', 'for': '1h'}", "the kinds are affected-service, clock-skew,",
             "{'mesh': 'asia', 'for': '1h'}", "the meshes are eu, us",
             "{'subject': ' ', 'for': '1h'}", "specify a kind, a subject or a mesh",
             "{'kind': 'cut', 'subjects': 'a', 'for': '1h'}", "there is no field \"subjects\"",

@@ -1,0 +1,71 @@
+package io.meshspan.diagnosis.changepoint;
+
+import java.util.Arrays;
+
+/** How often requests came, and how often they were bad, before the present window. It fades. */
+final class History {
+  private static final int FADES_ABOVE = 2_000;
+  private static final int FADES_EVERY_SECONDS = 600;
+  private static final int RATE_OVER_SECONDS = 30;
+
+  float votes;
+  float weight;
+  float badWeight;
+
+  /** Requests a second; 0 if unknown. */
+  float rate;
+
+  private float weightOfPeriod;
+  private long periodStart;
+  private long fadedAt;
+
+  void add(long second, float moreVotes, float moreWeight, float moreBadWeight) {
+    votes += moreVotes;
+    weight += moreWeight;
+    badWeight += moreBadWeight;
+    if (periodStart == 0) {
+      periodStart = second;
+      fadedAt = second;
+    } else if (second - periodStart >= RATE_OVER_SECONDS) {
+      rate = weightOfPeriod / (second - periodStart);
+      weightOfPeriod = 0;
+      periodStart = second;
+      if (votes > FADES_ABOVE && second - fadedAt > FADES_EVERY_SECONDS) {
+        fadedAt = second;
+        votes /= 2;
+        weight /= 2;
+        badWeight /= 2;
+      }
+    }
+    weightOfPeriod += moreWeight;
+  }
+
+  void add(Tally second) {
+    add(second.second, second.votes, second.weight, second.badWeight);
+  }
+
+  void reset(float newVotes, double share) {
+    votes = newVotes;
+    weight = newVotes;
+    badWeight = (float) (share * newVotes);
+  }
+
+  double share() {
+    return weight == 0 ? 0 : badWeight / weight;
+  }
+
+  /** Votes, the share of bad ones, and the rate. */
+  String save() {
+    return Math.round(votes) + " " + (float) share() + " " + rate;
+  }
+
+  void restore(String text) {
+    double[] numbers = Arrays.stream(text.split(" ", -1)).mapToDouble(Float::parseFloat).toArray();
+    if (numbers.length != 3
+        || !Arrays.stream(numbers).allMatch(each -> each >= 0 && each < Integer.MAX_VALUE)) {
+      throw new IllegalArgumentException("\"" + text + "\" is not votes, share and rate");
+    }
+    reset((float) numbers[0], Math.min(1, numbers[1]));
+    rate = (float) numbers[2];
+  }
+}

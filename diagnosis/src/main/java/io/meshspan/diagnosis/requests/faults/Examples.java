@@ -1,0 +1,49 @@
+package io.meshspan.diagnosis.requests.faults;
+
+import io.meshspan.diagnosis.requests.graph.BadRequest;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Sums up bad requests. */
+final class Examples {
+  private static final Pattern NUMBER = Pattern.compile("\\p{XDigit}*\\d[\\p{XDigit}-]*");
+
+  private Examples() {}
+
+  /** Those with the most frequent key; none if there are none. */
+  static <K> List<BadRequest> mostFrequent(List<BadRequest> all, Function<BadRequest, K> key) {
+    return all.stream()
+        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .max(Comparator.comparingInt(List::size))
+        .orElse(List.of());
+  }
+
+  /** The one with the median time, of the most frequent operation or call. */
+  static BadRequest typical(List<BadRequest> all) {
+    List<BadRequest> sorted =
+        mostFrequent(all, BadRequest::label).stream()
+            .sorted(Comparator.comparingLong(BadRequest::value))
+            .toList();
+    return sorted.get(sorted.size() / 2);
+  }
+
+  /** The most frequent error, whatever numbers and ids it has; "" if there is none. */
+  static String error(List<BadRequest> all) {
+    List<BadRequest> most =
+        mostFrequent(
+            all.stream().filter(each -> !each.error().isEmpty()).toList(),
+            each -> NUMBER.matcher(each.error()).replaceAll("0"));
+    return most.isEmpty() ? "" : most.get(0).error();
+  }
+
+  static boolean most(List<BadRequest> all, Predicate<BadRequest> test) {
+    return 2 * all.stream().filter(test).count() > all.size();
+  }
+}

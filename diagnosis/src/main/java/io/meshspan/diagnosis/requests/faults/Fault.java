@@ -1,0 +1,91 @@
+package io.meshspan.diagnosis.requests.faults;
+
+import io.meshspan.diagnosis.changepoint.Shift;
+import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.requests.graph.BadRequest;
+import io.meshspan.diagnosis.requests.graph.Component;
+import io.meshspan.diagnosis.requests.graph.Edge;
+import io.meshspan.diagnosis.requests.graph.Signal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.ToDoubleFunction;
+
+/** The changed signals of one kind that are blamed on one service or dependency. */
+final class Fault {
+  /** A pooled signal speaks for a fault unless a narrower one has a clearly larger share. */
+  private static final double NEARLY = 0.8;
+
+  final FaultKind kind;
+  final Component culprit;
+  final List<Signal> signals = new ArrayList<>();
+
+  /** When its finding began. */
+  long since = Long.MAX_VALUE;
+
+  Fault(FaultKind kind, Component culprit) {
+    this.kind = kind;
+    this.culprit = culprit;
+  }
+
+  Topic topic() {
+    return culprit.topic(kind.label());
+  }
+
+  void add(Signal signal) {
+    signals.add(signal);
+    since = Math.min(since, signal.shift().since());
+  }
+
+  long lastSeen() {
+    return signals.stream().mapToLong(each -> each.shift().lastBad()).max().orElse(since);
+  }
+
+  /** Signals of one edge or service share their votes, so only the strongest of them counts. */
+  double evidence() {
+    return sumOverSources(Shift::evidence);
+  }
+
+  long badVotes() {
+    return (long) sumOverSources(each -> (double) each.badVotes());
+  }
+
+  private double sumOverSources(ToDoubleFunction<Shift> value) {
+    Map<Object, Double> bySource = new LinkedHashMap<>();
+    for (Signal each : signals) {
+      bySource.merge(
+          each.edge == null ? each.service : each.edge,
+          value.applyAsDouble(each.shift()),
+          Math::max);
+    }
+    return bySource.values().stream().mapToDouble(Double::doubleValue).sum();
+  }
+
+  /** The signal that describes it best: the widest of those with about the highest share. */
+  Signal main() {
+    double highest = signals.stream().mapToDouble(each -> each.shift().share()).max().orElse(0);
+    boolean isOneOperation =
+        signals.stream().map(each -> each.label).filter(each -> !each.isEmpty()).distinct().count()
+            < 2;
+    return signals.stream()
+        .filter(
+            each ->
+                each.shift().share() >= NEARLY * highest || (each.isPooled() && !isOneOperation))
+        .max(
+            Comparator.comparing(Signal::isPooled)
+                .thenComparing(each -> each.process().isEmpty())
+                .thenComparingDouble(each -> each.shift().evidence()))
+        .orElseThrow();
+  }
+
+  List<Edge> edges() {
+    return signals.stream().map(each -> each.edge).filter(Objects::nonNull).distinct().toList();
+  }
+
+  List<BadRequest> examples() {
+    return signals.stream().flatMap(each -> each.examples().stream()).toList();
+  }
+}

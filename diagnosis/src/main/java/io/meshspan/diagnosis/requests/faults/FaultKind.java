@@ -1,0 +1,24 @@
+package io.meshspan.diagnosis.requests.faults;
+
+import java.util.Locale;
+
+/** The kinds of finding about services. Of two at one service, the earlier here is the cause. */
+enum FaultKind {
+  SLOW_DEPENDENCY,
+  SLOW_SERVICE,
+  SLOW_CALLS,
+  UNANSWERED_CALLS,
+  FAILING_DEPENDENCY,
+  FAILING_REQUESTS,
+  QUEUE_DELAY,
+  INCOMPLETE_REQUESTS;
+
+  /** Its name in the registry. */
+  String label() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  boolean isSlowness() {
+    return this == SLOW_DEPENDENCY || this == SLOW_SERVICE || this == SLOW_CALLS;
+  }
+}

@@ -1,0 +1,322 @@
+package io.meshspan.diagnosis.requests.faults;
+
+import static io.meshspan.diagnosis.support.Times.MILLI;
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.changepoint.ChangeTest;
+import io.meshspan.diagnosis.finding.Change;
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Note;
+import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.requests.graph.BadRequest;
+import io.meshspan.diagnosis.requests.graph.Component;
+import io.meshspan.diagnosis.requests.graph.Dependency;
+import io.meshspan.diagnosis.requests.graph.Measure;
+import io.meshspan.diagnosis.requests.graph.ServiceGraph;
+import io.meshspan.diagnosis.requests.graph.ServiceProcess;
+import io.meshspan.diagnosis.requests.graph.Signal;
+import io.meshspan.diagnosis.requests.graph.Signals;
+import io.meshspan.diagnosis.requests.graph.TracedService;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.store.Span;
+import io.meshspan.store.node.MeshId;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reports the faults of services as findings, and links them into incidents. */
+public final class FaultReporter {
+  private static final String AFFECTED = "affected-service";
+  private static final String SLOW_REPLICA = "slow-replica";
+
+  /** By then it is more than a restart of a database or a busy moment. */
+  private static final long LASTING = 30 * SECOND;
+
+  /** A deployment may leave a service without a replica for about a minute. */
+  private static final long LASTING_UNANSWERED = 90 * SECOND;
+
+  /** A new version is slow for a minute before that counts, and a rollout takes longer still. */
+  private static final long REACH_OF_DEPLOYMENT = 10 * MINUTE;
+
+  /** A shorter delay is only a hint, unless whole requests are slow. */
+  private static final long NOTICEABLE = 200 * MILLI;
+
+  private static final int MAX_FAULTS = 200;
+  private static final int MAX_AFFECTED = 10;
+  private static final int MAX_REPLICAS = 50;
+
+  private final Signals signals;
+  private final Reporter reporter;
+  private final Runnable onDropped;
+
+  /** The findings of this evaluation, and of the one before. */
+  private Map<Topic, Reported> reported = Map.of();
+
+  private Map<Topic, Reported> before = Map.of();
+
+  private List<Fault> faults = List.of();
+
+  /** A finding, its signals, and the topic of its fault; that differs for an affected service. */
+  private record Reported(Verdict verdict, List<Signal> signals, Topic fault) {}
+
+  public FaultReporter(Signals signals, Reporter reporter, Runnable onDropped) {
+    this.signals = signals;
+    this.reporter = reporter;
+    this.onDropped = onDropped;
+  }
+
+  /** Notes a new version, to be shown with findings about the service and what it calls. */
+  public void onDeployment(ServiceGraph.Deployment deployment) {
+    TracedService service = deployment.service();
+    Statement statement =
+        Sentence.DEPLOYED.with(
+            FaultText.code(deployment.version()),
+            service.name(),
+            FaultText.code(deployment.before()));
+    Span first = deployment.span();
+    String version = deployment.version();
+    Set<Subject> subjects = new HashSet<>(Set.of(service.subject()));
+    service.outgoing().stream()
+        .filter(each -> each.callee instanceof Dependency)
+        .forEach(each -> subjects.add(each.callee.subject()));
+    MeshId mesh = service.mesh();
+    String replicas = service.name() + " ";
+    reporter.changed(
+        // The first span to arrive is not always the first to begin.
+        new Change(
+            first.startEpochNanos() - SECOND, service.name(), statement.text(), first.traceId()),
+        REACH_OF_DEPLOYMENT,
+        topic ->
+            topic.mesh().equals(mesh)
+                && service.runs(version)
+                && topic.subjects().stream()
+                    .anyMatch(
+                        each ->
+                            subjects.contains(each)
+                                || (topic.kind().equals(SLOW_REPLICA)
+                                    && each.text().startsWith(replicas))));
+  }
+
+  public void evaluate(long now) {
+    Set<Signal> adopted = new HashSet<>();
+    signals.evaluate(now, adopted::add);
+    List<Signal> suspicious = signals.suspicious().toList();
+    faults = FaultFinder.find(suspicious, faults);
+    before = reported;
+    reported = new LinkedHashMap<>();
+    if (!faults.isEmpty()) {
+      report(Impact.byBlamed(suspicious), now);
+    }
+    Set<Topic> disproved =
+        before.values().stream()
+            .filter(each -> !reported.containsKey(each.fault()) && isDisproved(each))
+            .map(Reported::fault)
+            .collect(Collectors.toSet());
+    before.forEach(
+        (topic, old) -> {
+          if (reported.containsKey(topic)) {
+            return;
+          }
+          if (disproved.contains(old.fault())) {
+            reporter.find(topic).ifPresent(open -> reporter.withdraw(topic, open.since()));
+          } else {
+            end(topic, old.signals().stream().anyMatch(adopted::contains), now);
+          }
+        });
+  }
+
+  /** Whether more witnesses have moved the blame, or a stall has got a better lead. */
+  private boolean isDisproved(Reported old) {
+    return faults.stream()
+            .anyMatch(
+                each ->
+                    !each.topic().equals(old.fault()) && each.signals.containsAll(old.signals()))
+        || old.signals().stream()
+            .allMatch(each -> each.measure == Measure.STALLS && each.test.isChanged());
+  }
+
+  private void end(Topic topic, boolean isAdopted, long now) {
+    reporter
+        .find(topic)
+        .filter(open -> isAdopted)
+        .ifPresent(
+            open -> {
+              String text = Sentence.NEW_NORMAL.with(Duration.ofNanos(now - open.since())).text();
+              reporter.annotate(
+                  topic,
+                  Stream.concat(open.notes().stream(), Stream.of(new Note(Note.Type.ENDING, text)))
+                      .toList());
+            });
+    reporter.expire(topic);
+  }
+
+  private void report(Map<Component, List<Signal>> harms, long now) {
+    Map<Fault, Impact> impacts = new LinkedHashMap<>();
+    for (Fault fault : faults) {
+      if (impacts.size() >= MAX_FAULTS) {
+        onDropped.run();
+        continue;
+      }
+      reporter.find(fault.topic()).ifPresent(open -> fault.since = open.since());
+      impacts.put(fault, new Impact(fault, harms));
+    }
+    Causes causes = new Causes(impacts);
+    Map<Fault, Topic> topics = new LinkedHashMap<>();
+    impacts.forEach(
+        (fault, impact) -> {
+          // A hint adds nothing to a fault that is known.
+          boolean isNeedless =
+              fault.kind == FaultKind.INCOMPLETE_REQUESTS
+                  && causes.of(fault).isPresent()
+                  && !reporter.isOpen(fault.topic());
+          if (!isNeedless) {
+            topics.put(fault, report(fault, impact, confidence(fault, impact, causes), now));
+          }
+        });
+    topics.forEach(
+        (fault, topic) -> {
+          causes
+              .of(fault)
+              .map(topics::get)
+              .or(() -> causeAtReplica(fault).map(Report::topic))
+              .ifPresent(cause -> reporter.explain(topic, cause));
+          explainSlowReplicas(fault, impacts.get(fault), topic);
+        });
+    Set<Component> culprits =
+        topics.keySet().stream()
+            .filter(each -> each.kind != FaultKind.INCOMPLETE_REQUESTS)
+            .map(each -> each.culprit)
+            .collect(Collectors.toSet());
+    topics.forEach(
+        (fault, topic) -> reportAffected(fault, topic, impacts.get(fault), culprits, now));
+  }
+
+  /** Returns the topic of its finding. */
+  private Topic report(Fault fault, Impact impact, Confidence confidence, long now) {
+    // A slow replica has a finding of its own, which says more.
+    Optional<Topic> ofReplica =
+        causeAtReplica(fault)
+            .filter(
+                each -> each.kind().equals(SLOW_REPLICA) && fault.kind == FaultKind.SLOW_SERVICE)
+            .filter(each -> !reporter.isOpen(fault.topic()))
+            .map(Report::topic);
+    Topic topic = ofReplica.orElse(fault.topic());
+    if (ofReplica.isEmpty()) {
+      report(
+          new Verdict(
+              topic,
+              confidence,
+              fault.since,
+              fault.lastSeen(),
+              FaultText.of(fault),
+              evidence(fault.main())),
+          fault.signals,
+          topic,
+          now);
+    }
+    if (fault.main().test.isOngoing() && hasNews(topic, fault.lastSeen())) {
+      reporter.annotate(topic, Notes.of(fault, impact, now));
+    }
+    return topic;
+  }
+
+  /** While a fault fades, its signals end one by one, and the last ones must not speak for it. */
+  private void report(Verdict verdict, List<Signal> itsSignals, Topic fault, long now) {
+    Topic topic = verdict.topic();
+    Verdict latest = hasNews(topic, verdict.lastSeen()) ? verdict : before.get(topic).verdict();
+    reporter.report(latest, now);
+    reported.put(topic, new Reported(latest, itsSignals, fault));
+  }
+
+  private boolean hasNews(Topic topic, long lastSeen) {
+    return !before.containsKey(topic) || lastSeen > before.get(topic).verdict().lastSeen();
+  }
+
+  private static List<SpanRef> evidence(Signal signal) {
+    return signal.examples().stream().map(BadRequest::span).toList();
+  }
+
+  /** The second sign is that it lasts, and for a slowness also that whole requests are slow. */
+  private static Confidence confidence(Fault fault, Impact impact, Causes causes) {
+    if (fault.kind == FaultKind.INCOMPLETE_REQUESTS
+        || (fault.kind.isSlowness()
+            && !impact.isHarmful()
+            && !causes.hasConsequences(fault)
+            && Examples.typical(fault.main().examples()).value() < NOTICEABLE)) {
+      return Confidence.POSSIBLE;
+    }
+    boolean mayBeDeployed =
+        fault.kind == FaultKind.UNANSWERED_CALLS && fault.culprit instanceof TracedService;
+    return fault.lastSeen() - fault.since >= (mayBeDeployed ? LASTING_UNANSWERED : LASTING)
+            && fault.evidence() >= 2 * ChangeTest.ALARM
+            && (!fault.kind.isSlowness() || impact.isHarmful())
+        ? Confidence.VERY_LIKELY
+        : Confidence.LIKELY;
+  }
+
+  /** A finding about one of the culprit's replicas that explains a fault, such as a crash. */
+  private Optional<Report> causeAtReplica(Fault fault) {
+    return replicas(fault.culprit)
+        .flatMap(node -> reporter.latestCausesOf(fault.kind.label(), node))
+        .filter(each -> Causes.fitsInTime(each.since(), fault.since))
+        .findFirst();
+  }
+
+  /** A replica is also slow if it alone waits for something. */
+  private void explainSlowReplicas(Fault fault, Impact impact, Topic topic) {
+    impact.reached().stream()
+        .filter(each -> !each.equals(fault.culprit))
+        .flatMap(FaultReporter::replicas)
+        .flatMap(node -> reporter.find(node.topic(SLOW_REPLICA)).stream())
+        .filter(each -> Causes.fitsInTime(fault.since, each.since()))
+        .forEach(each -> reporter.explain(each.topic(), topic));
+  }
+
+  private static Stream<Node> replicas(Component component) {
+    return component instanceof TracedService service
+        ? service.processes().stream().map(ServiceProcess::node).distinct().limit(MAX_REPLICAS)
+        : Stream.empty();
+  }
+
+  private void reportAffected(
+      Fault fault, Topic cause, Impact impact, Set<Component> culprits, long now) {
+    Optional<Confidence> confidence = reporter.find(cause).map(Report::confidence);
+    List<Signal> harms =
+        impact.worstOfEachService().stream()
+            .filter(each -> !culprits.contains(each.service))
+            .filter(each -> each.service.mesh().equals(cause.mesh()))
+            .filter(each -> !reported.containsKey(each.service.topic(AFFECTED)))
+            .limit(confidence.isPresent() ? MAX_AFFECTED : 0)
+            .toList();
+    for (Signal harm : harms) {
+      Topic topic = harm.service.topic(AFFECTED);
+      Component blamed = Examples.mostFrequent(harm.examples(), BadRequest::blamed).get(0).blamed();
+      report(
+          new Verdict(
+              topic,
+              confidence.get(),
+              Math.max(fault.since, harm.shift().since()),
+              harm.shift().lastBad(),
+              Sentence.AFFECTED.with(harm.service.name(), blamed.name(), FaultText.harm(harm)),
+              evidence(harm)),
+          List.of(harm),
+          cause,
+          now);
+      reporter.explain(topic, cause);
+    }
+  }
+}

@@ -1,0 +1,186 @@
+package io.meshspan.diagnosis.requests.faults;
+
+import io.meshspan.diagnosis.requests.graph.BadRequest;
+import io.meshspan.diagnosis.requests.graph.Component;
+import io.meshspan.diagnosis.requests.graph.Edge;
+import io.meshspan.diagnosis.requests.graph.Measure;
+import io.meshspan.diagnosis.requests.graph.Signal;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+
+/** The sentences of findings about services. */
+final class FaultText {
+  /** From this share on, a sentence speaks of all requests. */
+  private static final double NEARLY_ALL = 0.9;
+
+  private FaultText() {}
+
+  static Statement of(Fault fault) {
+    Signal main = fault.main();
+    return switch (fault.kind) {
+      case SLOW_SERVICE -> slowService(main);
+      case SLOW_CALLS -> slowCalls(fault, main);
+      case SLOW_DEPENDENCY -> slowDependency(fault, main);
+      case FAILING_REQUESTS -> failingRequests(main);
+      case FAILING_DEPENDENCY ->
+          Sentence.DEPENDENCY_FAILS.with(
+              fault.culprit.name(),
+              percent(main.shift().share()),
+              callers(fault),
+              error(fault.examples()),
+              percent(main.shift().usualShare()));
+      case UNANSWERED_CALLS -> unanswered(fault);
+      case QUEUE_DELAY -> queueDelay(fault, main);
+      case INCOMPLETE_REQUESTS -> incomplete(fault, main);
+    };
+  }
+
+  private static Statement slowService(Signal main) {
+    BadRequest typical = Examples.typical(main.examples());
+    return (main.measure == Measure.STALLS ? Sentence.STALLS : Sentence.SLOW_SERVICE)
+        .with(
+            main.service.name(),
+            Duration.ofNanos(typical.value()),
+            someOf(typical),
+            Duration.ofNanos(typical.usual()));
+  }
+
+  private static Statement slowCalls(Fault fault, Signal main) {
+    BadRequest typical = Examples.typical(main.examples());
+    boolean isIncoming = main.edge.callee.equals(fault.culprit);
+    List<Edge> edges =
+        fault.edges().stream()
+            .filter(each -> each.callee.equals(fault.culprit) == isIncoming)
+            .toList();
+    double share = main.shift().share();
+    return Sentence.SLOW_CALLS.with(
+        share >= NEARLY_ALL ? Sentence.ALL_CALLS.with() : Sentence.SOME_CALLS.with(percent(share)),
+        names(edges, each -> each.caller),
+        names(edges, each -> each.callee),
+        Duration.ofNanos(typical.value() - typical.usual()),
+        edges.size() < fault.edges().size()
+            ? (isIncoming ? Sentence.ALSO_ITS_OWN_CALLS : Sentence.ALSO_CALLS_TO)
+                .with(fault.culprit.name())
+            : "");
+  }
+
+  private static Statement slowDependency(Fault fault, Signal main) {
+    BadRequest typical = Examples.typical(main.examples());
+    return Sentence.SLOW_DEPENDENCY.with(
+        fault.culprit.name(),
+        callers(fault),
+        someOf(typical),
+        Duration.ofNanos(typical.value()),
+        Duration.ofNanos(typical.usual()));
+  }
+
+  /** For example {@code shop}, or {@code all 4 callers}. */
+  private static Object callers(Fault fault) {
+    int count = fault.edges().size();
+    long active =
+        fault.culprit.incoming().stream()
+            .filter(
+                each ->
+                    each.failures.test.since(fault.since).votes() > 0
+                        || fault.edges().contains(each))
+            .count();
+    return count > 2 && count == active
+        ? Sentence.ALL_CALLERS.with(count)
+        : names(fault.edges(), each -> each.caller);
+  }
+
+  private static Statement failingRequests(Signal main) {
+    return Sentence.FAILING.with(
+        main.process().map(each -> each.node().name()).orElse(main.service.name()),
+        percent(main.shift().share()),
+        main.label.isEmpty() ? Sentence.ITS_REQUESTS.with() : code(main.label),
+        error(main.examples()),
+        percent(main.shift().usualShare()));
+  }
+
+  private static Statement unanswered(Fault fault) {
+    List<BadRequest> most = Examples.mostFrequent(fault.examples(), BadRequest::outcome);
+    List<Edge> edges = fault.edges();
+    Object from =
+        edges.size() > 2 ? Sentence.SERVICES.with(edges.size()) : names(edges, each -> each.caller);
+    if (edges.stream().noneMatch(each -> each.callee.equals(fault.culprit))) {
+      return Sentence.GETS_NO_ANSWER.with(
+          fault.culprit.name(), names(edges, each -> each.callee), fault.badVotes(), error(most));
+    }
+    Sentence sentence =
+        switch (most.get(0).outcome()) {
+          case TIMEOUT -> Sentence.CALLS_TIME_OUT;
+          case NO_CONNECTION -> Sentence.NO_CONNECTION;
+          case SERVER_ERROR -> Sentence.CALLS_DO_NOT_ARRIVE;
+          default -> Sentence.CALLS_FAIL;
+        };
+    return sentence.with(fault.culprit.name(), fault.badVotes(), from, error(most));
+  }
+
+  private static Statement queueDelay(Fault fault, Signal main) {
+    List<BadRequest> examples = main.examples();
+    // A backlog grows, so the latest messages say most.
+    BadRequest typical =
+        Examples.typical(examples.subList(Math.max(0, examples.size() - 5), examples.size()));
+    return Sentence.QUEUE_DELAY.with(
+        fault.culprit.name(),
+        Duration.ofNanos(typical.value()),
+        names(fault.edges(), each -> each.caller),
+        Duration.ofNanos(typical.usual()));
+  }
+
+  private static Statement incomplete(Fault fault, Signal main) {
+    return Sentence.INCOMPLETE.with(
+        percent(main.shift().share()),
+        code(main.label),
+        main.service.name(),
+        main.service.equals(fault.culprit) ? "" : Sentence.AFTER_CALLING.with(fault.culprit.name()),
+        Examples.typical(main.examples()).label(),
+        percent(main.shift().usualShare()));
+  }
+
+  /** For example "38 % of `POST /orders` on web take 2.1 s; before, 40 ms." */
+  static Statement harm(Signal harm) {
+    List<BadRequest> most =
+        Examples.mostFrequent(harm.examples(), each -> each.outcome().isFailure());
+    BadRequest typical = Examples.typical(most);
+    String share = percent(harm.shift().share());
+    Duration usual = Duration.ofNanos(typical.usual());
+    if (most.size() < NEARLY_ALL * harm.examples().size()) {
+      return Sentence.HARM_BOTH.with(
+          share, code(harm.label), harm.service.name(), percent(harm.shift().usualShare()));
+    }
+    return typical.outcome().isFailure()
+        ? Sentence.HARM_FAILS.with(share, code(harm.label), harm.service.name())
+        : Sentence.HARM_SLOW.with(
+            share, code(harm.label), harm.service.name(), Duration.ofNanos(typical.value()), usual);
+  }
+
+  /** For example {@code `GET /a`}, or {@code 38 % of `GET /a`}. */
+  private static Object someOf(BadRequest typical) {
+    double share = typical.narrowest().shift().share();
+    return share > 0 && share < NEARLY_ALL
+        ? Sentence.SOME_OF.with(percent(share), code(typical.label()))
+        : code(typical.label());
+  }
+
+  private static String error(List<BadRequest> examples) {
+    String error = Examples.error(examples);
+    return error.isEmpty() ? "" : ": " + code(error);
+  }
+
+  private static List<String> names(List<Edge> edges, Function<Edge, Component> end) {
+    return edges.stream().map(end).map(Component::name).distinct().toList();
+  }
+
+  static String code(String text) {
+    return "`" + text.replace('`', '\'') + "`";
+  }
+
+  static String percent(double share) {
+    return Math.round(100 * share) + " %";
+  }
+}

@@ -1,0 +1,25 @@
+package io.meshspan.diagnosis.requests.graph;
+
+import io.meshspan.diagnosis.changepoint.Baseline;
+
+/** What is usual for one kind of call on an edge. */
+public final class CallStats {
+  public final Edge edge;
+
+  /** The caller's operation, if the call's time depends on it; else "". */
+  public final String operation;
+
+  public final String name;
+  public final Baseline time = new Baseline();
+  public final Signal slow;
+  public final Signal failures;
+  long usedAt;
+
+  CallStats(Edge edge, String operation, String name, Measure measure) {
+    this.edge = edge;
+    this.operation = operation;
+    this.name = name;
+    this.slow = new Signal(measure, edge.caller, edge, name);
+    this.failures = new Signal(Measure.CALL_FAILURE, edge.caller, edge, name);
+  }
+}

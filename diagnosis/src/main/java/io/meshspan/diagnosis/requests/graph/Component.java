@@ -1,0 +1,45 @@
+package io.meshspan.diagnosis.requests.graph;
+
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.store.node.MeshId;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** A service or a dependency. */
+public abstract sealed class Component permits TracedService, Dependency {
+  private final MeshId mesh;
+  private final String name;
+  final Map<TracedService, Edge> incoming = new LinkedHashMap<>();
+  long usedAt;
+  boolean isDropped;
+
+  Component(MeshId mesh, String name, long now) {
+    this.mesh = mesh;
+    this.name = name;
+    this.usedAt = now;
+  }
+
+  public MeshId mesh() {
+    return mesh;
+  }
+
+  public String name() {
+    return name;
+  }
+
+  public abstract Subject subject();
+
+  public Topic topic(String kind) {
+    return Topic.of(mesh, kind, subject());
+  }
+
+  /** The edges from its callers. */
+  public Collection<Edge> incoming() {
+    return incoming.values();
+  }
+
+  /** The edges to what it calls. */
+  public abstract Collection<Edge> outgoing();
+}

@@ -1,0 +1,153 @@
+package io.meshspan.diagnosis.requests.graph;
+
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.changepoint.Binomial;
+import io.meshspan.diagnosis.changepoint.Vote;
+import io.meshspan.store.Attribute;
+import io.meshspan.store.AttributeValue;
+import io.meshspan.store.Span;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Counts the attributes of good and bad requests, to find those that set the bad ones apart. */
+public final class Contrast {
+  /** The keys of what is no attribute. */
+  public static final String OPERATION = "operation";
+
+  public static final String VERSION = "version";
+  public static final String REPLICA = "replica";
+
+  private static final int MAX_TRAITS = 500;
+  private static final int MAX_VALUE = 80;
+  private static final int REQUESTS_A_SECOND = 50;
+  private static final int MIN_REQUESTS = 5;
+
+  /** The log-likelihood ratio of a trait; high, because there are many. */
+  private static final double SIGNIFICANT = 8;
+
+  /** Results rather than causes, repetitions of the operation or replica, and secrets. */
+  private static final Pattern LEFT_OUT =
+      Pattern.compile(
+          "status|error|exception|outcome|^thread\\.|port$|^http\\.(route|(request\\.)?method)$"
+              + "|^(uri|method|rpc\\.(method|service))$|^(server|network|net\\.(host|sock))\\."
+              + "|response|passw|secret|token|authoriz|cookie|credential|api.?key",
+          Pattern.CASE_INSENSITIVE);
+
+  private final Map<Attribute, Counts> traits = new LinkedHashMap<>();
+  private final Counts all = new Counts();
+  private long second;
+  private int ofSecond;
+
+  private static final class Counts {
+    int bad;
+    int good;
+
+    void add(boolean isBad) {
+      bad += isBad ? 1 : 0;
+      good += isBad ? 0 : 1;
+    }
+  }
+
+  /** A key and value, and how many of the bad and of the good requests have it. */
+  public record Trait(String key, String value, int bad, int good) {}
+
+  void add(Span request, ServiceProcess process, Vote vote) {
+    ofSecond = vote.end() / SECOND == second ? ofSecond + 1 : 1;
+    second = vote.end() / SECOND;
+    if (ofSecond > REQUESTS_A_SECOND) {
+      return;
+    }
+    if (traits.size() > MAX_TRAITS) { // ids, which are each seen once
+      int rare = Math.max(1, (all.bad + all.good) / 100);
+      traits.values().removeIf(each -> each.bad + each.good <= rare);
+    }
+    boolean isBad = vote.isBad();
+    all.add(isBad);
+    count(Attribute.of(VERSION, process.version), isBad);
+    count(Attribute.of(OPERATION, request.name()), isBad);
+    count(Attribute.of(REPLICA, process.node().name()), isBad);
+    process.places.forEach(each -> count(each, isBad));
+    request.attributes().stream().filter(Contrast::mayTell).forEach(each -> count(each, isBad));
+  }
+
+  /** Whether the value of a request's attribute is short enough to be compared. */
+  public static boolean mayTell(Attribute attribute) {
+    AttributeValue value = attribute.value();
+    return value instanceof AttributeValue.Whole
+        || value instanceof AttributeValue.Bool
+        || ((value instanceof AttributeValue.Text || value instanceof AttributeValue.Sequence)
+            && value.text().length() <= MAX_VALUE);
+  }
+
+  private void count(Attribute trait, boolean isBad) {
+    if (traits.size() < 2 * MAX_TRAITS || traits.containsKey(trait)) {
+      traits.computeIfAbsent(trait, any -> new Counts()).add(isBad);
+    }
+  }
+
+  public int bad() {
+    return all.bad;
+  }
+
+  public int good() {
+    return all.good;
+  }
+
+  /** What most bad requests have and far fewer good ones, most telling first. */
+  public List<Trait> telling() {
+    if (all.bad < MIN_REQUESTS || all.good < MIN_REQUESTS) {
+      return List.of();
+    }
+    // Of traits that the same requests have, such as a version and its only pod, the first stays.
+    Set<List<Integer>> seen = new HashSet<>();
+    return stream()
+        .filter(each -> each.bad() >= 0.75 * all.bad && lead(each) >= 0.3)
+        .filter(each -> evidence(each) >= SIGNIFICANT && !LEFT_OUT.matcher(each.key()).find())
+        .filter(each -> !each.value().isEmpty() && seen.add(List.of(each.bad(), each.good())))
+        .sorted(Comparator.comparingDouble(each -> -lead(each)))
+        .toList();
+  }
+
+  /** Whether the bad requests are nearly all of those with one trait, other than an operation. */
+  boolean isOneGroup() {
+    return telling().stream()
+        .anyMatch(each -> !each.key().equals(OPERATION) && each.bad() >= 4 * each.good());
+  }
+
+  /** The versions that have had enough requests, the worst first. */
+  public List<Trait> versions() {
+    return stream()
+        .filter(each -> each.key().equals(VERSION) && !each.value().isEmpty())
+        .filter(each -> each.bad() + each.good() >= MIN_REQUESTS)
+        .sorted(
+            Comparator.comparingDouble(each -> (double) each.good() / (each.bad() + each.good())))
+        .toList();
+  }
+
+  private Stream<Trait> stream() {
+    return traits.entrySet().stream()
+        .map(
+            each ->
+                new Trait(
+                    each.getKey().key(),
+                    each.getKey().value().text(),
+                    each.getValue().bad,
+                    each.getValue().good));
+  }
+
+  private double lead(Trait trait) {
+    return (double) trait.bad() / all.bad - (double) trait.good() / all.good;
+  }
+
+  private double evidence(Trait trait) {
+    return Binomial.evidence(
+        (double) trait.bad() / all.bad, all.bad, (double) trait.good() / all.good, all.good);
+  }
+}

@@ -1,0 +1,31 @@
+package io.meshspan.diagnosis.requests.graph;
+
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.store.node.CallTarget;
+import io.meshspan.store.node.MeshId;
+import java.util.Collection;
+import java.util.List;
+
+/** A database, queue or server that sends no spans. */
+public final class Dependency extends Component {
+  private final CallTarget.Type type;
+
+  Dependency(MeshId mesh, String name, CallTarget.Type type, long now) {
+    super(mesh, name, now);
+    this.type = type;
+  }
+
+  public CallTarget.Type type() {
+    return type;
+  }
+
+  @Override
+  public Subject subject() {
+    return new Subject.OfDependency(name());
+  }
+
+  @Override
+  public Collection<Edge> outgoing() {
+    return List.of();
+  }
+}

@@ -1,0 +1,42 @@
+package io.meshspan.diagnosis.requests.graph;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
+
+import io.meshspan.diagnosis.changepoint.Baseline;
+
+/** What is usual for one route, method or consumer of a service. */
+public final class OperationStats {
+  public final TracedService service;
+  public final String name;
+  public final Baseline ownTime = new Baseline();
+  public final Baseline totalTime = new Baseline();
+  public final Signal slow;
+  public final Signal failures;
+  public final Signal harm;
+  long usedAt;
+
+  /** Whether its requests wait for an event, as long polls and streams do. */
+  public boolean waits;
+
+  /** Null until one of its requests makes a call. */
+  public CallPatterns patterns;
+
+  /** When another service last called it, and when a request last had no parent. */
+  public long calledAt = NEVER;
+
+  public long enteredAt = NEVER;
+
+  OperationStats(TracedService service, String name) {
+    this.service = service;
+    this.name = name;
+    this.slow = new Signal(Measure.OWN_TIME, service, null, name);
+    this.failures = new Signal(Measure.OWN_FAILURE, service, null, name);
+    this.harm = new Signal(Measure.HARM, service, null, name, this);
+  }
+
+  /** Whether its requests come from outside the traced services. */
+  public boolean isEntry(long now) {
+    return now - enteredAt < MINUTE || now - calledAt > 10 * MINUTE;
+  }
+}

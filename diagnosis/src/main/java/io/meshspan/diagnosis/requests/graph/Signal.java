@@ -1,0 +1,101 @@
+package io.meshspan.diagnosis.requests.graph;
+
+import static io.meshspan.diagnosis.support.Times.NEVER;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.changepoint.ChangeTest;
+import io.meshspan.diagnosis.changepoint.Shift;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/** A change test of one measure, with examples of its bad requests. */
+public final class Signal {
+  private static final int MAX_EXAMPLES = 24;
+  private static final int EXAMPLES_A_SECOND = 3;
+
+  public final Measure measure;
+  public final TracedService service;
+
+  /** Null unless the measure is one of calls or messages. */
+  public final Edge edge;
+
+  /** The operation or call; "" if it pools all. */
+  public final String label;
+
+  public final ChangeTest test = new ChangeTest();
+
+  /** The process or operation that it belongs to, if findings need that; else null. */
+  private final Object owner;
+
+  /** Null while the test is idle. */
+  Deque<BadRequest> examples;
+
+  /** Null unless its bad requests are notable. */
+  Contrast contrast;
+
+  long lastTrace;
+  long adoptedAt = NEVER;
+
+  Signal(Measure measure, TracedService service, Edge edge, String label) {
+    this(measure, service, edge, label, null);
+  }
+
+  Signal(Measure measure, TracedService service, Edge edge, String label, Object owner) {
+    this.measure = measure;
+    this.service = service;
+    this.edge = edge;
+    this.label = label;
+    this.owner = owner;
+  }
+
+  public Optional<ServiceProcess> process() {
+    return owner instanceof ServiceProcess process ? Optional.of(process) : Optional.empty();
+  }
+
+  public Optional<OperationStats> operation() {
+    return owner instanceof OperationStats stats ? Optional.of(stats) : Optional.empty();
+  }
+
+  public boolean isPooled() {
+    return label.isEmpty() && owner == null;
+  }
+
+  public Shift shift() {
+    return test.shift();
+  }
+
+  boolean isActive() {
+    return examples != null;
+  }
+
+  /** When a lasting change last became the new normal. */
+  public long adoptedAt() {
+    return adoptedAt;
+  }
+
+  public Optional<Contrast> contrast() {
+    return Optional.ofNullable(contrast);
+  }
+
+  /** The latest bad requests since the change began. */
+  public List<BadRequest> examples() {
+    return examples == null
+        ? List.of()
+        : examples.stream().filter(each -> each.end() >= shift().since()).toList();
+  }
+
+  /** Spreads the examples over time, and keeps those of the fault once it fades. */
+  boolean wantsExample(long end) {
+    return test.isOngoing()
+        && (examples.size() < MAX_EXAMPLES
+            || Math.abs(end - examples.getLast().end()) > SECOND / EXAMPLES_A_SECOND);
+  }
+
+  void addExample(BadRequest example) {
+    if (examples.size() >= MAX_EXAMPLES) {
+      examples.removeFirst();
+    }
+    examples.addLast(example);
+  }
+}

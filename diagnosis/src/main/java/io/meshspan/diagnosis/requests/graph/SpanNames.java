@@ -1,0 +1,21 @@
+package io.meshspan.diagnosis.requests.graph;
+
+import io.meshspan.diagnosis.support.Texts;
+import java.util.regex.Pattern;
+
+/** Names of operations and calls. */
+final class SpanNames {
+  private static final int MAX_NAME = 200;
+
+  /** A segment of a path that is a number, a UUID or another long id with a digit. */
+  private static final Pattern ID =
+      Pattern.compile("(?<=/)(?:\\d+|(?=[\\w-]*\\d[\\w-]*\\d)[\\w-]{16,})(?=[/?]|$)");
+
+  private SpanNames() {}
+
+  /** Some instrumentations put the path into the name, which would make each request unique. */
+  static String withoutIds(String name) {
+    String shortened = Texts.shortened(name, MAX_NAME);
+    return shortened.indexOf('/') < 0 ? shortened : ID.matcher(shortened).replaceAll("{id}");
+  }
+}

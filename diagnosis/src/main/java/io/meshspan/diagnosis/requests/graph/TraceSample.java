@@ -1,0 +1,53 @@
+package io.meshspan.diagnosis.requests.graph;
+
+import static io.meshspan.diagnosis.support.Times.NEVER;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.store.TraceId;
+
+/**
+ * The traces of a service that are examined. The choice depends on the trace id alone, so that a
+ * request keeps all its spans.
+ */
+public final class TraceSample {
+  /** Spans of one request arrive within this time of its end. */
+  private static final long EXPORT = 6 * SECOND;
+
+  private float share = 1;
+  private float earlierShare = 1;
+  private long changedAt = NEVER;
+  int spans;
+
+  /** Counts a span, and returns whether it is examined. */
+  public boolean add(TraceId trace) {
+    spans++;
+    return share == 1 || position(trace) < share;
+  }
+
+  /**
+   * How many requests an examined one stands for; 0 if its earlier spans may have been left out.
+   *
+   * @param startedAt in the backend's time
+   */
+  public float weightOf(TraceId trace, long startedAt) {
+    float kept = startedAt - EXPORT < changedAt ? Math.min(share, earlierShare) : share;
+    return kept == 1 || position(trace) < kept ? 1 / kept : 0;
+  }
+
+  public boolean keepsAll() {
+    return share == 1;
+  }
+
+  void keep(float newShare, long now) {
+    if (newShare != share) {
+      earlierShare = share;
+      share = newShare;
+      changedAt = now;
+    }
+  }
+
+  /** Mixed, because samplers have already chosen by the id's bits. */
+  private static float position(TraceId trace) {
+    return (((trace.low() ^ trace.high()) * 0x9E3779B97F4A7C15L) >>> 40) / (float) (1 << 24);
+  }
+}

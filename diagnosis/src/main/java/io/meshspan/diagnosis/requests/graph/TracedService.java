@@ -1,0 +1,111 @@
+package io.meshspan.diagnosis.requests.graph;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.store.node.MeshId;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** A service that sends spans, with all its replicas. */
+public final class TracedService extends Component {
+  private static final int MAX_ADDRESSES = 256;
+
+  /** A proxy's address has answers from several services, and stands for none of them. */
+  private static final long SHARED_FOR = 10 * MINUTE;
+
+  public final Signal ownTime = new Signal(Measure.OWN_TIME, this, null, "");
+  public final Signal failures = new Signal(Measure.OWN_FAILURE, this, null, "");
+  public final Signal stalls = new Signal(Measure.STALLS, this, null, "");
+  public final long firstSeenAt;
+  final Map<Component, Edge> outgoing = new LinkedHashMap<>();
+  final Set<ServiceProcess> processes = new LinkedHashSet<>();
+
+  /** The services that answer its calls, by the name of the target. */
+  final Map<String, Address> addresses = new LinkedHashMap<>();
+
+  /** The {@link ServiceProcess#fingerprint}s of an earlier run of the backend. */
+  final Set<Integer> earlierProcesses = new HashSet<>();
+
+  /** Of the process that was last new. */
+  String version = "";
+
+  /** Whether it has sent a client or producer span. */
+  public boolean makesCalls;
+
+  int operations;
+  boolean isRestored;
+  private final TraceSample sample = new TraceSample();
+
+  record Address(TracedService service, long sharedUntil) {}
+
+  TracedService(MeshId mesh, String name, long now) {
+    super(mesh, name, now);
+    this.firstSeenAt = now;
+  }
+
+  @Override
+  public Subject subject() {
+    return new Subject.OfService(name());
+  }
+
+  @Override
+  public Collection<Edge> outgoing() {
+    return outgoing.values();
+  }
+
+  public Set<ServiceProcess> processes() {
+    return Collections.unmodifiableSet(processes);
+  }
+
+  public TraceSample sample() {
+    return sample;
+  }
+
+  /** Whether a process of this version has been heard lately. */
+  public boolean runs(String wanted) {
+    return processes.stream()
+        .anyMatch(each -> each.version.equals(wanted) && usedAt - each.usedAt < 30 * SECOND);
+  }
+
+  /** Whether it has served a request or consumed a message. */
+  public boolean hasOperations() {
+    return operations > 0;
+  }
+
+  public boolean isLearning(long now) {
+    return hasOperations() && !isRestored && now - firstSeenAt < ServiceProcess.WARM_UP;
+  }
+
+  /** Notes that a call to this target had a server span. */
+  public void onAnswer(String target, TracedService callee, long now) {
+    Address known = addresses.get(target);
+    if (known == null && addresses.size() >= MAX_ADDRESSES) {
+      addresses.remove(addresses.keySet().iterator().next());
+    }
+    if (known == null || !known.service().equals(callee)) {
+      boolean isShared = known != null && !known.service().isDropped;
+      addresses.put(target, new Address(callee, isShared ? now + SHARED_FOR : NEVER));
+    }
+  }
+
+  /** Whether calls to this target have had server spans. */
+  public boolean isAnsweredAt(String target) {
+    return addresses.containsKey(target);
+  }
+
+  /** The one service that answers at this target; null if there is none. */
+  public TracedService serviceAt(String target, long now) {
+    Address known = addresses.get(target);
+    return known == null || known.sharedUntil() > now || known.service().isDropped
+        ? null
+        : known.service();
+  }
+}

@@ -1,0 +1,210 @@
+package io.meshspan.diagnosis.requests.measure;
+
+import io.meshspan.diagnosis.requests.graph.BadRequest;
+import io.meshspan.diagnosis.requests.graph.CallStats;
+import io.meshspan.diagnosis.requests.graph.Component;
+import io.meshspan.diagnosis.requests.graph.Dependency;
+import io.meshspan.diagnosis.requests.graph.Edge;
+import io.meshspan.diagnosis.requests.graph.Measure;
+import io.meshspan.diagnosis.requests.graph.OperationStats;
+import io.meshspan.diagnosis.requests.graph.Outcome;
+import io.meshspan.diagnosis.requests.graph.ServiceGraph;
+import io.meshspan.diagnosis.requests.graph.ServiceProcess;
+import io.meshspan.diagnosis.requests.graph.Signal;
+import io.meshspan.diagnosis.requests.graph.TracedService;
+import io.meshspan.store.Span;
+import io.meshspan.store.node.CallTarget;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Measures the calls of a request. */
+final class CallScorer {
+  /** Exceptions of Spring, JDBC and Hibernate for a connection that the pool did not deliver. */
+  private static final Pattern NO_SQL_CONNECTION =
+      Pattern.compile(
+          "CannotGetJdbcConnection|CannotCreateTransaction|SQL(Non)?TransientConnection"
+              + "|JDBCConnectionException|Connection is not available");
+
+  private static final Pattern NO_REDIS_CONNECTION = Pattern.compile("[RJ]edisConnection");
+  private static final Pattern REDIS = Pattern.compile("^(Redis|Valkey)\\b");
+  private static final Pattern NOT_SQL =
+      Pattern.compile(
+          "^(Redis|Valkey|Memcached|MongoDB|Cassandra|Elasticsearch|OpenSearch|DynamoDB)\\b");
+
+  private final ServiceGraph graph;
+  private final Voter voter;
+
+  /** Half of the least slowdown, because a request mostly makes several calls. */
+  private final long margin;
+
+  /**
+   * A call, and what it has reached.
+   *
+   * @param stats null for a call to a service whose server span is missing
+   */
+  record Scored(Step call, Component callee, CallStats stats, boolean isSlow) {}
+
+  CallScorer(ServiceGraph graph, Voter voter, long minSlowdown) {
+    this.graph = graph;
+    this.voter = voter;
+    this.margin = minSlowdown / 2;
+  }
+
+  /**
+   * Lets the calls vote.
+   *
+   * @param operation null for a job
+   */
+  List<Scored> score(Request request, OperationStats operation, boolean hasFailed, long now) {
+    Scored[] scored = new Scored[request.calls.size()];
+    // A trace has one vote for each signal. The last call gets it: a failure ends its request.
+    for (int i = scored.length - 1; i >= 0; i--) {
+      Step call = request.calls.get(i);
+      scored[i] =
+          call.answer != null
+              ? scoreAnswered(request, call, now)
+              : scoreUnanswered(request, operation, call, hasFailed, now);
+    }
+    return Arrays.asList(scored);
+  }
+
+  private Scored scoreAnswered(Request request, Step call, long now) {
+    TracedService callee = call.answer.process().service;
+    request.service().onAnswer(call.targetName(), callee, now);
+    OperationStats served = graph.operation(callee, call.answer.operation(), now);
+    served.calledAt = now;
+    Edge edge = graph.edge(request.service(), callee, now);
+    CallStats stats = graph.call(edge, "", served.name, Measure.CALL_TIME, now);
+    // An error in the answer is the callee's to report.
+    voteOnFailure(request, call, edge, null, call.outcome.isUnanswered());
+    long lost = Math.max(0, call.duration() - call.answer.duration());
+    boolean isSlow =
+        !call.outcome.isUnanswered()
+            && !served.waits
+            && voteOnTime(request, call, stats, lost, call.answer.process(), now);
+    return new Scored(call, callee, stats, isSlow);
+  }
+
+  private Scored scoreUnanswered(
+      Request request, OperationStats operation, Step call, boolean hasFailed, long now) {
+    TracedService caller = request.service();
+    TracedService known = call.mayBeAnswered() ? caller.serviceAt(call.targetName(), now) : null;
+    if (known != null) {
+      voteOnFailure(request, call, graph.edge(caller, known, now), null, call.outcome.isFailure());
+      return new Scored(call, known, null, false);
+    }
+    CallTarget.Type type = call.target == null ? CallTarget.Type.SERVER : call.target.type();
+    Dependency callee = graph.dependency(caller.mesh(), call.targetName(), type, now);
+    Edge edge = graph.edge(caller, callee, now);
+    if (call.mayBeAnswered() && caller.isAnsweredAt(call.targetName())) { // a proxy
+      voteOnFailure(request, call, edge, null, call.outcome.isFailure());
+      return new Scored(call, callee, null, false);
+    }
+    CallStats stats =
+        graph.call(
+            edge, operation == null ? "" : operation.name, call.name, Measure.CALL_TIME, now);
+    // Applications expect some errors of a database, such as a duplicate key.
+    boolean isHandled =
+        type == CallTarget.Type.DATABASE && !hasFailed && !call.outcome.isUnanswered();
+    voteOnFailure(request, call, edge, stats.failures, call.outcome.isFailure() && !isHandled);
+    // A job's heavy queries are no fault of the database.
+    boolean isSlow =
+        call.outcome == Outcome.SUCCESS
+            && operation != null
+            && !operation.waits
+            && voteOnTime(request, call, stats, call.duration(), request.process, now);
+    return new Scored(call, callee, stats, isSlow);
+  }
+
+  /** The narrow signal is null where a failed call cannot say which operation it wanted. */
+  private void voteOnFailure(Request request, Step call, Edge edge, Signal narrow, boolean isBad) {
+    Signal own = narrow == null ? edge.failures : narrow;
+    voter.vote(
+        request,
+        request.vote(isBad, call.start, call.end, narrow == null ? 0 : narrow.test.usualShare()),
+        own,
+        narrow == null ? null : edge.failures,
+        () ->
+            new BadRequest(
+                request.ref(call),
+                call.end,
+                call.name,
+                0,
+                0,
+                call.outcome,
+                call.error,
+                edge.callee,
+                own));
+  }
+
+  private boolean voteOnTime(
+      Request request, Step call, CallStats stats, long value, ServiceProcess other, long now) {
+    long startedAt = request.arrivedAt - request.span.durationNanos();
+    boolean isWarm = request.process.isWarm(startedAt) && other.isWarm(startedAt);
+    return voter.time(
+        request,
+        new Voter.Timing(value, call.start, call.end, margin, isWarm),
+        stats.time,
+        stats.slow,
+        stats.edge.slow,
+        () ->
+            new BadRequest(
+                request.ref(call),
+                call.end,
+                stats.name,
+                value,
+                stats.time.median(),
+                Outcome.SUCCESS,
+                "",
+                stats.edge.callee,
+                stats.slow),
+        now);
+  }
+
+  /**
+   * A request that gets no connection has no span for its call. Its exception names the kind of
+   * database, which is enough if the service uses only one of that kind.
+   *
+   * @return that database
+   */
+  Optional<Component> scoreMissingConnection(Request request, String error, long now) {
+    String text = Errors.outerType(request.span) + " " + error;
+    boolean isRedis = NO_REDIS_CONNECTION.matcher(text).find();
+    if (!isRedis && !NO_SQL_CONNECTION.matcher(text).find()) {
+      return Optional.empty();
+    }
+    List<Edge> candidates =
+        request.service().outgoing().stream()
+            .filter(
+                each ->
+                    each.callee instanceof Dependency callee
+                        && callee.type() == CallTarget.Type.DATABASE)
+            .filter(
+                each -> (isRedis ? REDIS : NOT_SQL).matcher(each.callee.name()).find() == isRedis)
+            .toList();
+    if (candidates.size() != 1) {
+      return Optional.empty();
+    }
+    Edge edge = graph.edge(request.service(), candidates.get(0).callee, now);
+    Span span = request.span;
+    voter.vote(
+        request,
+        request.vote(true, span.startEpochNanos(), span.endEpochNanos(), 0),
+        edge.failures,
+        null,
+        () ->
+            new BadRequest(
+                request.ref(),
+                span.endEpochNanos(),
+                span.name(),
+                0,
+                0,
+                Outcome.NO_CONNECTION,
+                error,
+                edge.callee,
+                edge.failures));
+    return Optional.of(edge.callee);
+  }
+}

@@ -1,0 +1,81 @@
+package io.meshspan.diagnosis.requests.measure;
+
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.support.Texts;
+import io.meshspan.store.Attribute;
+import io.meshspan.store.Event;
+import io.meshspan.store.Span;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Reads the error of a failed span, such as {@code PSQLException: column "x" does not exist}. */
+final class Errors {
+  private static final String EVENT = "exception";
+  private static final String TYPE = "exception.type";
+  private static final String MESSAGE = "exception.message";
+  private static final String STACK_TRACE = "exception.stacktrace";
+  private static final String CAUSED_BY = "\nCaused by: ";
+  private static final int MAX_ERROR = 200;
+
+  private static final Pattern PACKAGE = Pattern.compile("^(?:[a-z]\\w*+\\.)++(?=[A-Z])");
+
+  private Errors() {}
+
+  /** The root cause of its last exception, else what its status says; "" if nothing does. */
+  static String of(Span span) {
+    String error = exception(span).map(Errors::rootCause).orElse("");
+    if (error.isEmpty()) {
+      error = span.status().message();
+    }
+    if (error.isEmpty()) {
+      error = Attributes.text(span, "error.type");
+    }
+    int status = Outcomes.httpStatus(span);
+    return status >= 400 && (error.isEmpty() || error.equals(String.valueOf(status)))
+        ? "HTTP " + status
+        : firstLine(error);
+  }
+
+  /** The type of its last exception, which wraps the root cause; "" if it has none. */
+  static String outerType(Span span) {
+    return exception(span)
+        .map(each -> Attributes.text(each.attributes(), TYPE))
+        .orElseGet(() -> Attributes.text(span, "error.type"));
+  }
+
+  private static Optional<Event> exception(Span span) {
+    return span.events().stream().filter(each -> each.name().equals(EVENT)).reduce((a, b) -> b);
+  }
+
+  private static String rootCause(Event exception) {
+    String stackTrace = Attributes.text(exception.attributes(), STACK_TRACE);
+    int cause = stackTrace.lastIndexOf(CAUSED_BY);
+    if (cause >= 0) {
+      int from = cause + CAUSED_BY.length();
+      return stackTrace.substring(from, Math.min(stackTrace.length(), from + 2 * MAX_ERROR));
+    }
+    String type = Attributes.text(exception.attributes(), TYPE);
+    String message = Attributes.text(exception.attributes(), MESSAGE);
+    return type.isEmpty() || message.isEmpty() ? type + message : type + ": " + message;
+  }
+
+  private static String firstLine(String error) {
+    String line = Texts.shortened(error, 2 * MAX_ERROR).strip().lines().findFirst().orElse("");
+    return Texts.shortened(PACKAGE.matcher(line).replaceFirst(""), MAX_ERROR);
+  }
+
+  /** The last exception of a span with no more than is read here. */
+  static Optional<Event> reduced(Span span) {
+    return exception(span)
+        .map(
+            each ->
+                new Event(
+                    EVENT,
+                    each.epochNanos(),
+                    List.of(
+                        Attribute.of(TYPE, Attributes.text(each.attributes(), TYPE)),
+                        Attribute.of(STACK_TRACE, CAUSED_BY + firstLine(rootCause(each)))),
+                    0));
+  }
+}

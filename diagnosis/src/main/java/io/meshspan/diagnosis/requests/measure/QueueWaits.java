@@ -1,0 +1,149 @@
+package io.meshspan.diagnosis.requests.measure;
+
+import static io.meshspan.diagnosis.support.Times.MILLI;
+import static io.meshspan.diagnosis.support.Times.NEVER;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.requests.graph.BadRequest;
+import io.meshspan.diagnosis.requests.graph.CallStats;
+import io.meshspan.diagnosis.requests.graph.Dependency;
+import io.meshspan.diagnosis.requests.graph.Edge;
+import io.meshspan.diagnosis.requests.graph.Measure;
+import io.meshspan.diagnosis.requests.graph.Outcome;
+import io.meshspan.diagnosis.requests.graph.ServiceGraph;
+import io.meshspan.diagnosis.requests.graph.ServiceProcess;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.store.Span;
+import io.meshspan.store.SpanId;
+import io.meshspan.store.node.CallTarget;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Measures how long messages wait. They may wait for minutes, so it keeps a sample of them: a few a
+ * second of each queue, in a direct-mapped table in which a message may replace any other.
+ */
+final class QueueWaits {
+  private static final int BITS = 17;
+  private static final long SAMPLE_EVERY = 200 * MILLI;
+
+  /** Above the usual differences of clocks, since a wait is measured by two. */
+  private static final long MARGIN = SECOND;
+
+  /** A consumer's span may arrive before its producer's. */
+  private static final long EXPORT = 6 * SECOND;
+
+  private static final int MAX_EARLY = 10_000;
+
+  private static final int MAX_QUEUES = 4_000;
+  private static final String LABEL = "wait";
+
+  private final ServiceGraph graph;
+  private final Voter voter;
+  private final Map<Dependency, Sampler> samplers = new HashMap<>();
+  private final Deque<Request> early = new ArrayDeque<>();
+  private Message[] messages; // allocated with the first message
+
+  /** A message that stands for so many. */
+  private record Message(long id, long sentAt, Dependency queue, int weight) {}
+
+  private static final class Sampler {
+    long sampledAt = NEVER;
+    int messages;
+  }
+
+  QueueWaits(ServiceGraph graph, Voter voter) {
+    this.graph = graph;
+    this.voter = voter;
+  }
+
+  /** Whether a consumer's span is the wait for messages, and not their processing. */
+  static boolean isReceive(Span span) {
+    String name = span.name();
+    return name.startsWith("receive")
+        || name.endsWith(" receive")
+        || name.startsWith("poll")
+        || Attributes.text(span, "messaging.operation.type").equals("receive")
+        || Attributes.text(span, "messaging.operation").equals("receive");
+  }
+
+  void onSent(Step send, ServiceProcess producer, long now) {
+    Dependency queue =
+        graph.dependency(producer.service.mesh(), send.targetName(), CallTarget.Type.QUEUE, now);
+    if (samplers.size() >= MAX_QUEUES) {
+      samplers.clear();
+    }
+    Sampler sampler = samplers.computeIfAbsent(queue, any -> new Sampler());
+    sampler.messages++;
+    if (Math.abs(send.end - sampler.sampledAt) >= SAMPLE_EVERY) {
+      messages = messages == null ? new Message[1 << BITS] : messages;
+      messages[slotOf(send.id.bits())] =
+          new Message(send.id.bits(), send.end, queue, sampler.messages);
+      sampler.sampledAt = send.end;
+      sampler.messages = 0;
+    }
+  }
+
+  private static int slotOf(long id) {
+    return (int) ((id * 0x9E3779B97F4A7C15L) >>> (Long.SIZE - BITS));
+  }
+
+  void onConsumed(Request request, long now) {
+    if (!measure(request, now) && early.size() < MAX_EARLY) {
+      early.addLast(request);
+    }
+  }
+
+  /** Looks once more for the messages of consumers that have arrived first. */
+  void retry(long now) {
+    while (!early.isEmpty() && now - early.peekFirst().arrivedAt >= EXPORT) {
+      var unused = measure(early.removeFirst(), now);
+    }
+  }
+
+  private boolean measure(Request request, long now) {
+    Span span = request.span;
+    Message message = span.parent().map(this::find).orElse(null);
+    for (int i = 0;
+        message == null && i < Math.min(SpanReducer.MAX_LINKS, span.links().size());
+        i++) {
+      message = find(span.links().get(i).spanId());
+    }
+    if (message == null) {
+      return false;
+    }
+    long receivedAt = isReceive(span) ? span.endEpochNanos() : span.startEpochNanos();
+    long wait = Math.max(0, receivedAt - message.sentAt());
+    Edge edge = graph.edge(request.service(), message.queue(), now);
+    CallStats stats = graph.call(edge, LABEL, LABEL, Measure.QUEUE_WAIT, now);
+    var unused =
+        voter.time(
+            new Request(
+                span, request.process, request.weight * message.weight(), request.arrivedAt),
+            new Voter.Timing(
+                wait, receivedAt, receivedAt, MARGIN, request.process.isWarm(request.arrivedAt)),
+            stats.time,
+            stats.slow,
+            null,
+            () ->
+                new BadRequest(
+                    request.ref(),
+                    receivedAt,
+                    span.name(),
+                    wait,
+                    stats.time.median(),
+                    Outcome.SUCCESS,
+                    "",
+                    edge.callee,
+                    stats.slow),
+            now);
+    return true;
+  }
+
+  private Message find(SpanId id) {
+    Message message = messages == null ? null : messages[slotOf(id.bits())];
+    return message != null && message.id() == id.bits() ? message : null;
+  }
+}

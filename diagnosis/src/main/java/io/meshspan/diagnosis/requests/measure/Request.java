@@ -1,0 +1,81 @@
+package io.meshspan.diagnosis.requests.measure;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+
+import io.meshspan.diagnosis.changepoint.Vote;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.requests.graph.ServiceProcess;
+import io.meshspan.diagnosis.requests.graph.TracedService;
+import io.meshspan.diagnosis.support.Times;
+import io.meshspan.store.Span;
+import io.meshspan.store.SpanKind;
+import java.util.List;
+import java.util.Optional;
+
+/** A served request, a consumed message or a job, with the calls that it has made. */
+final class Request {
+  /** A span's times count as at most this far from its arrival, whatever its clock says. */
+  private static final long MAX_AGE = MINUTE;
+
+  final Span span;
+  final ServiceProcess process;
+  final float weight;
+  final long arrivedAt;
+
+  /** Ascending by start; null until they are collected. */
+  List<Step> calls;
+
+  /** Of the deepest failed step that is no call; "" if there is none. */
+  String innerError = "";
+
+  /** Whether some of its calls may have been dropped. */
+  boolean isIncomplete;
+
+  Request(Span span, ServiceProcess process, float weight, long arrivedAt) {
+    this.span = span;
+    this.process = process;
+    this.weight = weight;
+    this.arrivedAt = arrivedAt;
+  }
+
+  TracedService service() {
+    return process.service;
+  }
+
+  /** Whether nobody waits for it, such as a scheduled task. */
+  boolean isJob() {
+    return span.kind() != SpanKind.SERVER && span.kind() != SpanKind.CONSUMER;
+  }
+
+  Vote vote(boolean isBad, long start, long end, double expected) {
+    long ownEnd = Times.bounded(span.endEpochNanos());
+    long shift = Math.abs(arrivedAt - ownEnd) > MAX_AGE ? arrivedAt - ownEnd : 0;
+    return new Vote(
+        isBad,
+        false,
+        start + shift,
+        Math.min(Times.bounded(end) + shift, arrivedAt),
+        weight,
+        (float) expected);
+  }
+
+  /** Its duration without the time in which a call was running. */
+  long ownTime() {
+    long own = span.durationNanos();
+    long from = span.startEpochNanos();
+    for (Step call : calls) {
+      own -= Math.max(0, Math.min(call.end, span.endEpochNanos()) - Math.max(call.start, from));
+      from = Math.max(from, call.end);
+    }
+    return own;
+  }
+
+  SpanRef ref(Step call) {
+    return new SpanRef(
+        span.traceId(), Optional.of(call.id), call.name, process.node().name(), call.duration());
+  }
+
+  SpanRef ref() {
+    return SpanRef.of(span, process.node().name());
+  }
+}

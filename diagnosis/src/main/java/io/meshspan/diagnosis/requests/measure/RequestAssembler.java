@@ -1,0 +1,188 @@
+package io.meshspan.diagnosis.requests.measure;
+
+import static io.meshspan.diagnosis.support.Times.MILLI;
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.contact.Child;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.requests.graph.ServiceGraph;
+import io.meshspan.diagnosis.requests.graph.ServiceProcess;
+import io.meshspan.diagnosis.requests.graph.Signals;
+import io.meshspan.diagnosis.requests.graph.TraceSample;
+import io.meshspan.store.Span;
+import io.meshspan.store.SpanKind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Puts the spans of a request together. Those of its own process end, and so arrive, before it. The
+ * server spans of its calls come from other processes, and may take an exporter's delay longer.
+ */
+public final class RequestAssembler {
+  /** For spans of one process that overtake each other. */
+  private static final long REORDERING = 400 * MILLI;
+
+  /** For server spans, which are exported every 5 s by default. */
+  private static final long EXPORT = 7 * SECOND;
+
+  private static final int MAX_WAITING = 30_000;
+  private static final int MAX_DEPTH = 100;
+
+  private final ServiceGraph graph;
+  private final RequestScorer scorer;
+  private final QueueWaits queues;
+  private final Runnable onSkipped;
+  private final ExpiringSteps byParent = new ExpiringSteps(MINUTE);
+  private final ExpiringSteps unanswered = new ExpiringSteps(2 * EXPORT);
+  private List<Request> waiting = new ArrayList<>();
+  private long skippedAt = NEVER;
+  private boolean hasRequests;
+
+  /**
+   * Creates an assembler.
+   *
+   * @param onSkipped runs for a request that finds no room
+   */
+  public RequestAssembler(
+      ServiceGraph graph, Signals signals, long minSlowdown, Runnable onSkipped) {
+    this.graph = graph;
+    this.onSkipped = onSkipped;
+    Voter voter = new Voter(signals);
+    this.scorer = new RequestScorer(graph, voter, minSlowdown);
+    this.queues = new QueueWaits(graph, voter);
+  }
+
+  public void addUntyped(Span span, Node node, long now) {
+    ServiceProcess process = graph.process(node, span, now);
+    TraceSample sample = process.service.sample();
+    if (!sample.add(span.traceId())) {
+      return;
+    }
+    SpanKind kind = span.kind();
+    boolean isCall = kind == SpanKind.CLIENT || kind == SpanKind.PRODUCER;
+    boolean isServed = kind == SpanKind.SERVER || kind == SpanKind.CONSUMER;
+    hasRequests |= isServed;
+    process.service.makesCalls |= isCall;
+    if (!isServed && (isCall || span.parent().isPresent())) {
+      Step step = addStep(span, isCall, now);
+      if (kind == SpanKind.PRODUCER) {
+        queues.onSent(step, process, now);
+      } else if (step.mayBeAnswered()) {
+        unanswered.put(span.spanId().bits(), step, now);
+      }
+    }
+    if (isServed || (span.parent().isEmpty() && process.service.makesCalls)) {
+      float weight = sample.weightOf(span.traceId(), now - span.durationNanos());
+      add(new Request(span, process, weight * node.sampling().lastWeight(), now));
+    }
+  }
+
+  /** A typed span is a part of its request's own time, and may have calls below it. */
+  public void addTyped(Span span, Node node, long now) {
+    if (hasRequests && span.parent().isPresent()) {
+      ServiceProcess process = graph.knownProcess(node);
+      if (process != null
+          && process.service.hasOperations()
+          && process.service.sample().add(span.traceId())) {
+        var unused = addStep(span, false, now);
+      }
+    }
+  }
+
+  private Step addStep(Span span, boolean isCall, long now) {
+    Step step = new Step(span, isCall);
+    // A call without a parent is a job of its own.
+    long parent = span.parent().isPresent() ? span.parent().get().bits() : ~span.spanId().bits();
+    step.sibling = byParent.put(parent, step, now);
+    return step;
+  }
+
+  private void add(Request request) {
+    if (waiting.size() >= MAX_WAITING) {
+      onSkipped.run();
+    } else if (request.weight > 0) {
+      waiting.add(request);
+    }
+  }
+
+  /** Takes a server span whose client span has arrived. */
+  public void addAnswer(Child answer) {
+    Step call = unanswered.remove(answer.parent());
+    ServiceProcess process = call == null ? null : graph.knownProcess(answer.node());
+    if (process != null) {
+      call.answer = new Step.Answer(process, answer.name(), answer.duration());
+    }
+  }
+
+  /** Spans were not observed, so that requests until now may lack calls. */
+  public void onSpansSkipped(long now) {
+    skippedAt = now;
+  }
+
+  /** Measures the requests that are complete. */
+  public void flush(long now) {
+    List<Request> all = waiting;
+    waiting = new ArrayList<>();
+    for (Request request : all) {
+      if (request.calls == null && now - request.arrivedAt >= REORDERING) {
+        collect(request);
+      }
+      if (request.calls == null || (now - request.arrivedAt < EXPORT && awaitsAnswer(request))) {
+        waiting.add(request);
+      } else if (request.span.kind() != SpanKind.CONSUMER) {
+        scorer.score(request, now);
+      } else {
+        queues.onConsumed(request, now);
+        if (!QueueWaits.isReceive(request.span)) {
+          scorer.score(request, now);
+        }
+      }
+    }
+    queues.retry(now);
+  }
+
+  private void collect(Request request) {
+    Span span = request.span;
+    request.calls = new ArrayList<>(4);
+    boolean isCall = span.kind() == SpanKind.CLIENT || span.kind() == SpanKind.PRODUCER;
+    collect(request, isCall ? ~span.spanId().bits() : span.spanId().bits(), 0);
+    if (request.calls.size() > 1) {
+      request.calls.sort(Comparator.comparingLong(each -> each.start));
+    }
+    long startedAt = request.arrivedAt - span.durationNanos();
+    request.isIncomplete |=
+        startedAt < byParent.completeSince()
+            || (skippedAt != NEVER && startedAt - EXPORT < skippedAt);
+  }
+
+  private void collect(Request request, long parent, int depth) {
+    for (Step step = byParent.remove(parent); step != null; step = step.sibling) {
+      int before = request.calls.size();
+      // Below an RPC's span may be that of its HTTP client; below a database's, its transport.
+      boolean isLeaf = step.isCall && (step.answer != null || !step.mayBeAnswered());
+      if (!isLeaf && depth < MAX_DEPTH) {
+        collect(request, step.id.bits(), depth + 1);
+      }
+      request.isIncomplete |= depth >= MAX_DEPTH;
+      if (step.isCall && request.calls.size() == before) {
+        request.calls.add(step);
+      } else if (!step.isCall && request.innerError.isEmpty()) {
+        request.innerError = step.error;
+      }
+    }
+  }
+
+  private static boolean awaitsAnswer(Request request) {
+    for (Step call : request.calls) {
+      if (call.mayBeAnswered()
+          && call.answer == null
+          && !(call.outcome.isUnanswered() && call.target != null)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,245 @@
+package io.meshspan.diagnosis.requests.measure;
+
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.changepoint.Baseline;
+import io.meshspan.diagnosis.changepoint.Vote;
+import io.meshspan.diagnosis.requests.graph.BadRequest;
+import io.meshspan.diagnosis.requests.graph.CallPatterns;
+import io.meshspan.diagnosis.requests.graph.Component;
+import io.meshspan.diagnosis.requests.graph.OperationStats;
+import io.meshspan.diagnosis.requests.graph.Outcome;
+import io.meshspan.diagnosis.requests.graph.ServiceGraph;
+import io.meshspan.diagnosis.requests.graph.Signal;
+import io.meshspan.diagnosis.requests.graph.TracedService;
+import io.meshspan.store.Span;
+import io.meshspan.store.node.CallTarget;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Measures a complete request: its own time and failure, its calls, and where it has suffered. */
+final class RequestScorer {
+  private final ServiceGraph graph;
+  private final Voter voter;
+  private final CallScorer calls;
+  private final long minSlowdown;
+
+  RequestScorer(ServiceGraph graph, Voter voter, long minSlowdown) {
+    this.graph = graph;
+    this.voter = voter;
+    this.calls = new CallScorer(graph, voter, minSlowdown);
+    this.minSlowdown = minSlowdown;
+  }
+
+  void score(Request request, long now) {
+    if (request.isJob()) {
+      var unused = calls.score(request, null, request.span.failed(), now);
+      return;
+    }
+    OperationStats operation = graph.operation(request.service(), request.span.name(), now);
+    operation.enteredAt = request.span.parent().isEmpty() ? now : operation.enteredAt;
+    Outcome outcome = Outcomes.ofRequest(request.span);
+    long ownTime = request.ownTime();
+    if (outcome == Outcome.SUCCESS
+        && !operation.waits
+        && ownTime > SECOND
+        && Waiting.isShownBy(request.span, ownTime)) {
+      operation.waits = true;
+    }
+    List<CallScorer.Scored> scored = calls.score(request, operation, outcome.isFailure(), now);
+    if (outcome.isFailure()) {
+      scoreFailure(request, operation, scored, now);
+    } else {
+      voteOnFailure(request, operation, false, null);
+      if (outcome == Outcome.SUCCESS && !request.isIncomplete && !operation.waits) {
+        scoreTimes(request, operation, ownTime, scored, now);
+        scorePattern(request, operation, scored);
+      }
+    }
+  }
+
+  /** The last call that has failed is taken for the cause, unless the request has made it wrong. */
+  private void scoreFailure(
+      Request request, OperationStats operation, List<CallScorer.Scored> scored, long now) {
+    Span span = request.span;
+    String error = request.innerError.isEmpty() ? Errors.of(span) : request.innerError;
+    Optional<CallScorer.Scored> failed =
+        scored.stream().filter(each -> each.call().outcome.isFailure()).reduce((a, b) -> b);
+    Component blamed = request.service();
+    if (failed.isPresent()) {
+      Step call = failed.get().call();
+      boolean isRejected = call.isTo(CallTarget.Type.DATABASE) && !call.outcome.isUnanswered();
+      blamed = isRejected ? blamed : failed.get().callee();
+      error = call.error.isEmpty() ? error : call.error;
+    } else {
+      blamed = calls.scoreMissingConnection(request, error, now).orElse(blamed);
+    }
+    BadRequest example =
+        new BadRequest(
+            request.ref(),
+            span.endEpochNanos(),
+            operation.name,
+            0,
+            0,
+            Outcome.SERVER_ERROR,
+            error,
+            blamed,
+            operation.failures);
+    if (!request.isIncomplete) {
+      voteOnFailure(request, operation, blamed.equals(request.service()), () -> example);
+    }
+    Vote harm = request.vote(true, span.startEpochNanos(), span.endEpochNanos(), 0);
+    voter.vote(request, harm, operation.harm, null, () -> example);
+  }
+
+  private void voteOnFailure(
+      Request request, OperationStats operation, boolean isBad, Supplier<BadRequest> example) {
+    Span span = request.span;
+    Vote vote =
+        request.vote(
+            isBad,
+            span.startEpochNanos(),
+            span.endEpochNanos(),
+            operation.failures.test.usualShare());
+    voter.vote(request, vote, operation.failures, request.service().failures, example);
+    voter.vote(request, vote, request.process.failures, null, example);
+  }
+
+  private void scoreTimes(
+      Request request,
+      OperationStats operation,
+      long ownTime,
+      List<CallScorer.Scored> scored,
+      long now) {
+    TracedService service = request.service();
+    long total = request.span.durationNanos();
+    boolean isSlowItself =
+        voter.time(
+            request,
+            timing(request, ownTime),
+            operation.ownTime,
+            operation.slow,
+            service.ownTime,
+            () -> slow(request, operation.slow, ownTime, operation.ownTime, service),
+            now);
+    if (!scored.isEmpty()) {
+      Span span = request.span;
+      voter.vote(
+          request,
+          request.vote(
+              operation.totalTime.isSlow(total, minSlowdown)
+                  && isSlowInSeveralPlaces(isSlowItself, scored),
+              span.startEpochNanos(),
+              span.endEpochNanos(),
+              0),
+          service.stalls,
+          null,
+          () -> slow(request, operation.harm, total, operation.totalTime, service));
+    }
+    voter.time(
+        request,
+        timing(request, total),
+        operation.totalTime,
+        operation.harm,
+        null,
+        () ->
+            slow(
+                request,
+                operation.harm,
+                total,
+                operation.totalTime,
+                longest(service, ownTime, scored)),
+        now);
+  }
+
+  private static boolean isSlowInSeveralPlaces(
+      boolean isSlowItself, List<CallScorer.Scored> scored) {
+    Component first = null;
+    for (CallScorer.Scored each : scored) {
+      if (each.isSlow()) {
+        if (isSlowItself || (first != null && !first.equals(each.callee()))) {
+          return true;
+        }
+        first = each.callee();
+      }
+    }
+    return false;
+  }
+
+  private Voter.Timing timing(Request request, long value) {
+    Span span = request.span;
+    return new Voter.Timing(
+        value,
+        span.startEpochNanos(),
+        span.endEpochNanos(),
+        minSlowdown,
+        request.process.isWarm(request.arrivedAt - span.durationNanos()));
+  }
+
+  private static BadRequest slow(
+      Request request, Signal signal, long value, Baseline baseline, Component blamed) {
+    return new BadRequest(
+        request.ref(),
+        request.span.endEpochNanos(),
+        signal.label,
+        value,
+        baseline.median(),
+        Outcome.SUCCESS,
+        "",
+        blamed,
+        signal);
+  }
+
+  /** A slow request takes twice its usual time, so its longest part is the one that has grown. */
+  private static Component longest(
+      TracedService service, long ownTime, List<CallScorer.Scored> scored) {
+    Map<Component, Long> times = new LinkedHashMap<>(Map.of(service, ownTime));
+    scored.forEach(each -> times.merge(each.callee(), each.call().duration(), Long::sum));
+    return Collections.max(times.entrySet(), Map.Entry.comparingByValue()).getKey();
+  }
+
+  private void scorePattern(
+      Request request, OperationStats operation, List<CallScorer.Scored> scored) {
+    if (operation.patterns == null && scored.isEmpty()) {
+      return;
+    }
+    operation.patterns =
+        operation.patterns == null ? new CallPatterns(operation) : operation.patterns;
+    CallPatterns patterns = operation.patterns;
+    long bits = 0;
+    for (CallScorer.Scored each : scored) {
+      if (each.stats() == null) {
+        return; // its server span is missing, so that the call cannot be told from others
+      }
+      bits |= patterns.bitOf(each.stats());
+    }
+    CallPatterns.Entry own = patterns.add(bits);
+    Span span = request.span;
+    for (CallPatterns.Entry each : patterns.entries()) {
+      Signal signal = each.signal();
+      if (signal != null) {
+        Vote vote = request.vote(each.equals(own), span.startEpochNanos(), span.endEpochNanos(), 0);
+        voter.vote(
+            request,
+            vote,
+            signal,
+            null,
+            () ->
+                new BadRequest(
+                    request.ref(),
+                    span.endEpochNanos(),
+                    patterns.missingFrom(each),
+                    0,
+                    0,
+                    Outcome.SUCCESS,
+                    "",
+                    scored.isEmpty() ? request.service() : scored.get(scored.size() - 1).callee(),
+                    signal));
+      }
+    }
+  }
+}

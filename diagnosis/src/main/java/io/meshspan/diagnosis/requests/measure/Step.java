@@ -1,0 +1,67 @@
+package io.meshspan.diagnosis.requests.measure;
+
+import io.meshspan.diagnosis.requests.graph.Outcome;
+import io.meshspan.diagnosis.requests.graph.ServiceProcess;
+import io.meshspan.store.Span;
+import io.meshspan.store.SpanId;
+import io.meshspan.store.node.CallTarget;
+
+/** What is kept of a span below a request, until the request is measured. */
+final class Step {
+  final SpanId id;
+  final String name;
+  final long start;
+  final long end;
+  final boolean isCall;
+
+  /** Null if the span does not say what it calls. */
+  final CallTarget target;
+
+  final Outcome outcome;
+
+  /** "" unless it has failed. */
+  final String error;
+
+  /** The next step with the same parent. */
+  Step sibling;
+
+  /** The server span of a call; null unless it has arrived. */
+  Answer answer;
+
+  record Answer(ServiceProcess process, String operation, long duration) {}
+
+  Step(Span span, boolean isCall) {
+    this.id = span.spanId();
+    this.name = span.name();
+    this.start = span.startEpochNanos();
+    this.end = start + span.durationNanos();
+    this.isCall = isCall;
+    this.target = isCall ? CallTarget.of(span).orElse(null) : null;
+    this.error = span.failed() ? Errors.of(span) : "";
+    this.outcome =
+        !span.failed()
+            ? Outcome.SUCCESS
+            : isCall
+                ? Outcomes.ofFailedCall(
+                    span, isTo(CallTarget.Type.DATABASE), Errors.outerType(span) + " " + error)
+                : Outcome.SERVER_ERROR;
+  }
+
+  long duration() {
+    return end - start;
+  }
+
+  boolean isTo(CallTarget.Type type) {
+    return target != null && target.type() == type;
+  }
+
+  /** Whether a server span may answer it. */
+  boolean mayBeAnswered() {
+    return isCall && (target == null || target.type() == CallTarget.Type.SERVER);
+  }
+
+  /** What it calls, as far as its own span tells. */
+  String targetName() {
+    return target == null ? name : target.name();
+  }
+}

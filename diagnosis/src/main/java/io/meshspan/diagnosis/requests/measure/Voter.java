@@ -1,0 +1,89 @@
+package io.meshspan.diagnosis.requests.measure;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.changepoint.Baseline;
+import io.meshspan.diagnosis.changepoint.Vote;
+import io.meshspan.diagnosis.requests.graph.BadRequest;
+import io.meshspan.diagnosis.requests.graph.Signal;
+import io.meshspan.diagnosis.requests.graph.Signals;
+import java.util.function.Supplier;
+
+/** Turns times and failures into votes, and decides which times are learnt as usual. */
+final class Voter {
+  /** For this long, whatever an operation or call does is usual. */
+  private static final long LEARNING = 45 * SECOND;
+
+  /** After a lasting change, slow operations have this long to learn their times again. */
+  private static final long ADOPTING = 10 * MINUTE;
+
+  private final Signals signals;
+
+  /**
+   * One measured time.
+   *
+   * @param margin it is slow only this far above the usual times
+   * @param isWarm false if a process that has just started is involved
+   */
+  record Timing(long value, long start, long end, long margin, boolean isWarm) {}
+
+  Voter(Signals signals) {
+    this.signals = signals;
+  }
+
+  /**
+   * Compares a time with its baseline.
+   *
+   * @param pooled the signal of the whole service or edge; null if there is none
+   * @return whether it has voted as slow
+   */
+  boolean time(
+      Request request,
+      Timing timing,
+      Baseline baseline,
+      Signal narrow,
+      Signal pooled,
+      Supplier<BadRequest> example,
+      long now) {
+    boolean isSlow = baseline.isSlow(timing.value(), timing.margin());
+    long adoptedAt = Math.max(narrow.adoptedAt(), pooled == null ? NEVER : pooled.adoptedAt());
+    if (isSlow && now - adoptedAt < ADOPTING && baseline.createdAt() < adoptedAt) {
+      baseline.reset();
+      narrow.test.assumePast(0, 0);
+      isSlow = false;
+    }
+    Vote vote = request.vote(isSlow, timing.start(), timing.end(), narrow.test.usualShare());
+    if (!baseline.isKnown() || now - baseline.createdAt() < LEARNING) {
+      baseline.learn(timing.value(), now);
+      narrow.test.addToPast(vote);
+      if (pooled != null) {
+        pooled.test.addToPast(vote);
+      }
+      return false;
+    }
+    if (!isSlow || timing.isWarm()) {
+      vote(
+          request,
+          baseline.isExtreme(timing.value(), timing.margin()) ? vote.asExtreme() : vote,
+          narrow,
+          pooled,
+          example);
+      if (!isSlow
+          || !(narrow.test.isSuspicious() || (pooled != null && pooled.test.isSuspicious()))) {
+        baseline.learn(timing.value(), now);
+      }
+    }
+    return isSlow && timing.isWarm();
+  }
+
+  /** Adds a vote to the signal of an operation or call, and to a pooled one unless that is null. */
+  void vote(
+      Request request, Vote vote, Signal narrow, Signal pooled, Supplier<BadRequest> example) {
+    signals.vote(narrow, vote, request.span, request.process, example);
+    if (pooled != null) {
+      signals.vote(pooled, vote, request.span, request.process, example);
+    }
+  }
+}

@@ -1,0 +1,318 @@
+package io.meshspan.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.meshspan.diagnosis.finding.Change;
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.Note;
+import io.meshspan.store.SpanKind;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each fault of a shop is one incident, led by its cause. */
+final class ServiceFaultsTest {
+  private static final double START = 120;
+  private static final double END = 180;
+  private static final Predicate<Shop.Visit> DURING = Shop.between(START, END);
+
+  private final Shop shop = new Shop();
+  private List<Finding> findings;
+
+  /** Runs the shop, and checks that its one incident is found soon and has the fault's times. */
+  private Finding cause(String kindAndSubject) {
+    shop.run(0, 230, 6);
+    findings = shop.scene.findings();
+    assertThat(Scene.names(Shop.causes(findings))).containsExactly(kindAndSubject);
+    Finding cause = Shop.causes(findings).get(0);
+    assertThat(findings).allMatch(each -> each.incident() == cause.incident() && !each.isOpen());
+    assertThat(Scene.seconds(cause.report().since())).isBetween(START - 3, START + 10);
+    assertThat(Scene.seconds(cause.foundAt())).isLessThan(START + 30);
+    assertThat(Scene.seconds(cause.until().orElseThrow())).isBetween(END - 10, END + 10);
+    assertThat(cause.report().evidence()).isNotEmpty();
+    return cause;
+  }
+
+  private static Consumer<Scene.Draft> sqlError(String message) {
+    return draft -> draft.throwing("org.postgresql.util.PSQLException", message);
+  }
+
+  @Test
+  void aSlowServiceIsNamedAndItsCallerIsAConsequence() {
+    shop.slow("payments", 1.9, DURING);
+
+    Finding cause = cause("slow-service payments");
+
+    assertThat(cause.report().sentence())
+        .matches(
+            "payments is slow: 1.9 s of its own time in `POST /charges`; before, (9|10|11) ms.");
+    assertThat(cause.report().confidence()).isEqualTo(Confidence.VERY_LIKELY);
+    assertThat(Shop.notes(cause, Note.Type.IMPACT))
+        .singleElement()
+        .asString()
+        .matches("(9\\d|100) % of `POST /orders` on web take 2.0 s; before, \\d\\d ms.");
+    assertThat(Scene.names(findings))
+        .containsExactlyInAnyOrder("slow-service payments", "affected-service web");
+  }
+
+  @Test
+  void timeLostOnTheWayIsNamedAtTheCallee() {
+    shop.slow("web>stock", 0.8, DURING);
+
+    assertThat(cause("slow-calls stock").report().sentence())
+        .matches("Calls from web to stock lose (799|800) ms on the way.");
+  }
+
+  @Test
+  void aCallerWhoseCallsAreAllSlowIsAtFaultItself() {
+    Stream.of("stock", "payments", Shop.MAPS)
+        .forEach(each -> shop.slow("web>" + each, 0.3, DURING));
+
+    assertThat(cause("slow-calls web").report().sentence())
+        .startsWith("Calls from web to maps.example, payments and stock lose ");
+  }
+
+  @Test
+  void aSlowDatabaseIsOneIncidentForAllItsCallers() {
+    shop.slow(Shop.DATABASE, 2.1, DURING);
+
+    Finding cause = cause("slow-dependency PostgreSQL orders");
+
+    assertThat(cause.report().sentence())
+        .matches(
+            "PostgreSQL orders is slow for payments and stock: `.*` takes 2.1 s; before, [23] ms.");
+    assertThat(Scene.names(findings))
+        .contains("affected-service stock", "affected-service payments", "affected-service web");
+    assertThat(Shop.notes(cause, Note.Type.IMPACT))
+        .hasSize(2)
+        .allMatch(each -> each.contains(" on web take "));
+  }
+
+  @Test
+  void waitingForAConnectionOfASlowDatabaseIsAConsequence() {
+    shop.slow(Shop.DATABASE, 1, DURING);
+    shop.slow("stock", 2, Shop.between(START + 3, END));
+
+    cause("slow-dependency PostgreSQL orders");
+
+    assertThat(Scene.names(findings)).contains("slow-service stock");
+  }
+
+  @Test
+  void aStatementThatTheDatabaseRejectsIsTheFaultOfItsService() {
+    shop.fail(
+        "stock>" + Shop.DATABASE,
+        sqlError("ERROR: column \"amount\" does not exist\n  Position: 8"),
+        DURING);
+
+    Finding cause = cause("failing-requests stock");
+
+    assertThat(cause.report().sentence())
+        .isEqualTo(
+            "stock fails 100 % of its requests: `PSQLException: ERROR: column \"amount\" does not exist`; before, 0 %.");
+    assertThat(Shop.notes(cause, Note.Type.IMPACT))
+        .containsExactlyInAnyOrder(
+            "100 % of `POST /orders` on web fail.", "100 % of `GET /items` on web fail.");
+  }
+
+  @Test
+  void aDatabaseThatRejectsSeveralServicesIsAtFault() {
+    shop.fail(
+        Shop.DATABASE,
+        sqlError("ERROR: could not extend file: No space left on device"),
+        DURING.and(visit -> visit.replica() == 0));
+    shop.fail(
+        "payments>" + Shop.DATABASE,
+        sqlError("ERROR: could not extend file: No space left on device"),
+        DURING);
+
+    assertThat(cause("failing-dependency PostgreSQL orders").report().sentence())
+        .contains("from payments and stock: `PSQLException: ERROR: could not extend file");
+  }
+
+  @Test
+  void anOutsideServerThatFailsIsNamed() {
+    shop.fail(Shop.MAPS, draft -> draft.failing("").with("http.response.status_code", 503), DURING);
+
+    assertThat(cause("failing-dependency maps.example").report().sentence())
+        .isEqualTo("maps.example fails 100 % of the calls from web: `HTTP 503`; before, 0 %.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"payments, web", "PostgreSQL orders, stock", "maps.example, web"})
+  void whatDoesNotAnswerIsNamed(String place, String caller) {
+    shop.stop(place, DURING);
+
+    assertThat(cause("unanswered-calls " + place).report().sentence())
+        .matches(
+            place
+                + " does not answer: \\d{3} calls from "
+                + caller
+                + " timed out: `SocketTimeoutException: Read timed out`.");
+  }
+
+  @Test
+  void aRequestThatGetsNoConnectionBlamesItsDatabase() {
+    shop.fail(
+        "stock",
+        draft ->
+            draft.throwing(
+                "org.springframework.jdbc.CannotGetJdbcConnectionException",
+                "Failed to obtain JDBC Connection"),
+        DURING);
+
+    assertThat(cause("unanswered-calls PostgreSQL orders").report().sentence())
+        .startsWith("PostgreSQL orders gives no connection: ");
+  }
+
+  @Test
+  void messagesThatWaitForMinutesAreFound() {
+    shop.slow(Shop.QUEUE, 240, visit -> visit.at() > START);
+    shop.run(0, 420, 2);
+
+    assertThat(shop.scene.findings())
+        .filteredOn(each -> each.report().kind().equals("queue-delay"))
+        .extracting(each -> each.report().sentence())
+        .singleElement()
+        .asString()
+        .matches("Messages in Kafka orders wait 4 min for mailer; before, \\d\\d ms.");
+  }
+
+  @Test
+  void aSlowConsumerIsTheCauseOfItsBacklog() {
+    shop.slow("mailer", 0.5, DURING);
+    shop.slow(Shop.QUEUE, 3, DURING);
+
+    cause("slow-service mailer");
+
+    assertThat(Scene.names(findings)).contains("queue-delay Kafka orders");
+  }
+
+  @Test
+  void aSlowTenantIsNamedWithItsShares() {
+    shop.slow("web", 0.6, DURING.and(visit -> visit.tenant().equals("globex")));
+
+    assertThat(Shop.notes(cause("slow-service web"), Note.Type.COMMON))
+        .singleElement()
+        .asString()
+        .matches(
+            "(9\\d|100) % of the bad requests have `tenant.id=globex`, and \\d % of the good ones.");
+  }
+
+  @Test
+  void aNewVersionThatFailsOneRouteIsNamedAndComparedWithTheOld() {
+    Stream.of("web w0", "web w1")
+        .forEach(node -> shop.scene.describe(node, "service.version", "1.0"));
+    shop.fail(
+        "web",
+        draft -> draft.throwing("java.lang.NullPointerException", "coupon"),
+        visit -> visit.at() > START && visit.replica() == 1 && visit.route().equals(Shop.ORDER));
+    shop.run(0, START, 6);
+    shop.scene.describe("web w1", "service.version", "1.1");
+    shop.run(START, END, 6);
+
+    List<Finding> all = shop.scene.findings();
+
+    assertThat(Scene.names(all)).containsExactly("failing-requests web");
+    assertThat(all.get(0).changes())
+        .extracting(Change::sentence)
+        .contains("Version `1.1` of web was deployed; before, `1.0`.");
+    assertThat(Shop.notes(all.get(0), Note.Type.VERSIONS))
+        .singleElement()
+        .asString()
+        .matches("Bad requests of web by version: \\d+ % of \\d+ on `1.1`; 0 % of \\d+ on `1.0`.");
+  }
+
+  @Test
+  void twoFaultsAtOnceAreTwoIncidents() {
+    shop.slow("stock", 1, DURING);
+    shop.slow("mailer", 1, DURING);
+    shop.run(0, END, 6);
+
+    assertThat(Scene.names(Shop.causes(shop.scene.findings())))
+        .containsExactlyInAnyOrder("slow-service stock", "slow-service mailer");
+  }
+
+  @Test
+  void aServiceWithFewRequestsIsFoundToo() {
+    shop.slow("web>payments", 2, visit -> visit.at() > 600);
+    shop.run(0, 750, 0.25);
+
+    assertThat(Scene.names(Shop.causes(shop.scene.findings())))
+        .containsExactly("slow-calls payments");
+  }
+
+  @Test
+  void aFaultThatBeginsWhileTheBackendIsDownIsFoundFromStoredBaselines() {
+    shop.slow(Shop.DATABASE, 1, visit -> visit.at() > START - 1);
+    shop.run(0, START + 25, 6);
+
+    assertThat(Scene.names(Shop.causes(shop.scene.findingsWithRestartAt(START))))
+        .containsExactly("slow-dependency PostgreSQL orders");
+  }
+
+  @Test
+  void anOpenFindingGoesOnAfterARestart() {
+    shop.stop("payments", visit -> visit.at() > START);
+    shop.run(0, 300, 4);
+
+    assertThat(Shop.causes(shop.scene.findingsWithRestartAt(END)))
+        .singleElement()
+        .matches(Finding::isOpen)
+        .extracting(each -> each.report().subjectTexts())
+        .isEqualTo(List.of("payments"));
+  }
+
+  @Test
+  void aSlownessThatLastsAnHourIsTheNewNormalAndALaterOneIsFound() {
+    shop.slow("stock", 0.3, visit -> visit.at() > 300);
+    shop.slow("stock", 3, visit -> visit.at() > 5_000);
+    shop.run(0, 5_100, 0.5);
+
+    List<Finding> causes = Shop.causes(shop.scene.findings());
+
+    assertThat(Scene.names(causes)).containsExactly("slow-service stock", "slow-service stock");
+    assertThat(Shop.notes(causes.get(0), Note.Type.ENDING))
+        .containsExactly("It has lasted 60 min, and now counts as normal.");
+    assertThat(causes.get(1).report().sentence())
+        .matches(".* 3.3 s of its own time .*; before, [23]\\d\\d ms.");
+  }
+
+  @Test
+  void spansThatArriveInBatchesOfFiveSecondsGiveTheSameCause() {
+    shop.fail("stock", draft -> draft.failing("out of stock"), DURING);
+    shop.run(0, END, 6);
+
+    Diagnosis diagnosis =
+        shop.scene.deliver(
+            span -> {
+              double phase = Math.floorMod(span.resource().hashCode(), 50) / 10.0;
+              return 5 * Math.ceil((Scene.seconds(span.endEpochNanos()) - phase) / 5) + phase;
+            });
+
+    assertThat(Scene.names(Shop.causes(diagnosis.findings())))
+        .containsExactly("failing-requests stock");
+    assertThat(Scene.seconds(Shop.causes(diagnosis.findings()).get(0).foundAt()))
+        .isLessThan(START + 20);
+  }
+
+  @Test
+  void requestsThatSkipTheirUsualCallsAreOnlyAHint() {
+    shop.run(0, START, 6);
+    for (double at = START; at < END; at += 0.5) {
+      shop.scene.span("web w0", Shop.ORDER, at).as(SpanKind.SERVER).add();
+      shop.visit(new Shop.Visit(at, Shop.ITEMS, "acme", (int) (2 * at) % 2));
+    }
+
+    assertThat(shop.scene.findings())
+        .filteredOn(each -> !each.report().topic().isAbsence())
+        .extracting(each -> each.report().confidence().text() + ": " + each.report().sentence())
+        .containsExactly(
+            "possible: 100 % of `POST /orders` on web end early, without their usual calls to Kafka orders, maps.example, payments and stock; before, 0 %.");
+  }
+}

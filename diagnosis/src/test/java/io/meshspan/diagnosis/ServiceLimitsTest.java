@@ -1,0 +1,85 @@
+package io.meshspan.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.meshspan.diagnosis.coverage.BlindSpot;
+import io.meshspan.diagnosis.coverage.Coverage;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.store.SpanKind;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** Very many services, operations and requests. */
+final class ServiceLimitsTest {
+  private final Scene scene = new Scene();
+
+  private void serve(String service, String name, double at, double length) {
+    scene.span(service, name, at).as(SpanKind.SERVER).lasting(length).add();
+  }
+
+  private static List<BlindSpot.Reason> reasons(Coverage coverage) {
+    return coverage.blindSpots().stream().map(BlindSpot::reason).toList();
+  }
+
+  @Test
+  void pathsWithIdsAreOneOperation() {
+    for (int i = 0; i < 400; i++) {
+      serve("web", "GET /users/" + i + "/carts/" + new UUID(i, -i), i / 2.0, i < 300 ? 0.01 : 1);
+    }
+
+    assertThat(scene.findings())
+        .extracting(each -> each.report().sentence())
+        .singleElement()
+        .asString()
+        .contains("in `GET /users/{id}/carts/{id}`");
+  }
+
+  @Test
+  void namesThatNeverReturnDoNotPushOutAKnownOperation() {
+    for (double at = 0; at < 200; at += 0.5) {
+      if (at < 70 || at > 160) {
+        serve("web", "GET /", at, at < 70 ? 0.01 : 1);
+      }
+    }
+    for (int i = 0; i < 110_000; i++) {
+      serve("web", "name" + i, 71 + i / 2_500.0, 0.01);
+    }
+    Replay replay = scene.replay(DiagnosisSettings.DEFAULTS);
+
+    assertThat(Scene.names(replay.run())).containsExactly("slow-service web");
+    assertThat(reasons(replay.coverage())).contains(BlindSpot.Reason.TOO_MANY_OPERATIONS);
+  }
+
+  @Test
+  void aBusyServiceIsSampledAndSaysSoWhileARareOneKeepsAllItsRequests() {
+    for (double at = 0; at < 100; at += 2) {
+      serve("rare", "GET /", at, at < 80 ? 0.01 : 1);
+    }
+    for (double at = 0; at < 100; at += 0.05) {
+      serve("busy", "GET /", at, at < 80 ? 0.01 : 1);
+    }
+    for (double at = 68; at < 100; at += 0.0002) {
+      scene.span("busy", "compute", at).add();
+    }
+    Replay replay = scene.replay(DiagnosisSettings.DEFAULTS);
+
+    assertThat(Scene.names(replay.run()))
+        .containsExactlyInAnyOrder("slow-service busy", "slow-service rare");
+    assertThat(replay.coverage().blindSpots())
+        .contains(new BlindSpot(BlindSpot.Reason.SERVICES_SAMPLED, 1));
+  }
+
+  @Test
+  void aServiceIsSaidToBeLearntForItsFirstMinute() {
+    for (int at = 0; at < 70; at++) {
+      serve("old", "GET /", at, 0.01);
+    }
+    serve("new", "GET /", 67, 0.01);
+    Replay replay = scene.replay(DiagnosisSettings.DEFAULTS);
+
+    assertThat(replay.run()).isEmpty();
+    assertThat(replay.coverage().blindSpots())
+        .contains(new BlindSpot(BlindSpot.Reason.SERVICES_LEARNING, 1));
+  }
+}
