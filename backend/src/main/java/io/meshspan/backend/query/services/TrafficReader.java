@@ -119,8 +119,8 @@ final class TrafficReader {
   }
 
   private Traffic readFirst(SpanPredicate test) {
-    TraceSample.Result result =
-        new TraceSample(queries, range, test, trace -> true, budget, deadline).read();
+    SampledScan.Result result =
+        new SampledScan(queries, range, test, trace -> true, budget, deadline).read();
     share = result.share();
     scale = result.scale();
     return result.traffic();
@@ -131,8 +131,8 @@ final class TrafficReader {
       isPartial = true;
       return new Traffic();
     }
-    TraceSample.Result result =
-        new TraceSample(queries, range, test, isWanted, budget / 4, deadline).read();
+    SampledScan.Result result =
+        new SampledScan(queries, range, test, isWanted, budget / 4, deadline).read();
     isPartial |= result.share() < 1;
     return result.traffic();
   }

@@ -22,12 +22,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** 6,000 requests of web call stock. The first 20 s have half of them, and there all calls fail. */
-final class TraceSampleTest {
+final class SampledScanTest {
   private static final int BUDGET = 4_000;
 
   private final TestTraces traces = new TestTraces();
 
-  TraceSampleTest() {
+  SampledScanTest() {
     for (int i = 0; i < 6_000; i++) {
       long at = i < 3_000 ? i * 20L / 3 : 20_000 + (i - 3_000) * 40L / 3;
       Draft call =

@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  * spans add up to their exact count. Steps are read in random order, so those that were read when
  * time runs out stand for all.
  */
-final class TraceSample {
+final class SampledScan {
   /** The runs of all steps together, if each has as many spans. */
   private static final int RUNS = 60;
 
@@ -62,7 +62,7 @@ final class TraceSample {
    * @param isWanted other traces are read but left out
    * @param budget in spans; a sample has about half as many
    */
-  TraceSample(
+  SampledScan(
       QueryService queries,
       TimeRange range,
       SpanPredicate test,
