@@ -37,11 +37,13 @@ final class ServiceApiTest {
 
   private final Backend backend = Backend.start(BackendConfig.onFreePorts());
   private final Client client = new Client(backend);
+  private final ExportTraceServiceRequest.Builder pending = ExportTraceServiceRequest.newBuilder();
 
   @BeforeAll
   void sendSpans() {
-    sendTrace(1, 1_000, 10);
-    sendTrace(2, 40_000, 900);
+    addTrace(1, 1_000, 10);
+    addTrace(2, 40_000, 900);
+    send();
   }
 
   @AfterAll
@@ -49,43 +51,48 @@ final class ServiceApiTest {
     backend.close();
   }
 
-  private void sendTrace(int trace, long at, long millis) {
+  private void addTrace(int trace, long at, long millis) {
     Span.Builder query =
         span(trace, 4, "SELECT", SpanKind.SPAN_KIND_CLIENT, at, millis)
             .addAttributes(SentSpans.entry("db.system.name", SentSpans.text("postgresql")));
-    if (millis > 100) {
+    if (trace == 2) {
       query.setStatus(Status.newBuilder().setCode(Status.StatusCode.STATUS_CODE_ERROR));
     }
-    send(
+    add(
         "web",
         span(trace, 1, "GET /", SpanKind.SPAN_KIND_SERVER, at, millis + 7),
         span(trace, 2, "GET", SpanKind.SPAN_KIND_CLIENT, at, millis + 3));
-    send("stock", span(trace, 3, "GET /items", SpanKind.SPAN_KIND_SERVER, at, millis + 1), query);
+    add("stock", span(trace, 3, "GET /items", SpanKind.SPAN_KIND_SERVER, at, millis + 1), query);
   }
 
   /** Each span is the child of that with the id before. */
   private static Span.Builder span(
       int trace, int id, String name, SpanKind kind, long at, long millis) {
     Span.Builder span =
-        SentSpans.span(id, name)
+        SentSpans.span(10L * trace + id, name)
             .setTraceId(SentSpans.bytes(0, trace))
             .setKind(kind)
             .setStartTimeUnixNano(START + at * MILLI)
             .setEndTimeUnixNano(START + (at + millis) * MILLI);
-    return id == 1 ? span : span.setParentSpanId(SentSpans.bytes(id - 1));
+    return id == 1 ? span : span.setParentSpanId(SentSpans.bytes(10L * trace + id - 1));
   }
 
-  private void send(String service, Span.Builder... spans) {
+  private void add(String service, Span.Builder... spans) {
     ExportTraceServiceRequest.Builder request = SentSpans.of(service, spans).toBuilder();
     request
         .getResourceSpansBuilder(0)
         .getResourceBuilder()
         .addAttributes(SentSpans.entry("service.version", SentSpans.text("1.4")));
+    pending.mergeFrom(request.build());
+  }
+
+  private void send() {
     assertThat(
             client
-                .post(request.build().toByteArray(), "Content-Type", "application/x-protobuf")
+                .post(pending.build().toByteArray(), "Content-Type", "application/x-protobuf")
                 .statusCode())
         .isEqualTo(200);
+    pending.clear();
   }
 
   private static JsonNode json(String text) {
@@ -203,12 +210,24 @@ final class ServiceApiTest {
   }
 
   @Test
+  void theToolForFindingsShowsTheirNotes() {
+    for (int second = 0; second < 290; second++) {
+      addTrace(100 + second, 3_600_000 + second * 1_000L, second < 240 ? 10 : 900);
+    }
+    send();
+
+    assertThat(tool("findings", "'replay':true,'start':'10m','end':'2026-03-01T15:05:00Z'"))
+        .containsSubsequence("PostgreSQL", "\n    impact: ", "`GET /` on web", "evidence: ");
+  }
+
+  @Test
   void theToolsMarkAnOpenIncident() {
-    send("a-healthy-one", SentSpans.span(1, "mape_k.cycle"));
-    send(
+    add("a-healthy-one", SentSpans.span(1, "mape_k.cycle"));
+    add(
         "node-1",
         SentSpans.span(2, "mape_k.cycle")
             .addAttributes(SentSpans.entry("mape_k.cycle.outcome", SentSpans.text("failed"))));
+    send();
 
     await().until(() -> tool("service_map", "").contains("OPEN INCIDENT"));
 

@@ -64,6 +64,10 @@ record FindingsText(TimeRange range, Optional<MeshId> mesh, Answer answer) {
         .forEach(each -> answer.line("At that time%s: %s", meshOf(each), each.sentence()));
   }
 
+  static void writeNotes(Report report, Answer answer) {
+    report.notes().forEach(note -> answer.line("    %s: %s", note.type().label(), note.sentence()));
+  }
+
   private String meshOf(Report report) {
     return mesh.isEmpty() && report.namesMesh() ? " in mesh " + report.mesh().name() : "";
   }
@@ -113,6 +117,7 @@ record FindingsText(TimeRange range, Optional<MeshId> mesh, Answer answer) {
             ? "and still open"
             : "for " + Answer.duration(finding.until().getAsLong() - report.since()),
         report.sentence());
+    writeNotes(report, answer);
     for (SpanRef span : report.evidence()) {
       answer.line(
           "    evidence: %strace %s%s",

@@ -37,7 +37,7 @@ final class MeshTools {
     return List.of(
         new Tool(
             "findings",
-            "Start here. What is or was wrong, where and since when: incidents with their cause, consequences, earlier changes, and spans as evidence. Also says what was not watched.",
+            "Start here. What is or was wrong, where and since when: incidents with their cause, consequences, impact, earlier changes, and spans as evidence. Also says what was not watched.",
             Tool.withRange(
                 MeshArgument.PARAMETER,
                 Tool.Parameter.optional(

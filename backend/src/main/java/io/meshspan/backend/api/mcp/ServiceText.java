@@ -78,7 +78,10 @@ record ServiceText(OpenFindings open, Answer answer) {
         Answer.time(details.range().startEpochNanos()),
         Answer.time(details.range().endEpochNanos()),
         Answer.time(details.dividingTime()));
-    open.about(details.component()).forEach(this::write);
+    for (Finding finding : open.about(details.component())) {
+      write(finding);
+      FindingsText.writeNotes(finding.report(), answer);
+    }
     answer.line("Now: %s", withTraces(details.total().now()));
     answer.line("Before: %s", withTraces(details.total().before()));
     details.total().time().ifPresent(this::write);
