@@ -21,7 +21,7 @@ export class ApiError extends Error {
 }
 
 /** A direction character would reverse the text after a name, so answers have its code: ⟪202e⟫. @param {string} json */
-const visible = json => json.replace(/\\\\|\\u(202[a-e]|206[6-9])|[\u202a-\u202e\u2066-\u2069]/gi,
+export const visible = json => json.replace(/\\\\|\\u(202[a-e]|206[6-9])|[\u202a-\u202e\u2066-\u2069]/gi,
     (found, code) => (found === '\\\\' ? found : `⟪${code?.toLowerCase() ?? found.charCodeAt(0).toString(16)}⟫`));
 
 /** Restores direction characters, for requests and files. @param {string} text */
@@ -107,7 +107,7 @@ export const isInFile = id => Boolean(opened?.ids.has(id));
 
 /**
  * A route that takes a time range and a mesh.
- * @param {'sums' | 'spans' | 'rates' | 'nodes' | 'meshes' | 'calls' | 'findings' | 'completion'} route @param {object} parameters @param {Scope} scope @param {AbortSignal} [signal]
+ * @param {'sums' | 'spans' | 'rates' | 'nodes' | 'meshes' | 'calls' | 'service-map' | 'service' | 'findings' | 'completion'} route @param {object} parameters @param {Scope} scope @param {AbortSignal} [signal]
  */
 export const within = (route, parameters, scope, signal) => ask(`/api/meshspan/${route}?${queryOf({...parameters, ...scope})}`, signal);
 

@@ -1,7 +1,7 @@
 // @ts-check
 // The views of the page. To add one, add a line here and its module, which exports `view`: what to render for a URL.
-// services/services-view.js is a short example. `readState` gives the parameters of the URL with the time range and the mesh that
-// all views share; `Loader` loads, aborts, shows errors and retries; `Shortcuts` adds keys and their help.
+// `readState` gives the parameters of the URL with the time range and the mesh that all views share;
+// `Loader` loads, aborts, shows errors and retries; `Shortcuts` adds keys and their help.
 
 /**
  * @typedef {object} View
@@ -21,6 +21,7 @@ export const VIEWS = Object.freeze([
   {path: '/services', title: 'Services', key: 's', load: () => import('./services/services-view.js')},
   {path: '/health', title: 'Health', load: () => import('./health/health-view.js')},
   {path: '/trace/:id', title: 'Trace', parent: '/traces', load: () => import('./traces/trace-view.js')},
+  {path: '/service', title: 'Service', parent: '/services', load: () => import('./services/service-view.js')},
   {path: '/compare', title: 'Compare', parent: '/traces', load: () => import('./traces/compare-view.js')},
 ]);
 

@@ -36,6 +36,7 @@ class AccessibilityTest {
     this.chromium = chromium;
     this.person = new Person(page::url, chromium);
     var unused = RecordedFaults.sendTo(page.backend());
+    new Shop().sendTo(page);
   }
 
   @BeforeEach
@@ -58,6 +59,7 @@ class AccessibilityTest {
             arguments("/traces?limit=20&by=name", "median"),
             arguments("/diagnosis", "Cycles"),
             arguments("/services", "From To Calls"),
+            arguments("/service?name=stock", "Versions"),
             arguments("/health", "Oldest span"),
             arguments(trace + "?span=0000000000000002", "raft.commit.index"),
             arguments(trace + "?view=nodes", "Critical path"),

@@ -124,14 +124,20 @@ final class Mesh implements AutoCloseable {
   }
 
   /**
-   * A node of a mesh by its name, or an instance of a service by "service/instance"; each may end
-   * in "@mesh".
+   * A node of a mesh by its name, or an instance of a service by "service/instance"; an instance
+   * may end in "#version", and each in "@mesh".
    */
   private static Resource resource(String name) {
     int at = name.lastIndexOf('@');
     if (at >= 0) {
       return resource(name.substring(0, at)).toBuilder()
           .put("service.namespace", name.substring(at + 1))
+          .build();
+    }
+    int hash = name.lastIndexOf('#');
+    if (hash >= 0) {
+      return resource(name.substring(0, hash)).toBuilder()
+          .put("service.version", name.substring(hash + 1))
           .build();
     }
     int slash = name.indexOf('/');

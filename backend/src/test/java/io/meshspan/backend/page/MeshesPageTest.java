@@ -3,6 +3,8 @@ package io.meshspan.backend.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.backend.api.findings.FailedCycle;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -49,6 +51,7 @@ class MeshesPageTest {
       person.presses("g");
       person.sees("21 traces");
       person.presses("s");
+      person.clicks(".choices a[href*=nodes]");
       person.sees("node-2 node-1 20 node-1@eu node-2 1");
       person.presses("d");
       person.seesAtAddress("/diagnosis?mesh=us");
@@ -74,6 +77,7 @@ class MeshesPageTest {
               "/diagnosis",
               "/protocols/raft",
               "/services",
+              "/service?name=" + URLEncoder.encode(name, StandardCharsets.UTF_8),
               "/health",
               "/traces",
               "/trace/1?span=" + TraceScript.spanId(1),

@@ -2,6 +2,8 @@
 // The families that have a view, and which view shows a finding.
 import {namedMesh} from './meshes.js';
 import {pathTo, tracePath} from './route.js';
+import {servicesOf} from './service-findings.js';
+import {servicePath} from './services.js';
 import {epochNanos} from './sums.js';
 
 /** @typedef {import('./incidents.js').Finding} Finding */
@@ -44,16 +46,29 @@ export function concerns({kind}, family, {findings}) {
  * @param {import('./registry.js').Registry} registry
  */
 export function pictureOf(finding, registry) {
-  const {kind, since, until, traces} = finding;
+  const {kind, traces} = finding;
   const family = registry.findings.get(kind)?.family ?? '';
+  const [service] = servicesOf(finding);
+  if (service !== undefined) return pageOf(service, finding);
   if (!Object.hasOwn(PROTOCOLS, family) || ['clock-skew', 'slow-replica', 'failing-requests'].includes(kind))
     return traces.length > 0 ? tracePath(traces[traces.length - 1]) : '/diagnosis';
-  const start = Date.parse(since) - 60_000;
-  const range =
-    until === null
-      ? {range: `${Math.ceil((Date.now() - start) / 60_000) + 1}m`}
-      : {from: `${epochNanos(start)}`, to: `${epochNanos(Date.parse(until) + 45_000)}`};
-  return pathTo(`/protocols/${family}`, /** @type {any} */ ({...range, mesh: namedMesh(finding)}));
+  return pathTo(`/protocols/${family}`, {...rangeAround(finding, 60_000), mesh: namedMesh(finding)});
+}
+
+/** The page of a service or dependency, around the time of a finding. @param {string} name @param {Finding} finding */
+export const pageOf = (name, finding) => servicePath(name, {...rangeAround(finding), mesh: namedMesh(finding)});
+
+/**
+ * The time range of a finding, with some time before it to compare with.
+ * @param {Finding} finding
+ * @param {number} [millisBefore]
+ * @returns {Record<string, string>}
+ */
+export function rangeAround({since, until}, millisBefore = 300_000) {
+  const start = Date.parse(since) - millisBefore;
+  return until === null
+    ? {range: `${Math.ceil((Date.now() - start) / 60_000) + 1}m`}
+    : {from: `${epochNanos(start)}`, to: `${epochNanos(Date.parse(until) + 45_000)}`};
 }
 
 /** The name that findings give to a link. @param {string} one @param {string} other */

@@ -75,6 +75,10 @@ class OverviewView extends LitElement {
       td:last-child .trend span {
         min-width: 4.2em;
       }
+      [aria-label='Newest requests'] a {
+        text-decoration: underline;
+        text-decoration-color: var(--field-line);
+      }
       .incidents li > a {
         color: var(--ink);
         text-decoration-color: var(--field-line);

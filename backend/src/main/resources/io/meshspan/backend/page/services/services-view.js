@@ -1,89 +1,47 @@
 // @ts-check
 import {LitElement, html, css} from 'lit';
 import * as api from '../api.js';
-import {base, detail, go} from '../parts/base.js';
+import {panels} from '../charts/styles.js';
+import {base, detail, go, value} from '../parts/base.js';
 import {invalidFilters} from '../parts/invalid-filters.js';
 import {Loader} from '../parts/loader.js';
 import '../parts/mesh-chooser.js';
 import '../parts/time-range.js';
-import {readCalls, ring} from '../model/calls.js';
+import {incidents} from '../model/incidents.js';
 import {tracesOf} from '../model/meshes.js';
 import {pathTo, readState} from '../model/route.js';
-import {scope, timeProblems} from '../model/time-range.js';
-import {count} from '../model/time.js';
-import {SIZE, graph} from './call-graph.js';
+import {concerned, marksOf, strengthOf} from '../model/service-findings.js';
+import {TYPES, drawable, focused, graphOfNodes, scopeOf, servicePath} from '../model/services.js';
+import {byName, figure} from '../model/sums.js';
+import {timeProblems} from '../model/time-range.js';
+import {findingList} from './finding-list.js';
+import {nodeTable, serviceTables} from './map-tables.js';
+import {icon, incomplete} from './parts.js';
+import {newestRange, processesFor, storedScope} from './requests.js';
+import './service-map.js';
+import {icons, serviceStyles} from './styles.js';
 
-const MOST_DRAWN = 16;
+/** @typedef {Awaited<ReturnType<ServicesView['load']>>} Loaded */
+
+const DEFAULTS = Object.freeze({show: 'services', focus: ''});
 
 /** @param {URL} url */
-export const view = url => html`<services-view .state=${readState(url, {})}></services-view>`;
+export const view = url => html`<services-view .state=${readState(url, {...DEFAULTS})}></services-view>`;
 
-/** Which process calls which: a table, and a graph where there are few. */
+/** Who calls whom, as a map and as tables: services and their dependencies, or single nodes. */
 class ServicesView extends LitElement {
   static properties = {state: {}};
   static styles = [
     base,
+    panels,
+    icons,
+    serviceStyles,
     css`
       .body {
-        max-width: 1100px;
+        max-width: 1880px;
       }
-      .top {
-        display: flex;
-        flex-wrap: wrap;
-        gap: var(--s3);
-        align-items: end;
-      }
-      h1 {
-        font-size: var(--large);
-        font-weight: 600;
-        flex: 1 1 220px;
-      }
-      svg {
-        display: block;
-        width: 100%;
-        height: auto;
-      }
-      path {
-        fill: none;
-        stroke: var(--muted);
-      }
-      marker path {
-        fill: var(--muted);
-        stroke: none;
-      }
-      text {
-        font-size: 13px;
-        fill: var(--ink);
-        text-anchor: middle;
-        dominant-baseline: central;
-      }
-      rect {
-        fill: var(--raised);
-        stroke: var(--field-line);
-      }
-      a:hover text,
-      a:focus-visible text {
-        fill: var(--accent);
-        text-decoration: underline;
-      }
-      table {
-        width: 100%;
-        border-collapse: collapse;
-      }
-      th {
-        text-align: left;
-        font-weight: 500;
-        font-size: var(--small);
-        color: var(--muted);
-      }
-      th,
-      td {
-        padding: 6px var(--s2);
-        border-bottom: 1px solid var(--line);
-        overflow-wrap: anywhere;
-      }
-      th.number {
-        text-align: right;
+      input {
+        width: 220px;
       }
     `,
   ];
@@ -92,77 +50,170 @@ class ServicesView extends LitElement {
     super();
     /** @type {any} */
     this.state = {};
-    this.calls = new Loader(this, async signal => {
-      const answer = await api.within('calls', {}, scope(this.state, Date.now()), signal);
-      return {calls: readCalls(answer), isPartial: answer.partial};
-    });
+    /** @type {Loader<Loaded>} */
+    this.map = new Loader(this, signal => this.load(signal));
   }
 
-  /** @param {Map<string, unknown>} changed */
+  /** @param {Map<string, any>} changed */
   willUpdate(changed) {
-    if (changed.has('state')) this.refresh();
+    if (!changed.has('state')) return;
+    const before = changed.get('state') ?? {};
+    if (before.show !== this.state.show) this.map.clear();
+    if (Object.keys(this.state).some(key => key !== 'focus' && before[key] !== this.state[key])) this.refresh();
   }
 
   refresh() {
-    if (Object.keys(timeProblems(this.state)).length > 0) this.calls.clear();
-    else this.calls.run();
+    if (Object.keys(timeProblems(this.state)).length > 0) this.map.clear();
+    else this.map.run();
+  }
+
+  get showsNodes() {
+    return this.state.show === 'nodes';
+  }
+
+  /** @param {AbortSignal} signal */
+  async load(signal) {
+    const {showsNodes} = this;
+    const within = await storedScope(this.state, signal);
+    const [answer, diagnosis] = await Promise.all([
+      api.within(showsNodes ? 'calls' : 'service-map', {}, within, signal),
+      api.findings(within, signal),
+    ]);
+    /** @type {import('../model/services.js').Graph} */
+    const graph = showsNodes ? graphOfNodes(answer) : answer;
+    /** @type {import('../model/incidents.js').Finding[]} */
+    const findings = diagnosis.findings;
+    const open = findings.filter(({until}) => until === null);
+    const names = graph.nodes.map(node => node.name).sort(byName);
+    const processes = await processesFor(open, within, signal);
+    const marks = marksOf(open, finding => concerned(finding, graph.nodes, processes));
+    return {
+      answer,
+      graph,
+      names,
+      findings,
+      marks,
+      newest: names.length === 0 ? await newestRange(within.mesh, signal) : null,
+    };
   }
 
   /** @param {Record<string, string>} change */
-  write(change) {
-    go(this, pathTo('/services', {...this.state, ...change}));
+  pathWith(change) {
+    return pathTo('/services', {...this.state, ...change}, DEFAULTS);
   }
 
   render() {
+    const write = (/** @type {Record<string, string>} */ change) => go(this, this.pathWith(change));
     return html`<div class="body">
       <div class="top">
-        <h1>Calls between services</h1>
-        <mesh-chooser .state=${this.state} @state-change=${detail(change => this.write(change))}></mesh-chooser>
-        <time-range .time=${this.state} @state-change=${detail(change => this.write(change))}></time-range>
+        <h1>Services</h1>
+        <label class="field"
+          >Focus<input
+            type="search"
+            name="focus"
+            list="names"
+            placeholder="A name, or a part of it"
+            autocomplete="off"
+            .value=${this.state.focus}
+            @change=${value(focus => write({focus: focus.trim()}))}
+            @search=${value(focus => write({focus: focus.trim()}))}
+        /></label>
+        <datalist id="names">${this.map.value?.names.map(name => html`<option value=${name}></option>`)}</datalist>
+        <mesh-chooser .state=${this.state} @state-change=${detail(write)}></mesh-chooser>
+        <time-range .time=${this.state} @state-change=${detail(write)}></time-range>
         <button @click=${this.refresh}>Refresh</button>
       </div>
-      ${invalidFilters(timeProblems(this.state), change => this.write(change)) ??
-      this.calls.render('Loading calls', ({calls, isPartial}) => this.found(calls, isPartial))}
+      ${invalidFilters(timeProblems(this.state), write) ?? this.map.render('Loading calls', each => this.content(each))}
     </div>`;
   }
 
-  /** @param {import('../model/calls.js').Call[]} calls @param {boolean} isPartial */
-  found(calls, isPartial) {
-    if (calls.length === 0) {
+  /** @param {Loaded} loaded */
+  content({answer, graph, findings, marks, newest}) {
+    if (graph.nodes.length === 0) return html`${incomplete(answer)}${this.nothing(newest)}`;
+    const shown = focused(graph, this.state.focus);
+    if (shown.nodes.length === 0) {
       return html`<page-state
-        heading="No calls between services"
-        text="No span in this time range has a parent in another process."
-      ></page-state>`;
+        .heading=${`No name contains "${this.state.focus}"`}
+        text="Check the spelling, or choose a longer time range."
+        ><a href=${this.pathWith({focus: ''})}>Show all</a></page-state
+      >`;
     }
-    const places = ring(calls, SIZE);
-    return html`${isPartial
-        ? html`<p class="notice" role="status">Partial results: counting the calls timed out.</p>`
-        : ''}
-      ${places.size <= MOST_DRAWN ? html`<div class="panel">${graph(calls, places)}</div>` : ''}
-      <div class="panel">
-        <table aria-label="Calls">
-          <thead>
-            <tr>
-              <th>From</th>
-              <th>To</th>
-              <th class="number">Calls</th>
-            </tr>
-          </thead>
-          <tbody>
-            ${calls.map(
-              call =>
-                html` <tr>
-                  <td>${link(call.from)}</td>
-                  <td>${link(call.to)}</td>
-                  <td class="number">${count(call.count)}</td>
-                </tr>`,
-            )}
-          </tbody>
-        </table>
-      </div>`;
+    const drawn = drawable(shown, name => strengthOf(marks.get(name)) - 10 * (shown.steps.get(name) ?? 0));
+    const linked = scopeOf(this.state);
+    const causes = incidents(findings)
+      .filter(each => each.isOpen && !each.isSilenced)
+      .map(each => each.cause);
+    return html`${findingList(causes, [])} ${incomplete(answer)} ${this.limits(graph, shown, drawn)}
+      <section class="panel">
+        <div class="heading">${this.choices()} ${this.showsNodes ? '' : legend(drawn)}</div>
+        <service-map
+          .graph=${drawn}
+          .marks=${marks}
+          .inFocus=${[...shown.steps].filter(([, steps]) => steps === 0).map(([name]) => name)}
+          .pathOf=${this.showsNodes ? tracesOf : (/** @type {string} */ name) => servicePath(name, linked)}
+        ></service-map>
+      </section>
+      ${this.showsNodes ? nodeTable(shown) : serviceTables(shown, marks, linked)}`;
+  }
+
+  choices() {
+    return html`<nav class="choices" aria-label="What the map shows">
+      <a href=${this.pathWith({show: 'services'})} aria-current=${!this.showsNodes}>Services</a>
+      <a href=${this.pathWith({show: 'nodes'})} aria-current=${this.showsNodes}>Nodes</a>
+    </nav>`;
+  }
+
+  /** Says what is left out. @param {Loaded['graph']} all @param {Loaded['graph']} shown @param {Loaded['graph']} drawn */
+  limits(all, shown, drawn) {
+    const of = (/** @type {'nodes' | 'edges'} */ part) =>
+      `${figure(drawn[part].length)} of ${figure(shown[part].length)}`;
+    return html`${shown.nodes.length < all.nodes.length
+      ? html`<p class="muted">
+          Callers and callees of <strong><bdi>${this.state.focus}</bdi></strong
+          >, up to two calls away.
+          <a href=${this.pathWith({focus: ''})}>Show all ${figure(all.nodes.length)}</a>
+        </p>`
+      : ''}
+    ${drawn.nodes.length < shown.nodes.length || drawn.edges.length < shown.edges.length
+      ? html`<p class="notice" role="status">
+          The map has ${of('nodes')} boxes and ${of('edges')} lines: those with incidents, and the busiest. Enter a name
+          under Focus to see its callers and callees.
+        </p>`
+      : ''}`;
+  }
+
+  /** @param {Loaded['newest']} newest */
+  nothing(newest) {
+    if (this.showsNodes) {
+      return html`<page-state
+        heading="No calls between nodes"
+        text="No span in this time range has a parent in another process."
+        ><a href=${this.pathWith({show: 'services'})}>Show services</a></page-state
+      >`;
+    }
+    return newest
+      ? html`<page-state
+          heading="No requests in this time range"
+          text="The map is made of server, client, producer and consumer spans."
+          ><a href=${this.pathWith(newest)}>Show the time of the newest spans</a></page-state
+        >`
+      : html`<page-state heading="No services yet" text="The map appears when an application sends spans."
+          ><a href="/traces">How to send the first span</a></page-state
+        >`;
   }
 }
 
-/** @param {string} service */
-const link = service => html`<a href=${tracesOf(service)}>${service}</a>`;
+/** @param {import('../model/services.js').Graph} graph */
+const legend = ({nodes}) =>
+  html`<ul class="legend">
+    <li>In each box: rate, errors, p95</li>
+    ${
+      /** @type {const} */ (['database', 'queue', 'server'])
+        .filter(type => nodes.some(node => node.type === type))
+        .map(type => html`<li><span aria-hidden="true">${icon(type)}</span>${TYPES[type]}</li>`)
+    }
+    <li><i class="curve failing"></i>1 % or more fail</li>
+    <li>A line opens a trace</li>
+  </ul>`;
+
 customElements.define('services-view', ServicesView);

@@ -1,0 +1,64 @@
+// @ts-check
+// Which services and dependencies a finding is about.
+import {localName} from './meshes.js';
+
+/**
+ * @typedef {import('./incidents.js').Finding} Finding
+ * @typedef {import('./meshes.js').Located & {service: string}} Process
+ * @typedef {'cause' | 'affected' | 'silenced'} Role
+ * @typedef {{finding: Finding, role: Role}} Mark
+ */
+
+/** From the weakest to the strongest. @type {readonly Role[]} */
+const ROLES = ['silenced', 'affected', 'cause'];
+
+/** 0 without a mark. @param {Mark | undefined} mark */
+export const strengthOf = mark => (mark ? ROLES.indexOf(mark.role) + 1 : 0);
+
+/** @param {Finding} finding @returns {Role} */
+const roleOf = ({silencedBy, cause}) => (silencedBy ? 'silenced' : cause === null ? 'cause' : 'affected');
+
+/** The services and dependencies that a finding names, without their mesh. @param {Finding} finding */
+export const servicesOf = ({about}) =>
+  about.filter(({type}) => type === 'service' || type === 'dependency').flatMap(({names}) => names);
+
+/** The nodes that a finding names, without their mesh. @param {Finding} finding */
+export const nodesOf = ({about}) =>
+  about.filter(({type}) => type === 'node' || type === 'link').flatMap(({names}) => names);
+
+/**
+ * Of some boxes of the map, those that a finding concerns: its subjects, and the services of subjects that are nodes.
+ * @param {Finding} finding
+ * @param {Array<{name: string, mesh?: string}>} boxes one without a mesh matches any
+ * @param {Process[]} processes tell the service of a node
+ */
+export function concerned(finding, boxes, processes) {
+  const {mesh} = finding;
+  const inMesh = boxes.filter(box => (box.mesh ?? mesh) === mesh);
+  const names = new Map(inMesh.map(({name}) => [localName(name, mesh), name]));
+  /** @param {string} node */
+  const ofNode = node => {
+    const process = processes.find(each => each.mesh === mesh && localName(each.node, mesh) === node);
+    if (process) return names.get(node) ?? names.get(process.service);
+    // A replica is called "service label".
+    const words = node.split(' ');
+    return words.map((_, dropped) => names.get(words.slice(0, words.length - dropped).join(' '))).find(Boolean);
+  };
+  const found = [...servicesOf(finding).map(name => names.get(name)), ...nodesOf(finding).map(ofNode)];
+  return found.filter(name => name !== undefined);
+}
+
+/**
+ * The strongest open finding about each name.
+ * @param {Finding[]} findings
+ * @param {(finding: Finding) => string[]} namesOf
+ */
+export function marksOf(findings, namesOf) {
+  /** @type {Map<string, Mark>} */
+  const marks = new Map();
+  for (const finding of findings.filter(({until}) => until === null)) {
+    const mark = {finding, role: roleOf(finding)};
+    for (const name of namesOf(finding)) if (strengthOf(mark) > strengthOf(marks.get(name))) marks.set(name, mark);
+  }
+  return marks;
+}
