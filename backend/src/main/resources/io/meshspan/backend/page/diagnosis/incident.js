@@ -3,9 +3,11 @@
 import {html} from 'lit';
 import {namedSubjects, period, stateOf, timeOf} from '../model/incidents.js';
 import {namedMesh} from '../model/meshes.js';
-import {GONE, pictureOf} from '../model/protocols.js';
+import {GONE, pageOf, pictureOf} from '../model/protocols.js';
 import {pathTo, tracePath} from '../model/route.js';
+import {servicesOf} from '../model/service-findings.js';
 import {duration} from '../model/time.js';
+import {sentence} from '../parts/sentence.js';
 import './incident-chart.js';
 
 /**
@@ -19,10 +21,14 @@ import './incident-chart.js';
  * @property {(mesh: string, node: string) => void} forget
  */
 
+/** Titles by type. The impact stands above them, also while the details are hidden. */
+const NOTES = Object.freeze({common: 'In common', versions: 'Versions', ending: 'Ending'});
+
 /** @param {import('../model/incidents.js').Incident} shown @param {Context} context */
 export function incident(shown, context) {
   const {cause, isOpen, isSilenced} = shown;
   const subjects = namedSubjects(cause).join(', ') || namedMesh(cause);
+  const impact = notesOf(cause, 'impact');
   return html`<article class="panel ${isOpen && !isSilenced ? 'open' : ''}">
     <div class="head">
       <h2>
@@ -36,9 +42,10 @@ export function incident(shown, context) {
     </div>
     <p class="facts">
       <span class="state">${stateOf(shown)}</span> <span>${period(cause, Date.now())}</span>
-      <code class="kind">${cause.kind}</code> <span class="muted">${cause.confidence}</span>
+      <code class="kind">${cause.kind}</code> <span class="muted">${cause.confidence}</span> ${serviceLinks(cause)}
     </p>
-    <p>${cause.sentence}</p>
+    <p>${sentence(cause.sentence)}</p>
+    ${impact.length > 0 ? html`<dl>${row('Impact', impact)}</dl>` : ''}
     ${context.isExpanded ? details(shown, context) : ''}
   </article>`;
 }
@@ -49,20 +56,23 @@ function details({cause, earlier, consequences, isOpen}, {registry, silences, si
   const now = Date.now();
   /** @param {Finding} finding */
   const brief = finding =>
-    html`${finding.sentence}
+    html`${sentence(finding.sentence)}
       <span class="muted">${period(finding, now)}${finding.silencedBy ? ', silenced' : ''}</span>
-      ${finding.evidence.slice(0, 1).map(evidenceLink)}`;
+      ${finding.evidence.slice(0, 1).map(evidenceLink)} ${serviceLinks(finding)}`;
   const silencing = silences.filter(each => each.id === cause.silencedBy);
   const isMissing = cause.until === null && GONE.includes(cause.kind);
   const missing = isMissing ? cause.about.filter(({type}) => type === 'node').flatMap(({names}) => names) : [];
   const loud = [cause, ...consequences].find(each => !each.silencedBy && (each.until === null || !isOpen));
   return html`<incident-chart .finding=${cause}></incident-chart>
     <dl>
+      ${Object.entries(NOTES).map(([type, title]) => row(title, notesOf(cause, type)))}
       ${row('Evidence', cause.evidence.map(evidenceLink))}
       ${row(
         'Just before',
         cause.changes.map(
-          change => html`${change.sentence} <a href=${tracePath(change.trace)}>Trace at ${timeOf(change.at, now)}</a>`,
+          change =>
+            html`${sentence(change.sentence)}
+              <a href=${tracePath(change.trace)}>Trace at ${timeOf(change.at, now)}</a>`,
         ),
       )}
       ${row('Consequences', consequences.map(brief))} ${row('Earlier', earlier.map(brief))}
@@ -83,6 +93,13 @@ function details({cause, earlier, consequences, isOpen}, {registry, silences, si
       <a href=${pictureOf(cause, registry)} aria-label="Full picture of ${cause.kind}">Full picture</a>
     </p>`;
 }
+
+/** @param {Finding} finding @param {string} type */
+const notesOf = ({notes = []}, type) => notes.filter(note => note.type === type).map(note => sentence(note.sentence));
+
+/** @param {Finding} finding */
+const serviceLinks = finding =>
+  servicesOf(finding).map(name => html`<a class="service" href=${pageOf(name, finding)}>Open <bdi>${name}</bdi></a> `);
 
 /** @param {string} name @param {unknown[]} items */
 const row = (name, items) =>

@@ -3,6 +3,7 @@ import {LitElement, html, css} from 'lit';
 import * as api from '../api.js';
 import {base} from '../parts/base.js';
 import {Loader} from '../parts/loader.js';
+import {sentence} from '../parts/sentence.js';
 import {incidents, period} from '../model/incidents.js';
 import {sentenceOf} from '../model/meshes.js';
 import {pathTo} from '../model/route.js';
@@ -54,7 +55,7 @@ class OpenIncidents extends LitElement {
         ${open.slice(0, MAX_SHOWN).map(
           ({cause}) =>
             html` <li>
-              <strong>${sentenceOf(cause)}</strong> ${period(cause, Date.now())}.
+              <strong>${sentence(sentenceOf(cause))}</strong> ${period(cause, Date.now())}.
               <a href=${pathTo('/diagnosis', {incident: String(cause.incident)})}>Evidence</a>
             </li>`,
         )}

@@ -5,6 +5,7 @@ import {GONE, PROTOCOLS} from '../model/protocols.js';
 import {counted, figure, groups, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
 import {moduleOf} from '../protocols/sources.js';
+import {requestPictures} from './request-pictures.js';
 
 /**
  * @typedef {import('../model/incidents.js').Finding} Finding
@@ -45,14 +46,17 @@ export async function picturesOf(finding, registry) {
       }),
     ];
   }
+  const ofRequests = requestPictures(finding);
   if (kind === 'failing-requests' && operation) {
     return [
       comparison(`Share of ${operation} that fails`, [operation], (cells, frame, title) => {
         const points = besidePeers(ofOneKind(cells, subjects), subjects);
         return curves(title, byStep(points, errorPercent), frame, {format: share => `${figure(share)} %`});
       }),
+      ...ofRequests,
     ];
   }
+  if (ofRequests.length > 0) return [...ofRequests, activity];
   return Object.hasOwn(PROTOCOLS, family) ? [await panelOf(family, finding), activity] : [activity];
 }
 

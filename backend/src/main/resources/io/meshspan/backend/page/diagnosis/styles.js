@@ -79,6 +79,7 @@ export const diagnosisStyles = css`
   dd {
     line-height: 24px;
   }
+  .service,
   .actions a,
   dd a {
     text-decoration: underline;

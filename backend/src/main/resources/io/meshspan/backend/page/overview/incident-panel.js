@@ -6,6 +6,7 @@ import {incidents, period, stateOf} from '../model/incidents.js';
 import {sentenceOf} from '../model/meshes.js';
 import {pictureOf} from '../model/protocols.js';
 import {counted} from '../model/sums.js';
+import {sentence} from '../parts/sentence.js';
 
 const MOST_INCIDENTS = 4;
 
@@ -28,7 +29,7 @@ export function incidentPanel(diagnosis, registry) {
                 html` <li>
                   <span class="state ${isOpen && !isSilenced ? 'error' : 'muted'}"
                     >${stateOf({isOpen, isSilenced})}</span
-                  ><a href=${pictureOf(cause, registry)}>${sentenceOf(cause)}</a>
+                  ><a href=${pictureOf(cause, registry)}>${sentence(sentenceOf(cause))}</a>
                   <span class="muted"
                     >${period(cause, Date.now())}${consequences.length > 0
                       ? `; ${counted(consequences.length, 'consequence')}`

@@ -5,6 +5,7 @@ import {period} from '../model/incidents.js';
 import {sentenceOf} from '../model/meshes.js';
 import {pictureOf} from '../model/protocols.js';
 import {pathTo} from '../model/route.js';
+import {sentence} from '../parts/sentence.js';
 
 const MOST_FINDINGS = 4;
 
@@ -28,7 +29,9 @@ export function findingsAbove(findings, family, registry) {
       .map(
         each =>
           html`<li>
-            ${each.until === null && !each.silencedBy ? html`<strong>${sentenceOf(each)}</strong>` : sentenceOf(each)}
+            ${each.until === null && !each.silencedBy
+              ? html`<strong>${sentence(sentenceOf(each))}</strong>`
+              : sentence(sentenceOf(each))}
             <a href=${pictureOf(each, registry)}>${period(each, Date.now())}</a>${each.silencedBy ? ' · silenced' : ''}
             · <a href=${pathTo('/diagnosis', {incident: String(each.incident)})}>Evidence</a>
           </li>`,

@@ -5,9 +5,10 @@ import {localName} from '../model/meshes.js';
 import {millis, readSpans, readSums} from '../model/sums.js';
 
 /**
- * @typedef {{name: string[], by?: string[], value?: string[], steps?: number} | {q: string, limit: number}} Source
+ * @typedef {{name: string[], by?: string[], value?: string[], steps?: number} | {q: string, limit: number}
+ *   | {service: string}} Source
  * @typedef {object} Loaded
- * @property {import('../model/meshes.js').Located[]} items cells or spans
+ * @property {import('../model/meshes.js').Located[]} items cells, spans, or the one service that was asked for
  * @property {number} readFrom the time before which there were too many spans to read
  * @property {boolean} isPartial
  */
@@ -32,6 +33,12 @@ export async function loadSources(sources, filter, scope, signal) {
 
 /** @param {Source & {filter: string}} source @param {api.Scope} scope @param {AbortSignal} signal */
 async function load(source, scope, signal) {
+  if ('service' in source) {
+    const answer = await api.within('service', {name: source.service}, scope, signal).catch(error => {
+      if (error.kind !== 'missing') throw error;
+    });
+    return {items: answer ? [{...answer, node: answer.name}] : [], readFrom: 0, isPartial: Boolean(answer?.partial)};
+  }
   if ('q' in source) {
     const answer = await api.within('spans', source, scope, signal);
     const items = readSpans(answer);

@@ -1,0 +1,187 @@
+// @ts-check
+// The charts of findings about services and dependencies, which show a subject against its own past.
+import {curves} from '../charts/curves.js';
+import {localName} from '../model/meshes.js';
+import {servicesOf} from '../model/service-findings.js';
+import {MEASURES, pointsOf, unitOf} from '../model/service-series.js';
+import {counted, figure, groups, millis, sum} from '../model/sums.js';
+import {duration} from '../model/time.js';
+import {chartOf} from '../services/service-charts.js';
+
+/**
+ * @typedef {import('../model/incidents.js').Finding} Finding
+ * @typedef {import('../model/service-series.js').Service} Service
+ * @typedef {import('../model/service-series.js').Operation} Operation
+ * @typedef {import('../model/sums.js').Cell} Cell
+ * @typedef {import('./pictures.js').Picture} Picture
+ */
+
+const STEPS = 40;
+
+/** A queue's name ends in the value of one of these. */
+const DESTINATIONS = ['messaging.destination.template', 'messaging.destination.name', 'messaging.destination'];
+
+/** @type {Readonly<Record<string, string>>} */
+const VERBS = Object.freeze({PRODUCER: 'sent', CONSUMER: 'consumed'});
+
+/** @param {Finding} finding @returns {Picture[]} the best first; none for other kinds */
+export function requestPictures(finding) {
+  const [name] = servicesOf(finding);
+  if (name === undefined) return [];
+  const [latency, errors] = [ofSubject(name, finding, () => 'latency'), ofSubject(name, finding, () => 'errors')];
+  switch (finding.kind) {
+    case 'slow-service':
+    case 'slow-dependency':
+      return [latency];
+    case 'failing-requests':
+    case 'failing-dependency':
+      return [errors];
+    case 'affected-service':
+      return [ofSubject(name, finding, part => (failsMore(part, finding) ? 'errors' : 'latency'))];
+    case 'unanswered-calls':
+      return [failuresOfCallers(finding), errors];
+    case 'slow-calls':
+      return [bothEnds(name, finding), latency];
+    case 'queue-delay':
+      return [throughput(name)];
+    case 'incomplete-requests':
+      return [callsPerRequest(name)];
+    default:
+      return [];
+  }
+}
+
+/**
+ * A chart of the subject's page: of the operation that is the evidence, if the subject has it.
+ * @param {string} name
+ * @param {Finding} finding
+ * @param {(part: Operation) => 'latency' | 'errors'} choose
+ * @returns {Picture}
+ */
+const ofSubject = (name, {evidence}, choose) => ({
+  sources: {subject: {service: name}},
+  filter: '',
+  panel(/** @type {{subject: Service[]}} */ {subject: [service]}) {
+    if (!service) return {title: '', source: 'subject', draw: () => null};
+    const part = service.operations.find(each => evidence.some(({span}) => span === each.name)) ?? service;
+    const chosen = choose(part);
+    const what = part === service ? `${unitOf(service)}s to ${name}` : part.name;
+    const title = {
+      latency: `Duration of ${what}`,
+      errors: `Share of ${what} that ${part === service ? 'fail' : 'fails'}`,
+    }[chosen];
+    return {
+      title,
+      source: 'subject',
+      draw: frame => chartOf(title, chosen === 'latency' ? ['p95', 'median'] : [chosen], {service, part}, frame),
+    };
+  },
+});
+
+/** Whether the share of errors has risen by five points since a finding began. @param {Operation} part @param {Finding} finding */
+function failsMore({series}, {since}) {
+  const steps = groups(series, step => millis(step.at) >= Date.parse(since));
+  const [before, after] = [false, true].map(isAfter => {
+    const some = steps.get(isAfter) ?? [];
+    return sum(some, step => step.errors) / (sum(some, step => step.count) || 1);
+  });
+  return after > before + 0.05;
+}
+
+/** @param {Cell[]} cells */
+const spans = cells => sum(cells, cell => cell.count);
+
+/** @param {string} series @param {Cell[]} cells @param {(cells: Cell[]) => number} valueOf those of a step */
+const curveOf = (series, cells, valueOf) =>
+  [...groups(cells, cell => cell.from).values()].map(same => ({
+    series,
+    at: (same[0].from + same[0].to) / 2,
+    value: valueOf(same),
+    href: (same.find(cell => cell.errors > 0) ?? same[0]).href,
+    detail: counted(spans(same), 'span'),
+  }));
+
+/** @param {Finding} finding */
+const evidenceNames = ({evidence}) => [...new Set(evidence.map(each => each.span).filter(Boolean))];
+
+/** The cells that are like the spans of the evidence, on any replica. @param {Cell[]} cells @param {Finding} finding */
+function likeEvidence(cells, {evidence, mesh}) {
+  const nodes = evidence.map(({node}) => localName(node, mesh));
+  const services = new Set(cells.filter(cell => nodes.includes(cell.node)).map(cell => cell.service));
+  return cells.filter(cell => services.has(cell.service));
+}
+
+/**
+ * Only the callers' spans show unanswered calls. Without a connection, those are the spans of their requests.
+ * @param {Finding} finding
+ * @returns {Picture}
+ */
+const failuresOfCallers = finding => ({
+  sources: {cells: {name: evidenceNames(finding), steps: STEPS}},
+  filter: '',
+  panel(/** @type {{cells: Cell[]}} */ {cells}) {
+    const title = "Share of the callers' spans that fail";
+    const points = [...groups(likeEvidence(cells, finding), cell => `${cell.name} on ${cell.service}`)].flatMap(
+      ([series, own]) => curveOf(series, own, same => (100 * sum(same, cell => cell.errors)) / spans(same)),
+    );
+    return {title, source: 'cells', draw: frame => curves(title, points, frame, {format: MEASURES.errors.format})};
+  },
+});
+
+/** The time of the calls as their client sees it, and as the server does. @param {string} name @param {Finding} finding @returns {Picture} */
+const bothEnds = (name, finding) => ({
+  sources: {cells: {name: evidenceNames(finding), steps: STEPS}, subject: {service: name}},
+  filter: '{ kind = client }',
+  panel(/** @type {{cells: Cell[], subject: Service[]}} */ {cells, subject: [service]}) {
+    const title = 'Duration of the calls at both ends';
+    const mean = (/** @type {Cell[]} */ same) => sum(same, cell => cell.mean * cell.count) / spans(same);
+    const clients = [...groups(likeEvidence(cells, finding), cell => `${cell.name} from ${cell.service}, mean`)];
+    const points = clients.flatMap(([series, own]) => curveOf(series, own, mean));
+    const served = service ? pointsOf(`within ${name}, median`, service.series, 'median', service) : [];
+    const highlighted = clients.map(([series]) => series);
+    return {
+      title,
+      source: 'cells',
+      draw: frame =>
+        points.length > 0 && curves(title, [...points, ...served], {...frame, highlighted}, {format: duration}),
+    };
+  },
+});
+
+/** A queue grows while more is sent than consumed. @param {string} name @returns {Picture} */
+const throughput = name => ({
+  sources: {cells: {name: [], by: DESTINATIONS, steps: STEPS}},
+  filter: '{ span.messaging.system != "" }',
+  panel(/** @type {{cells: Cell[]}} */ {cells}) {
+    const title = 'Messages a second';
+    const own = cells.filter(
+      ({kind, by}) => kind in VERBS && DESTINATIONS.some(key => by[key] && name.endsWith(` ${by[key]}`)),
+    );
+    // A consumer that has stopped has the rate 0 in the steps of the others.
+    const points = [...groups(own, cell => `${VERBS[cell.kind]} by ${cell.service}`)].flatMap(([series, some]) =>
+      curveOf(
+        series,
+        [...some, ...own.map(cell => ({...cell, count: 0, errors: 0, href: ''}))],
+        same => (1000 * spans(same)) / (same[0].to - same[0].from),
+      ),
+    );
+    return {title, source: 'cells', draw: frame => curves(title, points, frame)};
+  },
+});
+
+/** @param {string} name of a service @returns {Picture} */
+const callsPerRequest = name => ({
+  sources: {cells: {name: [], steps: STEPS}},
+  filter: `{ resource.service.name = ${JSON.stringify(name)} }`,
+  panel(/** @type {{cells: Cell[]}} */ {cells}) {
+    const title = `Calls that ${name} makes for a request`;
+    /** @param {Cell[]} same @param {string[]} kinds */
+    const count = (same, kinds) => spans(same.filter(cell => kinds.includes(cell.kind)));
+    const points = curveOf(
+      name,
+      cells,
+      same => count(same, ['CLIENT', 'PRODUCER']) / count(same, ['SERVER', 'CONSUMER']),
+    );
+    return {title, source: 'cells', draw: frame => curves(title, points, frame, {format: figure})};
+  },
+});

@@ -1,0 +1,124 @@
+package io.meshspan.backend.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Incidents of services and dependencies: on the map, on their pages, and in the diagnosis. */
+@ExtendWith(OpenPage.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
+class ServiceIncidentsPageTest {
+  private final Chromium chromium;
+  private PageUnderTest page;
+  private Person person;
+
+  ServiceIncidentsPageTest(Chromium chromium) {
+    this.chromium = chromium;
+  }
+
+  @BeforeAll
+  void start(@TempDir Path data) throws IOException {
+    page = ShopFindings.open(data);
+    person = new Person(page::url, chromium);
+  }
+
+  @BeforeEach
+  void sitDown() {
+    person.sitsDown();
+  }
+
+  @AfterAll
+  void stop() {
+    person.opens("/health/live"); // a live view would keep asking
+    page.close();
+  }
+
+  @Test
+  @Order(1) // a restored finding ends after a while
+  void theMapMarksCauseAndConsequenceAndASilencedDependencyIsQuiet() {
+    person.opens("/services");
+    person.sees("PostgreSQL stock Database slow-dependency (cause)");
+    assertThat(person.count(".box.database.cause")).isOne();
+    assertThat(person.count(".box.affected [data-key=':stock']")).isOne();
+    assertThat(person.count(".badge")).isEqualTo(2);
+
+    person.clicks(".affected .badge");
+    person.seesAtAddress("/diagnosis?incident=" + ShopFindings.SLOW_DATABASE);
+    person.clicks("button.silence");
+    person.types("input[name=comment]", "vacuum");
+    person.sees("of PostgreSQL stock in default, until");
+
+    person.opens("/services");
+    person.sees("slow-dependency (silenced)");
+    assertThat(person.count(".box.cause")).isZero();
+  }
+
+  @Test
+  void anIncidentHasItsImpactFirstQuotesAsCodeAndLeadsToItsSubject() {
+    person.opens("/diagnosis?incident=" + ShopFindings.SLOW_DATABASE);
+    person.sees("UPDATE <b>stock</b> takes 400 ms, a ` too. Impact All GET /items take 430 ms.");
+    person.sees("In common All have tenant=acme.");
+    person.seesMark("p95", "400");
+    assertThat(
+            person.ask("all(document, 'article code:not(.kind)').map(c => c.textContent).join()"))
+        .isEqualTo("UPDATE <b>stock</b>,GET /items,tenant=acme");
+    assertThat(person.count("b")).isZero();
+
+    assertThat(person.count(".actions a[href^='/service?name=PostgreSQL']")).isOne();
+
+    person.clicks("a.service");
+
+    person.seesAtAddress("/service?name=PostgreSQL+stock");
+    person.sees("Callers Name Calls Rate Errors Median p95 stock 120");
+    person.hasNoComplaintFromTheBrowser();
+  }
+
+  @Test
+  void aServiceComparesItsTimeBeforeAndSinceItsIncidentAndABarOpensATraceOfThatTime() {
+    person.opens("/service?name=stock");
+    person.sees("Cause: It is slow");
+    person.sees(
+        "In PostgreSQL stock Before: 4 ms Now: 400 ms +396 ms Own time Before: 2 ms Now: 2 ms");
+
+    person.clicks("a.bar:has(.now)");
+
+    person.seesAtAddress("/trace/");
+    assertThat(person.address()).matches(Shop::isSlow);
+  }
+
+  @ParameterizedTest
+  @Tag("soak")
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        ShopFindings.FAILING_DATABASE + " | Share of UPDATE stock that fails | errors | 100",
+        ShopFindings.SLOW_SERVICE + " | Duration of GET /items | median | 430",
+        ShopFindings.SLOW_CALLS + " | Duration of the calls at both ends | PUT from web | 404",
+        ShopFindings.UNANSWERED + " | spans that fail | PUT on web | %",
+        ShopFindings.QUEUE_DELAY + " | Messages a second | consumed by mailer | span",
+        ShopFindings.INCOMPLETE + " | Calls that web makes for a request | web | : 3"
+      })
+  void eachKindHasItsChart(int id, String chart, String series, String mark) {
+    person.opens("/diagnosis?incident=" + id);
+
+    person.sees(chart);
+    person.seesMark(series, mark);
+    person.hasNoComplaintFromTheBrowser();
+  }
+}
