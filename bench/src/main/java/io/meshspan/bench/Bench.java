@@ -5,6 +5,7 @@ import io.meshspan.bench.backend.BackendBench;
 import io.meshspan.bench.backend.DiskBench;
 import io.meshspan.bench.diagnosis.DiagnosisBench;
 import io.meshspan.bench.diagnosis.DiagnosisCost;
+import io.meshspan.bench.diagnosis.DiagnosisMemory;
 import io.meshspan.bench.export.ExportBench;
 import io.meshspan.bench.requests.RequestBench;
 import io.meshspan.bench.sampling.SamplingBenchmarks;
@@ -40,6 +41,7 @@ import picocli.CommandLine.Parameters;
       DayOfSpans.class,
       DiagnosisBench.class,
       DiagnosisCost.class,
+      DiagnosisMemory.class,
       DiskBench.class,
       StoreBench.class
     })

@@ -47,6 +47,14 @@ public final class DiagnosisCost implements Callable<Integer> {
   @Option(names = "--rate", defaultValue = "10000")
   private int rate;
 
+  @Option(names = "--traffic", defaultValue = "MESH")
+  private Traffic traffic;
+
+  private enum Traffic {
+    MESH,
+    SERVICES
+  }
+
   private record CpuNanos(long diagnosis, long ingest) {}
 
   DiagnosisCost() {}
@@ -55,11 +63,13 @@ public final class DiagnosisCost implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException, ExecutionException {
     // About when the requests will be ready; the diagnosis allows a minute.
     long firstSpan = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() + 30_000);
-    List<MeshTraffic.Request> requests =
-        MeshTraffic.of(nodes, rate, firstSpan, WARM_UP.plus(MEASURED));
-    List<MeshTraffic.Request> warmUp =
-        requests.stream().filter(each -> each.at() < WARM_UP.toNanos()).toList();
-    List<MeshTraffic.Request> measured = requests.subList(warmUp.size(), requests.size());
+    Duration time = WARM_UP.plus(MEASURED);
+    List<Export> requests =
+        traffic == Traffic.MESH
+            ? MeshTraffic.of(nodes, rate, firstSpan, time)
+            : new ServiceTraffic(nodes, rate, firstSpan).exports(time);
+    List<Export> warmUp = requests.stream().filter(each -> each.at() < WARM_UP.toNanos()).toList();
+    List<Export> measured = requests.subList(warmUp.size(), requests.size());
     ExecutorService senders =
         Executors.newFixedThreadPool(SENDERS, task -> new Thread(task, SENDER));
     try (TemporaryDirectory directory = TemporaryDirectory.create(Path.of("bench", "target"));
@@ -70,7 +80,7 @@ public final class DiagnosisCost implements Callable<Integer> {
       CpuNanos before = cpuNanos();
       send(measured, receiver, start, senders);
       CpuNanos after = cpuNanos();
-      double spans = measured.stream().mapToInt(MeshTraffic.Request::spans).sum();
+      double spans = measured.stream().mapToInt(Export::spans).sum();
       double ingest = (after.ingest() - before.ingest()) / spans;
       double diagnosis = (after.diagnosis() - before.diagnosis()) / spans;
       System.out.printf(
@@ -86,10 +96,9 @@ public final class DiagnosisCost implements Callable<Integer> {
     return 0;
   }
 
-  private static void send(
-      List<MeshTraffic.Request> requests, URI receiver, long start, ExecutorService senders)
+  private static void send(List<Export> requests, URI receiver, long start, ExecutorService senders)
       throws InterruptedException, ExecutionException {
-    Queue<MeshTraffic.Request> queue = new ConcurrentLinkedQueue<>(requests);
+    Queue<Export> queue = new ConcurrentLinkedQueue<>(requests);
     Callable<Void> sender =
         () -> {
           for (var next = queue.poll(); next != null; next = queue.poll()) {

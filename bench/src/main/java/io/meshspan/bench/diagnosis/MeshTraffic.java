@@ -1,6 +1,5 @@
 package io.meshspan.bench.diagnosis;
 
-import com.google.protobuf.ByteString;
 import io.meshspan.cli.load.mesh.SyntheticMesh;
 import io.opentelemetry.exporter.internal.otlp.traces.TraceRequestMarshaler;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
@@ -23,17 +22,14 @@ final class MeshTraffic implements SpanExporter {
   /** The delay of OpenTelemetry's exporters. */
   private static final int SECONDS_OF_A_BATCH = 5;
 
-  private final List<Request> requests = new ArrayList<>();
+  private final List<Export> requests = new ArrayList<>();
   private String namespace = "";
   private long elapsed;
-
-  /** A node's batch, and when it is sent, in nanoseconds from the start. */
-  record Request(long at, int spans, ByteString body) {}
 
   private MeshTraffic() {}
 
   /** In the order of their times. */
-  static List<Request> of(int nodes, int spansPerSecond, long startEpochNanos, Duration time) {
+  static List<Export> of(int nodes, int spansPerSecond, long startEpochNanos, Duration time) {
     MeshTraffic traffic = new MeshTraffic();
     int meshes = nodes / NODES_OF_A_MESH;
     long nanosPerSpan = 1_000_000_000L * meshes / spansPerSecond;
@@ -48,7 +44,7 @@ final class MeshTraffic implements SpanExporter {
       }
     }
     traffic.requests.removeIf(request -> request.at() >= time.toNanos());
-    traffic.requests.sort(Comparator.comparingLong(Request::at));
+    traffic.requests.sort(Comparator.comparingLong(Export::at));
     return traffic.requests;
   }
 
@@ -65,7 +61,7 @@ final class MeshTraffic implements SpanExporter {
               .findFirst()
               .orElseGet(() -> resource.addAttributesBuilder().setKey("service.namespace"));
       attribute.getValueBuilder().setStringValue(namespace);
-      requests.add(new Request(elapsed, batch.size(), request.build().toByteString()));
+      requests.add(new Export(elapsed, batch.size(), request.build().toByteString()));
       return CompletableResultCode.ofSuccess();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

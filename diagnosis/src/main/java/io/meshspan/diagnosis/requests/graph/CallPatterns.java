@@ -43,7 +43,13 @@ public final class CallPatterns {
 
   /** The bit of a call in a pattern; 0 for calls beyond the 64th. */
   public long bitOf(CallStats call) {
-    int index = calls.indexOf(call);
+    // The statements of a request vary, and its pool may add a check of the connection.
+    boolean isAnyCall = call.edge.callee instanceof Dependency;
+    int index = calls.size() - 1;
+    while (index >= 0
+        && !(isAnyCall ? calls.get(index).edge.equals(call.edge) : calls.get(index).equals(call))) {
+      index--;
+    }
     if (index < 0 && calls.size() < Long.SIZE) {
       index = calls.size();
       calls.add(call);

@@ -170,7 +170,7 @@ final class CallScorer {
    * @return that database
    */
   Optional<Component> scoreMissingConnection(Request request, String error, long now) {
-    String text = Errors.outerType(request.span) + " " + error;
+    String text = Errors.types(request.span) + " " + error;
     boolean isRedis = NO_REDIS_CONNECTION.matcher(text).find();
     if (!isRedis && !NO_SQL_CONNECTION.matcher(text).find()) {
       return Optional.empty();

@@ -8,6 +8,7 @@ import io.meshspan.store.Span;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reads the error of a failed span, such as {@code PSQLException: column "x" does not exist}. */
 final class Errors {
@@ -17,6 +18,9 @@ final class Errors {
   private static final String STACK_TRACE = "exception.stacktrace";
   private static final String CAUSED_BY = "\nCaused by: ";
   private static final int MAX_ERROR = 200;
+  private static final int MAX_CAUSES = 10;
+
+  private static final Pattern CAUSE = Pattern.compile(CAUSED_BY + "([\\w.$]{1,200})");
 
   private static final Pattern PACKAGE = Pattern.compile("^(?:[a-z]\\w*+\\.)++(?=[A-Z])");
 
@@ -37,11 +41,18 @@ final class Errors {
         : firstLine(error);
   }
 
-  /** The type of its last exception, which wraps the root cause; "" if it has none. */
-  static String outerType(Span span) {
-    return exception(span)
-        .map(each -> Attributes.text(each.attributes(), TYPE))
-        .orElseGet(() -> Attributes.text(span, "error.type"));
+  /** The types of its last exception and of all causes, with blanks between them. */
+  static String types(Span span) {
+    return exception(span).map(Errors::types).orElseGet(() -> Attributes.text(span, "error.type"));
+  }
+
+  private static String types(Event exception) {
+    return CAUSE
+        .matcher(Attributes.text(exception.attributes(), STACK_TRACE))
+        .results()
+        .limit(MAX_CAUSES)
+        .map(each -> each.group(1))
+        .collect(Collectors.joining(" ", Attributes.text(exception.attributes(), TYPE) + " ", ""));
   }
 
   private static Optional<Event> exception(Span span) {
@@ -74,7 +85,7 @@ final class Errors {
                     EVENT,
                     each.epochNanos(),
                     List.of(
-                        Attribute.of(TYPE, Attributes.text(each.attributes(), TYPE)),
+                        Attribute.of(TYPE, types(each)),
                         Attribute.of(STACK_TRACE, CAUSED_BY + firstLine(rootCause(each)))),
                     0));
   }

@@ -43,7 +43,7 @@ final class Step {
             ? Outcome.SUCCESS
             : isCall
                 ? Outcomes.ofFailedCall(
-                    span, isTo(CallTarget.Type.DATABASE), Errors.outerType(span) + " " + error)
+                    span, isTo(CallTarget.Type.DATABASE), Errors.types(span) + " " + error)
                 : Outcome.SERVER_ERROR;
   }
 
