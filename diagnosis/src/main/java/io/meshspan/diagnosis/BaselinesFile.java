@@ -1,6 +1,5 @@
 package io.meshspan.diagnosis;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.meshspan.diagnosis.state.StateFile;
 import java.nio.file.Path;
@@ -25,9 +24,12 @@ final class BaselinesFile {
   }
 
   void write(Diagnosis diagnosis) {
-    JsonNode services = diagnosis.baselines();
-    if (!services.isEmpty()) {
-      file.write(JsonNodeFactory.instance.objectNode().set("services", services));
+    if (diagnosis.baselineCount() > 0) {
+      // Jackson writes an iterator as an array, one element at a time.
+      file.write(
+          JsonNodeFactory.instance
+              .objectNode()
+              .putPOJO("services", diagnosis.baselines().iterator()));
     }
   }
 }

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The diagnosis, driven by its caller's clock in epoch nanoseconds. Not thread-safe. */
 public final class Diagnosis {
@@ -49,12 +50,17 @@ public final class Diagnosis {
    *
    * @throws IllegalArgumentException if they are damaged
    */
-  void restoreBaselines(JsonNode baselines, long now) {
+  void restoreBaselines(Iterable<JsonNode> baselines, long now) {
     BaselinesJson.read(baselines, rules.services(), now);
   }
 
-  /** What is usual for the services. */
-  JsonNode baselines() {
+  /** The number of operations and calls that have a baseline. */
+  int baselineCount() {
+    return rules.services().size();
+  }
+
+  /** What is usual for each service. */
+  Stream<JsonNode> baselines() {
     return BaselinesJson.write(rules.services());
   }
 

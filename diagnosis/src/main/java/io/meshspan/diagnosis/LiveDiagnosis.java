@@ -34,12 +34,11 @@ public final class LiveDiagnosis implements AutoCloseable {
   /** While findings are open, so that a restart knows how long they have lasted. */
   private static final long SAVE_EVERY = 30 * SECOND;
 
-  /**
-   * Saving findings and counting nodes take longer the more there are, and so happen less often.
-   */
+  /** Saving and counting take longer the more there are, and so happen less often. */
   private static final long PAUSE_FOR_EACH_FINDING = 30 * MILLI;
 
   private static final long PAUSE_FOR_EACH_NODE = 4 * MILLI;
+  private static final long PAUSE_FOR_EACH_BASELINE = 5 * MILLI;
 
   private static final long SAVE_BASELINES_EVERY = 2 * MINUTE;
 
@@ -147,7 +146,8 @@ public final class LiveDiagnosis implements AutoCloseable {
     if (!changed.isEmpty()) {
       listeners.forEach(listener -> guarded(() -> listener.accept(changed)));
     }
-    if (Math.abs(now - baselinesSavedAt) > SAVE_BASELINES_EVERY) {
+    if (Math.abs(now - baselinesSavedAt)
+        > SAVE_BASELINES_EVERY + diagnosis.baselineCount() * PAUSE_FOR_EACH_BASELINE) {
       baselinesSavedAt = now;
       saveBaselines();
     }

@@ -3,7 +3,6 @@ package io.meshspan.diagnosis;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
@@ -48,7 +47,7 @@ public final class Replay {
 
   /** Runs the diagnosis, once. Findings that last to the end of the recording stay open. */
   public List<Finding> run() {
-    return runAfter(List.of(), MissingNode.getInstance());
+    return runAfter(List.of(), List.of());
   }
 
   /** What was watched, after {@link #run}. */
@@ -56,12 +55,12 @@ public final class Replay {
     return diagnosis.coverage(now);
   }
 
-  JsonNode baselines() {
-    return diagnosis.baselines();
+  List<JsonNode> baselines() {
+    return diagnosis.baselines().toList();
   }
 
   /** Runs like a backend that starts with stored findings and baselines. */
-  List<Finding> runAfter(List<Finding> stored, JsonNode baselines) {
+  List<Finding> runAfter(List<Finding> stored, List<JsonNode> baselines) {
     List<Arrival> arrivals = arrivals();
     long step = Diagnosis.INTERVAL.toNanos();
     now = arrivals.isEmpty() ? 0 : arrivals.get(0).at();

@@ -6,8 +6,11 @@ import io.meshspan.diagnosis.finding.Change;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.Note;
+import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -94,6 +97,57 @@ final class ServiceFaultsTest {
   }
 
   @Test
+  void aDatabaseThatIsSlowToRejectIsSlowAlsoIfItsErrorsAreHandled() {
+    for (double at = 0; at < END; at += 0.25) {
+      double length = at < START ? 0.01 : 0.9;
+      Scene.Draft insert =
+          shop.scene
+              .span("users", "INSERT users", at)
+              .as(SpanKind.CLIENT)
+              .with("db.system", "mysql")
+              .lasting(length)
+              .below(
+                  shop.scene
+                      .span("users", "POST /users", at)
+                      .as(SpanKind.SERVER)
+                      .lasting(length + 0.001)
+                      .add());
+      (at < START ? insert : insert.throwing("SQLException", "Duplicate entry")).add();
+    }
+
+    assertThat(Scene.names(Shop.causes(shop.scene.findings())))
+        .containsExactly("slow-dependency MySQL");
+  }
+
+  @Test
+  void aFreezeThatIsKnownAfterwardsTakesTheLeadOfTheSameIncident() {
+    for (double at = 0; at < END; at += 0.25) {
+      boolean isFrozen = at >= START && at < START + 20;
+      Scene.Draft call =
+          shop.scene.span("web", "GET", at).as(SpanKind.CLIENT).with("server.address", "prices");
+      Span client = (isFrozen ? call.lasting(2).failing("timed out") : call.lasting(0.01)).add();
+      if (!isFrozen || at < START + 1) {
+        shop.scene
+            .span("prices", "GET /prices", at)
+            .as(SpanKind.SERVER)
+            .below(client)
+            .lasting(isFrozen ? START + 20 - at : 0.005)
+            .add();
+      }
+    }
+    Set<Long> incidents = new HashSet<>();
+
+    Diagnosis diagnosis =
+        shop.scene.deliver(
+            span -> Scene.seconds(span.endEpochNanos()),
+            changed -> incidents.add(changed.incident()));
+
+    assertThat(Scene.names(diagnosis.findings())).contains("unanswered-calls prices");
+    assertThat(Scene.names(Shop.causes(diagnosis.findings()))).containsExactly("pause prices");
+    assertThat(incidents).hasSize(1);
+  }
+
+  @Test
   void waitingForAConnectionOfASlowDatabaseIsAConsequence() {
     shop.slow(Shop.DATABASE, 1, DURING);
     shop.slow("stock", 2, Shop.between(START + 3, END));
@@ -161,13 +215,21 @@ final class ServiceFaultsTest {
     shop.fail(
         "stock",
         draft ->
-            draft.throwing(
-                "org.springframework.jdbc.CannotGetJdbcConnectionException",
-                "Failed to obtain JDBC Connection"),
+            draft
+                .failing("")
+                .event(
+                    "exception",
+                    "exception.stacktrace",
+"""
+org.springframework.dao.DataAccessResourceFailureException: Unable to acquire JDBC Connection
+Caused by: java.sql.SQLTransientConnectionException: request timed out after 2000ms
+Caused by: java.net.ConnectException: Connection refused
+"""),
         DURING);
 
     assertThat(cause("unanswered-calls PostgreSQL orders").report().sentence())
-        .startsWith("PostgreSQL orders gives no connection: ");
+        .matches(
+            "PostgreSQL orders gives no connection: \\d+ requests of stock failed: `ConnectException: Connection refused`.");
   }
 
   @Test

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.Coverage;
+import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
 import java.util.List;
 import java.util.UUID;
@@ -68,6 +70,52 @@ final class ServiceLimitsTest {
         .containsExactlyInAnyOrder("slow-service busy", "slow-service rare");
     assertThat(replay.coverage().blindSpots())
         .contains(new BlindSpot(BlindSpot.Reason.SERVICES_SAMPLED, 1));
+  }
+
+  @Test
+  void aDatabaseThatSlowsHundredsOfServicesIsOneIncident() {
+    for (int at = 0; at < 90; at++) {
+      for (int i = 0; i < 300; i++) {
+        double length = at < 70 ? 0.003 : 0.9;
+        Span request =
+            scene
+                .span("service" + i, "GET /", at)
+                .as(SpanKind.SERVER)
+                .lasting(length + 0.002)
+                .add();
+        scene
+            .span("service" + i, "SELECT", at)
+            .as(SpanKind.CLIENT)
+            .with("db.system", "mysql")
+            .below(request)
+            .lasting(length)
+            .add();
+      }
+    }
+
+    List<Finding> findings = scene.findings();
+
+    assertThat(Shop.causes(findings))
+        .extracting(each -> each.report().sentence())
+        .singleElement()
+        .asString()
+        .startsWith("MySQL is slow for all 300 callers: `SELECT` takes 900 ms;");
+    assertThat(findings).hasSize(11);
+  }
+
+  @Test
+  void aTraceThatNeverEndsStillCounts() {
+    Span root = scene.span("feeder", "run", 0).add();
+    for (double at = 0; at < 100; at += 0.5) {
+      scene
+          .span("web", "GET /", at)
+          .as(SpanKind.SERVER)
+          .below(root)
+          .lasting(at < 80 ? 0.01 : 1)
+          .add();
+    }
+
+    assertThat(Scene.names(scene.findings())).containsExactly("slow-service web");
   }
 
   @Test

@@ -4,6 +4,7 @@ import java.util.Arrays;
 
 /** How often requests came, and how often they were bad, before the present window. It fades. */
 final class History {
+  private static final double MILLION = 1e6;
   private static final int FADES_ABOVE = 2_000;
   private static final int FADES_EVERY_SECONDS = 600;
   private static final int RATE_OVER_SECONDS = 30;
@@ -54,18 +55,21 @@ final class History {
     return weight == 0 ? 0 : badWeight / weight;
   }
 
-  /** Votes, the share of bad ones, and the rate. */
+  /** Votes, and in millionths the share of bad ones and the rate. */
   String save() {
-    return Math.round(votes) + " " + (float) share() + " " + rate;
+    return Math.round(votes)
+        + " "
+        + Math.round(MILLION * share())
+        + " "
+        + Math.round(MILLION * (double) rate);
   }
 
   void restore(String text) {
-    double[] numbers = Arrays.stream(text.split(" ", -1)).mapToDouble(Float::parseFloat).toArray();
-    if (numbers.length != 3
-        || !Arrays.stream(numbers).allMatch(each -> each >= 0 && each < Integer.MAX_VALUE)) {
+    long[] numbers = Arrays.stream(text.split(" ", -1)).mapToLong(Long::parseLong).toArray();
+    if (numbers.length != 3 || Arrays.stream(numbers).anyMatch(each -> each < 0)) {
       throw new IllegalArgumentException("\"" + text + "\" is not votes, share and rate");
     }
-    reset((float) numbers[0], Math.min(1, numbers[1]));
-    rate = (float) numbers[2];
+    reset((float) numbers[0], Math.min(1, (double) numbers[1] / MILLION));
+    rate = (float) ((double) numbers[2] / MILLION);
   }
 }

@@ -231,6 +231,12 @@ public final class FindingLog {
     if (Incidents.descendsFrom(cause, effect, all)) {
       put(cause.inIncident(cause.incident(), effect.cause()));
     }
+    if (effect.cause().isEmpty()
+        && cause.cause().isEmpty()
+        && effect.incident() < cause.incident()) {
+      cause = cause.inIncident(effect.incident(), OptionalLong.empty()); // it keeps its alert
+      move(cause);
+    }
     move(effect.inIncident(cause.incident(), OptionalLong.of(cause.id())));
   }
 

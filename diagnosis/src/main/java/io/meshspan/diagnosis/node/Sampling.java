@@ -1,18 +1,13 @@
 package io.meshspan.diagnosis.node;
 
 import static io.meshspan.diagnosis.support.Times.SECOND;
+import static io.meshspan.store.SamplingThreshold.RANGE;
 
+import io.meshspan.store.SamplingThreshold;
 import io.meshspan.store.TraceId;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** What a node's sampler keeps, by the thresholds in its spans: {@code ot=th:c} keeps a quarter. */
 public final class Sampling {
-  private static final int DIGITS = 14;
-  private static final long RANGE = 1L << (4 * DIGITS);
-  private static final Pattern THRESHOLD =
-      Pattern.compile("(?:^|,)\\s*ot=(?:[^,]*;)?th:([0-9a-f]{1,14})");
-
   /** A threshold that is not seen for this long is no longer in force. */
   private static final long EXPIRY = 60 * SECOND;
 
@@ -27,11 +22,7 @@ public final class Sampling {
   /** Takes the trace state of a span. */
   void add(String traceState, long now) {
     if (!traceState.equals(lastState)) {
-      Matcher digits = THRESHOLD.matcher(traceState);
-      lastThreshold =
-          digits.find()
-              ? Long.parseLong(digits.group(1), 16) << (4 * (DIGITS - digits.group(1).length()))
-              : 0;
+      lastThreshold = SamplingThreshold.of(traceState);
       lastState = traceState;
     }
     if (lastThreshold >= threshold || now - seenAt > EXPIRY) {
@@ -42,7 +33,7 @@ public final class Sampling {
 
   /** How many requests the node's latest span stands for. */
   public float lastWeight() {
-    return lastThreshold == 0 ? 1 : (float) RANGE / (RANGE - lastThreshold);
+    return (float) SamplingThreshold.adjustedCount(lastThreshold);
   }
 
   public boolean keepsAll() {

@@ -56,7 +56,8 @@ final class RequestRule implements Rule {
   @Override
   public void evaluate(long now) {
     requests.flush(now);
-    if (Math.abs(now - evaluatedAt) >= EVALUATE_EVERY) {
+    // What other rules find about a faulty service must join its incident before it is an alert.
+    if (Math.abs(now - evaluatedAt) >= EVALUATE_EVERY || faults.hasFaults()) {
       evaluatedAt = now;
       graph.update(now);
       faults.evaluate(now);

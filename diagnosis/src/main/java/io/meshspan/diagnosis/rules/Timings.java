@@ -1,7 +1,5 @@
 package io.meshspan.diagnosis.rules;
 
-import static io.meshspan.diagnosis.support.Times.SECOND;
-
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.store.Span;
@@ -14,7 +12,6 @@ import java.util.Optional;
 final class Timings {
   private static final int USUAL = 32;
   private static final int MAX_EVIDENCE = 4;
-  private static final long LATELY = 10 * SECOND;
 
   final Node node;
   final SlowOperation operation;
@@ -48,9 +45,10 @@ final class Timings {
 
   private int fastInARow;
 
-  // One of its slowest operations of the last seconds.
-  private long slowest;
-  private long slowestEnd;
+  /** One bit for each of its last eight operations, set for a slow one. */
+  private int slowBits;
+
+  private long lastSlow;
 
   Timings(Node node, SlowOperation operation, long now) {
     this.node = node;
@@ -65,6 +63,7 @@ final class Timings {
     lastStart = span.startEpochNanos();
     lastEnd = span.endEpochNanos();
     latest[(int) (count++ % latest.length)] = (float) nanos;
+    slowBits = ((slowBits << 1) | (nanos > slowAbove ? 1 : 0)) & 0xff;
     if (nanos > slowAbove) {
       addSlow(span, nanos);
       return true;
@@ -82,10 +81,7 @@ final class Timings {
 
   private void addSlow(Span span, long nanos) {
     fastInARow = 0;
-    if (nanos >= slowest / 2 || lastEnd - slowestEnd > LATELY) {
-      slowest = nanos;
-      slowestEnd = lastEnd;
-    }
+    lastSlow = nanos;
     if (streak++ == 0) {
       streakStart = span.startEpochNanos();
       fastestSlow = nanos;
@@ -98,9 +94,9 @@ final class Timings {
     }
   }
 
-  /** Whether it has lately had an operation about as slow as those of another's streak. */
+  /** Whether several of its latest operations were about as slow as those of another's streak. */
   boolean wasAsSlowAs(Timings other) {
-    return slowest >= other.fastestSlow / 2 && other.lastEnd - slowestEnd < LATELY;
+    return Integer.bitCount(slowBits) >= 3 && lastSlow >= other.fastestSlow / 2;
   }
 
   /** What the operation takes at present. */

@@ -1,15 +1,17 @@
 package io.meshspan.diagnosis.state;
 
 import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.log.Fsync;
 import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -83,7 +85,12 @@ public final class StateFile {
     json.setAll(fields);
     Path temporary = file.resolveSibling(file.getFileName() + ".new");
     try {
-      Files.write(temporary, JSON.writeValueAsBytes(json), CREATE, TRUNCATE_EXISTING, WRITE, SYNC);
+      try (FileChannel channel = FileChannel.open(temporary, CREATE, TRUNCATE_EXISTING, WRITE)) {
+        JSON.writer()
+            .without(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
+            .writeValue(Channels.newOutputStream(channel), json);
+        channel.force(true);
+      }
       Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
       Fsync.directory(file.toAbsolutePath().getParent());
       isFailing = false;

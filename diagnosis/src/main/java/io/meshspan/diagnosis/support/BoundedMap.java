@@ -2,6 +2,8 @@ package io.meshspan.diagnosis.support;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -63,12 +65,25 @@ public final class BoundedMap<K, V> {
     return value;
   }
 
-  /** Evicts a fiftieth at a time, since finding the oldest means sorting all. */
+  /** Evicts a fiftieth at a time, since finding the oldest means visiting all. */
   private void evict(long now) {
+    int count = 1 + limit / 50;
+    long[] times = entries.values().stream().mapToLong(usedAt).toArray();
+    long[] sorted = times.clone();
+    Arrays.sort(sorted);
+    List<Map.Entry<K, V>> candidates = new ArrayList<>();
+    int index = 0;
+    int tied = 0;
+    for (Map.Entry<K, V> each : entries.entrySet()) {
+      long time = times[index++];
+      if (time < sorted[count - 1] || (time == sorted[count - 1] && tied++ < count)) {
+        candidates.add(each);
+      }
+    }
     List<Map.Entry<K, V>> oldest =
-        entries.entrySet().stream()
+        candidates.stream()
             .sorted(Comparator.comparingLong(each -> usedAt.applyAsLong(each.getValue())))
-            .limit(1 + limit / 50)
+            .limit(count)
             .map(each -> Map.entry(each.getKey(), each.getValue()))
             .toList();
     for (Map.Entry<K, V> each : oldest) {
@@ -82,6 +97,10 @@ public final class BoundedMap<K, V> {
       entries.remove(each.getKey());
       onEvicted.accept(each.getValue());
     }
+  }
+
+  public int size() {
+    return entries.size();
   }
 
   public void remove(K key) {

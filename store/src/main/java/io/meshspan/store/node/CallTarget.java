@@ -2,14 +2,17 @@ package io.meshspan.store.node;
 
 import io.meshspan.store.Attribute;
 import io.meshspan.store.Span;
+import io.meshspan.store.SpanKind;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * What a client, producer or consumer span talks to, as far as its attributes tell. It names
+ * What a client, producer or consumer span talks to, as far as the span tells. It names
  * dependencies that send no spans, in findings and on the service map alike.
  *
  * @param name such as {@code PostgreSQL orders}, {@code Kafka payments} or {@code
@@ -52,6 +55,11 @@ public record CallTarget(Type type, String name, String address) {
   private static final int FIELDS = Field.values().length;
   private static final int MAX_NAME = 200;
   private static final Map<String, Key> KEYS = new HashMap<>();
+
+  /** A statement's operation, database and table, or a name of Go's otelsql: sql.conn.query. */
+  private static final Pattern STATEMENT =
+      Pattern.compile(
+          "(?:SELECT|INSERT|UPDATE|DELETE|MERGE)(?: (?:([\\w$-]+)\\.)?[\\w$-]+)?|sql\\.[a-z_.]+");
 
   private static final Map<String, String> PRODUCTS =
       Map.ofEntries(
@@ -96,7 +104,7 @@ public record CallTarget(Type type, String name, String address) {
     return KEYS.containsKey(key);
   }
 
-  /** Returns nothing if the span does not say what it talks to. Its kind is not checked. */
+  /** Returns nothing if the span does not say what it talks to. */
   public static Optional<CallTarget> of(Span span) {
     String[] values = read(span.attributes());
     String address = address(values);
@@ -118,8 +126,18 @@ public record CallTarget(Type type, String name, String address) {
     name = name.isEmpty() ? address : name;
     name = name.isEmpty() ? get(values, Field.RPC_SERVICE) : name;
     return name.isEmpty()
-        ? Optional.empty()
+        ? ofStatement(span)
         : Optional.of(new CallTarget(Type.SERVER, name, address));
+  }
+
+  private static Optional<CallTarget> ofStatement(Span span) {
+    Matcher statement = STATEMENT.matcher(span.name());
+    // DELETE alone is more often HTTP's method.
+    if (span.kind() != SpanKind.CLIENT || !statement.matches() || span.name().equals("DELETE")) {
+      return Optional.empty();
+    }
+    String name = statement.group(1) == null ? "SQL" : "SQL " + statement.group(1);
+    return Optional.of(new CallTarget(Type.DATABASE, name, ""));
   }
 
   private static String[] read(List<Attribute> attributes) {

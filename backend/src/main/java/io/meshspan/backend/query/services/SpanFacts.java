@@ -1,14 +1,13 @@
 package io.meshspan.backend.query.services;
 
 import io.meshspan.store.Attribute;
+import io.meshspan.store.SamplingThreshold;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
 import io.meshspan.store.node.CallTarget;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** What a single span says about its request or call. */
 final class SpanFacts {
@@ -23,14 +22,6 @@ final class SpanFacts {
   private static final List<String> MESSAGING_OPERATION_KEYS =
       List.of("messaging.operation.type", "messaging.operation");
   private static final Set<String> CONSUMING = Set.of("receive", "process", "settle");
-
-  /** A statement's operation, database and table, or a name of Go's otelsql: sql.conn.query. */
-  private static final Pattern STATEMENT =
-      Pattern.compile(
-          "(?:SELECT|INSERT|UPDATE|DELETE|MERGE)(?: (?:([\\w$-]+)\\.)?[\\w$-]+)?|sql\\.[a-z_.]+");
-
-  private static final Pattern THRESHOLD =
-      Pattern.compile("(?:^|,)\\s*ot=(?:[^,]*;)?th:([0-9a-f]{1,14})(?![0-9a-f])");
 
   private SpanFacts() {}
 
@@ -48,34 +39,19 @@ final class SpanFacts {
 
   /** The inverse of the sampling probability in the trace state: 4 for {@code ot=th:c}. */
   static double adjustedCount(Span span) {
-    if (span.traceState().isEmpty()) {
-      return 1;
-    }
-    Matcher threshold = THRESHOLD.matcher(span.traceState());
-    if (!threshold.find()) {
-      return 1;
-    }
-    long range = 1L << (4 * threshold.group(1).length());
-    return (double) range / (double) (range - Long.parseLong(threshold.group(1), 16));
+    return SamplingThreshold.adjustedCount(SamplingThreshold.of(span.traceState()));
   }
 
-  /** Like {@link CallTarget#of}, but also reads typed spans and the names of statements. */
+  /** Like {@link CallTarget#of}, but also reads typed spans. */
   static Optional<CallTarget> target(Span span) {
     Optional<CallTarget> target = CallTarget.of(span);
     if (target.isPresent() || span.kind() != SpanKind.CLIENT) {
       return target;
     }
     String peer = first(span, PEER_KEYS);
-    if (!peer.isEmpty()) {
-      return Optional.of(new CallTarget(CallTarget.Type.SERVER, peerName(peer), ""));
-    }
-    Matcher statement = STATEMENT.matcher(span.name());
-    // DELETE alone is more often HTTP's method.
-    if (!statement.matches() || span.name().equals("DELETE")) {
-      return Optional.empty();
-    }
-    String name = statement.group(1) == null ? "SQL" : "SQL " + statement.group(1);
-    return Optional.of(new CallTarget(CallTarget.Type.DATABASE, name, ""));
+    return peer.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new CallTarget(CallTarget.Type.SERVER, peerName(peer), ""));
   }
 
   /** The last segment of a SPIFFE ID; other ids are unchanged. */

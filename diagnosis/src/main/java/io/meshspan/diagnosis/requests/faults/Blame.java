@@ -20,6 +20,7 @@ final class Blame {
   /** An edge with this many votes is a full witness. */
   private static final double ENOUGH_VOTES = 3;
 
+  private static final int MAX_WITNESSES = 32;
   private static final double DOUBT = 0.1;
 
   /** Requests that began before the change may still end well for this long. */
@@ -61,7 +62,7 @@ final class Blame {
   private static Witnesses witnesses(Collection<Edge> edges, Signal signal) {
     double agreeing = 0;
     double all = 0;
-    for (Edge edge : edges) {
+    for (Edge edge : edges.stream().limit(MAX_WITNESSES).toList()) {
       // A producer only hands its messages to a buffer.
       boolean isQueue =
           edge.callee instanceof Dependency callee && callee.type() == CallTarget.Type.QUEUE;
@@ -75,7 +76,11 @@ final class Blame {
   }
 
   private static double strongest(Collection<Edge> edges, Signal signal) {
-    return edges.stream().mapToDouble(each -> agreement(each.slow, signal)).max().orElse(0);
+    return edges.stream()
+        .limit(MAX_WITNESSES)
+        .mapToDouble(each -> agreement(each.slow, signal))
+        .max()
+        .orElse(0);
   }
 
   /** From 0 to 1: how far a witness has had as many bad requests as the signal since its change. */

@@ -26,6 +26,9 @@ final class Fault {
   /** When its finding began. */
   long since = Long.MAX_VALUE;
 
+  /** 0 until it is asked for, which is after the last signal was added. */
+  private double evidence;
+
   Fault(FaultKind kind, Component culprit) {
     this.kind = kind;
     this.culprit = culprit;
@@ -46,7 +49,8 @@ final class Fault {
 
   /** Signals of one edge or service share their votes, so only the strongest of them counts. */
   double evidence() {
-    return sumOverSources(Shift::evidence);
+    evidence = evidence == 0 ? sumOverSources(Shift::evidence) : evidence;
+    return evidence;
   }
 
   long badVotes() {

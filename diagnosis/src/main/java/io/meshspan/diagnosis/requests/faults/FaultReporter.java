@@ -29,6 +29,7 @@ import io.meshspan.diagnosis.verdict.Verdict;
 import io.meshspan.store.Span;
 import io.meshspan.store.node.MeshId;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -111,6 +112,10 @@ public final class FaultReporter {
                                     && each.text().startsWith(replicas))));
   }
 
+  public boolean hasFaults() {
+    return !faults.isEmpty();
+  }
+
   public void evaluate(long now) {
     Set<Signal> adopted = new HashSet<>();
     signals.evaluate(now, adopted::add);
@@ -144,7 +149,8 @@ public final class FaultReporter {
     return faults.stream()
             .anyMatch(
                 each ->
-                    !each.topic().equals(old.fault()) && each.signals.containsAll(old.signals()))
+                    !each.topic().equals(old.fault())
+                        && each.signals.contains(old.signals().get(0)))
         || old.signals().stream()
             .allMatch(each -> each.measure == Measure.STALLS && each.test.isChanged());
   }
@@ -246,8 +252,14 @@ public final class FaultReporter {
     return !before.containsKey(topic) || lastSeen > before.get(topic).verdict().lastSeen();
   }
 
+  /** The most typical first: the earliest may be bad by chance. */
   private static List<SpanRef> evidence(Signal signal) {
-    return signal.examples().stream().map(BadRequest::span).toList();
+    List<BadRequest> examples = signal.examples();
+    long typical = Examples.typical(examples).value();
+    return examples.stream()
+        .sorted(Comparator.comparingLong(each -> Math.abs(each.value() - typical)))
+        .map(BadRequest::span)
+        .toList();
   }
 
   /** The second sign is that it lasts, and for a slowness also that whole requests are slow. */

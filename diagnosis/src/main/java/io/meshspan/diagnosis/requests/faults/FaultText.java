@@ -9,6 +9,7 @@ import io.meshspan.diagnosis.verdict.Sentence;
 import io.meshspan.diagnosis.verdict.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 
 /** The sentences of findings about services. */
@@ -72,20 +73,20 @@ final class FaultText {
     return Sentence.SLOW_DEPENDENCY.with(
         fault.culprit.name(),
         callers(fault),
-        someOf(typical),
+        code(typical.label()),
         Duration.ofNanos(typical.value()),
+        isPartial(typical) ? Sentence.IN_SOME_CALLS.with(percent(shareOf(typical))) : "",
         Duration.ofNanos(typical.usual()));
   }
 
   /** For example {@code shop}, or {@code all 4 callers}. */
   private static Object callers(Fault fault) {
-    int count = fault.edges().size();
+    Set<Edge> edges = Set.copyOf(fault.edges());
+    int count = edges.size();
     long active =
         fault.culprit.incoming().stream()
             .filter(
-                each ->
-                    each.failures.test.since(fault.since).votes() > 0
-                        || fault.edges().contains(each))
+                each -> each.failures.test.since(fault.since).votes() > 0 || edges.contains(each))
             .count();
     return count > 2 && count == active
         ? Sentence.ALL_CALLERS.with(count)
@@ -161,10 +162,17 @@ final class FaultText {
 
   /** For example {@code `GET /a`}, or {@code 38 % of `GET /a`}. */
   private static Object someOf(BadRequest typical) {
-    double share = typical.narrowest().shift().share();
-    return share > 0 && share < NEARLY_ALL
-        ? Sentence.SOME_OF.with(percent(share), code(typical.label()))
+    return isPartial(typical)
+        ? Sentence.SOME_OF.with(percent(shareOf(typical)), code(typical.label()))
         : code(typical.label());
+  }
+
+  private static boolean isPartial(BadRequest typical) {
+    return shareOf(typical) > 0 && shareOf(typical) < NEARLY_ALL;
+  }
+
+  private static double shareOf(BadRequest typical) {
+    return typical.narrowest().shift().share();
   }
 
   private static String error(List<BadRequest> examples) {

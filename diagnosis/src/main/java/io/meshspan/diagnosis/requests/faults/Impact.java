@@ -26,7 +26,7 @@ final class Impact {
   /** The culprit, the callers whose calls show the fault, and the services that suffer. */
   private final Set<Component> reached = new LinkedHashSet<>();
 
-  private final List<Signal> harmed = new ArrayList<>();
+  private final Set<Signal> harmed = new LinkedHashSet<>();
 
   /**
    * Follows the bad requests of callers to where they fail or spend their time.
@@ -68,11 +68,8 @@ final class Impact {
   }
 
   private void add(Signal harm, Fault fault, Deque<Component> next) {
-    if (harm.shift().lastBad() >= fault.since && !harmed.contains(harm)) {
-      harmed.add(harm);
-      if (reached.add(harm.service)) {
-        next.add(harm.service);
-      }
+    if (harm.shift().lastBad() >= fault.since && harmed.add(harm) && reached.add(harm.service)) {
+      next.add(harm.service);
     }
   }
 

@@ -2,12 +2,14 @@ package io.meshspan.diagnosis.requests.faults;
 
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.requests.graph.Contrast;
+import io.meshspan.diagnosis.requests.graph.Measure;
 import io.meshspan.diagnosis.requests.graph.Signal;
 import io.meshspan.diagnosis.verdict.Sentence;
 import io.meshspan.diagnosis.verdict.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The notes of a finding about a service. */
@@ -20,10 +22,17 @@ final class Notes {
 
   static List<Note> of(Fault fault, Impact impact, long now) {
     List<Note> notes = new ArrayList<>();
+    Signal main = fault.main();
+    // The sentence has said that already.
+    Predicate<Signal> isMain =
+        harm ->
+            main.measure == Measure.OWN_FAILURE
+                && harm.service.equals(main.service)
+                && harm.label.equals(main.label);
     impact.atEntries(now).stream()
+        .filter(isMain.negate())
         .limit(MAX_IMPACTS)
         .forEach(each -> notes.add(new Note(Note.Type.IMPACT, FaultText.harm(each).text())));
-    Signal main = fault.main();
     // A signal of one replica or operation cannot see what sets that one apart.
     Stream.concat(Stream.of(main), fault.signals.stream())
         .flatMap(each -> each.contrast().flatMap(contrast -> versions(each, contrast)).stream())
@@ -32,7 +41,7 @@ final class Notes {
     boolean hasVersions = notes.stream().anyMatch(each -> each.type() == Note.Type.VERSIONS);
     Stream.concat(Stream.of(main), fault.signals.stream())
         .flatMap(each -> each.contrast().stream())
-        .map(contrast -> common(contrast, hasVersions))
+        .map(contrast -> common(contrast, hasVersions, main.label))
         .filter(each -> !each.isEmpty())
         .findFirst()
         .ifPresent(notes::addAll);
@@ -59,9 +68,10 @@ final class Notes {
         : Optional.of(new Note(Note.Type.VERSIONS, statement.text()));
   }
 
-  private static List<Note> common(Contrast contrast, boolean hasVersions) {
+  private static List<Note> common(Contrast contrast, boolean hasVersions, String named) {
     return contrast.telling().stream()
         .filter(each -> !(hasVersions && each.key().equals(Contrast.VERSION)))
+        .filter(each -> !(each.key().equals(Contrast.OPERATION) && each.value().equals(named)))
         .limit(MAX_TRAITS)
         .map(
             each ->

@@ -6,8 +6,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.store.node.CallTarget;
 import io.meshspan.store.node.MeshId;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,42 +21,57 @@ public final class BaselinesJson {
 
   private BaselinesJson() {}
 
-  public static ArrayNode write(ServiceGraph graph) {
-    ArrayNode all = JsonNodeFactory.instance.arrayNode();
-    Map<TracedService, ObjectNode> byService = new HashMap<>();
-    graph.services().forEach(each -> byService.put(each, write(each, all.addObject())));
-    for (OperationStats each : graph.operations()) {
-      if (byService.containsKey(each.service)
-          && (each.totalTime.isKnown() || each.failures.test.usualShare() > 0)) {
-        byService
-            .get(each.service)
-            .withArray("operations")
-            .addArray()
-            .add(each.name)
-            .add(each.waits)
-            .add(each.ownTime.save())
-            .add(each.totalTime.save())
-            .add(each.slow.test.save())
-            .add(each.failures.test.save())
-            .add(each.harm.test.save());
-      }
-    }
-    for (CallStats each : graph.calls()) {
-      if (byService.containsKey(each.edge.caller)
-          && (each.time.isKnown() || each.failures.test.usualShare() > 0)) {
-        callee(each.edge.callee, byService.get(each.edge.caller).withArray("calls"))
-            .add(each.operation)
-            .add(each.name)
-            .add(each.slow.measure.name())
-            .add(each.time.save())
-            .add(each.slow.test.save())
-            .add(each.failures.test.save());
-      }
-    }
-    return all;
+  /** The JSON of each service, made when it is asked for: all at once would double the heap. */
+  public static Stream<JsonNode> write(ServiceGraph graph) {
+    Map<TracedService, List<OperationStats>> operations =
+        graph.operations().stream()
+            .filter(each -> each.totalTime.isKnown() || each.failures.test.usualShare() > 0)
+            .collect(Collectors.groupingBy(each -> each.service));
+    Map<TracedService, List<CallStats>> calls =
+        graph.calls().stream()
+            .filter(
+                each ->
+                    each.time.isKnown()
+                        || (each.failures != null && each.failures.test.usualShare() > 0))
+            .collect(Collectors.groupingBy(each -> each.edge.caller));
+    return graph.services().stream()
+        .filter(each -> each.hasOperations() || !each.outgoing().isEmpty())
+        .map(
+            service -> {
+              ObjectNode json = write(service);
+              operations
+                  .getOrDefault(service, List.of())
+                  .forEach(each -> write(each, json.withArray("operations")));
+              calls
+                  .getOrDefault(service, List.of())
+                  .forEach(each -> write(each, json.withArray("calls")));
+              return json;
+            });
   }
 
-  private static ObjectNode write(TracedService service, ObjectNode json) {
+  private static void write(OperationStats stats, ArrayNode rows) {
+    rows.addArray()
+        .add(stats.name)
+        .add(stats.waits)
+        .add(stats.ownTime.save())
+        .add(stats.totalTime.save())
+        .add(stats.slow.test.save())
+        .add(stats.failures.test.save())
+        .add(stats.harm.test.save());
+  }
+
+  private static void write(CallStats stats, ArrayNode rows) {
+    callee(stats.edge.callee, rows)
+        .add(stats.operation)
+        .add(stats.name)
+        .add(stats.slow.measure.name())
+        .add(stats.time.save())
+        .add(stats.slow.test.save())
+        .add(stats.failures == null ? "" : stats.failures.test.save());
+  }
+
+  private static ObjectNode write(TracedService service) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("mesh", service.mesh().name())
         .put("name", service.name())
         .put("version", service.version)
@@ -68,6 +84,7 @@ public final class BaselinesJson {
             service.processes.stream().map(each -> each.fingerprint),
             service.processes.isEmpty() ? service.earlierProcesses.stream() : Stream.empty())
         .limit(MAX_PROCESSES)
+        .sorted()
         .forEach(processes::add);
     service.addresses.forEach(
         (target, address) -> callee(address.service(), json.withArray("addresses")).add(target));
@@ -91,7 +108,7 @@ public final class BaselinesJson {
    *
    * @throws IllegalArgumentException if it is damaged; the graph keeps what came before
    */
-  public static void read(JsonNode all, ServiceGraph graph, long now) {
+  public static void read(Iterable<JsonNode> all, ServiceGraph graph, long now) {
     for (JsonNode json : all) {
       TracedService service =
           graph.service(
@@ -134,7 +151,9 @@ public final class BaselinesJson {
         graph.call(edge, text(row, 3), text(row, 4), Measure.valueOf(text(row, 5)), now);
     stats.time.restore(text(row, 6), now);
     stats.slow.test.restore(text(row, 7));
-    stats.failures.test.restore(text(row, 8));
+    if (stats.failures != null) {
+      stats.failures.test.restore(text(row, 8));
+    }
   }
 
   private static Component callee(JsonNode row, ServiceGraph graph, long now) {

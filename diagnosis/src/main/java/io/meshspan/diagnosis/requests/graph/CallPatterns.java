@@ -16,9 +16,12 @@ public final class CallPatterns {
   private static final int FADES_AT = 20_000;
 
   private final OperationStats operation;
-  private final List<CallStats> calls = new ArrayList<>();
-  private final List<Entry> entries = new ArrayList<>();
+  private final List<Call> calls = new ArrayList<>(2);
+  private final List<Entry> entries = new ArrayList<>(1);
   private int requests;
+
+  /** The operation is "" for any call of a dependency. */
+  private record Call(String callee, String operation) {}
 
   /** One set of calls. */
   public static final class Entry {
@@ -42,14 +45,11 @@ public final class CallPatterns {
   }
 
   /** The bit of a call in a pattern; 0 for calls beyond the 64th. */
-  public long bitOf(CallStats call) {
+  public long bitOf(CallStats stats) {
     // The statements of a request vary, and its pool may add a check of the connection.
-    boolean isAnyCall = call.edge.callee instanceof Dependency;
-    int index = calls.size() - 1;
-    while (index >= 0
-        && !(isAnyCall ? calls.get(index).edge.equals(call.edge) : calls.get(index).equals(call))) {
-      index--;
-    }
+    Component callee = stats.edge.callee;
+    Call call = new Call(callee.name(), callee instanceof Dependency ? "" : stats.name);
+    int index = calls.indexOf(call);
     if (index < 0 && calls.size() < Long.SIZE) {
       index = calls.size();
       calls.add(call);
@@ -102,7 +102,7 @@ public final class CallPatterns {
     return Texts.listed(
         IntStream.range(0, calls.size())
             .filter(index -> (missing >> index & 1) != 0)
-            .mapToObj(index -> calls.get(index).edge.callee.name())
+            .mapToObj(index -> calls.get(index).callee())
             .distinct()
             .toList());
   }

@@ -12,7 +12,10 @@ public final class CallStats {
   public final String name;
   public final Baseline time = new Baseline();
   public final Signal slow;
+
+  /** Null for a service, since a call without an answer does not say which operation it wanted. */
   public final Signal failures;
+
   long usedAt;
 
   CallStats(Edge edge, String operation, String name, Measure measure) {
@@ -20,6 +23,9 @@ public final class CallStats {
     this.operation = operation;
     this.name = name;
     this.slow = new Signal(measure, edge.caller, edge, name);
-    this.failures = new Signal(Measure.CALL_FAILURE, edge.caller, edge, name);
+    this.failures =
+        edge.callee instanceof TracedService
+            ? null
+            : new Signal(Measure.CALL_FAILURE, edge.caller, edge, name);
   }
 }

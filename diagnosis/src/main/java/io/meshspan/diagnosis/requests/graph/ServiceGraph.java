@@ -24,6 +24,7 @@ public final class ServiceGraph {
   private static final int MAX_PROCESSES = 2 * Nodes.MAX_NODES;
   private static final int MAX_EDGES = 20_000;
   private static final int MAX_OPERATIONS = 100_000;
+  private static final int MAX_CALLS = 200_000;
 
   /** Names that never return must not push out operations that are known and rare. */
   private static final long HEAD_START_OF_KNOWN = 24 * 60 * MINUTE;
@@ -79,7 +80,7 @@ public final class ServiceGraph {
             each -> each.service.operations--);
     calls =
         new BoundedMap<>(
-            MAX_OPERATIONS,
+            MAX_CALLS,
             each -> each.usedAt + (each.time.isKnown() ? HEAD_START_OF_KNOWN : 0),
             onOperation);
   }
@@ -212,6 +213,11 @@ public final class ServiceGraph {
 
   public Collection<TracedService> services() {
     return services.values();
+  }
+
+  /** The number of operations and calls. */
+  public int size() {
+    return operations.size() + calls.size();
   }
 
   Collection<OperationStats> operations() {

@@ -34,7 +34,7 @@ public final class Signal {
   /** Null unless its bad requests are notable. */
   Contrast contrast;
 
-  long lastTrace;
+  long lastVoter;
   long adoptedAt = NEVER;
 
   Signal(Measure measure, TracedService service, Edge edge, String label) {

@@ -1,6 +1,7 @@
 package io.meshspan.diagnosis.requests.graph;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.changepoint.ChangeTest;
 import io.meshspan.diagnosis.changepoint.Policy;
@@ -43,9 +44,9 @@ public final class Signals {
   }
 
   /**
-   * Adds a vote, unless the signal's last one was of the same trace.
+   * Adds a vote, unless the signal's last one was of the same trace and second.
    *
-   * @param example null for a good vote
+   * @param example is asked only for a bad vote
    */
   public void vote(
       Signal signal,
@@ -53,10 +54,12 @@ public final class Signals {
       Span request,
       ServiceProcess process,
       Supplier<BadRequest> example) {
-    if (signal.lastTrace == request.traceId().low()) {
+    // Some programs continue one trace for hours.
+    long voter = request.traceId().low() ^ (request.endEpochNanos() / SECOND);
+    if (signal.lastVoter == voter) {
       return;
     }
-    signal.lastTrace = request.traceId().low();
+    signal.lastVoter = voter;
     if (vote.isBad() && !signal.isActive()) {
       if (active.size() >= MAX_ACTIVE) {
         onDropped.run();

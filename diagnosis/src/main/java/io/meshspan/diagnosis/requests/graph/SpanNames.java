@@ -16,6 +16,19 @@ final class SpanNames {
   /** Some instrumentations put the path into the name, which would make each request unique. */
   static String withoutIds(String name) {
     String shortened = Texts.shortened(name, MAX_NAME);
-    return shortened.indexOf('/') < 0 ? shortened : ID.matcher(shortened).replaceAll("{id}");
+    return mayHaveId(shortened) ? ID.matcher(shortened).replaceAll("{id}") : shortened;
+  }
+
+  /** Far cheaper than the pattern, which few names need. */
+  private static boolean mayHaveId(String name) {
+    for (int slash = name.indexOf('/'); slash >= 0 && slash + 1 < name.length(); ) {
+      int next = name.indexOf('/', slash + 1);
+      if (Character.isDigit(name.charAt(slash + 1))
+          || (next < 0 ? name.length() : next) - slash > 16) {
+        return true;
+      }
+      slash = next;
+    }
+    return false;
   }
 }

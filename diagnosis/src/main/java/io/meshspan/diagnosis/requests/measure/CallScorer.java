@@ -111,14 +111,14 @@ final class CallScorer {
     voteOnFailure(request, call, edge, stats.failures, call.outcome.isFailure() && !isHandled);
     // A job's heavy queries are no fault of the database.
     boolean isSlow =
-        call.outcome == Outcome.SUCCESS
+        (isHandled || !call.outcome.isFailure())
             && operation != null
             && !operation.waits
             && voteOnTime(request, call, stats, call.duration(), request.process, now);
     return new Scored(call, callee, stats, isSlow);
   }
 
-  /** The narrow signal is null where a failed call cannot say which operation it wanted. */
+  /** The narrow signal may be null. */
   private void voteOnFailure(Request request, Step call, Edge edge, Signal narrow, boolean isBad) {
     Signal own = narrow == null ? edge.failures : narrow;
     voter.vote(
@@ -126,17 +126,16 @@ final class CallScorer {
         request.vote(isBad, call.start, call.end, narrow == null ? 0 : narrow.test.usualShare()),
         own,
         narrow == null ? null : edge.failures,
-        () ->
-            new BadRequest(
-                request.ref(call),
-                call.end,
-                call.name,
-                0,
-                0,
-                call.outcome,
-                call.error,
-                edge.callee,
-                own));
+        () -> failed(request, call, edge, own));
+  }
+
+  private static BadRequest failed(Request request, Step call, Edge edge, Signal narrowest) {
+    // A client that gives up cancels its call, and only its request says why.
+    boolean isCancelled = call.error.startsWith("CancellationException") && request.span.failed();
+    String error = isCancelled ? Errors.of(request.span) : call.error;
+    Outcome outcome = isCancelled && Outcomes.isTimeout(error) ? Outcome.TIMEOUT : call.outcome;
+    return new BadRequest(
+        request.ref(call), call.end, call.name, 0, 0, outcome, error, edge.callee, narrowest);
   }
 
   private boolean voteOnTime(

@@ -12,8 +12,10 @@ import java.util.stream.Stream;
 
 /** Reads from a span how it has ended, under current and older semantic conventions. */
 final class Outcomes {
+  /** Micrometer's key is the last. */
   private static final List<String> HTTP_STATUS =
-      List.of("http.response.status_code", "http.status_code");
+      List.of("http.response.status_code", "http.status_code", "status");
+
   private static final List<String> RPC_STATUS =
       List.of("rpc.response.status_code", "rpc.grpc.status_code");
 
@@ -60,13 +62,17 @@ final class Outcomes {
     if (ofRpc.isPresent()) {
       return ofRpc.get();
     }
-    if (TIMEOUT.matcher(error).find()) {
+    if (isTimeout(error)) {
       return Outcome.TIMEOUT;
     }
     // A database has no status that would tell its answers from broken connections.
     return isDatabase && !NO_ANSWER.matcher(error).find()
         ? Outcome.SERVER_ERROR
         : Outcome.NO_ANSWER;
+  }
+
+  static boolean isTimeout(String error) {
+    return TIMEOUT.matcher(error).find();
   }
 
   private static Optional<Outcome> ofRpc(Span span) {
@@ -84,7 +90,7 @@ final class Outcomes {
   static int httpStatus(Span span) {
     for (int i = 0; i < HTTP_STATUS.size(); i++) {
       double status = Attributes.number(span, HTTP_STATUS.get(i));
-      if (status > 0) {
+      if (status >= 100 && status < 600) {
         return (int) status;
       }
     }
