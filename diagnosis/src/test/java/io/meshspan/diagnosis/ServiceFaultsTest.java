@@ -10,13 +10,16 @@ import io.meshspan.store.Span;
 import io.meshspan.store.SpanKind;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each fault of a shop is one incident, led by its cause. */
 final class ServiceFaultsTest {
@@ -291,6 +294,45 @@ Caused by: java.net.ConnectException: Connection refused
   }
 
   @Test
+  void aNewVersionThatStaysSlowIsFoundAfterItsWarmUpAndDatedFromItsStart() {
+    Stream.of("stock s0", "stock s1")
+        .forEach(node -> shop.scene.describe(node, "service.version", "1"));
+    shop.run(0, START, 6);
+    Stream.of("stock s0", "stock s1")
+        .forEach(node -> shop.scene.describe(node, "service.version", "2"));
+    shop.slow("stock", 0.5, visit -> true);
+    shop.run(START, START + 90, 6);
+
+    List<Finding> causes = Shop.causes(shop.scene.findings());
+
+    assertThat(Scene.names(causes)).containsExactly("slow-service stock");
+    assertThat(Scene.seconds(causes.get(0).report().since())).isBetween(START, START + 3);
+    assertThat(causes.get(0).changes())
+        .extracting(Change::sentence)
+        .contains("Version `2` of stock was deployed; before, `1`.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "lock timeout"})
+  void aFailedCallWithoutAStatusIsTheCalleesFailureIfItHasAServerSpan(String error) {
+    for (double at = 0; at < END; at += 0.25) {
+      Scene.Draft call =
+          shop.scene
+              .span("web", "GET", at)
+              .as(SpanKind.CLIENT)
+              .with("server.address", "stock")
+              .lasting(0.01);
+      Scene.Draft served = shop.scene.span("stock", "GET /stock", at).as(SpanKind.SERVER);
+      if (at >= START) {
+        Stream.of(call, served).forEach(each -> each.failing(error));
+      }
+      served.below(call.add()).add();
+    }
+
+    assertThat(Scene.names(shop.scene.findings())).containsExactly("failing-requests stock");
+  }
+
+  @Test
   void twoFaultsAtOnceAreTwoIncidents() {
     shop.slow("stock", 1, DURING);
     shop.slow("mailer", 1, DURING);
@@ -298,6 +340,26 @@ Caused by: java.net.ConnectException: Connection refused
 
     assertThat(Scene.names(Shop.causes(shop.scene.findings())))
         .containsExactlyInAnyOrder("slow-service stock", "slow-service mailer");
+  }
+
+  @Test
+  void aSlownessAndAFailureOnOneRouteEachHaveTheirOwnImpact() {
+    shop.slow("stock", 1, DURING.and(visit -> visit.replica() == 0));
+    shop.fail(
+        "payments", draft -> draft.failing("declined"), DURING.and(visit -> visit.replica() == 1));
+    shop.run(0, END, 6);
+
+    Map<String, List<String>> impacts =
+        Shop.causes(shop.scene.findings()).stream()
+            .collect(
+                Collectors.toMap(
+                    each -> each.report().kind(), each -> Shop.notes(each, Note.Type.IMPACT)));
+
+    assertThat(impacts.get("slow-service")).hasSize(2).allMatch(each -> each.contains(" take 1."));
+    assertThat(impacts.get("failing-requests"))
+        .singleElement()
+        .asString()
+        .matches("[3-7]\\d % of `POST /orders` on web fail.");
   }
 
   @Test

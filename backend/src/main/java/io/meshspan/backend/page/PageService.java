@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 public final class PageService implements HttpService {
   private static final Pattern DEEP_LINK =
       Pattern.compile(
-          "/|/index\\.html|/(traces|services|diagnosis|health|compare|protocols(/[a-z_]*)?|search|dependencies|trace/[^/]*)/?");
+          "/|/index\\.html|/(traces|services?|diagnosis|health|compare|protocols(/[a-z_]*)?|search|dependencies|trace/[^/]*)/?");
   // Browsers get the page at every other path too: its own table of views says what is there.
   private static final Pattern DOCUMENT = Pattern.compile("/(?!api/)[^.]*");
   private static final Pattern OWN_FILE =

@@ -6,11 +6,12 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.store.Span;
+import io.meshspan.store.node.CallTarget;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/** A service's latest client spans that failed without a response. */
+/** A service's latest calls of other services that failed without a response. */
 final class UnansweredCalls {
   private static final int KEPT = 64;
   private static final int MIN_CALLS = 3;
@@ -30,7 +31,8 @@ final class UnansweredCalls {
   void add(Span span, Node caller, long now) {
     if (span.failed()
         && Attributes.text(span, "http.response.status_code").isEmpty()
-        && Attributes.text(span, "http.status_code").isEmpty()) {
+        && Attributes.text(span, "http.status_code").isEmpty()
+        && CallTarget.of(span).map(each -> each.type() == CallTarget.Type.SERVER).orElse(true)) {
       times.addLast(now);
       last = SpanRef.of(span, caller.name());
       if (times.size() > KEPT) {

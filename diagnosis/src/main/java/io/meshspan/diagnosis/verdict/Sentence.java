@@ -77,7 +77,6 @@ public enum Sentence {
   AFFECTED("{0} suffers from {1}: {2}"),
   HARM_SLOW("{0} of {1} on {2} take {3}; before, {4}."),
   HARM_FAILS("{0} of {1} on {2} fail."),
-  HARM_BOTH("{0} of {1} on {2} are slow or fail; before, {3}."),
   IN_COMMON("{0} of the bad requests {1}, and {2} of the good ones."),
   ARE_OPERATION("are {0}"),
   ARE_ON_REPLICA("are on {0}"),

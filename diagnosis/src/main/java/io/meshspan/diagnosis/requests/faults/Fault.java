@@ -40,7 +40,11 @@ final class Fault {
 
   void add(Signal signal) {
     signals.add(signal);
-    since = Math.min(since, signal.shift().since());
+    long counted = signal.shift().since();
+    since = Math.min(since, counted);
+    if (kind.isSlowness()) {
+      signal.service.processes().forEach(each -> since = Math.min(since, each.backdate(counted)));
+    }
   }
 
   long lastSeen() {

@@ -124,7 +124,7 @@ public final class FaultReporter {
     before = reported;
     reported = new LinkedHashMap<>();
     if (!faults.isEmpty()) {
-      report(Impact.byBlamed(suspicious), now);
+      report(Harm.byCause(suspicious), now);
     }
     Set<Topic> disproved =
         before.values().stream()
@@ -170,7 +170,7 @@ public final class FaultReporter {
     reporter.expire(topic);
   }
 
-  private void report(Map<Component, List<Signal>> harms, long now) {
+  private void report(Map<Harm.Symptom, List<Harm>> harms, long now) {
     Map<Fault, Impact> impacts = new LinkedHashMap<>();
     for (Fault fault : faults) {
       if (impacts.size() >= MAX_FAULTS) {
@@ -229,7 +229,7 @@ public final class FaultReporter {
               fault.since,
               fault.lastSeen(),
               FaultText.of(fault),
-              evidence(fault.main())),
+              evidence(fault.main().examples())),
           fault.signals,
           topic,
           now);
@@ -253,8 +253,7 @@ public final class FaultReporter {
   }
 
   /** The most typical first: the earliest may be bad by chance. */
-  private static List<SpanRef> evidence(Signal signal) {
-    List<BadRequest> examples = signal.examples();
+  private static List<SpanRef> evidence(List<BadRequest> examples) {
     long typical = Examples.typical(examples).value();
     return examples.stream()
         .sorted(Comparator.comparingLong(each -> Math.abs(each.value() - typical)))
@@ -307,25 +306,26 @@ public final class FaultReporter {
   private void reportAffected(
       Fault fault, Topic cause, Impact impact, Set<Component> culprits, long now) {
     Optional<Confidence> confidence = reporter.find(cause).map(Report::confidence);
-    List<Signal> harms =
+    List<Harm> harms =
         impact.worstOfEachService().stream()
-            .filter(each -> !culprits.contains(each.service))
-            .filter(each -> each.service.mesh().equals(cause.mesh()))
-            .filter(each -> !reported.containsKey(each.service.topic(AFFECTED)))
+            .filter(each -> !culprits.contains(each.signal().service))
+            .filter(each -> each.signal().service.mesh().equals(cause.mesh()))
+            .filter(each -> !reported.containsKey(each.signal().service.topic(AFFECTED)))
             .limit(confidence.isPresent() ? MAX_AFFECTED : 0)
             .toList();
-    for (Signal harm : harms) {
-      Topic topic = harm.service.topic(AFFECTED);
-      Component blamed = Examples.mostFrequent(harm.examples(), BadRequest::blamed).get(0).blamed();
+    for (Harm harm : harms) {
+      Signal signal = harm.signal();
+      Topic topic = signal.service.topic(AFFECTED);
       report(
           new Verdict(
               topic,
               confidence.get(),
-              Math.max(fault.since, harm.shift().since()),
-              harm.shift().lastBad(),
-              Sentence.AFFECTED.with(harm.service.name(), blamed.name(), FaultText.harm(harm)),
-              evidence(harm)),
-          List.of(harm),
+              Math.max(fault.since, signal.shift().since()),
+              signal.shift().lastBad(),
+              Sentence.AFFECTED.with(
+                  signal.service.name(), harm.cause().at().name(), FaultText.harm(harm)),
+              evidence(harm.examples())),
+          List.of(signal),
           cause,
           now);
       reporter.explain(topic, cause);

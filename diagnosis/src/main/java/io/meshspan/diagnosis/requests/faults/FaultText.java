@@ -144,20 +144,15 @@ final class FaultText {
   }
 
   /** For example "38 % of `POST /orders` on web take 2.1 s; before, 40 ms." */
-  static Statement harm(Signal harm) {
-    List<BadRequest> most =
-        Examples.mostFrequent(harm.examples(), each -> each.outcome().isFailure());
-    BadRequest typical = Examples.typical(most);
-    String share = percent(harm.shift().share());
-    Duration usual = Duration.ofNanos(typical.usual());
-    if (most.size() < NEARLY_ALL * harm.examples().size()) {
-      return Sentence.HARM_BOTH.with(
-          share, code(harm.label), harm.service.name(), percent(harm.shift().usualShare()));
-    }
-    return typical.outcome().isFailure()
-        ? Sentence.HARM_FAILS.with(share, code(harm.label), harm.service.name())
-        : Sentence.HARM_SLOW.with(
-            share, code(harm.label), harm.service.name(), Duration.ofNanos(typical.value()), usual);
+  static Statement harm(Harm harm) {
+    BadRequest typical = Examples.typical(harm.examples());
+    return (harm.isFailure() ? Sentence.HARM_FAILS : Sentence.HARM_SLOW)
+        .with(
+            percent(harm.share()),
+            code(harm.signal().label),
+            harm.signal().service.name(),
+            Duration.ofNanos(typical.value()),
+            Duration.ofNanos(typical.usual()));
   }
 
   /** For example {@code `GET /a`}, or {@code 38 % of `GET /a`}. */

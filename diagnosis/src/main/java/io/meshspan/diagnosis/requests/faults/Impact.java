@@ -1,17 +1,12 @@
 package io.meshspan.diagnosis.requests.faults;
 
-import io.meshspan.diagnosis.changepoint.ChangeTest;
-import io.meshspan.diagnosis.requests.graph.BadRequest;
 import io.meshspan.diagnosis.requests.graph.Component;
-import io.meshspan.diagnosis.requests.graph.Measure;
-import io.meshspan.diagnosis.requests.graph.Signal;
 import io.meshspan.diagnosis.requests.graph.TracedService;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,56 +16,46 @@ import java.util.stream.Stream;
 
 /** The operations that suffer from a fault, from its culprit up to the entry points. */
 final class Impact {
-  private static final int MIN_EXAMPLES = 3;
-
   /** The culprit, the callers whose calls show the fault, and the services that suffer. */
   private final Set<Component> reached = new LinkedHashSet<>();
 
-  private final Set<Signal> harmed = new LinkedHashSet<>();
+  private final List<Harm> harmed = new ArrayList<>();
 
-  /**
-   * Follows the bad requests of callers to where they fail or spend their time.
-   *
-   * @param harms the suspicious signals of {@link Measure#HARM}, by what they blame
-   */
-  Impact(Fault fault, Map<Component, List<Signal>> harms) {
-    Deque<Component> next = new ArrayDeque<>(List.of(fault.culprit));
-    // The requests of a caller that is at fault are slow in its calls.
-    List<Signal> ofCaller =
-        fault.edges().stream()
-            .filter(edge -> edge.caller.equals(fault.culprit))
-            .flatMap(edge -> harms.getOrDefault(edge.callee, List.of()).stream())
-            .filter(each -> each.service.equals(fault.culprit))
-            .toList();
-    if (fault.kind != FaultKind.QUEUE_DELAY && fault.kind != FaultKind.INCOMPLETE_REQUESTS) {
-      reached.add(fault.culprit);
-      ofCaller.forEach(each -> add(each, fault, next));
-      while (!next.isEmpty()) {
-        harms.getOrDefault(next.removeFirst(), List.of()).forEach(each -> add(each, fault, next));
+  /** Follows the symptoms of a fault from callee to caller. */
+  Impact(Fault fault, Map<Harm.Symptom, List<Harm>> harms) {
+    Set<Harm.Symptom> seen = new LinkedHashSet<>(symptomsOf(fault));
+    Deque<Harm> next = new ArrayDeque<>();
+    seen.forEach(each -> next.addAll(harms.getOrDefault(each, List.of())));
+    // The requests of a caller that is at fault suffer in its calls.
+    fault.edges().stream()
+        .filter(edge -> edge.caller.equals(fault.culprit))
+        .flatMap(
+            edge -> harms.getOrDefault(new Harm.Symptom(edge.callee, false), List.of()).stream())
+        .filter(each -> each.signal().service.equals(fault.culprit))
+        .forEach(next::add);
+    reached.add(fault.culprit);
+    while (!next.isEmpty()) {
+      Harm harm = next.removeFirst();
+      if (harm.signal().shift().lastBad() >= fault.since) {
+        harmed.add(harm);
+        reached.add(harm.signal().service);
+        if (seen.add(harm.effect())) {
+          next.addAll(harms.getOrDefault(harm.effect(), List.of()));
+        }
       }
     }
     fault.edges().forEach(edge -> reached.add(edge.caller));
   }
 
-  /** Groups signals of harm by what most of their bad requests blame. */
-  static Map<Component, List<Signal>> byBlamed(List<Signal> suspicious) {
-    Map<Component, List<Signal>> harms = new HashMap<>();
-    for (Signal each : suspicious) {
-      List<BadRequest> most =
-          each.measure == Measure.HARM && each.shift().evidence() >= ChangeTest.ALARM / 2
-              ? Examples.mostFrequent(each.examples(), BadRequest::blamed)
-              : List.of();
-      if (most.size() >= MIN_EXAMPLES) {
-        harms.computeIfAbsent(most.get(0).blamed(), any -> new ArrayList<>()).add(each);
-      }
-    }
-    return harms;
-  }
-
-  private void add(Signal harm, Fault fault, Deque<Component> next) {
-    if (harm.shift().lastBad() >= fault.since && harmed.add(harm) && reached.add(harm.service)) {
-      next.add(harm.service);
-    }
+  private static List<Harm.Symptom> symptomsOf(Fault fault) {
+    Harm.Symptom errors = new Harm.Symptom(fault.culprit, true);
+    Harm.Symptom waiting = new Harm.Symptom(fault.culprit, false);
+    return switch (fault.kind) {
+      case SLOW_DEPENDENCY, SLOW_SERVICE, SLOW_CALLS -> List.of(waiting);
+      case FAILING_DEPENDENCY, FAILING_REQUESTS -> List.of(errors);
+      case UNANSWERED_CALLS -> List.of(waiting, errors);
+      case QUEUE_DELAY, INCOMPLETE_REQUESTS -> List.of();
+    };
   }
 
   boolean reaches(Component component) {
@@ -85,21 +70,35 @@ final class Impact {
     return !harmed.isEmpty();
   }
 
-  /** The harmed operations of entry points, those with most bad requests first. */
-  List<Signal> atEntries(long now) {
-    return worstFirst().filter(each -> each.operation().orElseThrow().isEntry(now)).toList();
+  /** The harm to operations of entry points, that with most requests first. */
+  List<Harm> atEntries(long now) {
+    return worstFirst()
+        .filter(each -> each.signal().operation().orElseThrow().isEntry(now))
+        .toList();
   }
 
-  /** The worst operation of each service that suffers beyond doubt. */
-  Collection<Signal> worstOfEachService() {
-    Map<TracedService, Signal> worst = new LinkedHashMap<>();
+  /** The worst harm to each service that suffers beyond doubt. */
+  Collection<Harm> worstOfEachService() {
+    Map<TracedService, Harm> worst = new LinkedHashMap<>();
     worstFirst()
-        .filter(each -> each.test.isChanged())
-        .forEach(each -> worst.putIfAbsent(each.service, each));
+        .filter(each -> each.signal().test.isChanged())
+        .forEach(each -> worst.putIfAbsent(each.signal().service, each));
     return worst.values();
   }
 
-  private Stream<Signal> worstFirst() {
-    return harmed.stream().sorted(Comparator.comparingLong(each -> -each.shift().badVotes()));
+  /** An operation that suffers from one fault by several ways counts once. */
+  private Stream<Harm> worstFirst() {
+    Map<List<Object>, Harm> merged = new LinkedHashMap<>();
+    for (Harm each : harmed) {
+      merged.merge(
+          List.of(each.signal(), each.isFailure()),
+          each,
+          (one, other) ->
+              new Harm(
+                  one.signal(),
+                  (one.share() >= other.share() ? one : other).examples(),
+                  one.share() + other.share()));
+    }
+    return merged.values().stream().sorted(Comparator.comparingDouble(each -> -each.requests()));
   }
 }

@@ -24,11 +24,11 @@ final class Notes {
     List<Note> notes = new ArrayList<>();
     Signal main = fault.main();
     // The sentence has said that already.
-    Predicate<Signal> isMain =
+    Predicate<Harm> isMain =
         harm ->
             main.measure == Measure.OWN_FAILURE
-                && harm.service.equals(main.service)
-                && harm.label.equals(main.label);
+                && harm.signal().service.equals(main.service)
+                && harm.signal().label.equals(main.label);
     impact.atEntries(now).stream()
         .filter(isMain.negate())
         .limit(MAX_IMPACTS)

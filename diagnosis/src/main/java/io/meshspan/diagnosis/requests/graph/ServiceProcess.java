@@ -2,6 +2,7 @@ package io.meshspan.diagnosis.requests.graph;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
+import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.support.Texts;
@@ -15,6 +16,9 @@ import java.util.stream.Stream;
 public final class ServiceProcess {
   /** A new process is slow until its code is compiled and its caches are filled. */
   static final long WARM_UP = MINUTE;
+
+  /** Slow requests with less time between them are one slowness. */
+  private static final long MAX_GAP = 10 * SECOND;
 
   private static final int MAX_VERSION = 60;
 
@@ -36,6 +40,8 @@ public final class ServiceProcess {
 
   Node node;
   long usedAt;
+  private long slowSince = NEVER;
+  private long lastSlow = NEVER;
   private final long warmAt;
 
   ServiceProcess(TracedService service, Node node, Resource resource, long now) {
@@ -66,6 +72,20 @@ public final class ServiceProcess {
 
   public Node node() {
     return node;
+  }
+
+  /** Notes a slow request that does not count, because the process is warming up. */
+  public void onSlowWhileCold(long start) {
+    slowSince = start - lastSlow > MAX_GAP ? start : slowSince;
+    lastSlow = Math.max(lastSlow, start);
+  }
+
+  /**
+   * When a slowness began that was first counted at this time. It may have been there from the
+   * start.
+   */
+  public long backdate(long since) {
+    return Math.abs(since - lastSlow) <= MAX_GAP ? Math.min(slowSince, since) : since;
   }
 
   public boolean isWarm(long time) {

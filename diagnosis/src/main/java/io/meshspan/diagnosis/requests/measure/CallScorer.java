@@ -78,7 +78,7 @@ final class CallScorer {
     Edge edge = graph.edge(request.service(), callee, now);
     CallStats stats = graph.call(edge, "", served.name, Measure.CALL_TIME, now);
     // An error in the answer is the callee's to report.
-    voteOnFailure(request, call, edge, null, call.outcome.isUnanswered());
+    voteOnFailure(request, call, edge, null, call.isUnanswered());
     long lost = Math.max(0, call.duration() - call.answer.duration());
     boolean isSlow =
         !call.outcome.isUnanswered()

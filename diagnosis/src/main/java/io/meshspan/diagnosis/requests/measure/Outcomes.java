@@ -31,7 +31,7 @@ final class Outcomes {
   private static final Pattern NO_ANSWER =
       Pattern.compile(
           "refused|reset|unreachable|no route|unknownhost|no such host|broken pipe|\\bEOF|I/O error"
-              + "|socketexception|communications? ?(link|exception)|connect(ion)?exception"
+              + "|dial tcp|enotfound|name resolution|closedchannel|hang up|socketexception|communications? ?(link|exception)|connect(ion)?exception"
               + "|(not|unable to|failed to) connect|terminating connection|shutting down"
               + "|connection (is |has been |was )?(closed|lost)|not connected|cancellationexception",
           Pattern.CASE_INSENSITIVE);
@@ -53,7 +53,7 @@ final class Outcomes {
   }
 
   /** Of a client's or a producer's span that has failed. */
-  static Outcome ofFailedCall(Span span, boolean isDatabase, String error) {
+  static Outcome ofFailedCall(Span span, String error) {
     int status = httpStatus(span);
     if (status >= 400) {
       return status < 500 ? Outcome.CLIENT_ERROR : Outcome.SERVER_ERROR;
@@ -65,10 +65,7 @@ final class Outcomes {
     if (isTimeout(error)) {
       return Outcome.TIMEOUT;
     }
-    // A database has no status that would tell its answers from broken connections.
-    return isDatabase && !NO_ANSWER.matcher(error).find()
-        ? Outcome.SERVER_ERROR
-        : Outcome.NO_ANSWER;
+    return NO_ANSWER.matcher(error).find() ? Outcome.NO_ANSWER : Outcome.SERVER_ERROR;
   }
 
   static boolean isTimeout(String error) {

@@ -70,13 +70,16 @@ final class RequestScorer {
     Optional<CallScorer.Scored> failed =
         scored.stream().filter(each -> each.call().outcome.isFailure()).reduce((a, b) -> b);
     Component blamed = request.service();
+    Outcome outcome = Outcome.SERVER_ERROR;
     if (failed.isPresent()) {
       Step call = failed.get().call();
       boolean isRejected = call.isTo(CallTarget.Type.DATABASE) && !call.outcome.isUnanswered();
       blamed = isRejected ? blamed : failed.get().callee();
       error = call.error.isEmpty() ? error : call.error;
+      outcome = call.isUnanswered() ? call.outcome : outcome;
     } else {
       blamed = calls.scoreMissingConnection(request, error, now).orElse(blamed);
+      outcome = blamed.equals(request.service()) ? outcome : Outcome.NO_CONNECTION;
     }
     BadRequest example =
         new BadRequest(
@@ -85,7 +88,7 @@ final class RequestScorer {
             operation.name,
             0,
             0,
-            Outcome.SERVER_ERROR,
+            outcome,
             error,
             blamed,
             operation.failures);

@@ -42,8 +42,7 @@ final class Step {
         !span.failed()
             ? Outcome.SUCCESS
             : isCall
-                ? Outcomes.ofFailedCall(
-                    span, isTo(CallTarget.Type.DATABASE), Errors.types(span) + " " + error)
+                ? Outcomes.ofFailedCall(span, Errors.types(span) + " " + error)
                 : Outcome.SERVER_ERROR;
   }
 
@@ -58,6 +57,11 @@ final class Step {
   /** Whether a server span may answer it. */
   boolean mayBeAnswered() {
     return isCall && (target == null || target.type() == CallTarget.Type.SERVER);
+  }
+
+  /** An error such as a timeout may also be the callee's own, and be in its answer. */
+  boolean isUnanswered() {
+    return outcome.isUnanswered() && (answer == null || answer.duration() >= duration());
   }
 
   /** What it calls, as far as its own span tells. */

@@ -75,6 +75,9 @@ final class Voter {
         baseline.learn(timing.value(), now);
       }
     }
+    if (isSlow && !timing.isWarm()) {
+      request.process.onSlowWhileCold(vote.start());
+    }
     return isSlow && timing.isWarm();
   }
 

@@ -1,0 +1,78 @@
+package io.meshspan.diagnosis.requests.faults;
+
+import io.meshspan.diagnosis.changepoint.ChangeTest;
+import io.meshspan.diagnosis.requests.graph.BadRequest;
+import io.meshspan.diagnosis.requests.graph.Component;
+import io.meshspan.diagnosis.requests.graph.Measure;
+import io.meshspan.diagnosis.requests.graph.Outcome;
+import io.meshspan.diagnosis.requests.graph.Signal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The bad requests of one operation that have suffered in the same way from the same place.
+ *
+ * @param share of all its requests
+ */
+record Harm(Signal signal, List<BadRequest> examples, double share) {
+  private static final int MIN_EXAMPLES = 3;
+
+  /** What a caller gets from a service or dependency: an error, or no answer in the usual time. */
+  record Symptom(Component at, boolean isError) {}
+
+  /** Splits the signals of {@link Measure#HARM} by what their requests suffer from. */
+  static Map<Symptom, List<Harm>> byCause(List<Signal> suspicious) {
+    Map<Symptom, List<Harm>> harms = new HashMap<>();
+    suspicious.stream()
+        .filter(
+            each -> each.measure == Measure.HARM && each.shift().evidence() >= ChangeTest.ALARM / 2)
+        .flatMap(Harm::split)
+        .forEach(each -> harms.computeIfAbsent(each.cause(), any -> new ArrayList<>()).add(each));
+    return harms;
+  }
+
+  private static Stream<Harm> split(Signal signal) {
+    List<BadRequest> all = signal.examples();
+    List<List<BadRequest>> groups =
+        all.stream()
+            .collect(
+                Collectors.groupingBy(
+                    each -> List.of(causeOf(each), each.outcome().isFailure()),
+                    LinkedHashMap::new,
+                    Collectors.toList()))
+            .values()
+            .stream()
+            .filter(each -> each.size() >= Math.max(MIN_EXAMPLES, all.size() / 5))
+            .toList();
+    double counted = groups.stream().mapToInt(List::size).sum();
+    return groups.stream()
+        .map(each -> new Harm(signal, each, signal.shift().share() * each.size() / counted));
+  }
+
+  private static Symptom causeOf(BadRequest request) {
+    return new Symptom(request.blamed(), request.outcome() == Outcome.SERVER_ERROR);
+  }
+
+  Symptom cause() {
+    return causeOf(examples.get(0));
+  }
+
+  /** What the callers of this operation get. */
+  Symptom effect() {
+    return new Symptom(signal.service, isFailure());
+  }
+
+  boolean isFailure() {
+    return examples.get(0).outcome().isFailure();
+  }
+
+  /** About how many requests have suffered. */
+  double requests() {
+    return (double) signal.shift().badVotes() * share / signal.shift().share();
+  }
+}
