@@ -218,7 +218,7 @@ public final class ChangeTest {
     if (after.share() < Math.max(policy.minShare(), usualShare + policy.minShare() / 2)) {
       return 0;
     }
-    if (after.extremeWeight >= MOST * after.weight) {
+    if (after.extremeWeight >= MOST * after.weight && usualShare < policy.minShare()) {
       return 2; // nearly all have passed a second, far higher limit
     }
     double majority = Math.min(1, after.share() / MOST);

@@ -65,10 +65,16 @@ public final class Gap {
       if (span.kind() == SpanKind.CLIENT || span.kind() == SpanKind.CONSUMER) {
         wasWaiting = true;
       } else if (covering.size() < 2
+          && !isStream(span)
           && covering.stream().noneMatch(each -> each.traceId().equals(span.traceId()))) {
         covering.add(span);
       }
     }
+  }
+
+  /** A request that was long already when the gap began is no sign of a freeze. */
+  private boolean isStream(Span span) {
+    return span.kind() == SpanKind.SERVER && span.startEpochNanos() < from - usual;
   }
 
   /** Takes a request that began this long after it was sent, while its caller waited. */

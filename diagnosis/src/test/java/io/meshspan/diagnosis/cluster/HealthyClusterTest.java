@@ -18,7 +18,7 @@ final class HealthyClusterTest {
                     + " "
                     + each.report().sentence())
         .hasSizeLessThanOrEqualTo(5)
-        .allMatch(each -> each.startsWith("LIKELY"));
+        .allMatch(each -> each.startsWith("LIKELY") || each.startsWith("POSSIBLE"));
     assertThat(cluster.diagnosis.coverage(0).rules()).allMatch(rule -> rule.failures() == 0);
   }
 

@@ -34,6 +34,9 @@ final class Blame {
    * @param before who was blamed so far, and stays so in doubt; null for nobody
    */
   static Component of(Signal signal, Component before) {
+    if (before != null && !signal.test.isOngoing()) {
+      return before; // the witnesses may have recovered first
+    }
     Edge edge = signal.edge;
     Witnesses ofCaller = witnesses(edge.caller.outgoing(), signal);
     double caller = ofCaller.agreement();

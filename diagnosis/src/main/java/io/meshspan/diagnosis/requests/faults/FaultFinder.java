@@ -23,6 +23,9 @@ final class FaultFinder {
   /** One user's retries can end early a dozen times in a row. */
   private static final int MIN_INCOMPLETE = 20;
 
+  /** Calls are usual if fewer requests than this went without them. */
+  private static final double RARE = 0.1;
+
   private final List<Signal> suspicious;
   private final Map<Signal, Component> blamed;
   private final Map<Topic, Fault> faults = new LinkedHashMap<>();
@@ -56,7 +59,7 @@ final class FaultFinder {
         }
       }
       case OWN_TIME -> {
-        if (!isMoreTraffic(signal)) {
+        if (!isMoreTraffic(signal) && !waitsByDesign(signal)) {
           add(FaultKind.SLOW_SERVICE, signal.service, signal);
         }
       }
@@ -78,6 +81,7 @@ final class FaultFinder {
       }
       case SKIPPED_CALLS -> {
         if (!isMoreTraffic(signal)
+            && signal.shift().usualShare() < RARE
             && (signal.shift().badVotes() >= MIN_INCOMPLETE || callersEndEarly(signal.service))) {
           add(FaultKind.INCOMPLETE_REQUESTS, whereItEnds(signal), signal);
         }
@@ -96,6 +100,13 @@ final class FaultFinder {
   private static boolean isMoreTraffic(Signal signal) {
     return signal.shift().isMoreTraffic()
         || Examples.most(signal.examples(), each -> each.narrowest().shift().isMoreTraffic());
+  }
+
+  /** A long poll may show itself only after its first slow requests. */
+  static boolean waitsByDesign(Signal signal) {
+    return Examples.most(
+        signal.examples(),
+        each -> each.narrowest().operation().filter(operation -> operation.waits).isPresent());
   }
 
   /** Then that place is the better lead, and chance has made a second one slow. */

@@ -144,13 +144,14 @@ public final class FaultReporter {
         });
   }
 
-  /** Whether more witnesses have moved the blame, or a stall has got a better lead. */
+  /** Whether the blame has moved, a long poll has shown itself, or a stall has a better lead. */
   private boolean isDisproved(Reported old) {
     return faults.stream()
             .anyMatch(
                 each ->
                     !each.topic().equals(old.fault())
                         && each.signals.contains(old.signals().get(0)))
+        || old.signals().stream().allMatch(FaultFinder::waitsByDesign)
         || old.signals().stream()
             .allMatch(each -> each.measure == Measure.STALLS && each.test.isChanged());
   }

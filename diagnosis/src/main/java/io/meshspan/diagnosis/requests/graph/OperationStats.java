@@ -30,7 +30,7 @@ public final class OperationStats {
   OperationStats(TracedService service, String name) {
     this.service = service;
     this.name = name;
-    this.slow = new Signal(Measure.OWN_TIME, service, null, name);
+    this.slow = new Signal(Measure.OWN_TIME, service, null, name, this);
     this.failures = new Signal(Measure.OWN_FAILURE, service, null, name);
     this.harm = new Signal(Measure.HARM, service, null, name, this);
   }
