@@ -2,6 +2,7 @@ package io.meshspan.backend.alerting;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.Report;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.finding.Topic;
@@ -26,6 +27,24 @@ public final class Findings {
         new Report(topic, false, "Silent", since, Confidence.LIKELY, node + " is mute.", List.of());
     OptionalLong none = OptionalLong.empty();
     return new Finding(id, report, since + 1, none, id, none, List.of(), false);
+  }
+
+  /** An open finding about a database, with a note. */
+  public static Finding slowDatabase(long id, Confidence confidence) {
+    Topic topic =
+        Topic.of(MeshId.DEFAULT, "slow-dependency", new Subject.OfDependency("MySQL " + id));
+    Report report =
+        new Report(
+            topic,
+            false,
+            "Slow dependency",
+            SINCE,
+            confidence,
+            "It is slow.",
+            List.of(),
+            List.of(new Note(Note.Type.IMPACT, "All orders wait.")));
+    OptionalLong none = OptionalLong.empty();
+    return new Finding(id, report, SINCE + 1, none, id, none, List.of(), false);
   }
 
   /** The same finding, now known to be a crash. */

@@ -147,6 +147,19 @@ final class WebhookOutboxTest {
   }
 
   @Test
+  void anAlertHasItsNotesAndAHintFiresNone() {
+    evaluate(
+        Findings.slowDatabase(1, Confidence.POSSIBLE), Findings.slowDatabase(2, Confidence.LIKELY));
+
+    List<JsonNode> posts = posts();
+    assertThat(posts).hasSize(1);
+    assertThat(posts.get(0).path("text").asText())
+        .contains("(likely): It is slow. All orders wait.");
+    assertThat(posts.get(0).at("/alerts/0/annotations/details").asText())
+        .isEqualTo("All orders wait.");
+  }
+
+  @Test
   void aNameCannotMentionAWholeChannel() {
     evaluate(silent(1, "<!channel>\n"));
 

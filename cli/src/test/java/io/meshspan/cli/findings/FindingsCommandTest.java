@@ -54,6 +54,28 @@ final class FindingsCommandTest {
   }
 
   @Test
+  void printsTheImpactOfASlowService() throws IOException {
+    List<String> lines = new ArrayList<>();
+    for (int second = 0; second < 100; second++) {
+      lines.add(
+          """
+          {"resourceSpans": [{"resource": {"attributes": [{"key": "service.name", "value": {"stringValue": "web"}}]},
+           "scopeSpans": [{"spans": [{"traceId": "%032x", "spanId": "%<016x", "name": "GET /", "kind": 2,
+            "startTimeUnixNano": "%d000000000", "endTimeUnixNano": "%<d%s000000"}]}]}]}
+          """
+              .formatted(second + 1, 1_790_000_000L + second, second < 80 ? "010" : "900"));
+    }
+
+    assertThat(
+            CommandOutput.of("findings", Files.write(folder.resolve("web.jsonl"), lines).toString())
+                .out())
+        .contains(
+            "Slow service: slow-service (likely, open)",
+            "  web is slow: 900 ms of its own time in `GET /`;",
+            "  Impact: 100 % of `GET /` on web take 900 ms;");
+  }
+
+  @Test
   void printsJsonAndCountsOverlappingFilesOnce() throws IOException {
     String file = recording().toString();
 

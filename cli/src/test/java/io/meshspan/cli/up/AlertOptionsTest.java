@@ -59,6 +59,7 @@ final class AlertOptionsTest {
           --webhook=${HOOK} --alertmanager-header=X:secret     | --alertmanager-header needs --alertmanager
           --alertmanager=localhost:9093                        | --alertmanager: specify an address
           --webhook=${HOOK} --webhook-confidence=high          | is not likely, very-likely or certain
+          --webhook=${HOOK} --webhook-confidence=possible      | is not likely, very-likely or certain
           --external-url=https://me:secret@meshspan.example    | --external-url: specify an address
           """)
   void aMistakeIsExplainedWithoutSecrets(String arguments, String message) {

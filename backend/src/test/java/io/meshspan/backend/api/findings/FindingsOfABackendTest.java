@@ -7,8 +7,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
+import io.meshspan.backend.alerting.Findings;
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.FindingJson;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -16,6 +20,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,6 +43,28 @@ final class FindingsOfABackendTest {
   private JsonNode findings(Backend backend, String query) throws Exception {
     return JSON.readTree(get(backend.queryPort(), FINDINGS + query, ofString()).body())
         .path("findings");
+  }
+
+  @Test
+  void notesAndHintsSurviveARestartAndTheMetricCountsNoHint(@TempDir Path folder) throws Exception {
+    ObjectNode file =
+        JSON.createObjectNode().put("version", 1).put("savedAt", Instant.now().toString());
+    file.set(
+        "findings",
+        FindingJson.write(
+            List.of(
+                Findings.slowDatabase(1, Confidence.POSSIBLE),
+                Findings.slowDatabase(2, Confidence.LIKELY))));
+    Files.writeString(folder.resolve("findings.json"), file.toString());
+
+    try (Backend backend = Backend.start(BackendConfig.onFreePorts().withData(folder))) {
+      assertThat(findings(backend, "").toString())
+          .isEqualTo(file.get("findings").toString())
+          .contains("All orders wait.", "dependency");
+      assertThat(get(backend.ports().metrics(), "/metrics", ofString()).body())
+          .contains("meshspan_findings{confidence=\"likely\",kind=\"slow-dependency\"} 1")
+          .doesNotContain("confidence=\"possible\"");
+    }
   }
 
   @Test
