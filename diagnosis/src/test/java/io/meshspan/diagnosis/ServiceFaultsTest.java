@@ -363,6 +363,16 @@ Caused by: java.net.ConnectException: Connection refused
   }
 
   @Test
+  void aReplicaThatWasSlowEarlierDoesNotHideASlowService() {
+    shop.slow("web", 1, Shop.between(80, 100).and(visit -> visit.replica() == 0));
+    shop.slow("web", 1, visit -> visit.at() > 220);
+    shop.run(0, 260, 6);
+
+    assertThat(Scene.names(Shop.causes(shop.scene.findings())))
+        .containsExactly("slow-replica web w0", "slow-service web");
+  }
+
+  @Test
   void aServiceWithFewRequestsIsFoundToo() {
     shop.slow("web>payments", 2, visit -> visit.at() > 600);
     shop.run(0, 750, 0.25);

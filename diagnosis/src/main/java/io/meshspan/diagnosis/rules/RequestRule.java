@@ -5,6 +5,7 @@ import static io.meshspan.diagnosis.support.Times.NEVER;
 
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.BlindSpots;
+import io.meshspan.diagnosis.requests.faults.Deployments;
 import io.meshspan.diagnosis.requests.faults.FaultReporter;
 import io.meshspan.diagnosis.requests.graph.ServiceGraph;
 import io.meshspan.diagnosis.requests.graph.Signals;
@@ -33,7 +34,7 @@ final class RequestRule implements Rule {
     faults =
         new FaultReporter(
             signals, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_FINDINGS));
-    graph = new ServiceGraph(blindSpots, faults::onDeployment);
+    graph = new ServiceGraph(blindSpots, deployment -> Deployments.note(reporter, deployment));
     requests =
         new RequestAssembler(
             graph,

@@ -1,33 +1,18 @@
 package io.meshspan.diagnosis.requests.faults;
 
-import static io.meshspan.diagnosis.support.Times.MILLI;
-import static io.meshspan.diagnosis.support.Times.MINUTE;
-import static io.meshspan.diagnosis.support.Times.SECOND;
-
-import io.meshspan.diagnosis.changepoint.ChangeTest;
-import io.meshspan.diagnosis.finding.Change;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.Report;
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.finding.Topic;
-import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.requests.graph.BadRequest;
 import io.meshspan.diagnosis.requests.graph.Component;
-import io.meshspan.diagnosis.requests.graph.Dependency;
 import io.meshspan.diagnosis.requests.graph.Measure;
-import io.meshspan.diagnosis.requests.graph.ServiceGraph;
-import io.meshspan.diagnosis.requests.graph.ServiceProcess;
 import io.meshspan.diagnosis.requests.graph.Signal;
 import io.meshspan.diagnosis.requests.graph.Signals;
-import io.meshspan.diagnosis.requests.graph.TracedService;
 import io.meshspan.diagnosis.verdict.Reporter;
 import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Statement;
 import io.meshspan.diagnosis.verdict.Verdict;
-import io.meshspan.store.Span;
-import io.meshspan.store.node.MeshId;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -42,26 +27,13 @@ import java.util.stream.Stream;
 /** Reports the faults of services as findings, and links them into incidents. */
 public final class FaultReporter {
   private static final String AFFECTED = "affected-service";
-  private static final String SLOW_REPLICA = "slow-replica";
-
-  /** By then it is more than a restart of a database or a busy moment. */
-  private static final long LASTING = 30 * SECOND;
-
-  /** A deployment may leave a service without a replica for about a minute. */
-  private static final long LASTING_UNANSWERED = 90 * SECOND;
-
-  /** A new version is slow for a minute before that counts, and a rollout takes longer still. */
-  private static final long REACH_OF_DEPLOYMENT = 10 * MINUTE;
-
-  /** A shorter delay is only a hint, unless whole requests are slow. */
-  private static final long NOTICEABLE = 200 * MILLI;
 
   private static final int MAX_FAULTS = 200;
   private static final int MAX_AFFECTED = 10;
-  private static final int MAX_REPLICAS = 50;
 
   private final Signals signals;
   private final Reporter reporter;
+  private final ReplicaFindings replicas;
   private final Runnable onDropped;
 
   /** The findings of this evaluation, and of the one before. */
@@ -77,39 +49,8 @@ public final class FaultReporter {
   public FaultReporter(Signals signals, Reporter reporter, Runnable onDropped) {
     this.signals = signals;
     this.reporter = reporter;
+    this.replicas = new ReplicaFindings(reporter);
     this.onDropped = onDropped;
-  }
-
-  /** Notes a new version, to be shown with findings about the service and what it calls. */
-  public void onDeployment(ServiceGraph.Deployment deployment) {
-    TracedService service = deployment.service();
-    Statement statement =
-        Sentence.DEPLOYED.with(
-            FaultText.code(deployment.version()),
-            service.name(),
-            FaultText.code(deployment.before()));
-    Span first = deployment.span();
-    String version = deployment.version();
-    Set<Subject> subjects = new HashSet<>(Set.of(service.subject()));
-    service.outgoing().stream()
-        .filter(each -> each.callee instanceof Dependency)
-        .forEach(each -> subjects.add(each.callee.subject()));
-    MeshId mesh = service.mesh();
-    String replicas = service.name() + " ";
-    reporter.changed(
-        // The first span to arrive is not always the first to begin.
-        new Change(
-            first.startEpochNanos() - SECOND, service.name(), statement.text(), first.traceId()),
-        REACH_OF_DEPLOYMENT,
-        topic ->
-            topic.mesh().equals(mesh)
-                && service.runs(version)
-                && topic.subjects().stream()
-                    .anyMatch(
-                        each ->
-                            subjects.contains(each)
-                                || (topic.kind().equals(SLOW_REPLICA)
-                                    && each.text().startsWith(replicas))));
   }
 
   public boolean hasFaults() {
@@ -191,7 +132,8 @@ public final class FaultReporter {
                   && causes.of(fault).isPresent()
                   && !reporter.isOpen(fault.topic());
           if (!isNeedless) {
-            topics.put(fault, report(fault, impact, confidence(fault, impact, causes), now));
+            topics.put(
+                fault, report(fault, impact, FaultConfidence.of(fault, impact, causes), now));
           }
         });
     topics.forEach(
@@ -199,9 +141,9 @@ public final class FaultReporter {
           causes
               .of(fault)
               .map(topics::get)
-              .or(() -> causeAtReplica(fault).map(Report::topic))
+              .or(() -> replicas.causeOf(fault))
               .ifPresent(cause -> reporter.explain(topic, cause));
-          explainSlowReplicas(fault, impacts.get(fault), topic);
+          replicas.explainSlowOnes(fault, impacts.get(fault), topic);
         });
     Set<Component> culprits =
         topics.keySet().stream()
@@ -214,13 +156,7 @@ public final class FaultReporter {
 
   /** Returns the topic of its finding. */
   private Topic report(Fault fault, Impact impact, Confidence confidence, long now) {
-    // A slow replica has a finding of its own, which says more.
-    Optional<Topic> ofReplica =
-        causeAtReplica(fault)
-            .filter(
-                each -> each.kind().equals(SLOW_REPLICA) && fault.kind == FaultKind.SLOW_SERVICE)
-            .filter(each -> !reporter.isOpen(fault.topic()))
-            .map(Report::topic);
+    Optional<Topic> ofReplica = replicas.sameAs(fault);
     Topic topic = ofReplica.orElse(fault.topic());
     if (ofReplica.isEmpty()) {
       report(
@@ -260,48 +196,6 @@ public final class FaultReporter {
         .sorted(Comparator.comparingLong(each -> Math.abs(each.value() - typical)))
         .map(BadRequest::span)
         .toList();
-  }
-
-  /** The second sign is that it lasts, and for a slowness also that whole requests are slow. */
-  private static Confidence confidence(Fault fault, Impact impact, Causes causes) {
-    if (fault.kind == FaultKind.INCOMPLETE_REQUESTS
-        || (fault.kind.isSlowness()
-            && !impact.isHarmful()
-            && !causes.hasConsequences(fault)
-            && Examples.typical(fault.main().examples()).value() < NOTICEABLE)) {
-      return Confidence.POSSIBLE;
-    }
-    boolean mayBeDeployed =
-        fault.kind == FaultKind.UNANSWERED_CALLS && fault.culprit instanceof TracedService;
-    return fault.lastSeen() - fault.since >= (mayBeDeployed ? LASTING_UNANSWERED : LASTING)
-            && fault.evidence() >= 2 * ChangeTest.ALARM
-            && (!fault.kind.isSlowness() || impact.isHarmful())
-        ? Confidence.VERY_LIKELY
-        : Confidence.LIKELY;
-  }
-
-  /** A finding about one of the culprit's replicas that explains a fault, such as a crash. */
-  private Optional<Report> causeAtReplica(Fault fault) {
-    return replicas(fault.culprit)
-        .flatMap(node -> reporter.latestCausesOf(fault.kind.label(), node))
-        .filter(each -> Causes.fitsInTime(each.since(), fault.since))
-        .findFirst();
-  }
-
-  /** A replica is also slow if it alone waits for something. */
-  private void explainSlowReplicas(Fault fault, Impact impact, Topic topic) {
-    impact.reached().stream()
-        .filter(each -> !each.equals(fault.culprit))
-        .flatMap(FaultReporter::replicas)
-        .flatMap(node -> reporter.find(node.topic(SLOW_REPLICA)).stream())
-        .filter(each -> Causes.fitsInTime(fault.since, each.since()))
-        .forEach(each -> reporter.explain(each.topic(), topic));
-  }
-
-  private static Stream<Node> replicas(Component component) {
-    return component instanceof TracedService service
-        ? service.processes().stream().map(ServiceProcess::node).distinct().limit(MAX_REPLICAS)
-        : Stream.empty();
   }
 
   private void reportAffected(

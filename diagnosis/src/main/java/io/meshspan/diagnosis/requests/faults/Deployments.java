@@ -1,0 +1,56 @@
+package io.meshspan.diagnosis.requests.faults;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.finding.Change;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.requests.graph.Dependency;
+import io.meshspan.diagnosis.requests.graph.ServiceGraph;
+import io.meshspan.diagnosis.requests.graph.TracedService;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.store.Span;
+import io.meshspan.store.node.MeshId;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Notes new versions, to be shown with findings about their service and what it calls. */
+public final class Deployments {
+  /** A new version is slow for a minute before that counts, and a rollout takes longer still. */
+  private static final long REACH = 10 * MINUTE;
+
+  private Deployments() {}
+
+  public static void note(Reporter reporter, ServiceGraph.Deployment deployment) {
+    TracedService service = deployment.service();
+    Statement statement =
+        Sentence.DEPLOYED.with(
+            FaultText.code(deployment.version()),
+            service.name(),
+            FaultText.code(deployment.before()));
+    Span first = deployment.span();
+    String version = deployment.version();
+    Set<Subject> subjects = new HashSet<>(Set.of(service.subject()));
+    service.outgoing().stream()
+        .filter(each -> each.callee instanceof Dependency)
+        .forEach(each -> subjects.add(each.callee.subject()));
+    MeshId mesh = service.mesh();
+    String replicas = service.name() + " ";
+    reporter.changed(
+        // The first span to arrive is not always the first to begin.
+        new Change(
+            first.startEpochNanos() - SECOND, service.name(), statement.text(), first.traceId()),
+        REACH,
+        topic ->
+            topic.mesh().equals(mesh)
+                && service.runs(version)
+                && topic.subjects().stream()
+                    .anyMatch(
+                        each ->
+                            subjects.contains(each)
+                                || (topic.kind().equals(ReplicaFindings.SLOW)
+                                    && each.text().startsWith(replicas))));
+  }
+}

@@ -1,0 +1,40 @@
+package io.meshspan.diagnosis.requests.faults;
+
+import static io.meshspan.diagnosis.support.Times.MILLI;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.changepoint.ChangeTest;
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.requests.graph.TracedService;
+
+/** How far the finding of a fault can be trusted. */
+final class FaultConfidence {
+  /** By then it is more than a restart of a database or a busy moment. */
+  private static final long LASTING = 30 * SECOND;
+
+  /** A deployment may leave a service without a replica for about a minute. */
+  private static final long LASTING_UNANSWERED = 90 * SECOND;
+
+  /** A shorter delay is only a hint, unless whole requests are slow. */
+  private static final long NOTICEABLE = 200 * MILLI;
+
+  private FaultConfidence() {}
+
+  /** The second sign is that it lasts, and for a slowness also that whole requests are slow. */
+  static Confidence of(Fault fault, Impact impact, Causes causes) {
+    if (fault.kind == FaultKind.INCOMPLETE_REQUESTS
+        || (fault.kind.isSlowness()
+            && !impact.isHarmful()
+            && !causes.hasConsequences(fault)
+            && Examples.typical(fault.main().examples()).value() < NOTICEABLE)) {
+      return Confidence.POSSIBLE;
+    }
+    boolean mayBeDeployed =
+        fault.kind == FaultKind.UNANSWERED_CALLS && fault.culprit instanceof TracedService;
+    return fault.lastSeen() - fault.since >= (mayBeDeployed ? LASTING_UNANSWERED : LASTING)
+            && fault.evidence() >= 2 * ChangeTest.ALARM
+            && (!fault.kind.isSlowness() || impact.isHarmful())
+        ? Confidence.VERY_LIKELY
+        : Confidence.LIKELY;
+  }
+}
