@@ -27,13 +27,20 @@ final class ServerProcess implements AutoCloseable {
   private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
   private static final String USER = "postgres";
 
-  private final Process process;
+  private final List<String> command;
   private final Path folder;
   private final int port;
+  private Process process;
 
   private ServerProcess(List<String> command, Path folder, int port) throws IOException {
+    this.command = command;
     this.folder = folder;
     this.port = port;
+    start();
+  }
+
+  /** Starts the server, or starts it again with its port and data. */
+  void start() throws IOException {
     process = command(command, folder).start();
     boolean isReady = false;
     try {
@@ -114,6 +121,10 @@ final class ServerProcess implements AutoCloseable {
 
   int port() {
     return port;
+  }
+
+  Process process() {
+    return process;
   }
 
   private boolean isListening() throws IOException {
