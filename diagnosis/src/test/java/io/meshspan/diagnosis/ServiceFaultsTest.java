@@ -373,6 +373,23 @@ Caused by: java.net.ConnectException: Connection refused
   }
 
   @Test
+  void whatOnlyTellsOperationsApartIsNothingInCommon() {
+    for (double at = 0; at < END; at += 0.25) {
+      for (String route : List.of("GET /a", "GET /b", "GET /health")) {
+        boolean isProbe = route.equals("GET /health");
+        shop.scene
+            .span("web", route, at)
+            .as(SpanKind.SERVER)
+            .with("user_agent.original", isProbe ? "kube-probe" : "curl")
+            .lasting(at > START && !isProbe ? 1 : 0.01)
+            .add();
+      }
+    }
+
+    assertThat(Shop.notes(shop.scene.findings().get(0), Note.Type.COMMON)).isEmpty();
+  }
+
+  @Test
   void aServiceWithFewRequestsIsFoundToo() {
     shop.slow("web>payments", 2, visit -> visit.at() > 600);
     shop.run(0, 750, 0.25);

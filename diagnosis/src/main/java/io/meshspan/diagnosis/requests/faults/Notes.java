@@ -78,7 +78,7 @@ final class Notes {
                 Sentence.IN_COMMON.with(
                     FaultText.percent((double) each.bad() / contrast.bad()),
                     describe(each),
-                    FaultText.percent((double) each.good() / contrast.good())))
+                    FaultText.percent((double) each.good() / contrast.good(each))))
         .map(each -> new Note(Note.Type.COMMON, each.text()))
         .toList();
   }

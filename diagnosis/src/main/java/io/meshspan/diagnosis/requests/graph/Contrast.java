@@ -42,6 +42,11 @@ public final class Contrast {
 
   private final Map<Attribute, Counts> traits = new LinkedHashMap<>();
   private final Counts all = new Counts();
+
+  /** Good requests of other operations than these differ in much, and none of it is a cause. */
+  private final Set<String> badOperations = new HashSet<>();
+
+  private int ofOtherOperations;
   private long second;
   private int ofSecond;
 
@@ -69,6 +74,13 @@ public final class Contrast {
       traits.values().removeIf(each -> each.bad + each.good <= rare);
     }
     boolean isBad = vote.isBad();
+    if (isBad && badOperations.size() < MAX_TRAITS) {
+      badOperations.add(request.name());
+    }
+    if (!isBad && !badOperations.contains(request.name())) {
+      ofOtherOperations++;
+      return;
+    }
     all.add(isBad);
     count(Attribute.of(VERSION, process.version), isBad);
     count(Attribute.of(OPERATION, request.name()), isBad);
@@ -96,21 +108,25 @@ public final class Contrast {
     return all.bad;
   }
 
-  public int good() {
-    return all.good;
+  /** How many good requests a trait is compared with. */
+  public int good(Trait trait) {
+    return all.good + (trait.key().equals(OPERATION) ? ofOtherOperations : 0);
   }
 
   /** What most bad requests have and far fewer good ones, most telling first. */
   public List<Trait> telling() {
-    if (all.bad < MIN_REQUESTS || all.good < MIN_REQUESTS) {
+    if (all.bad < MIN_REQUESTS) {
       return List.of();
     }
     // Of traits that the same requests have, such as a version and its only pod, the first stays.
     Set<List<Integer>> seen = new HashSet<>();
     return stream()
+        .filter(each -> good(each) >= MIN_REQUESTS)
         .filter(each -> each.bad() >= 0.75 * all.bad && lead(each) >= 0.3)
         .filter(each -> evidence(each) >= SIGNIFICANT && !LEFT_OUT.matcher(each.key()).find())
-        .filter(each -> !each.value().isEmpty() && seen.add(List.of(each.bad(), each.good())))
+        .filter(
+            each ->
+                !each.value().isEmpty() && seen.add(List.of(each.bad(), each.good(), good(each))))
         .sorted(Comparator.comparingDouble(each -> -lead(each)))
         .toList();
   }
@@ -143,11 +159,11 @@ public final class Contrast {
   }
 
   private double lead(Trait trait) {
-    return (double) trait.bad() / all.bad - (double) trait.good() / all.good;
+    return (double) trait.bad() / all.bad - (double) trait.good() / good(trait);
   }
 
   private double evidence(Trait trait) {
     return Binomial.evidence(
-        (double) trait.bad() / all.bad, all.bad, (double) trait.good() / all.good, all.good);
+        (double) trait.bad() / all.bad, all.bad, (double) trait.good() / good(trait), good(trait));
   }
 }
