@@ -145,7 +145,7 @@ class ShopFaultsIT {
   private static void assertNoIncidentAboveLikely(List<JsonNode> causes) {
     assertThat(causes)
         .as("false incidents")
-        .allMatch(cause -> cause.path("confidence").asText().equals("likely"));
+        .allMatch(cause -> cause.path("confidence").asText().matches("possible|likely"));
   }
 
   /** The findings that lead an incident, except those of earlier faults. */
