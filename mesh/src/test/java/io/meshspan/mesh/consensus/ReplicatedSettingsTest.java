@@ -166,8 +166,12 @@ class ReplicatedSettingsTest {
     }
     await().atMost(30, SECONDS).until(() -> NODES.stream().noneMatch(this::hasFirstEntry));
 
-    NodeId away = othersThan(leader()).iterator().next();
+    NodeId first = leader();
+    NodeId away = othersThan(first).iterator().next();
     running.get(away).close();
+    // Leadership goes to the peer that is furthest, which must not seem to be the emptied one.
+    all.put("last", "value");
+    running.get(first).write("last", "value").get(30, SECONDS);
     try (Stream<Path> files = Files.walk(data.resolve(away.toString()))) {
       files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
     }
