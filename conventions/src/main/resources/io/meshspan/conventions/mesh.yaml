@@ -146,6 +146,10 @@ groups:
               value: slow
               brief: Probes take much longer than usual.
               stability: development
+            - id: unused
+              value: unused
+              brief: This end no longer tries the link, so it does not know whether it works.
+              stability: development
         brief: State of the link, as this end sees it.
         examples: [down]
         stability: development
@@ -185,6 +189,20 @@ groups:
         min: 0
         max: 1
         examples: [0.5]
+        stability: development
+      - id: mesh.pause.gc_time
+        type: double
+        brief: How much of the pause was garbage collection.
+        unit: s
+        min: 0
+        examples: [4.02]
+        stability: development
+      - id: mesh.pause.throttled_time
+        type: double
+        brief: How much of the pause the process was held back by its container's CPU limit.
+        unit: s
+        min: 0
+        examples: [0.9]
         stability: development
 
   - id: span.mesh.node_discovery
@@ -305,6 +323,27 @@ groups:
     attributes:
       - ref: mesh.node.id
         requirement_level: required
+
+  - id: span.mesh.node_pause
+    type: span
+    java: nodePause
+    span_kind: internal
+    stability: development
+    brief: >-
+      The node's process stood still: none of its threads ran.
+    note: >-
+      The node records it afterwards. Time that is neither collection nor throttling was lost to a
+      signal, swapping, an overloaded host or a suspended virtual machine.
+    source: Dean & Barroso, The Tail at Scale, CACM 56(2), 2013
+    attributes:
+      - ref: mesh.pause.gc_time
+        requirement_level: recommended
+      - ref: mesh.pause.throttled_time
+        requirement_level: recommended
+      - ref: jvm.gc.name
+        requirement_level: recommended
+      - ref: jvm.gc.cause
+        requirement_level: recommended
 
   - id: event.mesh.node.discovered
     type: event

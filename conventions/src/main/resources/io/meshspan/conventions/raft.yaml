@@ -49,6 +49,12 @@ groups:
               brief: >-
                 The election timeout passed without a winner; the next election has a higher term.
               stability: development
+            - id: joined
+              value: joined
+              brief: >-
+                The server follows the leader that it chose with the others, or that it found. Only
+                in Zab, where every server without a leader stands for election.
+              stability: development
         brief: Outcome of the election for this candidate.
         examples: [won]
         outcome: true
@@ -141,6 +147,14 @@ groups:
               value: follower
               brief: Answers the leader and applies committed entries.
               stability: development
+            - id: candidate
+              value: candidate
+              brief: Has no leader, and asks for votes.
+              stability: development
+            - id: observer
+              value: observer
+              brief: Copies the log, but does not vote.
+              stability: development
         brief: Role of the server that reports the span.
         examples: [leader]
         java_enum: RaftRole
@@ -169,6 +183,67 @@ groups:
         min: 0
         examples: [0.004]
         stability: development
+      - id: raft.protocol
+        type:
+          members:
+            - id: kraft
+              value: kraft
+              brief: Kafka's variant of Raft, in which followers fetch from the leader.
+              stability: development
+            - id: zab
+              value: zab
+              brief: >-
+                ZooKeeper's atomic broadcast. The term is the epoch of a zxid, and the index is its
+                counter, which starts again in each epoch.
+              stability: development
+        brief: The group's protocol, if it is not Raft itself.
+        examples: [kraft]
+        java_enum: RaftProtocol
+        stability: development
+      - id: raft.leader.id
+        type: string
+        brief: ID of the leader that this server follows, or its own if it leads.
+        examples: [kafka-1]
+        stability: development
+      - id: raft.voters
+        type: "string[]"
+        brief: IDs of the servers that vote. More than half of them are a majority.
+        examples:
+          - [kafka-1, kafka-2, kafka-3]
+        stability: development
+      - id: raft.commit.wait_time
+        type: double
+        brief: How long the leader's oldest entry that is not committed has waited.
+        note: Absent below one second.
+        unit: s
+        min: 0
+        examples: [7.5]
+        stability: development
+      - id: raft.catch_up.mode
+        type:
+          members:
+            - id: entries
+              value: entries
+              brief: The leader sends the entries that the server lacks.
+              stability: development
+            - id: snapshot
+              value: snapshot
+              brief: The leader sends a snapshot of the whole state.
+              stability: development
+            - id: truncation
+              value: truncation
+              brief: The server first drops entries that the leader does not have.
+              stability: development
+        brief: How a server catches up.
+        examples: [snapshot]
+        stability: development
+      - id: raft.sessions.count
+        type: int
+        brief: Number of client sessions.
+        unit: "{session}"
+        min: 1
+        examples: [12]
+        stability: development
 
   - id: span.raft.log_replicate
     type: span
@@ -195,6 +270,8 @@ groups:
         requirement_level: recommended
       - ref: raft.group.id
         requirement_level: recommended
+      - ref: raft.protocol
+        requirement_level: recommended
 
   - id: span.raft.leader_election
     type: span
@@ -216,6 +293,8 @@ groups:
       - ref: raft.election.outcome
         requirement_level: recommended
       - ref: raft.group.id
+        requirement_level: recommended
+      - ref: raft.protocol
         requirement_level: recommended
     events: [raft.vote]
 
@@ -239,6 +318,8 @@ groups:
       - ref: raft.pre_vote.outcome
         requirement_level: recommended
       - ref: raft.group.id
+        requirement_level: recommended
+      - ref: raft.protocol
         requirement_level: recommended
     events: [raft.vote]
 
@@ -285,6 +366,93 @@ groups:
       - ref: raft.entries.replayed
         requirement_level: recommended
       - ref: raft.log.flush_time
+        requirement_level: recommended
+      - ref: raft.protocol
+        requirement_level: recommended
+
+  - id: span.raft.status
+    type: span
+    java: status
+    span_kind: internal
+    stability: development
+    brief: A server's view of its group, reported once a second and at each change.
+    note: It has no duration. Without `raft.leader.id` the server knows no leader.
+    source: >-
+      Ongaro & Ousterhout, In Search of an Understandable Consensus Algorithm (extended version),
+      2014, §5.1
+    attributes:
+      - ref: raft.term
+        requirement_level: required
+      - ref: raft.role
+        requirement_level: required
+      - ref: raft.leader.id
+        requirement_level: recommended
+      - ref: raft.voters
+        requirement_level: recommended
+      - ref: raft.commit.index
+        requirement_level: recommended
+      - ref: raft.commit.wait_time
+        requirement_level: recommended
+      - ref: raft.group.id
+        requirement_level: recommended
+      - ref: raft.protocol
+        requirement_level: recommended
+
+  - id: span.raft.log_flush
+    type: span
+    java: logFlush
+    span_kind: internal
+    stability: development
+    brief: Flush of a server's log to disk.
+    note: The longest flush of each second is recorded.
+    source: >-
+      Ongaro & Ousterhout, In Search of an Understandable Consensus Algorithm (extended version),
+      2014, figure 2
+    attributes:
+      - ref: raft.group.id
+        requirement_level: recommended
+      - ref: raft.protocol
+        requirement_level: recommended
+
+  - id: span.raft.catch_up
+    type: span
+    java: catchUp
+    span_kind: internal
+    stability: development
+    brief: >-
+      A server that has joined a leader, or has fallen far behind, gets the state that it lacks.
+    source: >-
+      Ongaro & Ousterhout, In Search of an Understandable Consensus Algorithm (extended version),
+      2014, §7
+    attributes:
+      - ref: raft.follower.id
+        requirement_level: required
+      - ref: raft.catch_up.mode
+        requirement_level: recommended
+      - ref: raft.leader.id
+        requirement_level: recommended
+      - ref: raft.term
+        requirement_level: recommended
+      - ref: raft.group.id
+        requirement_level: recommended
+      - ref: raft.protocol
+        requirement_level: recommended
+
+  - id: span.raft.session_expiry
+    type: span
+    java: sessionExpiry
+    span_kind: internal
+    stability: development
+    brief: Client sessions have expired, since the group did not hear from them in time.
+    note: The leader records it once the expiry is committed. One span sums up to a second.
+    source: >-
+      Ongaro, Consensus: Bridging Theory and Practice, 2014, §6.3
+    attributes:
+      - ref: raft.sessions.count
+        requirement_level: required
+      - ref: raft.group.id
+        requirement_level: recommended
+      - ref: raft.protocol
         requirement_level: recommended
 
   - id: event.raft.vote

@@ -13,6 +13,34 @@ groups:
         examples: [node-3, relay-berlin-2]
         java: nodeId
         stability: development
+      - id: jvm.gc.cause
+        type: string
+        brief: Why the garbage collector ran.
+        note: Defined by OpenTelemetry.
+        examples: [Allocation Failure]
+        java: gcCause
+        stability: development
+      - id: jvm.gc.name
+        type: string
+        brief: Name of the garbage collector.
+        note: Defined by OpenTelemetry.
+        examples: [G1 Old Generation]
+        java: gcName
+        stability: development
+      - id: messaging.destination.name
+        type: string
+        brief: Name of the topic.
+        note: Defined by OpenTelemetry.
+        examples: [orders]
+        java: topic
+        stability: development
+      - id: messaging.destination.partition.id
+        type: string
+        brief: ID of the partition within its topic.
+        note: Defined by OpenTelemetry.
+        examples: ["3"]
+        java: partition
+        stability: development
       - id: messaging.message.id
         type: string
         brief: ID of the message, the same on every hop.

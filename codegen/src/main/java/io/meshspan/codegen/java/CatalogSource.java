@@ -2,7 +2,6 @@ package io.meshspan.codegen.java;
 
 import io.meshspan.codegen.GeneratedFile;
 import io.meshspan.codegen.registry.AttributeDefinition;
-import io.meshspan.codegen.registry.AttributeType.Enumeration;
 import io.meshspan.codegen.registry.AttributeUse;
 import io.meshspan.codegen.registry.EventDefinition;
 import io.meshspan.codegen.registry.FamilyDefinition;
@@ -17,12 +16,11 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Generates the span catalogue: a class per family, and {@code SpanCatalog}. */
 final class CatalogSource {
-  private static final String PACKAGE = JavaNames.ROOT + ".catalog";
+  static final String PACKAGE = JavaNames.ROOT + ".catalog";
 
   private final FamilyDefinition family;
   private final JavaFile file;
@@ -34,7 +32,11 @@ final class CatalogSource {
   }
 
   static void addTo(List<GeneratedFile> files, Registry registry) {
-    registry.families().forEach(family -> files.add(new CatalogSource(family).write()));
+    for (FamilyDefinition family : registry.families()) {
+      CatalogSource source = new CatalogSource(family);
+      files.add(source.write());
+      files.add(AttributeCatalogSource.of(family, source.attributes.values()));
+    }
     files.add(all(registry));
   }
 
@@ -51,7 +53,6 @@ final class CatalogSource {
         ";");
     file.line("  }");
     family.spans().forEach(this::span);
-    attributes.values().forEach(this::attribute);
     return file.line("}").finish();
   }
 
@@ -78,7 +79,12 @@ final class CatalogSource {
 
   private String use(AttributeUse use) {
     attributes.put(use.attribute().name(), use.attribute());
-    return method(use.attribute()) + "(" + JavaFile.quote(use.javaName()) + ")";
+    return AttributeCatalogSource.className(family)
+        + "."
+        + AttributeCatalogSource.method(use.attribute())
+        + "("
+        + JavaFile.quote(use.javaName())
+        + ")";
   }
 
   private String event(EventDefinition event) {
@@ -91,52 +97,6 @@ final class CatalogSource {
         + (below + JavaFile.quote(event.name()) + ",\n")
         + (below + JavaFile.quote(event.javaName()) + ",\n")
         + attributes;
-  }
-
-  /** The full attribute name has two words or more, so it differs from any span's method. */
-  private static String method(AttributeDefinition attribute) {
-    return JavaWords.camel(attribute.name()) + "As";
-  }
-
-  private void attribute(AttributeDefinition attribute) {
-    String indent = "        ";
-    file.blank();
-    file.line("  private static AttributeDescription " + method(attribute) + "(String setter) {");
-    file.line("    return new AttributeDescription(");
-    file.line(indent + JavaFile.quote(attribute.name()) + ",");
-    file.line(indent + "ValueType." + JavaType.of(attribute).valueType() + ",");
-    file.line(indent + JavaFile.literal(attribute.brief(), indent, ",") + ",");
-    file.line(indent + JavaFile.quote(attribute.unit()) + ",");
-    file.line(indent + "setter,");
-    file.line(indent + attribute.isOutcome() + ",");
-    file.line(indent + attribute.isSensitive() + ",");
-    file.line(indent + SpanSource.realBound(attribute.range().min()) + ",");
-    file.line(indent + SpanSource.realBound(attribute.range().max()) + ",");
-    file.call(indent, "List.of", members(attribute), ",");
-    file.call(
-        indent,
-        "List.of",
-        attribute.examples().stream().map(CatalogSource::example).toList(),
-        ");");
-    file.line("  }");
-  }
-
-  private static List<String> members(AttributeDefinition attribute) {
-    return attribute.type() instanceof Enumeration enumeration
-        ? enumeration.members().stream().map(member -> JavaFile.quote(member.value())).toList()
-        : List.of();
-  }
-
-  private static String example(Object example) {
-    if (example instanceof List<?> list) {
-      return list.stream()
-          .map(element -> JavaFile.quote(String.valueOf(element)))
-          .collect(Collectors.joining(", ", "List.of(", ")"));
-    }
-    if (example instanceof String text) {
-      return JavaFile.quote(text);
-    }
-    return example instanceof Long ? example + "L" : String.valueOf(example);
   }
 
   private static GeneratedFile all(Registry registry) {

@@ -35,12 +35,19 @@ class JavaSourcesTest {
   }
 
   @Test
-  void noLineHasMoreThan100CharactersAndNoFile500Lines() {
+  void noLineHasMoreThan100Characters() {
     List<GeneratedFile> files = new ArrayList<>(JavaSources.of(Registry.load()));
     files.addAll(AssertionSources.of(Registry.load()));
     for (GeneratedFile file : files) {
       List<String> wide = file.text().lines().filter(line -> line.length() > 100).toList();
       assertThat(wide).as(file.path()).isEmpty();
+    }
+  }
+
+  /** A family's assertions cannot be split: their nested classes are public names. */
+  @Test
+  void noFileOfTheApiHas500Lines() {
+    for (GeneratedFile file : JavaSources.of(Registry.load())) {
       assertThat(file.text().lines().count()).as(file.path()).isLessThan(500);
     }
   }

@@ -28,7 +28,7 @@ class RegistryJsonTest {
     Map<?, ?> outcome = (Map<?, ?>) attributes.get("raft.election.outcome");
     assertThat((List<?>) outcome.get("members"))
         .extracting(member -> ((Map<?, ?>) member).get("value"))
-        .isEqualTo(List.of("won", "lost", "timed_out"));
+        .isEqualTo(List.of("won", "lost", "timed_out", "joined"));
     assertThat(((Map<?, ?>) attributes.get("dao.voter")).get("sensitive")).isEqualTo(true);
     Map<?, ?> earlier = (Map<?, ?>) attributes.get("mesh.message.size");
     assertThat(earlier.get("replacedBy")).isEqualTo("messaging.message.envelope.size");

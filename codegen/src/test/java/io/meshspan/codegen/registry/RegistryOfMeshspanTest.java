@@ -14,7 +14,7 @@ class RegistryOfMeshspanTest {
   private final Registry registry = Registry.load();
 
   @Test
-  void hasTheElevenFamiliesWithTheirSpans() {
+  void hasItsFamiliesWithTheirSpans() {
     Map<String, Integer> spans =
         registry.families().stream()
             .collect(Collectors.toMap(FamilyDefinition::id, f -> f.spans().size()));
@@ -22,14 +22,15 @@ class RegistryOfMeshspanTest {
         .containsAllEntriesOf(
             Map.ofEntries(
                 Map.entry("mape_k", 6),
-                Map.entry("mesh", 6),
+                Map.entry("mesh", 7),
                 Map.entry("spiffe", 3),
                 Map.entry("ml", 3),
                 Map.entry("ledger", 4),
                 Map.entry("dao", 4),
                 Map.entry("ebpf", 4),
                 Map.entry("fl", 4),
-                Map.entry("raft", 5),
+                Map.entry("raft", 9),
+                Map.entry("replication", 8),
                 Map.entry("crdt", 2),
                 Map.entry("contract", 2)));
     assertThat(registry.spans()).hasSizeGreaterThanOrEqualTo(38);
