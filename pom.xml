@@ -24,6 +24,8 @@
     <module>api</module>
     <module>testing</module>
     <module>sdk</module>
+    <module>instrumentation/common</module>
+    <module>instrumentation/kafka</module>
     <module>instrumentation/ratis</module>
     <module>instrumentation/pekko</module>
     <module>instrumentation/java-spiffe</module>
@@ -94,6 +96,8 @@
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <opentelemetry-semconv.version>1.45.0-alpha</opentelemetry-semconv.version>
     <pekko.version>1.7.0</pekko.version>
+    <spotbugs.version>4.10.5</spotbugs.version>
+    <byte-buddy.version>1.18.15</byte-buddy.version>
     <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
     <protobuf.version>4.35.1</protobuf.version>
     <parquet-floor.version>2.3</parquet-floor.version>
@@ -120,6 +124,8 @@
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-testing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-sdk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-ratis</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-common</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-kafka</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-pekko</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-java-spiffe</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-diagnosis</artifactId><version>${project.version}</version></dependency>

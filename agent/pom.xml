@@ -18,8 +18,6 @@
     <opentelemetry-agent.newest>2.34.0</opentelemetry-agent.newest>
     <!-- the newest Pekko is ${pekko.version} -->
     <pekko.oldest>1.0.1</pekko.oldest>
-    <spotbugs.version>4.10.5</spotbugs.version>
-    <byte-buddy.version>1.18.15</byte-buddy.version>
   </properties>
 
   <dependencies>

@@ -1,0 +1,22 @@
+package io.meshspan.instrumentation.common.server;
+
+/** Says when a periodic report is due. Not thread-safe. */
+public final class Interval {
+  private final long nanos;
+  private long dueAt;
+  private boolean hasStarted;
+
+  public Interval(long nanos) {
+    this.nanos = nanos;
+  }
+
+  /** True at the first call, and then once in each interval. Rounds may be a little early. */
+  public boolean isDue(long now) {
+    if (hasStarted && now - dueAt < 0) {
+      return false;
+    }
+    hasStarted = true;
+    dueAt = now + nanos - Reporter.ROUND / 2;
+    return true;
+  }
+}

@@ -1,0 +1,57 @@
+package io.meshspan.instrumentation.common.server;
+
+/**
+ * Chooses the entries of one log that are traced: the first of each period, by the timestamps in
+ * the entries. All replicas read the same timestamps, so they choose the same entries. Timestamps
+ * that stand still or race neither end the probes nor multiply them.
+ *
+ * <p>Meant for one thread at a time. A race may add or lose a probe.
+ */
+public final class ProbeSchedule {
+  private static final long MILLISECOND = 1_000_000;
+
+  /** A timestamp that is this much older than the last probe's comes from another clock. */
+  private static final long CLOCK_CHANGE_MILLIS = 60_000;
+
+  private final long phaseMillis;
+  private long nextMillis = Long.MIN_VALUE;
+  private long lastMillis;
+  private long earliestNanos;
+  private long latestNanos;
+
+  /**
+   * A schedule whose first entry is a probe.
+   *
+   * @param phaseMillis shifts the periods, so that many logs do not probe at once
+   */
+  public ProbeSchedule(long phaseMillis) {
+    this.phaseMillis = phaseMillis;
+  }
+
+  /** Whether an entry would be a probe. This is the cheap test for every entry. */
+  public boolean isDue(long timestampMillis, long nowNanos) {
+    return timestampMillis >= nextMillis
+        || timestampMillis < lastMillis - CLOCK_CHANGE_MILLIS
+        || nowNanos - latestNanos > 0;
+  }
+
+  /**
+   * Whether an entry is a probe. If it is due, the next period begins.
+   *
+   * @param periodMillis replicas whose periods differ by a power of two still share probes
+   */
+  public boolean take(long timestampMillis, long nowNanos, long periodMillis) {
+    if (!isDue(timestampMillis, nowNanos)) {
+      return false;
+    }
+    boolean isTooEarly = nextMillis != Long.MIN_VALUE && nowNanos - earliestNanos < 0;
+    lastMillis = timestampMillis;
+    nextMillis =
+        timestampMillis + periodMillis - Math.floorMod(timestampMillis + phaseMillis, periodMillis);
+    if (!isTooEarly) {
+      earliestNanos = nowNanos + periodMillis * MILLISECOND / 2;
+      latestNanos = nowNanos + 3 * periodMillis * MILLISECOND;
+    }
+    return !isTooEarly;
+  }
+}

@@ -1,0 +1,132 @@
+package io.meshspan.instrumentation.common.server;
+
+import io.meshspan.api.Meshspan;
+import java.time.Instant;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/**
+ * The one thread that makes a server's spans. Twice a second it runs what hooks have queued, then
+ * the periodic tasks. Hooks never wake it, so a hook makes no system call. Thread-safe.
+ */
+public final class Reporter {
+  /** One second in nanoseconds. */
+  public static final long SECOND = 1_000_000_000;
+
+  /** The time between two rounds. */
+  public static final long ROUND = SECOND / 2;
+
+  private static final int MAX_QUEUED = 4096;
+  private static final int MAX_FAILURES_A_ROUND = 100;
+
+  private final ServerIdentity identity;
+  private final Queue<Consumer<NodeSpans>> queue = new ConcurrentLinkedQueue<>();
+  private final AtomicInteger queued = new AtomicInteger();
+  private final AtomicInteger failures = new AtomicInteger();
+  private final List<Consumer<NodeSpans>> tasks = new CopyOnWriteArrayList<>();
+  private final Set<String> warnings = ConcurrentHashMap.newKeySet();
+  private volatile Throwable failure;
+  private volatile String stopReason;
+
+  public Reporter(ServerIdentity identity) {
+    this.identity = identity;
+  }
+
+  public ServerIdentity identity() {
+    return identity;
+  }
+
+  /** Runs a task in every round. */
+  public void everyRound(Consumer<NodeSpans> task) {
+    tasks.add(task);
+  }
+
+  /** Queues a report for the next round. Never blocks; a full queue drops it, with a warning. */
+  public void submit(Consumer<NodeSpans> report) {
+    if (queued.incrementAndGet() <= MAX_QUEUED) {
+      queue.add(report);
+    }
+  }
+
+  /** Notes the failure of a hook. The first is logged, and a storm of them stops the tracing. */
+  public void failed(Throwable thrown) {
+    failure = thrown;
+    if (failures.incrementAndGet() > MAX_FAILURES_A_ROUND) {
+      stop("its hooks keep failing");
+    }
+  }
+
+  /** Ends the tracing of this server for good, with a warning. */
+  public void stop(String reason) {
+    stopReason = reason;
+  }
+
+  /** Whether hooks should return at once. */
+  public boolean isStopped() {
+    return stopReason != null;
+  }
+
+  /** Starts the thread, which inherits nothing from the caller's. */
+  public void start() {
+    Thread thread = new Thread(null, this::run, "meshspan-reporter", 0, false);
+    thread.setContextClassLoader(Reporter.class.getClassLoader());
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private void run() {
+    ServerHost host = ServerHost.current();
+    try {
+      Meshspan meshspan = host.open(identity);
+      while (!host.isClosed() && !isStopped()) {
+        runRound(new NodeSpans(identity, meshspan, System.nanoTime(), Instant.now()));
+        Thread.interrupted(); // an interrupt would end every wait at once
+        LockSupport.parkNanos(ROUND);
+      }
+      if (isStopped()) {
+        host.warn(identity.name() + " is no longer traced: " + stopReason + ".", failure);
+      }
+    } catch (Throwable e) {
+      host.warn(identity.name() + " is not traced.", e);
+    } finally {
+      stop("the agent has ended");
+    }
+  }
+
+  /** Runs one round on the caller's thread. Only for a reporter that was not started. */
+  public void runRound(NodeSpans spans) {
+    if (queued.getAndSet(0) > MAX_QUEUED) {
+      warnOnce("Some spans of " + identity.name() + " were dropped, since too many were waiting.");
+    }
+    for (Consumer<NodeSpans> report = queue.poll(); report != null; report = queue.poll()) {
+      run(report, spans);
+    }
+    for (Consumer<NodeSpans> task : tasks) {
+      run(task, spans);
+    }
+    if (failures.getAndSet(0) > 0) {
+      warnOnce("Tracing of " + identity.name() + " failed, so spans may be missing.");
+    }
+  }
+
+  private void run(Consumer<NodeSpans> work, NodeSpans spans) {
+    try {
+      work.accept(spans);
+    } catch (Throwable e) {
+      failed(e);
+    }
+  }
+
+  private void warnOnce(String message) {
+    if (warnings.add(message)) {
+      ServerHost.current().warn(message + " This is logged once.", failure);
+    }
+  }
+}

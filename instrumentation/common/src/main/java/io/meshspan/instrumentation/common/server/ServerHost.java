@@ -1,0 +1,41 @@
+package io.meshspan.instrumentation.common.server;
+
+import io.meshspan.api.Meshspan;
+import java.lang.System.Logger.Level;
+
+/**
+ * The agent that runs a server's hooks. This default suits an agent that has already started an
+ * SDK; another one installs a subclass before the first hook runs.
+ */
+public class ServerHost {
+  private static volatile ServerHost current = new ServerHost();
+
+  protected ServerHost() {}
+
+  public static ServerHost current() {
+    return current;
+  }
+
+  public static void install(ServerHost host) {
+    current = host;
+  }
+
+  /** Returns the API for the server's spans. Called once, on the reporter's thread; may block. */
+  public Meshspan open(ServerIdentity identity) {
+    return Meshspan.global();
+  }
+
+  /** Whether tracing has ended for good. */
+  public boolean isClosed() {
+    return false;
+  }
+
+  /**
+   * Tells the operator of a problem.
+   *
+   * @param failure may be null
+   */
+  public void warn(String message, Throwable failure) {
+    System.getLogger("io.meshspan.agent").log(Level.WARNING, message, failure);
+  }
+}

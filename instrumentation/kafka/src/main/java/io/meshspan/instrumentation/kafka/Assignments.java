@@ -1,0 +1,119 @@
+package io.meshspan.instrumentation.kafka;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/** This broker's share of the cluster's partitions. Used on the reporter's thread. */
+final class Assignments {
+  /** One topic's part of the share. Only this broker's own partitions are kept. */
+  private static final class Topic {
+    final Object image;
+    final Map<PartitionName, Assignment> own = new HashMap<>();
+    final List<PartitionName> offline = new ArrayList<>(0);
+
+    Topic(Object image) {
+      this.image = image;
+    }
+  }
+
+  /**
+   * The share, summed up.
+   *
+   * @param offline of the whole cluster
+   */
+  record Summary(
+      int leading,
+      int following,
+      List<PartitionName> underReplicated,
+      Set<Long> outOfSync,
+      List<PartitionName> offline) {}
+
+  private final long brokerId;
+  private Map<Object, Topic> topics;
+  private Summary summary;
+
+  Assignments(long brokerId) {
+    this.brokerId = brokerId;
+  }
+
+  /** Null before the first update. */
+  Summary summary() {
+    return summary;
+  }
+
+  /**
+   * Takes the topics, and returns what has changed for the partitions that this broker leads. The
+   * first update is no change.
+   *
+   * @param images by the topics' ids; a topic that has not changed has the same object as before
+   */
+  PartitionChanges update(
+      Map<?, ?> images, Function<Object, Map<PartitionName, Assignment>> reader) {
+    PartitionChanges changes = new PartitionChanges();
+    Map<Object, Topic> next = new HashMap<>();
+    images.forEach(
+        (id, image) -> {
+          Topic before = topics == null ? null : topics.get(id);
+          Topic now =
+              before != null && before.image == image ? before : read(image, reader.apply(image));
+          next.put(id, now);
+          if (topics != null && now != before) {
+            now.own.forEach(
+                (name, assignment) -> {
+                  if (assignment.leader() == brokerId) {
+                    changes.add(name, before == null ? null : before.own.get(name), assignment);
+                  }
+                });
+          }
+        });
+    topics = next;
+    summary = summarize();
+    return changes;
+  }
+
+  private Topic read(Object image, Map<PartitionName, Assignment> partitions) {
+    Topic topic = new Topic(image);
+    partitions.forEach(
+        (name, assignment) -> {
+          if (assignment.hasReplica(brokerId)) {
+            topic.own.put(name, assignment);
+          }
+          if (assignment.leader() < 0) {
+            topic.offline.add(name);
+          }
+        });
+    return topic;
+  }
+
+  private Summary summarize() {
+    int leading = 0;
+    int following = 0;
+    List<PartitionName> underReplicated = new ArrayList<>();
+    Set<Long> outOfSync = new HashSet<>();
+    List<PartitionName> offline = new ArrayList<>();
+    for (Topic topic : topics.values()) {
+      offline.addAll(topic.offline);
+      for (Map.Entry<PartitionName, Assignment> each : topic.own.entrySet()) {
+        if (each.getValue().leader() != brokerId) {
+          following++;
+          continue;
+        }
+        leading++;
+        List<Long> missing = each.getValue().outOfSync();
+        if (!missing.isEmpty()) {
+          underReplicated.add(each.getKey());
+          outOfSync.addAll(missing);
+        }
+      }
+    }
+    Collections.sort(underReplicated);
+    Collections.sort(offline);
+    return new Summary(leading, following, underReplicated, outOfSync, offline);
+  }
+}

@@ -1,0 +1,134 @@
+package io.meshspan.instrumentation.kafka;
+
+import net.bytebuddy.asm.Advice;
+
+/** Inlined into the classes of Kafka's partitions, logs and connections. */
+final class BrokerAdvice {
+  private BrokerAdvice() {}
+
+  static final class LeaderAppend {
+    private LeaderAppend() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static long onEnter() {
+      return System.nanoTime();
+    }
+
+    @Advice.OnMethodExit(suppress = Throwable.class, onThrowable = Throwable.class)
+    static void onExit(
+        @Advice.This Object partition, @Advice.Return Object info, @Advice.Enter long start) {
+      KafkaHooks.onLeaderAppend(partition, info, start);
+    }
+  }
+
+  static final class FollowerAppend {
+    private FollowerAppend() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static long onEnter() {
+      return System.nanoTime();
+    }
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(
+        @Advice.This Object partition,
+        @Advice.Argument(0) Object records,
+        @Advice.Argument(1) boolean isMoveBetweenDisks,
+        @Advice.Return Object info,
+        @Advice.Enter long start) {
+      if (!isMoveBetweenDisks) {
+        KafkaHooks.onFollowerAppend(partition, records, info, start);
+      }
+    }
+  }
+
+  /**
+   * Kafka calls this method after each append, each follower's progress and each change of the
+   * in-sync set.
+   */
+  static final class Progress {
+    private Progress() {}
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(@Advice.This Object partition) {
+      KafkaHooks.onProgress(partition);
+    }
+  }
+
+  static final class Write {
+    private Write() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static long onEnter() {
+      return System.nanoTime();
+    }
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(@Advice.This Object segment, @Advice.Enter long start) {
+      KafkaHooks.onSegmentWrite(segment, start);
+    }
+  }
+
+  static final class Read {
+    private Read() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static long onEnter() {
+      return System.nanoTime();
+    }
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(@Advice.This Object segment, @Advice.Enter long start) {
+      KafkaHooks.onSegmentRead(segment, start);
+    }
+  }
+
+  static final class Flush {
+    private Flush() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static long onEnter() {
+      return System.nanoTime();
+    }
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(@Advice.This Object segment, @Advice.Enter long start) {
+      KafkaHooks.onSegmentFlush(segment, start);
+    }
+  }
+
+  static final class Fetch {
+    private Fetch() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(@Advice.This Object sender, @Advice.Argument(0) Object request) {
+      KafkaHooks.onFetch(sender, request);
+    }
+
+    @Advice.OnMethodExit(suppress = Throwable.class, onThrowable = Throwable.class)
+    static void onExit(@Advice.This Object sender, @Advice.Thrown Throwable failure) {
+      KafkaHooks.onFetched(sender, failure);
+    }
+  }
+
+  static final class StopFetching {
+    private StopFetching() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(@Advice.This Object sender) {
+      KafkaHooks.onFetcherClosed(sender);
+    }
+  }
+
+  static final class Disconnect {
+    private Disconnect() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(
+        @Advice.Argument(1) String nodeId,
+        @Advice.Argument(3) Object state,
+        @Advice.Argument(4) boolean isTimeout) {
+      KafkaHooks.onDisconnection(nodeId, state, isTimeout);
+    }
+  }
+}

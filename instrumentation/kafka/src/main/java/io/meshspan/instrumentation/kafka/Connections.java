@@ -1,0 +1,97 @@
+package io.meshspan.instrumentation.kafka;
+
+import io.meshspan.api.mesh.LinkReason;
+import io.meshspan.instrumentation.common.server.PeerConnection;
+import io.meshspan.instrumentation.common.server.PeerLinks;
+import io.meshspan.instrumentation.common.server.Reporter;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Tells from the quorum's requests and the followers' fetches which peers this node reaches.
+ * Thread-safe.
+ */
+final class Connections {
+  private static final String QUORUM = "quorum";
+
+  /** Kafka fails requests at once while it waits to connect again, for up to a second. */
+  private static final long REASON_LASTS = 3 * Reporter.SECOND;
+
+  private record Disconnection(LinkReason reason, long time) {}
+
+  private final PeerLinks links;
+  private final Map<String, Disconnection> disconnections = new ConcurrentHashMap<>();
+  private final Set<Object> closedSenders =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+  Connections(PeerLinks links) {
+    this.links = links;
+  }
+
+  void quorumRequestEnded(long peerId, boolean isAnswered) {
+    PeerConnection connection = links.connection(peerId, QUORUM);
+    if (isAnswered) {
+      connection.answered();
+    } else {
+      connection.failed(reasonOf(peerId, LinkReason.TIMED_OUT));
+    }
+  }
+
+  /** Kafka itself waits 30 s for an answer, so the request is timed here. */
+  void fetching(Object sender, Object request) {
+    long holdMillis =
+        Members.FETCH_WAIT.appliesTo(request) ? Members.FETCH_WAIT.getLong(request) : 0;
+    connectionOf(sender).expect(Duration.ofMillis(holdMillis).toNanos());
+  }
+
+  void fetched(Object sender, Throwable failure) {
+    PeerConnection connection = connectionOf(sender);
+    if (failure == null) {
+      connection.answered();
+    } else if (closedSenders.contains(sender)) {
+      connection.released();
+    } else if (failure instanceof SocketTimeoutException) {
+      connection.failed(LinkReason.TIMED_OUT);
+    } else {
+      connection.failed(reasonOf(leaderOf(sender), LinkReason.CLOSED));
+    }
+  }
+
+  /** The peer leads none of this broker's partitions any more. */
+  void closed(Object sender) {
+    closedSenders.add(sender);
+    connectionOf(sender).released();
+  }
+
+  void disconnected(String nodeId, Object channelState, boolean isTimeout) {
+    LinkReason reason =
+        isTimeout
+            ? LinkReason.TIMED_OUT
+            : switch (Members.CHANNEL_STATE.get(channelState).toString()) {
+              case "NOT_CONNECTED" -> LinkReason.REFUSED;
+              case "AUTHENTICATION_FAILED" -> LinkReason.IDENTITY;
+              default -> LinkReason.CLOSED;
+            };
+    disconnections.put(nodeId, new Disconnection(reason, System.nanoTime()));
+  }
+
+  private LinkReason reasonOf(long peerId, LinkReason otherwise) {
+    Disconnection last = disconnections.get(Long.toString(peerId));
+    return last != null && System.nanoTime() - last.time() < REASON_LASTS
+        ? last.reason()
+        : otherwise;
+  }
+
+  private PeerConnection connectionOf(Object sender) {
+    return links.connection(leaderOf(sender), Members.FETCHER_ID.get(sender));
+  }
+
+  private static long leaderOf(Object sender) {
+    return Members.ADDRESS_ID.getLong(Members.FETCH_SOURCE.get(sender));
+  }
+}

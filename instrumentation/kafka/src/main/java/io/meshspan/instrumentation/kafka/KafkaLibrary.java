@@ -1,0 +1,81 @@
+package io.meshspan.instrumentation.kafka;
+
+import static io.meshspan.instrumentation.common.hooks.Hook.optional;
+import static io.meshspan.instrumentation.common.hooks.Hook.required;
+
+import io.meshspan.instrumentation.common.hooks.Accessor;
+import io.meshspan.instrumentation.common.hooks.Hook;
+import io.meshspan.instrumentation.common.hooks.LibraryHooks;
+import java.util.List;
+
+/** Where the agent hooks into Kafka's brokers and controllers. */
+public final class KafkaLibrary implements LibraryHooks {
+  private static final String RAFT = "org.apache.kafka.raft.";
+  private static final String SENDER = "kafka.server.BrokerBlockingSender";
+
+  @Override
+  public String name() {
+    return "Apache Kafka";
+  }
+
+  @Override
+  public String markerClass() {
+    return "kafka.Kafka";
+  }
+
+  @Override
+  public String root() {
+    return "KafkaHooks";
+  }
+
+  @Override
+  public List<Hook> hooks() {
+    return List.of(
+        optional("kafka.server.KafkaServer", "startup()", QuorumAdvice.StartWithZooKeeper.class),
+        // The metadata quorum. Pre-votes came with Kafka 4.0.
+        required(Members.RAFT_CLIENT, "poll()", QuorumAdvice.Poll.class),
+        required(Members.QUORUM, "memoryTransitionTo(EpochState)", QuorumAdvice.Transition.class),
+        required(RAFT + "CandidateState", "recordGrantedVote(int)", QuorumAdvice.Grant.class),
+        required(RAFT + "CandidateState", "recordRejectedVote(int)", QuorumAdvice.Reject.class),
+        optional(RAFT + "ProspectiveState", "recordGrantedVote(int)", QuorumAdvice.Grant.class),
+        optional(RAFT + "ProspectiveState", "recordRejectedVote(int)", QuorumAdvice.Reject.class),
+        required(Members.RAFT_CLIENT, "appendAsLeader(Records)", QuorumAdvice.Propose.class),
+        required(Members.RAFT_CLIENT, "appendAsFollower(Records)", QuorumAdvice.Store.class),
+        required(
+            RAFT + "LeaderState",
+            "updateReplicaState(ReplicaKey,long,LogOffsetMetadata)",
+            QuorumAdvice.Acknowledge.class),
+        required(Members.RAFT_CLIENT, "onUpdateLeaderHighWatermark(..)", QuorumAdvice.Commit.class),
+        required(Members.RAFT_CLIENT, "handleResponse(Inbound,long)", QuorumAdvice.Response.class),
+        required(
+            Members.LOADER,
+            "maybePublishMetadata(MetadataDelta,MetadataImage,..)",
+            QuorumAdvice.Publish.class),
+        // Partitions
+        required(
+            Members.PARTITION,
+            "appendRecordsToLeader(MemoryRecords,..)",
+            BrokerAdvice.LeaderAppend.class),
+        required(
+            Members.PARTITION,
+            "appendRecordsToFollowerOrFutureReplica(MemoryRecords,boolean,..)",
+            BrokerAdvice.FollowerAppend.class),
+        required(Members.PARTITION, "maybeIncrementLeaderHW(..)", BrokerAdvice.Progress.class),
+        // Disks
+        required(Members.SEGMENT, "append(long,..)", BrokerAdvice.Write.class),
+        required(Members.SEGMENT, "read(long,int,Optional,boolean)", BrokerAdvice.Read.class),
+        required(Members.SEGMENT, "flush()", BrokerAdvice.Flush.class),
+        // Links
+        required(SENDER, "sendRequest(Builder)", BrokerAdvice.Fetch.class),
+        required(SENDER, "initiateClose()", BrokerAdvice.StopFetching.class),
+        required(
+            "org.apache.kafka.clients.NetworkClient",
+            "processDisconnection(List,String,long,ChannelState,boolean)",
+            BrokerAdvice.Disconnect.class));
+  }
+
+  @Override
+  public List<Accessor> accessors() {
+    return Accessor.declaredIn(Members.class);
+  }
+}

@@ -1,0 +1,131 @@
+package io.meshspan.instrumentation.kafka;
+
+import io.meshspan.instrumentation.common.hooks.Accessor;
+import java.util.ArrayList;
+import java.util.List;
+
+/** All that the hooks read from Kafka's objects. A version that lacks any of it is left alone. */
+final class Members {
+  private static final String KAFKA = "org.apache.kafka.";
+  private static final String RAFT = KAFKA + "raft.";
+  private static final String LOG = KAFKA + "storage.internals.log.";
+  private static final String IMAGE = KAFKA + "image.";
+  private static final String REGISTRATION = KAFKA + "metadata.PartitionRegistration";
+  private static final String BROKER = KAFKA + "metadata.BrokerRegistration";
+  private static final String[] REPLICA = {
+    "kafka.cluster.Replica", KAFKA + "server.replica.Replica"
+  };
+
+  static final String RAFT_CLIENT = RAFT + "KafkaRaftClient";
+  static final String QUORUM = RAFT + "QuorumState";
+  static final String LOADER = IMAGE + "loader.MetadataLoader";
+  static final String PARTITION = "kafka.cluster.Partition";
+  static final String SEGMENT = LOG + "LogSegment";
+
+  // The metadata quorum
+  static final Accessor NODE_ID = Accessor.of("nodeId", RAFT_CLIENT);
+  static final Accessor CLUSTER_ID = Accessor.of("clusterId", RAFT_CLIENT);
+  static final Accessor QUORUM_STATE = Accessor.of("quorum", RAFT_CLIENT);
+  static final Accessor EPOCH_STATE = Accessor.of("state", QUORUM);
+  static final Accessor IS_VOTER = Accessor.of("isVoter", QUORUM);
+  static final Accessor QUORUM_LEADER = Accessor.of("leaderIdOrSentinel", QUORUM);
+  static final Accessor CONTROL_STATE = Accessor.of("partitionState", QUORUM);
+  static final Accessor VOTER_SET =
+      Accessor.of("lastVoterSet", RAFT + "internals.KRaftControlRecordStateMachine");
+  static final Accessor VOTER_IDS = Accessor.of("voterIds", RAFT + "VoterSet");
+  static final Accessor EPOCH = Accessor.of("epoch", RAFT + "EpochState");
+  static final Accessor QUORUM_WATERMARK = Accessor.of("highWatermark", RAFT + "EpochState");
+  static final Accessor QUORUM_OFFSET = Accessor.of("offset", RAFT + "LogOffsetMetadata");
+  static final Accessor VOTER_ID = Accessor.of("id", RAFT + "ReplicaKey");
+  static final Accessor RESPONSE_SOURCE = Accessor.of("source", RAFT + "RaftResponse$Inbound");
+  static final Accessor RESPONSE_DATA = Accessor.of("data", RAFT + "RaftResponse");
+  static final Accessor FETCH_ERROR =
+      Accessor.of("errorCode", KAFKA + "common.message.FetchResponseData");
+  static final Accessor VOTE_ERROR =
+      Accessor.of("errorCode", KAFKA + "common.message.VoteResponseData");
+  static final Accessor BEGIN_EPOCH_ERROR =
+      Accessor.of("errorCode", KAFKA + "common.message.BeginQuorumEpochResponseData");
+
+  // Committed metadata
+  static final Accessor IS_CATCHING_UP = Accessor.of("catchingUp", LOADER);
+  static final Accessor CLUSTER = Accessor.of("cluster", IMAGE + "MetadataImage");
+  static final Accessor BROKERS = Accessor.of("brokers", IMAGE + "ClusterImage");
+  static final Accessor BROKER_EPOCH = Accessor.of("epoch", BROKER);
+  static final Accessor IS_FENCED = Accessor.of("fenced", BROKER);
+  static final Accessor IS_SHUTTING_DOWN = Accessor.of("inControlledShutdown", BROKER);
+  static final Accessor TOPICS = Accessor.of("topics", IMAGE + "MetadataImage");
+  static final Accessor TOPICS_BY_ID = Accessor.of("topicsById", IMAGE + "TopicsImage");
+  static final Accessor TOPIC_NAME = Accessor.of("name", IMAGE + "TopicImage");
+  static final Accessor PARTITIONS = Accessor.of("partitions", IMAGE + "TopicImage");
+  static final Accessor LEADER = Accessor.of("leader", REGISTRATION);
+  static final Accessor REPLICAS = Accessor.of("replicas", REGISTRATION);
+  static final Accessor IN_SYNC = Accessor.of("isr", REGISTRATION);
+  static final Accessor ADDING = Accessor.of("addingReplicas", REGISTRATION);
+
+  // Partitions. None of these takes a lock.
+  static final Accessor TOPIC = Accessor.of("topic", PARTITION);
+  static final Accessor PARTITION_ID = Accessor.of("partitionId", PARTITION);
+  static final Accessor IS_LEADER = Accessor.of("isLeader", PARTITION);
+  static final Accessor LEADER_EPOCH = Accessor.of("getLeaderEpoch", PARTITION);
+  static final Accessor IS_BELOW_MINIMUM = Accessor.of("isUnderMinIsr", PARTITION);
+  static final Accessor IN_SYNC_IDS = Accessor.of("inSyncReplicaIds", PARTITION);
+  static final Accessor FOLLOWERS = Accessor.of("remoteReplicas", PARTITION);
+  static final Accessor LOCAL_LOG = Accessor.of("log", PARTITION);
+  static final Accessor WATERMARK =
+      Accessor.of("highWatermark", "kafka.log.UnifiedLog", LOG + "UnifiedLog");
+  static final Accessor FOLLOWER_ID = Accessor.of("brokerId", REPLICA);
+  static final Accessor FOLLOWER_STATE = Accessor.of("stateSnapshot", REPLICA);
+  static final Accessor FOLLOWER_END =
+      Accessor.of(
+          "logEndOffset", "kafka.cluster.ReplicaState", KAFKA + "server.replica.ReplicaState");
+  static final Accessor FIRST_APPENDED = Accessor.of("firstOffset", LOG + "LogAppendInfo");
+  static final Accessor LAST_APPENDED = Accessor.of("lastOffset", LOG + "LogAppendInfo");
+  static final Accessor APPENDED_TIMESTAMP = Accessor.of("maxTimestamp", LOG + "LogAppendInfo");
+
+  // Records and files
+  static final Accessor BATCHES = Accessor.of("batches", record("Records"));
+  static final Accessor FIRST_OFFSET = Accessor.of("baseOffset", record("RecordBatch"));
+  static final Accessor LAST_OFFSET = Accessor.of("lastOffset", record("RecordBatch"));
+  static final Accessor TIMESTAMP = Accessor.of("maxTimestamp", record("RecordBatch"));
+  static final Accessor BATCH_EPOCH = Accessor.of("partitionLeaderEpoch", record("RecordBatch"));
+  static final Accessor SEGMENT_RECORDS = Accessor.of("log", SEGMENT);
+  static final Accessor FILE = Accessor.of("file", record("FileRecords"));
+
+  // Connections
+  static final Accessor ADDRESS_ID = Accessor.of("id", KAFKA + "common.Node");
+  static final Accessor FETCH_SOURCE =
+      Accessor.of("sourceNode", "kafka.server.BrokerBlockingSender");
+  static final Accessor FETCHER_ID = Accessor.of("fetcherId", "kafka.server.BrokerBlockingSender");
+  static final Accessor FETCH_WAIT =
+      Accessor.of("maxWait", KAFKA + "common.requests.FetchRequest$Builder");
+  static final Accessor CHANNEL_STATE = Accessor.of("state", KAFKA + "common.network.ChannelState");
+
+  // Scala
+  static final Accessor ITERATOR = Accessor.of("iterator", "scala.collection.Iterable");
+  static final Accessor HAS_NEXT = Accessor.of("hasNext", "scala.collection.Iterator");
+  static final Accessor NEXT = Accessor.of("next", "scala.collection.Iterator");
+  static final Accessor IS_EMPTY = Accessor.of("isEmpty", "scala.Option");
+  static final Accessor VALUE = Accessor.of("get", "scala.Option");
+
+  private Members() {}
+
+  private static String[] record(String simpleName) {
+    return new String[] {
+      KAFKA + "common.record." + simpleName, KAFKA + "common.record.internal." + simpleName
+    };
+  }
+
+  /** The elements of a Scala collection. */
+  static List<Object> elementsOf(Object collection) {
+    List<Object> elements = new ArrayList<>(4);
+    for (Object each = ITERATOR.get(collection); HAS_NEXT.getBoolean(each); ) {
+      elements.add(NEXT.get(each));
+    }
+    return elements;
+  }
+
+  /** The value of a Scala option, or null. */
+  static Object valueOf(Object option) {
+    return IS_EMPTY.getBoolean(option) ? null : VALUE.get(option);
+  }
+}

@@ -1,0 +1,117 @@
+package io.meshspan.instrumentation.kafka;
+
+import net.bytebuddy.asm.Advice;
+
+/** Inlined into the classes of Kafka's metadata quorum. */
+final class QuorumAdvice {
+  private QuorumAdvice() {}
+
+  static final class StartWithZooKeeper {
+    private StartWithZooKeeper() {}
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit() {
+      KafkaHooks.onStartWithZooKeeper();
+    }
+  }
+
+  static final class Poll {
+    private Poll() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(@Advice.This Object client) {
+      KafkaHooks.onPoll(client);
+    }
+  }
+
+  static final class Transition {
+    private Transition() {}
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit() {
+      KafkaHooks.onTransition();
+    }
+  }
+
+  static final class Grant {
+    private Grant() {}
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(@Advice.Argument(0) int voterId) {
+      KafkaHooks.onVote(voterId, true);
+    }
+  }
+
+  static final class Reject {
+    private Reject() {}
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(@Advice.Argument(0) int voterId) {
+      KafkaHooks.onVote(voterId, false);
+    }
+  }
+
+  static final class Propose {
+    private Propose() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static long onEnter() {
+      return System.nanoTime();
+    }
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(@Advice.Argument(0) Object records, @Advice.Enter long start) {
+      KafkaHooks.onProposed(records, start);
+    }
+  }
+
+  static final class Store {
+    private Store() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static long onEnter() {
+      return System.nanoTime();
+    }
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(@Advice.Argument(0) Object records, @Advice.Enter long start) {
+      KafkaHooks.onStored(records, start);
+    }
+  }
+
+  static final class Acknowledge {
+    private Acknowledge() {}
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(@Advice.Argument(0) Object replica, @Advice.Argument(2) Object offset) {
+      KafkaHooks.onAcknowledged(replica, offset);
+    }
+  }
+
+  static final class Commit {
+    private Commit() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter() {
+      KafkaHooks.onCommitted();
+    }
+  }
+
+  static final class Response {
+    private Response() {}
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(@Advice.Argument(0) Object response) {
+      KafkaHooks.onQuorumResponse(response);
+    }
+  }
+
+  static final class Publish {
+    private Publish() {}
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(@Advice.This Object loader, @Advice.Argument(1) Object image) {
+      KafkaHooks.onMetadata(loader, image);
+    }
+  }
+}
