@@ -1,5 +1,6 @@
 package io.meshspan.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +10,7 @@ import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Ports;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -83,6 +86,37 @@ final class LoadIT {
     assertThat(names(get("/api/services").path("data")))
         .isNotEmpty()
         .isSubsetOf("node-1", "node-2", "node-3", "node-4", "node-5");
+  }
+
+  /** The demo has no partitions, so their guide refers to this command. */
+  @Test
+  void theQueriesOfTheGuideToPartitionsHaveResults() throws Exception {
+    CommandOutput load =
+        CommandOutput.of(
+            load(
+                "http",
+                "--families",
+                "replication",
+                "--rate",
+                "5000",
+                "--spans",
+                "3000",
+                "--seed",
+                "1"));
+    assertThat(load.exitCode()).as(load.err()).isZero();
+    String guide =
+        Files.readString(MeshspanProcess.REPOSITORY.resolve("docs/guide/replication.md"));
+
+    assertThat(Pattern.compile("(?s)```traceql\n(.*?)\n```").matcher(guide).results())
+        .isNotEmpty()
+        .allSatisfy(
+            query -> {
+              String selector = query.group(1).split(" \\| ", 2)[0];
+              assertThat(
+                      get("/api/meshspan/spans?q=" + URLEncoder.encode(selector, UTF_8))
+                          .path("spans"))
+                  .isNotEmpty();
+            });
   }
 
   @Test

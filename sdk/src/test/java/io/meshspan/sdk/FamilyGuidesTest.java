@@ -16,6 +16,7 @@ import io.meshspan.examples.LedgerSpans;
 import io.meshspan.examples.MapeKSpans;
 import io.meshspan.examples.MeshSpans;
 import io.meshspan.examples.MlSpans;
+import io.meshspan.examples.PartitionSpans;
 import io.opentelemetry.api.GlobalOpenTelemetry;
 import java.io.IOException;
 import java.net.URI;
@@ -117,6 +118,17 @@ final class FamilyGuidesTest {
 
     assertThat(traces())
         .containsExactly("ml.inference", "ml.training", "ml.training", "ml.training");
+  }
+
+  @Test
+  void aCommitOfAPartitionHasTheAppendAndTheFetchInItsTrace() throws Exception {
+    run(PartitionSpans::main, "replication");
+
+    assertThat(traces())
+        .containsExactly(
+            "replication.append replication.commit replication.fetch",
+            "replication.in_sync_change",
+            "replication.status");
   }
 
   /** Runs a family's program, and waits until each query of its page has a result. */

@@ -100,7 +100,7 @@ public final class LoadCommand implements Callable<Integer> {
       split = ",",
       description =
           "Sends only traces whose first span belongs to these families, such as raft,ledger. Later"
-              + " spans can belong to others (default: all eleven).")
+              + " spans can belong to others (default: all).")
   private List<String> families = List.of();
 
   @Option(

@@ -17,14 +17,18 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * After a minute or two, a demo has a span of every operation of the registry, with all required
- * attributes and no unknown ones.
+ * After a minute or two, a demo has a span of every operation of the registry that the reference
+ * mesh performs, with all required attributes and no unknown ones.
  */
 final class EverySpan {
   /** Only the kernel can create these. */
   private static final Set<String> OF_THE_KERNEL = Set.of("ebpf.probe", "ebpf.buffer_read");
 
   private static final Set<String> OF_THE_EVM = Set.of("contract", "dao");
+
+  /** The agent records these on Kafka and ZooKeeper, and the family {@code replication}. */
+  private static final Set<String> OF_SERVERS =
+      Set.of("raft.status", "raft.log_flush", "raft.catch_up", "raft.session_expiry");
 
   private final DemoApi api;
 
@@ -50,10 +54,11 @@ final class EverySpan {
         .filter(span -> !impossible.contains(span.name()))
         .filter(span -> !span.name().equals("mesh.node_stop")) // the demo is still running
         .filter(span -> !span.name().equals("raft.write")) // its entries carry their trace
+        .filter(span -> !span.name().equals("mesh.node_pause")) // a node need not stand still
         .toList();
   }
 
-  /** Operations that this machine does not support, without an EVM or eBPF. */
+  /** Operations of other systems, and those that need an EVM or eBPF if this machine lacks it. */
   Set<String> impossible() throws IOException, InterruptedException {
     boolean isInKernel = !isInUserSpace();
     boolean hasEvm =
@@ -62,7 +67,9 @@ final class EverySpan {
     return SpanCatalog.spans().stream()
         .filter(
             span ->
-                (!isInKernel && OF_THE_KERNEL.contains(span.name()))
+                OF_SERVERS.contains(span.name())
+                    || span.family().equals("replication")
+                    || (!isInKernel && OF_THE_KERNEL.contains(span.name()))
                     || (!hasEvm && OF_THE_EVM.contains(span.family())))
         .map(SpanDescription::name)
         .collect(Collectors.toUnmodifiableSet());

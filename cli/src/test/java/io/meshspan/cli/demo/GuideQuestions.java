@@ -38,7 +38,7 @@ final class GuideQuestions {
     this.api = api;
   }
 
-  /** All queries have results, except for operations that this machine does not support. */
+  /** All queries have results, except for operations that the demo cannot perform. */
   void haveResults() throws IOException, InterruptedException {
     List<String> questions = new ArrayList<>();
     for (Path page : pages()) {

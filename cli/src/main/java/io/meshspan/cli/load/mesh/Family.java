@@ -16,7 +16,8 @@ public enum Family {
   FL("fl"),
   RAFT("raft"),
   CRDT("crdt"),
-  CONTRACT("contract");
+  CONTRACT("contract"),
+  REPLICATION("replication");
 
   private final String key;
 

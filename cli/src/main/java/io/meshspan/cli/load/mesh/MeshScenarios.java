@@ -80,6 +80,17 @@ final class MeshScenarios extends Scenarios {
     neighbour.linkChange(node.name(), LinkState.UP).run(span -> context.take(peer, 20));
   }
 
+  /** A node stands still for a short collection. */
+  void pause() {
+    SimulatedNode node = context.anyNode();
+    node.meshspan()
+        .mesh()
+        .nodePause()
+        .gcName("G1 Young Generation")
+        .gcCause("G1 Evacuation Pause")
+        .run(span -> context.take(node, 100_000));
+  }
+
   /** Sends a message to a neighbour, as part of the current trace. */
   void send(SimulatedNode from, SimulatedNode to, String type, Consumer<SimulatedNode> onArrival) {
     List<SimulatedNode> path = List.of(from, to);

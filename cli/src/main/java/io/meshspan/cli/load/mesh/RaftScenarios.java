@@ -1,6 +1,7 @@
 package io.meshspan.cli.load.mesh;
 
 import io.meshspan.api.propagation.TraceContext;
+import io.meshspan.api.raft.CatchUpMode;
 import io.meshspan.api.raft.CommitEntriesSpan;
 import io.meshspan.api.raft.ElectionOutcome;
 import io.meshspan.api.raft.LeaderElectionSpan;
@@ -71,6 +72,43 @@ final class RaftScenarios extends Scenarios {
         span.failed(SimulatedFailure.TIMED_OUT.about("a majority"));
       }
     }
+    status();
+  }
+
+  /** Each server reports its role, and its longest flush. */
+  void status() {
+    context.atOnce(context.nodes(), this::report);
+  }
+
+  private void report(SimulatedNode node) {
+    RaftSpans raft = node.meshspan().raft();
+    raft.logFlush().groupId("ledger").run(span -> context.take(node, 900));
+    raft.status(term, node.equals(context.leader()) ? RaftRole.LEADER : RaftRole.FOLLOWER)
+        .leaderId(context.leader().name())
+        .commitIndex(index)
+        .groupId("ledger")
+        .run(span -> context.take(node, 5));
+  }
+
+  /** A follower that was away catches up, and the session of its client expires. */
+  void recovery() {
+    SimulatedNode leader = context.leader();
+    SimulatedNode follower = context.peerOf(leader);
+    follower
+        .meshspan()
+        .raft()
+        .catchUp(follower.name())
+        .catchUpMode(CatchUpMode.ENTRIES)
+        .leaderId(leader.name())
+        .term(term)
+        .groupId("ledger")
+        .run(span -> context.take(follower, 8_000));
+    leader
+        .meshspan()
+        .raft()
+        .sessionExpiry(1)
+        .groupId("ledger")
+        .run(span -> context.take(leader, 20));
   }
 
   /** A client sends a write to the leader. */

@@ -12,14 +12,16 @@ final class ScenarioContext {
 
   private final SimulatedClock clock;
   private final RandomSource random;
-  private final ZipfDistribution<SimulatedNode> nodes;
+  private final List<SimulatedNode> nodes;
+  private final ZipfDistribution<SimulatedNode> skewed;
   private final Map<SimulatedNode, List<SimulatedNode>> peers = new HashMap<>();
   private SimulatedNode leader;
 
   ScenarioContext(SimulatedClock clock, RandomSource random, List<SimulatedNode> nodes) {
     this.clock = clock;
     this.random = random;
-    this.nodes = ZipfDistribution.of(0.8, nodes);
+    this.nodes = List.copyOf(nodes);
+    this.skewed = ZipfDistribution.of(0.8, nodes);
     this.leader = nodes.get(0);
     for (SimulatedNode node : nodes) {
       peers.put(node, nodes.stream().filter(other -> !other.equals(node)).toList());
@@ -30,9 +32,13 @@ final class ScenarioContext {
     return random;
   }
 
+  List<SimulatedNode> nodes() {
+    return nodes;
+  }
+
   /** A random node; the first ones are far more likely. */
   SimulatedNode anyNode() {
-    return random.oneOf(nodes);
+    return random.oneOf(skewed);
   }
 
   SimulatedNode peerOf(SimulatedNode node) {

@@ -44,6 +44,7 @@ final class ScenarioMix {
     LedgerScenarios ledger = new LedgerScenarios(context, mesh, contract, writes);
     DaoScenarios dao = new DaoScenarios(context, mesh, contract, values);
     FlScenarios fl = new FlScenarios(context, mesh, ml);
+    ReplicationScenarios replication = new ReplicationScenarios(context);
 
     ScenarioMix mix = new ScenarioMix(families, context.random());
     mix.add(Family.MAPE_K, 30, mapeK::cycle);
@@ -51,6 +52,8 @@ final class ScenarioMix {
     mix.add(Family.MESH, 2, mesh::discovery);
     mix.add(Family.RAFT, 7, raft::commit);
     mix.add(Family.RAFT, 0.1, raft::election);
+    mix.add(Family.RAFT, 0.05, raft::status);
+    mix.add(Family.RAFT, 0.05, raft::recovery);
     mix.add(Family.LEDGER, 10, ledger::transaction);
     mix.add(Family.LEDGER, 1, ledger::block);
     mix.add(Family.LEDGER, 0.3, ledger::sync);
@@ -59,6 +62,7 @@ final class ScenarioMix {
     mix.add(Family.CONTRACT, 0.2, contract::deployment);
     mix.add(Family.CONTRACT, 0.01, contract::payout);
     mix.add(Family.MESH, 0.05, mesh::restart);
+    mix.add(Family.MESH, 0.05, mesh::pause);
     mix.add(Family.CRDT, 10, crdt::gossip);
     mix.add(Family.SPIFFE, 3, spiffe::renewal);
     mix.add(Family.SPIFFE, 0.5, spiffe::fetch);
@@ -68,6 +72,10 @@ final class ScenarioMix {
     mix.add(Family.FL, 0.5, fl::round);
     mix.add(Family.ML, 2, ml::evaluation);
     mix.add(Family.ML, 0.5, ml::training);
+    mix.add(Family.REPLICATION, 3, replication::commit);
+    mix.add(Family.REPLICATION, 0.1, replication::status);
+    mix.add(Family.REPLICATION, 0.04, replication::lag);
+    mix.add(Family.REPLICATION, 0.04, replication::restart);
     return mix;
   }
 
