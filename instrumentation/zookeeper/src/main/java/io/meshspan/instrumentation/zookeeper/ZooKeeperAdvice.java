@@ -1,0 +1,157 @@
+package io.meshspan.instrumentation.zookeeper;
+
+import net.bytebuddy.asm.Advice;
+
+/** The code that is inlined into ZooKeeper's methods. {@link ZooKeeperLibrary} says where. */
+final class ZooKeeperAdvice {
+  private ZooKeeperAdvice() {}
+
+  static final class Startup {
+    private Startup() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(@Advice.This Object server) {
+      ZooKeeperHooks.onServer(server);
+    }
+  }
+
+  static final class ZabState {
+    private ZabState() {}
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(@Advice.This Object peer, @Advice.Argument(0) Object state) {
+      ZooKeeperHooks.onZabState(peer, state);
+    }
+  }
+
+  static final class Shutdown {
+    private Shutdown() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(@Advice.FieldValue("self") Object peer) {
+      ZooKeeperHooks.onRoleEnding(peer);
+    }
+  }
+
+  static final class SyncMode {
+    private SyncMode() {}
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(@Advice.This Object peer, @Advice.Argument(0) Object mode) {
+      ZooKeeperHooks.onSyncMode(peer, mode);
+    }
+  }
+
+  static final class LeaderChosen {
+    private LeaderChosen() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(
+        @Advice.FieldValue("self") Object peer,
+        @Advice.Argument(0) long leaderId,
+        @Advice.Argument(1) Object votes) {
+      ZooKeeperHooks.onLeaderChosen(peer, leaderId, votes);
+    }
+  }
+
+  static final class ElectionMessage {
+    private ElectionMessage() {}
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(@Advice.FieldValue("self") Object peer, @Advice.Return Object message) {
+      ZooKeeperHooks.onElectionMessage(peer, message);
+    }
+  }
+
+  static final class ReadPacket {
+    private ReadPacket() {}
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(@Advice.FieldValue("self") Object peer) {
+      ZooKeeperHooks.onLeaderPacket(peer);
+    }
+  }
+
+  static final class Ping {
+    private Ping() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(
+        @Advice.FieldValue("learnerMaster") Object master, @Advice.This Object handler) {
+      ZooKeeperHooks.onPing(master, handler);
+    }
+  }
+
+  static final class Propose {
+    private Propose() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(
+        @Advice.FieldValue("self") Object peer, @Advice.Argument(0) Object request) {
+      ZooKeeperHooks.onProposing(peer, request);
+    }
+  }
+
+  static final class Acknowledgement {
+    private Acknowledgement() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(
+        @Advice.FieldValue("self") Object peer,
+        @Advice.Argument(0) long serverId,
+        @Advice.Argument(1) long zxid) {
+      ZooKeeperHooks.onAcknowledged(peer, serverId, zxid);
+    }
+  }
+
+  static final class Commit {
+    private Commit() {}
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(@Advice.FieldValue("self") Object peer, @Advice.Argument(0) long zxid) {
+      ZooKeeperHooks.onCommitted(peer, zxid);
+    }
+  }
+
+  static final class Log {
+    private Log() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(
+        @Advice.FieldValue("zks") Object server, @Advice.Argument(0) Object request) {
+      ZooKeeperHooks.onLogging(server, request);
+    }
+  }
+
+  static final class SendAcknowledgement {
+    private SendAcknowledgement() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(@Advice.Argument(0) Object request) {
+      ZooKeeperHooks.onStored(request);
+    }
+  }
+
+  static final class Expire {
+    private Expire() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(@Advice.This Object server) {
+      ZooKeeperHooks.onSessionExpiring(server);
+    }
+  }
+
+  static final class Flush {
+    private Flush() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static long onEnter() {
+      return System.nanoTime();
+    }
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(@Advice.This Object database, @Advice.Enter long start) {
+      ZooKeeperHooks.onFlushed(database, start);
+    }
+  }
+}

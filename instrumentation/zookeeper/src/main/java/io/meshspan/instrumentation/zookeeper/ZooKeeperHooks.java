@@ -1,0 +1,185 @@
+package io.meshspan.instrumentation.zookeeper;
+
+import io.meshspan.instrumentation.common.server.ServerHost;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * What {@link ZooKeeperAdvice} calls, on ZooKeeper's threads. A parameter named {@code peer} is a
+ * {@code QuorumPeer}. The first one that a hook meets is traced, so an agent that is attached later
+ * finds it too; other servers in the same JVM are ignored.
+ */
+public final class ZooKeeperHooks {
+  private static final String STANDALONE = Fields.SERVER + "ZooKeeperServer";
+  private static final AtomicBoolean hasWarned = new AtomicBoolean();
+  private static volatile TracedServer traced;
+
+  private ZooKeeperHooks() {}
+
+  /** Takes the {@code ZooKeeperServer} that starts. An ensemble's servers are of subclasses. */
+  public static void onServer(Object server) {
+    if (!hasWarned.get() && server.getClass().getName().equals(STANDALONE)) {
+      warnOnce(
+          "ZooKeeper is not traced: this server is standalone, and Meshspan traces ensembles.",
+          null);
+    }
+  }
+
+  public static void onZabState(Object peer, Object zabState) {
+    with(peer, zabState, (server, state) -> server.onPhase(Phase.of(state)));
+  }
+
+  /** The server gives up its role. Shutting down takes time, in which it already serves nobody. */
+  public static void onRoleEnding(Object peer) {
+    with(peer, Phase.ELECTION, TracedServer::onPhase);
+  }
+
+  public static void onSyncMode(Object peer, Object syncMode) {
+    with(peer, syncMode, (server, mode) -> server.catchUps.onMode(mode));
+  }
+
+  public static void onLeaderChosen(Object peer, long leaderId, Object votes) {
+    with(
+        peer,
+        votes,
+        (server, tracker) -> {
+          if (leaderId == server.peer.id()) {
+            server.elections.onChosen(tracker);
+          }
+        });
+  }
+
+  /** Runs every three seconds at least, in any role; then the message is null. */
+  public static void onElectionMessage(Object peer, Object message) {
+    with(
+        peer,
+        message,
+        (server, received) -> {
+          if (received != null) {
+            server.links.onVote(Fields.MESSAGE_SENDER.getLong(received));
+          }
+        });
+  }
+
+  public static void onLeaderPacket(Object peer) {
+    with(peer, null, (server, nothing) -> server.links.onLeaderPacket());
+  }
+
+  /** The master is the leader, or a follower that serves observers. */
+  public static void onPing(Object master, Object handler) {
+    if (Fields.LEADER_PEER.appliesTo(master)) {
+      with(Fields.LEADER_PEER.get(master), handler, (server, each) -> server.links.onPing(each));
+    }
+  }
+
+  public static void onProposing(Object peer, Object request) {
+    with(
+        peer,
+        request,
+        (server, proposed) -> {
+          Object header = Fields.REQUEST_HEADER.get(proposed);
+          server.proposals.onProposing(header);
+          server.expiries.onProposing(header);
+        });
+  }
+
+  public static void onAcknowledged(Object peer, long serverId, long zxid) {
+    TracedServer server = serverOf(peer);
+    if (server != null) {
+      server.proposals.onAcknowledged(serverId, zxid);
+    }
+  }
+
+  public static void onCommitted(Object peer, long zxid) {
+    TracedServer server = serverOf(peer);
+    if (server != null) {
+      server.proposals.onCommitted(zxid);
+      server.expiries.onCommitted(zxid);
+    }
+  }
+
+  /** A {@code ZooKeeperServer} in any role queues a transaction for its disk. */
+  public static void onLogging(Object zooKeeperServer, Object request) {
+    TracedServer server = active();
+    if (server == null) {
+      onServer(zooKeeperServer); // for an agent that was attached after the start
+    } else if (server.isFollowing() && owns(server, zooKeeperServer)) {
+      run(server, request, (follower, received) -> follower.proposals.onReceived(received));
+    }
+  }
+
+  public static void onStored(Object request) {
+    TracedServer server = active();
+    if (server != null) {
+      server.proposals.onStored(request);
+    }
+  }
+
+  public static void onFlushed(Object database, long startNanos) {
+    TracedServer server = active();
+    if (server != null && server.peer.database() == database) {
+      server.member.log().flushed(startNanos);
+    }
+  }
+
+  public static void onSessionExpiring(Object zooKeeperServer) {
+    TracedServer server = active();
+    if (server != null && owns(server, zooKeeperServer)) {
+      server.expiries.onExpiring();
+    }
+  }
+
+  private interface Action<T> {
+    void run(TracedServer server, T argument);
+  }
+
+  /** The argument is passed through, so that the actions of hot hooks capture nothing. */
+  private static <T> void with(Object peer, T argument, Action<T> action) {
+    TracedServer server = serverOf(peer);
+    if (server != null) {
+      run(server, argument, action);
+    }
+  }
+
+  private static <T> void run(TracedServer server, T argument, Action<T> action) {
+    try {
+      action.run(server, argument);
+    } catch (RuntimeException | LinkageError e) {
+      server.reporter.failed(e);
+    }
+  }
+
+  private static boolean owns(TracedServer server, Object zooKeeperServer) {
+    return Fields.SERVER_DATABASE.get(zooKeeperServer) == server.peer.database();
+  }
+
+  /** Null if no server is traced, or no longer. */
+  private static TracedServer active() {
+    TracedServer server = traced;
+    return server == null || server.reporter.isStopped() ? null : server;
+  }
+
+  /** Null if this peer is not traced. */
+  private static TracedServer serverOf(Object peer) {
+    if (traced == null) {
+      start(peer);
+    }
+    TracedServer server = active();
+    return server != null && server.peer.is(peer) ? server : null;
+  }
+
+  private static synchronized void start(Object peer) {
+    try {
+      if (traced == null) {
+        traced = TracedServer.start(peer);
+      }
+    } catch (RuntimeException | LinkageError e) {
+      warnOnce("ZooKeeper is not traced: its state cannot be read.", e);
+    }
+  }
+
+  private static void warnOnce(String message, Throwable failure) {
+    if (hasWarned.compareAndSet(false, true)) {
+      ServerHost.current().warn(message, failure);
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package io.meshspan.instrumentation.zookeeper;
+
+import static io.meshspan.instrumentation.common.hooks.Hook.required;
+import static io.meshspan.instrumentation.zookeeper.Fields.QUORUM;
+import static io.meshspan.instrumentation.zookeeper.Fields.SERVER;
+
+import io.meshspan.instrumentation.common.hooks.Accessor;
+import io.meshspan.instrumentation.common.hooks.Hook;
+import io.meshspan.instrumentation.common.hooks.LibraryHooks;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Where the agent hooks into ZooKeeper. All these methods return often: an agent that is attached
+ * later cannot change a loop that is running, such as {@code Leader.lead}.
+ */
+public final class ZooKeeperLibrary implements LibraryHooks {
+  private static final String PEER = QUORUM + "QuorumPeer";
+  private static final String LEADER = QUORUM + "Leader";
+  private static final String LEARNER = QUORUM + "Learner";
+
+  public ZooKeeperLibrary() {}
+
+  @Override
+  public String name() {
+    return "Apache ZooKeeper";
+  }
+
+  /** Every server loads it before it starts. Clients and tools have it, but never load it. */
+  @Override
+  public String markerClass() {
+    return SERVER + "ServerCnxnFactory";
+  }
+
+  @Override
+  public String root() {
+    return "ZooKeeperHooks";
+  }
+
+  @Override
+  public List<Hook> hooks() {
+    return List.of(
+        required(SERVER + "ZooKeeperServer", "startup()", ZooKeeperAdvice.Startup.class),
+        // phases and elections
+        required(PEER, "setZabState(ZabState)", ZooKeeperAdvice.ZabState.class),
+        required(PEER, "setSyncMode(SyncMode)", ZooKeeperAdvice.SyncMode.class),
+        required(LEADER, "shutdown(String)", ZooKeeperAdvice.Shutdown.class, "self"),
+        required(LEARNER, "shutdown()", ZooKeeperAdvice.Shutdown.class, "self"),
+        required(
+            QUORUM + "FastLeaderElection",
+            "setPeerState(long,SyncedLearnerTracker)",
+            ZooKeeperAdvice.LeaderChosen.class,
+            "self"),
+        // links
+        required(
+            QUORUM + "QuorumCnxManager",
+            "pollRecvQueue(long,TimeUnit)",
+            ZooKeeperAdvice.ElectionMessage.class,
+            "self"),
+        required(LEARNER, "readPacket(QuorumPacket)", ZooKeeperAdvice.ReadPacket.class, "self"),
+        required(QUORUM + "LearnerHandler", "ping()", ZooKeeperAdvice.Ping.class, "learnerMaster"),
+        // the log
+        required(LEADER, "propose(Request)", ZooKeeperAdvice.Propose.class, "self"),
+        required(LEADER, "processAck(long,long,..)", ZooKeeperAdvice.Acknowledgement.class, "self"),
+        required(LEADER, "commit(long)", ZooKeeperAdvice.Commit.class, "self"),
+        required(LEADER, "commitAndActivate(long,long)", ZooKeeperAdvice.Commit.class, "self"),
+        required(
+            SERVER + "SyncRequestProcessor",
+            "processRequest(Request)",
+            ZooKeeperAdvice.Log.class,
+            "zks"),
+        required(
+            QUORUM + "SendAckRequestProcessor",
+            "processRequest(Request)",
+            ZooKeeperAdvice.SendAcknowledgement.class),
+        required(SERVER + "ZKDatabase", "commit()", ZooKeeperAdvice.Flush.class),
+        required(SERVER + "ZooKeeperServer", "expire(Session)", ZooKeeperAdvice.Expire.class));
+  }
+
+  @Override
+  public List<Accessor> accessors() {
+    return Accessor.declaredIn(Fields.class);
+  }
+
+  @Override
+  public Optional<String> versionProblem(ClassLoader loader) {
+    try {
+      // An interface of constants, so loading it runs no code of the server.
+      Class<?> info = Class.forName("org.apache.zookeeper.version.Info", false, loader);
+      int major = info.getField("MAJOR").getInt(null);
+      int minor = info.getField("MINOR").getInt(null);
+      String version = major + "." + minor + "." + info.getField("MICRO").getInt(null);
+      return major == 3 && (minor == 8 || minor == 9)
+          ? Optional.empty()
+          : Optional.of("its version is " + version + ", and Meshspan supports 3.8 and 3.9");
+    } catch (ReflectiveOperationException | LinkageError e) {
+      return Optional.empty(); // repackaged without its version, so its classes decide
+    }
+  }
+}
