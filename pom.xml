@@ -316,6 +316,10 @@
               <!-- Java 25 would end those of HTTP/2 by it too, between two requests. Java 17 keeps them. -->
               <jdk.httpclient.keepalive.timeout.h2>30</jdk.httpclient.keepalive.timeout.h2>
             </systemPropertyVariables>
+            <environmentVariables>
+              <!-- On a busy machine a pause would add a span to those that a test counts. Child processes inherit this. -->
+              <MESHSPAN_PAUSE_THRESHOLD>0</MESHSPAN_PAUSE_THRESHOLD>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -335,6 +339,10 @@
               <!-- Java 25 would end those of HTTP/2 by it too, between two requests. Java 17 keeps them. -->
               <jdk.httpclient.keepalive.timeout.h2>30</jdk.httpclient.keepalive.timeout.h2>
             </systemPropertyVariables>
+            <environmentVariables>
+              <!-- On a busy machine a pause would add a span to those that a test counts. Child processes inherit this. -->
+              <MESHSPAN_PAUSE_THRESHOLD>0</MESHSPAN_PAUSE_THRESHOLD>
+            </environmentVariables>
           </configuration>
           <executions>
             <execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution>

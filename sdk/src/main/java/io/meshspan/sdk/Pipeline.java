@@ -179,13 +179,13 @@ final class Pipeline {
     if (!(queues instanceof BatchExport)) {
       return queues;
     }
-    SpanProcessor next =
-        Settings.NODE_LIFECYCLE.of(settings).equals("on")
-            ? LifecycleSpans.before(queues, exported.get())
-            : queues;
-    return TailSampling.isWanted(settings)
-        ? TailSampling.before(next, settings, delivery::notKept)
-        : next;
+    ProcessSpans process = new ProcessSpans(queues, exported.get(), settings);
+    SpanProcessor first =
+        TailSampling.isWanted(settings)
+            ? TailSampling.before(process, settings, delivery::notKept)
+            : process;
+    process.start(); // last, since an invalid setting would leave its thread running
+    return first;
   }
 
   private SpanExporter decorate(SpanExporter exporter) {

@@ -50,6 +50,11 @@ final class ReceivedTraces {
     return get("/api/traces?service=" + service).findValuesAsText("operationName");
   }
 
+  /** All spans of a service's traces, in Jaeger's format. */
+  List<JsonNode> spansOf(String service) throws IOException, InterruptedException {
+    return get("/api/traces?limit=1000&service=" + service).findParents("operationName");
+  }
+
   /** A trace in Jaeger's format; empty while the backend does not know it. */
   Optional<JsonNode> trace(String id) throws IOException, InterruptedException {
     return Optional.of(get("/api/traces/" + id).path("data").path(0))

@@ -28,6 +28,7 @@ public final class Catalogue {
                   Settings.SERVICE_NAME,
                   Settings.NODE_ID,
                   Settings.NODE_LIFECYCLE,
+                  Settings.PAUSE_THRESHOLD,
                   Settings.RESOURCE_ATTRIBUTES,
                   OpenTelemetrySettings.ENTITIES,
                   Settings.CONFIG_FILE)),

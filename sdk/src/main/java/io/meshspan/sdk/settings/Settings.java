@@ -47,6 +47,10 @@ public final class Settings {
               "records start and shutdown, so the diagnosis can tell a restart from a crash; on by"
                   + " default with the Java agent")
           .withDefault("off");
+  public static final Setting<Duration> PAUSE_THRESHOLD =
+      Setting.of("meshspan.pause.threshold", SettingFormat.durationOrZero("off"))
+          .describedAs("shortest [pause of the JVM](pauses.md) that is recorded")
+          .withDefault(Duration.ofMillis(200));
   public static final Setting<Map<String, String>> RESOURCE_ATTRIBUTES =
       Setting.of(
               "otel.resource.attributes",

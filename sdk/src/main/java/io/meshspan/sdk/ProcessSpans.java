@@ -1,0 +1,114 @@
+package io.meshspan.sdk;
+
+import io.meshspan.sdk.pause.PauseDetector;
+import io.meshspan.sdk.settings.Settings;
+import io.opentelemetry.api.common.AttributeKey;
+import io.opentelemetry.api.trace.SpanBuilder;
+import io.opentelemetry.api.trace.Tracer;
+import io.opentelemetry.context.Context;
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
+import io.opentelemetry.sdk.common.CompletableResultCode;
+import io.opentelemetry.sdk.resources.Resource;
+import io.opentelemetry.sdk.trace.ReadWriteSpan;
+import io.opentelemetry.sdk.trace.ReadableSpan;
+import io.opentelemetry.sdk.trace.SdkTracerProvider;
+import io.opentelemetry.sdk.trace.SpanProcessor;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Records the spans about the process itself: {@code mesh.node_start} with the SDK's start, {@code
+ * mesh.node_pause} after each pause, and {@code mesh.node_stop} with the shutdown. They pass no
+ * sampler: each is rare, and without the last one a deployment looks like a crash.
+ */
+final class ProcessSpans implements SpanProcessor {
+  private final SpanProcessor next;
+  private final Resource resource;
+  private final boolean hasLifecycle;
+  private final Optional<PauseDetector> pauses;
+  private final AtomicBoolean isStopped = new AtomicBoolean();
+  private Tracer tracer;
+
+  ProcessSpans(SpanProcessor next, Resource resource, ConfigProperties settings) {
+    this.next = next;
+    this.resource = resource;
+    hasLifecycle = Settings.NODE_LIFECYCLE.of(settings).equals("on");
+    Duration threshold = Settings.PAUSE_THRESHOLD.of(settings);
+    pauses =
+        threshold.isZero()
+            ? Optional.empty()
+            : Optional.of(new PauseDetector(threshold, this::spanBuilder));
+  }
+
+  void start() {
+    recordLifecycle("mesh.node_start");
+    pauses.ifPresent(PauseDetector::start);
+  }
+
+  private void recordLifecycle(String name) {
+    if (hasLifecycle) {
+      SpanBuilder span = spanBuilder(name);
+      if (resource.getAttribute(CodeResource.NODE_ID) == null) {
+        span.setAttribute(
+            CodeResource.NODE_ID, resource.getAttribute(AttributeKey.stringKey("service.name")));
+      }
+      span.startSpan().end();
+    }
+  }
+
+  private synchronized SpanBuilder spanBuilder(String name) {
+    if (tracer == null) {
+      // The application's provider starts no spans once its shutdown has begun.
+      tracer =
+          SdkTracerProvider.builder()
+              .setResource(resource)
+              .addSpanProcessor(next)
+              .build()
+              .get("io.meshspan.sdk");
+    }
+    return tracer
+        .spanBuilder(name)
+        .setNoParent()
+        .setAttribute(CodeResource.NODE_ID, resource.getAttribute(CodeResource.NODE_ID));
+  }
+
+  @Override
+  public void onStart(Context parent, ReadWriteSpan span) {
+    next.onStart(parent, span);
+  }
+
+  @Override
+  public boolean isStartRequired() {
+    return next.isStartRequired();
+  }
+
+  @Override
+  public void onEnd(ReadableSpan span) {
+    next.onEnd(span);
+  }
+
+  @Override
+  public boolean isEndRequired() {
+    return next.isEndRequired();
+  }
+
+  @Override
+  public CompletableResultCode forceFlush() {
+    return next.forceFlush();
+  }
+
+  @Override
+  public CompletableResultCode shutdown() {
+    if (isStopped.compareAndSet(false, true)) {
+      pauses.ifPresent(PauseDetector::close);
+      recordLifecycle("mesh.node_stop");
+    }
+    return next.shutdown();
+  }
+
+  @Override
+  public String toString() {
+    return next.toString();
+  }
+}
