@@ -190,6 +190,14 @@ groups:
         max: 1
         examples: [0.5]
         stability: development
+      - id: mesh.pause.time
+        type: double
+        brief: How long the process stood still, if the span sums up several pauses.
+        note: Absent for a single pause, which lasts as long as the span.
+        unit: s
+        min: 0
+        examples: [0.82]
+        stability: development
       - id: mesh.pause.gc_time
         type: double
         brief: How much of the pause was garbage collection.
@@ -336,6 +344,8 @@ groups:
       signal, swapping, an overloaded host or a suspended virtual machine.
     source: Dean & Barroso, The Tail at Scale, CACM 56(2), 2013
     attributes:
+      - ref: mesh.pause.time
+        requirement_level: recommended
       - ref: mesh.pause.gc_time
         requirement_level: recommended
       - ref: mesh.pause.throttled_time
