@@ -17,6 +17,11 @@ interface GcActivity extends AutoCloseable {
   /** The nanoseconds for which each collector has stopped the process since the last call. */
   Map<String, Long> takeTimes();
 
+  /** Whether {@link #takeTimes} has any time to return. Much cheaper than that. */
+  default boolean hasTimes() {
+    return false;
+  }
+
   /** Why the collector ran during a pause; empty if the JVM has not told, or not yet. */
   default Optional<String> cause(String collector, Pause pause) {
     return Optional.empty();

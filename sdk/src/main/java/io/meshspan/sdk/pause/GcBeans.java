@@ -67,6 +67,16 @@ final class GcBeans implements GcActivity, NotificationListener {
   }
 
   @Override
+  public boolean hasTimes() {
+    for (int i = 0; i < millis.length; i++) {
+      if (beans.get(i).getCollectionTime() > millis[i]) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
   public Map<String, Long> takeTimes() {
     Map<String, Long> times = new HashMap<>();
     for (int i = 0; i < millis.length; i++) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
@@ -102,15 +103,19 @@ public final class PauseDetector implements AutoCloseable {
       if (!isClosed) {
         DaemonThreads.park(sleep);
       }
+      boolean hasCollected = gc.hasTimes();
+      woke = System.nanoTime();
+      if (!isLate(due) && !hasCollected && filter.isEmpty()) {
+        var unused = throttling.poll(woke);
+        return;
+      }
       Map<String, Long> collections = readCollections();
-      boolean isLate = woke - due >= sleep / 2;
-      filter.add(
-          Pause.of(
-              slept,
-              due,
-              woke,
-              collections,
-              isLate ? throttling.take(woke) : throttling.poll(woke)));
+      OptionalLong throttled = isLate(due) ? throttling.take(woke) : throttling.poll(woke);
+      filter.add(Pause.of(slept, due, woke, collections, throttled), slept);
+    }
+
+    private boolean isLate(long due) {
+      return woke - due >= sleep / 2;
     }
 
     /** Also sets {@link #woke}, so that the time and the counters cover the same pauses. */

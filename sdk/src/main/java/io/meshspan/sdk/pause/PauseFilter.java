@@ -27,10 +27,15 @@ final class PauseFilter {
     nextReport = now;
   }
 
-  /** Takes the pause of each sleep, however short. */
-  void add(Pause pause) {
+  /** Whether no pause is held. Sleeps without a pause need not be added then. */
+  boolean isEmpty() {
+    return series == null && pending == null;
+  }
+
+  /** Takes the pause of a sleep that began at this time, however short the pause is. */
+  void add(Pause pause, long slept) {
     boolean counts =
-        pause.stoodStill() >= threshold || 2 * pause.stoodStill() > pause.end() - lastWake;
+        pause.stoodStill() >= threshold || 2 * pause.stoodStill() > pause.end() - slept;
     lastWake = pause.end();
     if (series != null
         && (!counts || (series.length() >= REPORT_INTERVAL && series.stoodStill() >= threshold))) {

@@ -23,7 +23,8 @@ final class PauseFilterTest {
     long slept = now;
     now += SLEEP + lateMillis * MS;
     filter.add(
-        Pause.of(slept, slept + SLEEP, now, Map.of("Copy", gcMillis * MS), OptionalLong.empty()));
+        Pause.of(slept, slept + SLEEP, now, Map.of("Copy", gcMillis * MS), OptionalLong.empty()),
+        slept);
     if (filter.due().isPresent()) {
       reported.add(filter.due().get());
       filter.onReported();
