@@ -9,7 +9,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>meshspan-agent-extension</artifactId>
-  <description>Meshspan for applications that run with OpenTelemetry's Java agent.</description>
+  <description>Meshspan for applications that run with OpenTelemetry's Java agent. The module also builds the stand-alone agent.</description>
 
   <properties>
     <!-- what the extension is compiled for, and the agents that it is tested in -->
@@ -26,7 +26,8 @@
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-sdk</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-ratis</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-pekko</artifactId><optional>true</optional></dependency>
-    <!-- the agent's own -->
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-kafka</artifactId><optional>true</optional></dependency>
+    <!-- those of OpenTelemetry's agent; the stand-alone agent has its own Byte Buddy -->
     <dependency>
       <groupId>io.opentelemetry.javaagent</groupId><artifactId>opentelemetry-javaagent-extension-api</artifactId><version>${opentelemetry-agent-api.version}</version><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
@@ -52,19 +53,40 @@
     <finalName>meshspan-agent-extension</finalName>
     <plugins>
       <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>hooks</id>
+            <goals><goal>add-source</goal></goals>
+            <configuration>
+              <sources>
+                <source>../instrumentation/ratis/src/agent/java</source>
+                <source>../instrumentation/pekko/src/agent/java</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
             <id>default-compile</id>
-            <configuration><excludes><exclude>io/meshspan/agent/entry/**</exclude></excludes></configuration>
+            <configuration>
+              <excludes><exclude>io/meshspan/agent/entry/**</exclude><exclude>io/meshspan/agent/boot/**</exclude></excludes>
+              <!-- Strings are joined by plain code: what Java links for that at run time holds up the start of an application. -->
+              <compilerArgs combine.children="append"><arg>-XDstringConcat=inline</arg></compilerArgs>
+            </configuration>
           </execution>
           <execution>
-            <!-- The agent loads these on every JVM that it supports. -->
+            <!-- An old JVM loads these too. They come first, since the other classes use them. -->
             <id>entry-classes</id>
+            <phase>process-resources</phase>
             <goals><goal>compile</goal></goals>
             <configuration>
               <release>8</release>
-              <includes><include>io/meshspan/agent/entry/**</include></includes>
+              <includes><include>io/meshspan/agent/entry/**</include><include>io/meshspan/agent/boot/**</include></includes>
             </configuration>
           </execution>
         </executions>
@@ -75,19 +97,34 @@
         <configuration><forceCreation>true</forceCreation></configuration>
       </plugin>
       <plugin>
-        <!-- Which classes the agent defines beside Ratis and Pekko. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
+            <!-- Which classes the hooks of each library need, and what they use of it. -->
             <id>helpers</id>
             <phase>process-test-classes</phase>
             <goals><goal>java</goal></goals>
             <configuration>
               <skip>false</skip>
               <classpathScope>test</classpathScope>
-              <mainClass>io.meshspan.agent.HelperLists</mainClass>
+              <mainClass>io.meshspan.agent.build.HelperLists</mainClass>
               <arguments><argument>${project.build.outputDirectory}/META-INF/meshspan</argument></arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>stand-alone</id>
+            <phase>package</phase>
+            <goals><goal>java</goal></goals>
+            <configuration>
+              <skip>false</skip>
+              <classpathScope>test</classpathScope>
+              <mainClass>io.meshspan.agent.build.AgentJar</mainClass>
+              <arguments>
+                <argument>${project.build.directory}/meshspan-agent.jar</argument>
+                <argument>${project.build.outputDirectory}</argument>
+                <argument>${agent.dependencies}</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>
@@ -114,6 +151,11 @@
                     <!-- the agent's own, to compile against -->
                     <exclude>io/opentelemetry/**</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
+                    <!-- the stand-alone agent -->
+                    <exclude>io/meshspan/agent/attach/**</exclude>
+                    <exclude>io/meshspan/agent/boot/**</exclude>
+                    <exclude>io/meshspan/agent/standalone/**</exclude>
+                    <exclude>io/meshspan/agent/weave/AdviceWeaver*</exclude>
                   </excludes>
                 </filter>
                 <filter>
@@ -138,6 +180,16 @@
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <execution>
+            <id>stand-alone</id>
+            <phase>prepare-package</phase>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputProperty>agent.dependencies</outputProperty>
+              <silent>true</silent>
+            </configuration>
+          </execution>
           <execution>
             <id>agent</id>
             <phase>process-test-resources</phase>

@@ -25,35 +25,43 @@ public abstract class ModuleEntry extends InstrumentationModule {
     this.module = module;
   }
 
-  /** Entry point for Ratis's {@code ServerModule}. */
+  /** Entry point for {@code Modules.RatisServer}. */
   public static final class RatisServer extends ModuleEntry {
     /** For the service loader. */
     public RatisServer() {
-      super("io.meshspan.agent.ratis.ServerModule");
+      super("io.meshspan.agent.library.Modules$RatisServer");
     }
   }
 
-  /** Entry point for Ratis's {@code ClientModule}. */
+  /** Entry point for {@code Modules.RatisClient}. */
   public static final class RatisClient extends ModuleEntry {
     /** For the service loader. */
     public RatisClient() {
-      super("io.meshspan.agent.ratis.ClientModule");
+      super("io.meshspan.agent.library.Modules$RatisClient");
     }
   }
 
-  /** Entry point for Ratis's {@code EnvelopeModule}. */
+  /** Entry point for {@code Modules.RatisEnvelope}. */
   public static final class RatisEnvelope extends ModuleEntry {
     /** For the service loader. */
     public RatisEnvelope() {
-      super("io.meshspan.agent.ratis.EnvelopeModule");
+      super("io.meshspan.agent.library.Modules$RatisEnvelope");
     }
   }
 
-  /** Entry point for {@code PekkoModule}. */
+  /** Entry point for {@code Modules.Kafka}. */
+  public static final class Kafka extends ModuleEntry {
+    /** For the service loader. */
+    public Kafka() {
+      super("io.meshspan.agent.library.Modules$Kafka");
+    }
+  }
+
+  /** Entry point for {@code Modules.Pekko}. */
   public static final class Pekko extends ModuleEntry {
     /** For the service loader. */
     public Pekko() {
-      super("io.meshspan.agent.pekko.PekkoModule");
+      super("io.meshspan.agent.library.Modules$Pekko");
     }
   }
 

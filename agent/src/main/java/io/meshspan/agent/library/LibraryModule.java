@@ -1,14 +1,16 @@
 package io.meshspan.agent.library;
 
 import static io.opentelemetry.javaagent.extension.matcher.AgentElementMatchers.hasClassesNamed;
+import static io.opentelemetry.javaagent.extension.matcher.AgentElementMatchers.hasSuperType;
+import static net.bytebuddy.matcher.ElementMatchers.named;
 
+import io.meshspan.agent.weave.BuildLists;
+import io.meshspan.agent.weave.LibraryCheck;
+import io.meshspan.instrumentation.common.hooks.Hook;
+import io.meshspan.instrumentation.common.hooks.LibraryHooks;
 import io.opentelemetry.javaagent.extension.instrumentation.InstrumentationModule;
 import io.opentelemetry.javaagent.extension.instrumentation.TypeInstrumentation;
 import io.opentelemetry.javaagent.extension.instrumentation.TypeTransformer;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -28,13 +30,6 @@ import net.bytebuddy.matcher.ElementMatcher;
  * which the agent injects beside the library, and the members of the library that they use.
  */
 public abstract class LibraryModule extends InstrumentationModule {
-  /**
-   * The package of the instrumentation in an application. Concatenated, since the build relocates
-   * names in constants of this jar.
-   */
-  protected static final String INSTRUMENTATION_PACKAGE =
-      String.join(".", "io", "meshspan", "instrumentation", "");
-
   private static final Logger LOGGER = Logger.getLogger("io.meshspan.agent");
 
   /** A library may have several modules and class loaders, but gets each line only once. */
@@ -42,42 +37,11 @@ public abstract class LibraryModule extends InstrumentationModule {
 
   private final Map<ClassLoader, Boolean> verdicts =
       Collections.synchronizedMap(new WeakHashMap<>());
-  private final Library library;
+  private final LibraryHooks library;
 
-  /**
-   * What a module instruments.
-   *
-   * @param name the library's name in the log
-   * @param markerClass a class that all versions have; without it, nothing is checked or logged
-   * @param root the simple name of the class that the advice calls
-   */
-  public record Library(String name, String markerClass, String root) {}
-
-  protected LibraryModule(Library library, String name, String... groups) {
+  LibraryModule(LibraryHooks library, String name, String... groups) {
     super(name, groups);
     this.library = library;
-  }
-
-  /** The methods to instrument. */
-  protected abstract List<Hook> hooks();
-
-  /** Says why the library's version is not supported, whatever its classes have. */
-  protected Optional<String> versionProblem(ClassLoader loader) {
-    return Optional.empty();
-  }
-
-  /** Says why the library of a class loader cannot be instrumented. */
-  public final Optional<String> problem(ClassLoader loader) {
-    try {
-      return versionProblem(loader)
-          .or(
-              () ->
-                  new LibraryCheck(loader)
-                      .firstMissing(hooks(), lines("references"))
-                      .map(missing -> "this version lacks " + missing));
-    } catch (RuntimeException e) {
-      return Optional.of("its classes cannot be read (" + e + ")");
-    }
   }
 
   @Override
@@ -88,7 +52,7 @@ public abstract class LibraryModule extends InstrumentationModule {
   private boolean fits(ClassLoader loader) {
     Boolean verdict = verdicts.get(loader);
     if (verdict == null) { // outside the lock, since a class loader has locks of its own
-      Optional<String> problem = problem(loader);
+      Optional<String> problem = new LibraryCheck(loader).problem(library);
       verdict = problem.isEmpty();
       verdicts.put(loader, verdict);
       if (REPORTED.add(library.name() + verdict)) {
@@ -106,7 +70,7 @@ public abstract class LibraryModule extends InstrumentationModule {
   @Override
   public final List<TypeInstrumentation> typeInstrumentations() {
     Map<String, List<Hook>> byClass = new LinkedHashMap<>();
-    for (Hook hook : hooks()) {
+    for (Hook hook : library.hooks()) {
       byClass.computeIfAbsent(hook.className(), any -> new ArrayList<>()).add(hook);
     }
     return byClass.values().stream().<TypeInstrumentation>map(HooksOfClass::new).toList();
@@ -114,7 +78,7 @@ public abstract class LibraryModule extends InstrumentationModule {
 
   @Override
   public final List<String> getAdditionalHelperClassNames() {
-    return lines("helpers");
+    return BuildLists.helpers(library);
   }
 
   @Override
@@ -122,27 +86,23 @@ public abstract class LibraryModule extends InstrumentationModule {
     return name.startsWith("io.meshspan.agent.");
   }
 
-  private List<String> lines(String list) {
-    String name = "/META-INF/meshspan/" + library.root() + "." + list;
-    try (InputStream content = LibraryModule.class.getResourceAsStream(name)) {
-      if (content == null) {
-        throw new IllegalStateException("missing in the extension's jar: " + name);
-      }
-      return new String(content.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   private record HooksOfClass(List<Hook> hooks) implements TypeInstrumentation {
     @Override
     public ElementMatcher<TypeDescription> typeMatcher() {
-      return hooks.get(0).typeMatcher();
+      Hook hook = hooks.get(0);
+      if (hook.target() != Hook.Target.SUBTYPES) {
+        return named(hook.className());
+      }
+      return hasSuperType(named(hook.className()))
+          .and(type -> !type.getName().startsWith(Hook.INSTRUMENTATION_PACKAGE));
     }
 
     @Override
     public void transform(TypeTransformer type) {
-      hooks.forEach(hook -> type.applyAdviceToMethod(hook::matches, hook.advice().getName()));
+      hooks.forEach(
+          hook ->
+              type.applyAdviceToMethod(
+                  method -> LibraryCheck.matches(hook, method), hook.advice().getName()));
     }
   }
 }

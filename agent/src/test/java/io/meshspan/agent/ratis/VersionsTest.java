@@ -2,7 +2,11 @@ package io.meshspan.agent.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.agent.library.LibraryModule;
+import io.meshspan.agent.weave.LibraryCheck;
+import io.meshspan.instrumentation.common.hooks.LibraryHooks;
+import io.meshspan.instrumentation.ratis.RatisClientLibrary;
+import io.meshspan.instrumentation.ratis.RatisEnvelopeLibrary;
+import io.meshspan.instrumentation.ratis.RatisServerLibrary;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -17,8 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The check that precedes the first hook, on real jars of Ratis. */
 final class VersionsTest {
-  private static final List<LibraryModule> MODULES =
-      List.of(new ServerModule(), new ClientModule(), new EnvelopeModule());
+  private static final List<LibraryHooks> PARTS =
+      List.of(new RatisServerLibrary(), new RatisClientLibrary(), new RatisEnvelopeLibrary());
 
   static List<String> versions() {
     return Setup.VERSIONS;
@@ -28,7 +32,8 @@ final class VersionsTest {
   @MethodSource("versions")
   void aSupportedVersionHasAllThatTheHooksNeed(String version) throws IOException {
     try (URLClassLoader ratis = loader(version, jar -> true, file -> true)) {
-      assertThat(MODULES).allSatisfy(module -> assertThat(module.problem(ratis)).isEmpty());
+      assertThat(PARTS)
+          .allSatisfy(part -> assertThat(new LibraryCheck(ratis).problem(part)).isEmpty());
     }
   }
 
@@ -36,17 +41,17 @@ final class VersionsTest {
   void aClientNeedsNeitherTheServerNorATransport() throws IOException {
     try (URLClassLoader ratis =
         loader(Setup.NEWEST, jar -> !jar.matches("ratis-(server|grpc|netty).*"), file -> true)) {
-      assertThat(new ClientModule().problem(ratis)).isEmpty();
+      assertThat(new LibraryCheck(ratis).problem(new RatisClientLibrary())).isEmpty();
     }
   }
 
   @Test
   void anotherVersionIsNamed() throws IOException {
     try (URLClassLoader ratis = loader(Setup.UNSUPPORTED, jar -> true, file -> true)) {
-      assertThat(MODULES)
+      assertThat(PARTS)
           .allSatisfy(
-              module ->
-                  assertThat(module.problem(ratis))
+              part ->
+                  assertThat(new LibraryCheck(ratis).problem(part))
                       .contains("its version is 3.0.1, and Meshspan supports 3.1 to 3.3"));
     }
   }
@@ -55,7 +60,7 @@ final class VersionsTest {
   void aRepackagedRatisWithoutAVersionIsJudgedByItsClasses() throws IOException {
     try (URLClassLoader ratis =
         loader(Setup.OLDEST, jar -> true, file -> file.endsWith(".class"))) {
-      assertThat(new ServerModule().problem(ratis)).isEmpty();
+      assertThat(new LibraryCheck(ratis).problem(new RatisServerLibrary())).isEmpty();
     }
   }
 
@@ -68,7 +73,8 @@ final class VersionsTest {
             Setup.NEWEST,
             jar -> true,
             file -> !file.equals(missing.replace('.', '/') + ".class"))) {
-      assertThat(new ServerModule().problem(ratis)).contains("this version lacks " + missing);
+      assertThat(new LibraryCheck(ratis).problem(new RatisServerLibrary()))
+          .contains("this version lacks " + missing);
     }
   }
 

@@ -6,7 +6,9 @@ import static io.meshspan.instrumentation.common.hooks.Hook.required;
 import io.meshspan.instrumentation.common.hooks.Accessor;
 import io.meshspan.instrumentation.common.hooks.Hook;
 import io.meshspan.instrumentation.common.hooks.LibraryHooks;
+import io.meshspan.instrumentation.common.hooks.VersionFile;
 import java.util.List;
+import java.util.Optional;
 
 /** Where the agent hooks into Kafka's brokers and controllers. */
 public final class KafkaLibrary implements LibraryHooks {
@@ -72,6 +74,11 @@ public final class KafkaLibrary implements LibraryHooks {
             "org.apache.kafka.clients.NetworkClient",
             "processDisconnection(List,String,long,ChannelState,boolean)",
             BrokerAdvice.Disconnect.class));
+  }
+
+  @Override
+  public Optional<String> version(ClassLoader loader) {
+    return VersionFile.read(loader, "kafka/kafka-version.properties");
   }
 
   @Override

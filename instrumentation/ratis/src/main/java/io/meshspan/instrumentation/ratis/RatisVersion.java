@@ -22,11 +22,14 @@ final class RatisVersion {
    * were repackaged without their version.
    */
   static Optional<String> problem(ClassLoader loader) {
-    return FILES.stream()
-        .flatMap(file -> versionIn(loader, file).stream())
-        .findFirst()
+    return of(loader)
         .filter(version -> !SUPPORTED.matcher(version).matches())
         .map(version -> "its version is " + version + ", and Meshspan supports 3.1 to 3.3");
+  }
+
+  /** The version of the Ratis of a class loader, if its jars have one. */
+  static Optional<String> of(ClassLoader loader) {
+    return FILES.stream().flatMap(file -> versionIn(loader, file).stream()).findFirst();
   }
 
   private static Optional<String> versionIn(ClassLoader loader, String file) {

@@ -13,6 +13,13 @@ import java.util.List;
 public record Hook(
     String className, String signature, Class<?> advice, List<String> fields, Target target) {
 
+  /**
+   * The package of Meshspan's libraries in an application. Joined, since the extension's build
+   * relocates names in constants.
+   */
+  public static final String INSTRUMENTATION_PACKAGE =
+      String.join(".", "io", "meshspan", "instrumentation", "");
+
   /** The classes that a hook applies to. */
   public enum Target {
     /** The named class. Without this method, the library is not instrumented. */

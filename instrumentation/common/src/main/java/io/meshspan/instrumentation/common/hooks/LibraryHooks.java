@@ -3,7 +3,13 @@ package io.meshspan.instrumentation.common.hooks;
 import java.util.List;
 import java.util.Optional;
 
-/** The hooks of one library, and all that a version must have for them. */
+/**
+ * The hooks of one library, and all that a version must have for them. The agent's build finds the
+ * implementations whose name ends in {@code Library}.
+ *
+ * <p>Advice suppresses every {@code Throwable}. Of Meshspan's classes it uses only public static
+ * methods and fields, and only with types of the JDK or the library.
+ */
 public interface LibraryHooks {
   /** The library's name in the log, such as {@code Apache Kafka}. */
   String name();
@@ -20,6 +26,19 @@ public interface LibraryHooks {
   /** What the hooks read by reflection. */
   default List<Accessor> accessors() {
     return List.of();
+  }
+
+  /**
+   * Whether the library is the program itself, and its hooks report through a {@code Reporter}. The
+   * stand-alone agent can attach to such a server, and does nothing until the marker is loaded.
+   */
+  default boolean isServer() {
+    return true;
+  }
+
+  /** The library's version, if its jars have one. Loads none of its classes. */
+  default Optional<String> version(ClassLoader loader) {
+    return Optional.empty();
   }
 
   /** Says why the library's version is not supported, whatever its classes have. */

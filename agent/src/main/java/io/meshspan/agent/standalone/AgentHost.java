@@ -1,0 +1,191 @@
+package io.meshspan.agent.standalone;
+
+import io.meshspan.api.Meshspan;
+import io.meshspan.instrumentation.common.hooks.LibraryHooks;
+import io.meshspan.instrumentation.common.server.ServerHost;
+import io.meshspan.instrumentation.common.server.ServerIdentity;
+import io.meshspan.sdk.MeshspanSdk;
+import io.meshspan.sdk.TracingStatus;
+import io.meshspan.sdk.threads.DaemonThreads;
+import io.opentelemetry.api.OpenTelemetry;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.logging.Level;
+
+/**
+ * Starts and closes the agent's SDKs, always on a thread of the agent. A server has its own, which
+ * starts once its id is known. Libraries in an application share one. Thread-safe.
+ */
+final class AgentHost extends ServerHost {
+  /** The longest that an exit or a detach waits for the backend. */
+  private static final Duration FLUSH_LIMIT = Duration.ofSeconds(2);
+
+  private static final Duration REPORTER_LIMIT = Duration.ofMillis(300);
+  private static final Duration START_LIMIT = Duration.ofSeconds(10);
+
+  private final Status status;
+  private final Supplier<ClassLoader> applicationsOpenTelemetry;
+  private final Map<String, Product> servers = new ConcurrentHashMap<>();
+  private final Map<String, Product> libraries = new ConcurrentHashMap<>();
+  private final List<Running> running = new CopyOnWriteArrayList<>();
+  private final Thread exitHook = DaemonThreads.create("meshspan-shutdown", this::exit);
+  private volatile Thread libraryStart;
+  private volatile MeshspanSdk librarySdk;
+  private volatile boolean isClosed;
+
+  /** An SDK, and the thread that reports its server; empty for libraries. */
+  private record Running(MeshspanSdk sdk, Optional<Thread> reporter) {}
+
+  AgentHost(Status status, Supplier<ClassLoader> applicationsOpenTelemetry) {
+    this.status = status;
+    this.applicationsOpenTelemetry = applicationsOpenTelemetry;
+  }
+
+  /** Prepares for the hooks of a library. Does not block. */
+  void serve(LibraryHooks library, Optional<String> version) {
+    Product product = new Product(library.name(), version);
+    if (library.isServer()) {
+      servers.put(product.system(), product);
+      ServerHost.install(this);
+    } else if (libraries.putIfAbsent(product.system(), product) == null) {
+      libraryStart = DaemonThreads.create("meshspan-start", () -> openFor(product));
+      libraryStart.start();
+    }
+  }
+
+  /** Waits until the SDK for libraries has started, if any; their hooks make spans at once. */
+  void awaitLibrarySdk() {
+    Thread start = libraryStart;
+    if (start != null) {
+      join(start, START_LIMIT);
+    }
+  }
+
+  private synchronized void openFor(Product library) {
+    if (librarySdk == null) {
+      ApplicationContext.install(applicationsOpenTelemetry);
+      // The global OpenTelemetry is that of the agent's class loader.
+      librarySdk = start(builder().serviceName(library.system()), Optional.empty());
+    }
+    announce(librarySdk.status(), library, "");
+  }
+
+  @Override
+  public synchronized Meshspan open(ServerIdentity identity) {
+    if (isClosed) {
+      return Meshspan.of(OpenTelemetry.noop());
+    }
+    Product server = servers.get(identity.system());
+    ServerResource resource = new ServerResource(identity, server.version());
+    String remark =
+        resource.overridesNodeId() ? " (its peers' name for it, not the id that is set)" : "";
+    AgentProperties.set(resource.settings());
+    MeshspanSdk sdk =
+        start(
+            builder().resourceAttributes(resource.attributes()).asGlobal(false),
+            Optional.of(Thread.currentThread()));
+    if (!sdk.isTracing()) {
+      isClosed = true;
+    }
+    announce(sdk.status(), server, " as " + identity.name() + remark);
+    return sdk.meshspan();
+  }
+
+  private static MeshspanSdk.Builder builder() {
+    Map<String, String> process = new HashMap<>();
+    // Shows a restart also in a container, where the pid stays the same.
+    ProcessHandle.current()
+        .info()
+        .startInstant()
+        .ifPresent(start -> process.put("process.creation.time", start.toString()));
+    return MeshspanSdk.builder()
+        .resourceAttributes(process)
+        .settings(Map.of("otel.bsp.schedule.delay", "1000", "meshspan.node.lifecycle", "on"))
+        .shutdownLimit(FLUSH_LIMIT)
+        .atExit(MeshspanSdk.AtExit.NOTHING);
+  }
+
+  private MeshspanSdk start(MeshspanSdk.Builder builder, Optional<Thread> reporter) {
+    MeshspanSdk sdk = builder.start();
+    running.add(new Running(sdk, reporter));
+    if (running.size() == 1) {
+      try {
+        Runtime.getRuntime().addShutdownHook(exitHook);
+      } catch (IllegalStateException e) {
+        // The JVM already exits.
+      }
+    }
+    return sdk;
+  }
+
+  private void announce(TracingStatus sdk, Product product, String node) {
+    String failure = product.name() + " is not traced: " + sdk.detail() + ".";
+    if (sdk.isTracing()) {
+      status.tracing("Meshspan traces " + product + node + "; " + sdk.detail() + ".");
+    } else if (sdk.state() == TracingStatus.State.FAILED) { // the SDK has logged it
+      status.set(new Status.Outcome(false, failure));
+    } else {
+      status.notTracing(failure);
+    }
+  }
+
+  @Override
+  public boolean isClosed() {
+    return isClosed;
+  }
+
+  @Override
+  public void warn(String message, Throwable failure) {
+    AgentLogger.AGENT.log(Level.WARNING, message, failure);
+  }
+
+  /** Announces the stop, and ends the agent's threads. */
+  synchronized void detach() {
+    endReporters();
+    running.forEach(each -> each.sdk().close());
+    try {
+      Runtime.getRuntime().removeShutdownHook(exitHook);
+    } catch (IllegalStateException e) {
+      // The JVM already exits.
+    }
+  }
+
+  /**
+   * Closing an SDK announces the stop. A server that exits without a signal has failed, so its
+   * spans are only flushed, and the diagnosis sees a crash.
+   */
+  private void exit() {
+    boolean isSignal = ExitCause.isSignal();
+    endReporters();
+    for (Running each : running) {
+      if (isSignal || each.reporter().isEmpty()) {
+        each.sdk().close();
+      } else {
+        each.sdk().flush(FLUSH_LIMIT);
+      }
+    }
+  }
+
+  private void endReporters() {
+    isClosed = true;
+    for (Running each : running) {
+      each.reporter().ifPresent(LockSupport::unpark);
+      each.reporter().ifPresent(reporter -> join(reporter, REPORTER_LIMIT));
+    }
+  }
+
+  private static void join(Thread thread, Duration limit) {
+    try {
+      thread.join(limit.toMillis());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,28 @@
+package io.meshspan.agent.standalone;
+
+import io.meshspan.agent.boot.AgentLoader;
+
+/**
+ * Loads what the advice calls. These classes see the agent's API and the application's library,
+ * while the application does not see them.
+ */
+final class HookLoader extends AgentLoader {
+  static {
+    registerAsParallelCapable();
+  }
+
+  private final ClassLoader application;
+
+  HookLoader(AgentLoader runtime, ClassLoader application) {
+    super(runtime, HOOKS);
+    this.application = application;
+  }
+
+  @Override
+  protected ClassLoader delegateFor(String className) {
+    // The agent's OpenTelemetry is relocated into Meshspan's packages.
+    return className.startsWith("io.meshspan.") || className.startsWith("java.")
+        ? getParent()
+        : application;
+  }
+}

@@ -1,0 +1,93 @@
+package io.meshspan.agent.standalone;
+
+import io.meshspan.agent.boot.AgentLoader;
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.Instrumentation;
+import java.lang.instrument.UnmodifiableClassException;
+import java.security.ProtectionDomain;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import java.util.logging.Level;
+
+/** Shows each class that is loaded to a listener, and then to the installations. Thread-safe. */
+final class HookTransformer implements ClassFileTransformer {
+  private final Instrumentation instrumentation;
+  private final Listener listener;
+  private final List<Installation> installations = new CopyOnWriteArrayList<>();
+  private volatile boolean mayHaveMissed;
+
+  /** Is told of a class of the application before it is defined. */
+  interface Listener {
+    void onClass(ClassLoader loader, String className);
+  }
+
+  HookTransformer(Instrumentation instrumentation, Listener listener) {
+    this.instrumentation = instrumentation;
+    this.listener = listener;
+  }
+
+  void add(Installation installation) {
+    installations.add(installation);
+    mayHaveMissed = true;
+  }
+
+  List<Installation> installations() {
+    return installations;
+  }
+
+  @Override
+  public byte[] transform(
+      ClassLoader loader, String name, Class<?> redefined, ProtectionDomain domain, byte[] bytes) {
+    if (loader == null || name == null || loader instanceof AgentLoader) {
+      return null;
+    }
+    String className = name.replace('/', '.');
+    try {
+      listener.onClass(loader, className);
+      byte[] result = null;
+      for (Installation installation : installations) {
+        byte[] woven = installation.transform(loader, className, result == null ? bytes : result);
+        result = woven == null ? result : woven;
+      }
+      return result;
+    } catch (RuntimeException | Error e) {
+      AgentLogger.AGENT.log(
+          Level.WARNING, className + " runs without hooks, so spans may be missing.", e);
+      return null;
+    }
+  }
+
+  /**
+   * Adds hooks to the classes that were loaded before their installation. Must not be called by a
+   * transformer.
+   */
+  void catchUp() throws UnmodifiableClassException {
+    if (mayHaveMissed) {
+      // A subtype is shown before its supertype, and may be defined long after it.
+      mayHaveMissed = installations.stream().anyMatch(Installation::hooksSubtypes);
+      retransform(type -> installations.stream().anyMatch(each -> each.claimMissed(type)));
+    }
+  }
+
+  /** Removes this transformer, and gives all classes their original bytecode. */
+  void restore() throws UnmodifiableClassException {
+    instrumentation.removeTransformer(this);
+    retransform(type -> installations.stream().anyMatch(each -> each.appliesTo(type)));
+  }
+
+  private void retransform(Predicate<Class<?>> filter) throws UnmodifiableClassException {
+    List<Class<?>> classes = new ArrayList<>();
+    for (Class<?> type : instrumentation.getAllLoadedClasses()) {
+      if (type.getClassLoader() != null
+          && filter.test(type)
+          && instrumentation.isModifiableClass(type)) {
+        classes.add(type);
+      }
+    }
+    if (!classes.isEmpty()) { // in one step, which changes all of them or none
+      instrumentation.retransformClasses(classes.toArray(new Class<?>[0]));
+    }
+  }
+}

@@ -1,0 +1,21 @@
+package io.meshspan.agent.standalone;
+
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A library or server that is traced.
+ *
+ * @param name such as {@code Apache Kafka}
+ */
+record Product(String name, Optional<String> version) {
+  /** The last word of the name in lower case, such as {@code kafka}. */
+  String system() {
+    return name.substring(name.lastIndexOf(' ') + 1).toLowerCase(Locale.ROOT);
+  }
+
+  @Override
+  public String toString() {
+    return name + version.map(number -> " " + number).orElse("");
+  }
+}

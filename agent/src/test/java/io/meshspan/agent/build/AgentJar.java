@@ -1,0 +1,176 @@
+package io.meshspan.agent.build;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import io.meshspan.agent.boot.AgentLoader;
+import io.meshspan.agent.boot.MeshspanAgent;
+import io.meshspan.agent.standalone.LibraryIndex;
+import io.meshspan.instrumentation.common.hooks.Hook;
+import io.meshspan.instrumentation.common.hooks.LibraryHooks;
+import java.io.BufferedOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.LocalDateTime;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import net.bytebuddy.asm.Advice;
+
+/**
+ * Writes {@code meshspan-agent.jar}. All but the entry classes go into the folders of {@link
+ * AgentLoader}. Of the large libraries it takes only the classes that others mention.
+ */
+public final class AgentJar {
+  private static final String BOOT = "io/meshspan/agent/boot/";
+  private static final String SERVICES = "META-INF/services/";
+
+  /** Taken with all their classes, since services and reflection lead to them. */
+  private static final Pattern ROOTS =
+      Pattern.compile(
+          "(io/opentelemetry/(?!javaagent/)|io/meshspan/(api/(?!processor/)|sdk/|log/"
+              + "|instrumentation/|agent/(standalone|weave|attach)/)).*(?<!-info)\\.class");
+
+  private static final Pattern RESOURCES =
+      Pattern.compile(
+          "(io/(opentelemetry|meshspan)/.*(?<!\\.class)|META-INF/(meshspan/.*\\.references"
+              + "|maven/io.meshspan/meshspan-sdk/pom.properties))");
+  private static final Pattern SDK_SERVICES =
+      Pattern.compile(SERVICES + "io\\.opentelemetry\\.(?!javaagent\\.).*(?<!ComponentProvider)");
+
+  private static final String MANIFEST =
+      """
+      Manifest-Version: 1.0
+      Premain-Class: %1$s
+      Agent-Class: %1$s
+      Main-Class: %1$s
+      Can-Retransform-Classes: true
+
+      """
+          .formatted(MeshspanAgent.class.getName());
+
+  /** Makes the jar reproducible. */
+  private static final LocalDateTime TIME = LocalDateTime.of(2026, 1, 1, 0, 0);
+
+  private final Map<String, byte[]> input = new TreeMap<>();
+  private final Map<String, String> services = new TreeMap<>();
+  private final Map<String, byte[]> output = new TreeMap<>();
+
+  private AgentJar() {}
+
+  /** The arguments are the jar, and class paths with its contents other than Byte Buddy. */
+  public static void main(String[] arguments) throws Exception {
+    AgentJar jar = new AgentJar();
+    for (String classPath : List.of(arguments).subList(1, arguments.length)) {
+      for (String entry : classPath.split(File.pathSeparator, 0)) {
+        ClassPathFiles.of(Path.of(entry)).forEach(jar::read);
+      }
+    }
+    ClassPathFiles.beside(Advice.class).forEach(jar::read);
+    jar.addClasses();
+    jar.addResources();
+    jar.write(Path.of(arguments[0]));
+  }
+
+  private void read(String name, byte[] content) {
+    if (SDK_SERVICES.matcher(name).matches()) {
+      services.merge(name, new String(content, UTF_8), (one, other) -> one + "\n" + other);
+    } else {
+      input.putIfAbsent(name, content);
+    }
+  }
+
+  private void addClasses() {
+    Deque<String> pending = new ArrayDeque<>();
+    input.keySet().stream().filter(ROOTS.asMatchPredicate()).forEach(pending::add);
+    input.keySet().stream()
+        .filter(name -> name.startsWith(BOOT))
+        .forEach(name -> output.put(name, input.get(name)));
+    Set<String> seen = new HashSet<>(output.keySet());
+    while (!pending.isEmpty()) {
+      String name = pending.remove();
+      // Meshspan's other classes belong to the extension.
+      boolean isWanted = ROOTS.matcher(name).matches() || !name.startsWith("io/");
+      if (isWanted && input.containsKey(name) && seen.add(name)) {
+        Relocation relocation = new Relocation();
+        add(name, relocation.apply(input.get(name)));
+        pending.addAll(relocation.mentioned());
+      }
+    }
+  }
+
+  private void addResources() throws Exception {
+    input.keySet().stream()
+        .filter(RESOURCES.asMatchPredicate())
+        .forEach(name -> add(name, input.get(name)));
+    services.forEach(
+        (name, providers) ->
+            add(
+                name,
+                lines(
+                    providers
+                        .lines()
+                        .filter(line -> line.matches("io\\.(?!meshspan\\.agent\\.).*"))
+                        .map(Relocation::relocated))));
+    add(LibraryIndex.RESOURCE, lines(Libraries.all().stream().flatMap(AgentJar::triggers)));
+  }
+
+  /**
+   * A server's jars are also on the class path of its tools, so only its marker counts. A library
+   * may load a hooked class first, and run it before it loads its marker.
+   */
+  private static Stream<String> triggers(LibraryHooks library) {
+    Stream<String> hooked =
+        library.isServer() ? Stream.empty() : library.hooks().stream().map(Hook::className);
+    return Stream.concat(Stream.of(library.markerClass()), hooked)
+        .map(trigger -> trigger + " " + library.getClass().getName());
+  }
+
+  private static byte[] lines(Stream<String> lines) {
+    return lines.distinct().collect(joining("\n")).getBytes(UTF_8);
+  }
+
+  private void add(String name, byte[] content) {
+    output.put(AgentLoader.entryName(folderOf(name), Relocation.relocated(name)), content);
+  }
+
+  private static String folderOf(String name) {
+    if (name.matches("(net/bytebuddy|io/meshspan/agent/weave)/.*")) {
+      return AgentLoader.WEAVER;
+    }
+    return name.matches("io/meshspan/instrumentation/(?!common/).*")
+        ? AgentLoader.HOOKS
+        : AgentLoader.RUNTIME;
+  }
+
+  /** Replaces the file, since a running JVM may have the old one open. */
+  private void write(Path jar) throws IOException {
+    Path next = jar.resolveSibling(jar.getFileName() + ".tmp");
+    try (ZipOutputStream zip =
+        new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(next)))) {
+      write(zip, "META-INF/MANIFEST.MF", MANIFEST.getBytes(UTF_8));
+      for (Map.Entry<String, byte[]> file : output.entrySet()) {
+        write(zip, file.getKey(), file.getValue());
+      }
+    }
+    Files.move(next, jar, StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  private static void write(ZipOutputStream zip, String name, byte[] content) throws IOException {
+    ZipEntry entry = new ZipEntry(name);
+    entry.setTimeLocal(TIME);
+    zip.putNextEntry(entry);
+    zip.write(content);
+  }
+}
