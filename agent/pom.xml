@@ -27,6 +27,7 @@
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-ratis</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-pekko</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-kafka</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-zookeeper</artifactId><optional>true</optional></dependency>
     <!-- those of OpenTelemetry's agent; the stand-alone agent has its own Byte Buddy -->
     <dependency>
       <groupId>io.opentelemetry.javaagent</groupId><artifactId>opentelemetry-javaagent-extension-api</artifactId><version>${opentelemetry-agent-api.version}</version><scope>provided</scope>

@@ -57,6 +57,14 @@ public abstract class ModuleEntry extends InstrumentationModule {
     }
   }
 
+  /** Entry point for {@code Modules.ZooKeeper}. */
+  public static final class ZooKeeper extends ModuleEntry {
+    /** For the service loader. */
+    public ZooKeeper() {
+      super("io.meshspan.agent.library.Modules$ZooKeeper");
+    }
+  }
+
   /** Entry point for {@code Modules.Pekko}. */
   public static final class Pekko extends ModuleEntry {
     /** For the service loader. */

@@ -5,6 +5,7 @@ import io.meshspan.instrumentation.pekko.PekkoLibrary;
 import io.meshspan.instrumentation.ratis.RatisClientLibrary;
 import io.meshspan.instrumentation.ratis.RatisEnvelopeLibrary;
 import io.meshspan.instrumentation.ratis.RatisServerLibrary;
+import io.meshspan.instrumentation.zookeeper.ZooKeeperLibrary;
 
 /**
  * The extension's module for each library, with the names that turn it off. The entry classes
@@ -37,6 +38,12 @@ public final class Modules {
   public static final class Kafka extends LibraryModule {
     public Kafka() {
       super(new KafkaLibrary(), "meshspan-kafka", ALL);
+    }
+  }
+
+  public static final class ZooKeeper extends LibraryModule {
+    public ZooKeeper() {
+      super(new ZooKeeperLibrary(), "meshspan-zookeeper", ALL);
     }
   }
 
