@@ -421,8 +421,9 @@ groups:
     brief: A node sends no spans, while its peers go on or cannot reach it.
     check: Check its process, its host, and its connection to the backend.
     explains:
-      [split-vote, missed-quorum, straggler, slow-follower, slow-replica, stall, full-buffer, routing-loop,
-       unanswered-calls]
+      [split-vote, missed-quorum, straggler, slow-follower, slow-replica, stall, full-buffer,
+       routing-loop, unanswered-calls, lost-leader, stalled-log, expired-sessions, fenced-broker,
+       out-of-sync, flapping-in-sync, stalled-partitions, offline-partitions]
 
   - id: finding.kill
     type: finding
@@ -431,8 +432,10 @@ groups:
     brief: A node's process ended without announcing a stop.
     check: Read the end of its log, and look for the kernel's out-of-memory killer.
     explains:
-      [split-vote, no-leader, unstable-leader, missed-quorum, straggler, slow-follower, slow-replica, stall,
-       full-buffer, routing-loop, unanswered-calls]
+      [split-vote, no-leader, unstable-leader, missed-quorum, straggler, slow-follower,
+       slow-replica, stall, full-buffer, routing-loop, unanswered-calls, lost-leader, stalled-log,
+       expired-sessions, fenced-broker, out-of-sync, flapping-in-sync, stalled-partitions,
+       offline-partitions]
 
   - id: finding.pause
     type: finding
@@ -443,8 +446,10 @@ groups:
     check: >-
       Look for long garbage collections, swapping, CPU throttling or a suspended virtual machine.
     explains:
-      [split-vote, no-leader, unstable-leader, missed-quorum, straggler, slow-follower, slow-replica, stall,
-       full-buffer, routing-loop, unanswered-calls, slow-calls, slow-service]
+      [split-vote, no-leader, unstable-leader, missed-quorum, straggler, slow-follower,
+       slow-replica, stall, full-buffer, routing-loop, unanswered-calls, slow-calls, slow-service,
+       lost-leader, stalled-log, expired-sessions, fenced-broker, out-of-sync, flapping-in-sync,
+       stalled-partitions, offline-partitions]
 
   - id: finding.slow-replica
     type: finding
@@ -542,7 +547,9 @@ groups:
     brief: Two groups of members go on, but fail to reach each other.
     check: Check firewalls and routes between the groups.
     explains:
-      [split-vote, no-leader, unstable-leader, missed-quorum, straggler, slow-replica, routing-loop, cut, drop]
+      [split-vote, no-leader, unstable-leader, missed-quorum, straggler, slow-replica, routing-loop,
+       cut, drop, lost-leader, stalled-log, expired-sessions, fenced-broker, out-of-sync,
+       flapping-in-sync, stalled-partitions, offline-partitions]
 
   - id: finding.cut
     type: finding
@@ -550,7 +557,9 @@ groups:
     title: Link down
     brief: A link is down, while both of its nodes run.
     check: Check the network between the two nodes.
-    explains: [routing-loop, drop, unstable-leader]
+    explains:
+      [routing-loop, drop, unstable-leader, lost-leader, stalled-log, expired-sessions,
+       fenced-broker, out-of-sync, flapping-in-sync, stalled-partitions, offline-partitions]
 
   - id: finding.drop
     type: finding

@@ -535,7 +535,9 @@ groups:
     check: Start or reconnect the missing servers; more than half of the group must run.
     evidence:
       - {span: raft.pre_vote}
-    explains: [missed-quorum, straggler, stall]
+    explains:
+      [missed-quorum, straggler, stall, lost-leader, stalled-log, expired-sessions, fenced-broker,
+       out-of-sync, flapping-in-sync, stalled-partitions, offline-partitions]
 
   - id: finding.unstable-leader
     type: finding
@@ -547,4 +549,48 @@ groups:
       timeout exceeds them.
     evidence:
       - {span: raft.leader_election}
-    explains: [missed-quorum, straggler, stall]
+    explains: [missed-quorum, straggler, stall, expired-sessions, fenced-broker]
+
+  - id: finding.lost-leader
+    type: finding
+    stability: development
+    title: Server without leader
+    brief: >-
+      A Kafka or ZooKeeper server runs, but has had no leader for ten seconds, while the group may
+      well have one.
+    check: >-
+      Check its connection to the leader, and read its log. Its clients get old data or no answer.
+    explains: [fenced-broker, expired-sessions]
+    lag: 5
+
+  - id: finding.stalled-log
+    type: finding
+    stability: development
+    title: Log does not commit
+    brief: A leader has proposed entries, and has committed none of them for five seconds.
+    check: Check the followers' disks and links, and take a thread dump of the leader.
+    explains: [expired-sessions, fenced-broker]
+
+  - id: finding.expired-sessions
+    type: finding
+    stability: development
+    title: Sessions expired
+    brief: >-
+      Ten clients or more have lost their sessions within half a minute, or any did after a fault of
+      the servers.
+    check: >-
+      Their locks and ephemeral nodes are gone. Without a fault of the servers, check the clients'
+      pauses and network.
+    lag: 30
+
+  - id: finding.slow-disk
+    type: finding
+    stability: development
+    title: Slow disk
+    brief: >-
+      A Kafka or ZooKeeper server's flushes, appends or reads have been slow for some seconds, or
+      keep stalling.
+    check: Check the latency of its disk, the file system's journal, and what else uses the disk.
+    explains:
+      [unstable-leader, no-leader, cut, partition, lost-leader, stalled-log, expired-sessions,
+       fenced-broker, out-of-sync, flapping-in-sync, stalled-partitions, offline-partitions]

@@ -471,3 +471,51 @@ groups:
         requirement_level: recommended
       - ref: replication.stalled.time
         requirement_level: recommended
+
+  - id: finding.fenced-broker
+    type: finding
+    stability: development
+    title: Broker fenced
+    brief: The controller has missed a broker's heartbeats, and the broker has not announced a stop.
+    check: Check that the broker runs, that it reaches the active controller, and its pauses.
+    explains: [out-of-sync, flapping-in-sync, offline-partitions]
+    lag: 15
+
+  - id: finding.stalled-partitions
+    type: finding
+    stability: development
+    title: Partitions do not commit
+    brief: >-
+      Records have waited five seconds for an in-sync follower, or too few replicas are in sync.
+      Producers with acks=all wait or fail.
+    check: Check the named broker's disk, network and request threads.
+    explains: [out-of-sync]
+    lag: 5
+
+  - id: finding.offline-partitions
+    type: finding
+    stability: development
+    title: Partitions offline
+    brief: Partitions have had no leader for five seconds.
+    check: Start a broker that was in their in-sync sets. An unclean election loses records.
+    lag: 15
+
+  - id: finding.out-of-sync
+    type: finding
+    stability: development
+    title: Replicas out of sync
+    brief: >-
+      In-sync sets have shrunk because of one broker: a follower that lags, or a leader that is too
+      slow for its followers.
+    check: >-
+      Check the named broker's disk and network. Restart no other broker until it has caught up.
+    explains: [flapping-in-sync]
+    lag: 15
+
+  - id: finding.flapping-in-sync
+    type: finding
+    stability: development
+    title: In-sync sets flap
+    brief: One broker has made in-sync sets shrink three times in ten minutes.
+    check: Look for repeated pauses, an overloaded disk or a bad link on the named broker.
+    lag: 15

@@ -6,6 +6,7 @@ import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.store.Attribute;
+import io.meshspan.store.AttributeValue;
 import io.meshspan.store.Event;
 import io.meshspan.store.Link;
 import io.meshspan.store.Resource;
@@ -59,10 +60,18 @@ final class Scene {
     }
 
     Draft with(String key, Object value) {
-      attributes.add(
-          value instanceof Integer number
-              ? Attribute.of(key, number)
-              : Attribute.of(key, value.toString()));
+      if (value instanceof List<?> list) {
+        List<AttributeValue> texts =
+            list.stream()
+                .<AttributeValue>map(each -> new AttributeValue.Text(each.toString()))
+                .toList();
+        attributes.add(new Attribute(key, new AttributeValue.Sequence(texts)));
+      } else {
+        attributes.add(
+            value instanceof Integer number
+                ? Attribute.of(key, number)
+                : Attribute.of(key, value.toString()));
+      }
       return this;
     }
 

@@ -319,6 +319,11 @@ public final class Node {
     return Math.max(activity.resumedAt(), startedAt() + Lifecycle.SETTLING);
   }
 
+  /** When it last started, or came back from an unusual gap. */
+  public long steadyAt() {
+    return Math.max(activity.resumedAt(), Math.max(startedAt(), missingAt()));
+  }
+
   /** When it was last missing. */
   public long missingAt() {
     return lifecycle.missingAt();

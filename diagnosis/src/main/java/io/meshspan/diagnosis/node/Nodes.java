@@ -30,7 +30,8 @@ public final class Nodes {
   private static final String STOP = "mesh.node_stop";
 
   /** Typed spans that do not make their sender a member of the mesh. */
-  private static final Set<String> OF_ANY_SERVICE = Set.of(START, STOP, "raft.write");
+  private static final Set<String> OF_ANY_SERVICE =
+      Set.of(START, STOP, "mesh.node_pause", "raft.write");
 
   private final BlindSpots blindSpots;
   private final Directory directory;

@@ -40,13 +40,15 @@ final class AbsenceRule implements Rule {
   private final Reporter reporter;
   private final Crashes crashes;
   private final Returns returns;
+  private final Pauses pauses;
   private final Map<Node, Absence> absences = new LinkedHashMap<>();
 
-  AbsenceRule(Nodes nodes, Reporter reporter) {
+  AbsenceRule(Nodes nodes, Reporter reporter, long minPause) {
     this.nodes = nodes;
     this.reporter = reporter;
     this.crashes = new Crashes(reporter);
     this.returns = new Returns(reporter);
+    this.pauses = new Pauses(reporter, minPause);
   }
 
   @Override
@@ -54,6 +56,7 @@ final class AbsenceRule implements Rule {
     spans.add(
         "mesh.node_start",
         (span, node, now) -> reporter.changed(node, Sentence.STARTED.with(node), span));
+    spans.add(Pauses.SPAN, pauses::add);
     spans.addContacts(AbsenceRule::onContact);
   }
 
@@ -95,6 +98,7 @@ final class AbsenceRule implements Rule {
         afterGap(node, node.activity().gap().get(), now);
       }
     }
+    pauses.evaluate(absences, now);
     absences.entrySet().removeIf(each -> isOver(each.getKey(), each.getValue(), now));
   }
 

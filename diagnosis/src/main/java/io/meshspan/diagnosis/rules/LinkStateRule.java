@@ -50,7 +50,13 @@ final class LinkStateRule implements Rule {
 
   /** A fault, as one end reports it. */
   private record End(
-      Node node, String kind, long since, long lastEnd, double value, SpanRef span) {}
+      Node node,
+      String kind,
+      String reason,
+      long since,
+      long lastEnd,
+      double value,
+      SpanRef span) {}
 
   private static final class LinkState {
     final Pair pair;
@@ -100,16 +106,24 @@ final class LinkStateRule implements Rule {
             span, kind.equals("drop") ? "mesh.link.loss" : "mesh.link.round_trip_time");
     long since = old != null && old.kind().equals(kind) ? old.since() : now;
     SpanRef evidence = SpanRef.of(span, node.name());
-    link.faults.put(node, new End(node, kind, since, span.endEpochNanos(), value, evidence));
+    link.faults.put(
+        node, new End(node, kind, reason, since, span.endEpochNanos(), value, evidence));
     if (reason.equals("identity")) {
       link.explainedAt = now;
-    } else if (!kind.equals("delay")) {
+    } else if (!kind.equals("delay") && !isOldNews(link, old, reason)) {
       boolean isOpen = kind.equals("drop") || reason.equals("timed_out");
       peer.missedBy(
           node,
           new Failure(
               now, isOpen ? Failure.Cause.NO_ANSWER : Failure.Cause.CLOSED, false, evidence));
     }
+  }
+
+  /** A link that is known to be cut says nothing about a node whose spans are a little late. */
+  private boolean isOldNews(LinkState link, End old, String reason) {
+    return old != null
+        && old.reason().equals(reason)
+        && (link.reported.equals("cut") || suspects.partitions().separates(link.pair));
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.meshspan.diagnosis.node.Failure;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.node.Pair;
+import io.meshspan.diagnosis.servers.Quorums;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.store.Event;
 import io.meshspan.store.Span;
@@ -32,6 +33,7 @@ final class PeerReports implements Rule {
   public void subscribe(Subscriptions spans) {
     spans.add("mesh.node_discovery", this::onDiscovery);
     spans.add("raft.log_replicate", this::onReplication);
+    spans.add("mesh.link_change", this::onLinkChange);
     for (String name : List.of("spiffe.svid_fetch", "spiffe.svid_renewal")) {
       spans.add(name, (span, node, now) -> nodes.alias(Attributes.text(span, "spiffe.id"), node));
     }
@@ -43,9 +45,20 @@ final class PeerReports implements Rule {
         });
   }
 
+  /** In an idle cluster, this is the only sign that a partition has healed. */
+  private void onLinkChange(Span span, Node node, long now) {
+    if (Attributes.text(span, "mesh.link.state").equals("up")) {
+      nodes
+          .find(node, Attributes.text(span, "mesh.peer.id"))
+          .filter(peer -> !peer.equals(node))
+          .ifPresent(peer -> contacts.onReachedAgain(Pair.of(node, peer), now));
+    }
+  }
+
   private void onReplication(Span span, Node node, long now) {
     if (span.kind() == SpanKind.CLIENT
-        && Attributes.text(span, "raft.replication.outcome").equals("unreachable")) {
+        && Attributes.text(span, "raft.replication.outcome").equals("unreachable")
+        && !Quorums.covers(span)) { // those servers report their links, and sooner
       Failure failure =
           new Failure(now, Failure.Cause.UNKNOWN, false, SpanRef.of(span, node.name()));
       nodes

@@ -38,6 +38,9 @@ final class RaftGroup {
   /** When it last committed or elected a leader. */
   long progressAt;
 
+  /** Null unless {@code Quorums} judges whether it has a leader. */
+  Statement ownName;
+
   /** Null if unknown. */
   Node leader;
 
@@ -103,6 +106,9 @@ final class RaftGroup {
 
   /** What a sentence calls it. */
   Statement name() {
+    if (ownName != null) {
+      return ownName;
+    }
     return subjects.size() > 1 ? Sentence.GROUP.with(id) : Sentence.THE_ONLY_GROUP.with();
   }
 }

@@ -7,6 +7,7 @@ import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.servers.Quorums;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.support.Texts;
@@ -161,7 +162,7 @@ final class RaftGroups implements Rule {
   private void onPreVote(Span span, Node node, long now) {
     RaftGroup group = groupOf(span, node, now);
     String outcome = Attributes.text(span, "raft.pre_vote.outcome");
-    if (outcome.isEmpty() || span.startEpochNanos() <= group.electedEnd) {
+    if (outcome.isEmpty() || span.startEpochNanos() <= group.electedEnd || Quorums.covers(span)) {
       return;
     }
     if (outcome.equals("passed")) {
@@ -179,7 +180,7 @@ final class RaftGroups implements Rule {
         term <= group.leaderTerm && span.startEpochNanos() < group.electedEnd + OVERLAP;
     if (outcome.equals("won")) {
       onElected(group, span, node, term, now);
-    } else if (!outcome.isEmpty() && !hasLostToLeader) {
+    } else if (!outcome.isEmpty() && !hasLostToLeader && !Quorums.covers(span)) {
       onFailed(group, span, node, term, now);
     }
   }
@@ -187,7 +188,8 @@ final class RaftGroups implements Rule {
   private void onElected(RaftGroup group, Span span, Node node, double term, long now) {
     listeners.forEach(each -> each.onElected(group, node, span, now));
     group.hasHadLeader = true;
-    group.holdsElections = true;
+    group.ownName = Quorums.covers(span) ? Quorums.nameOf(span) : null;
+    group.holdsElections = group.ownName == null;
     group.leader = node;
     group.leaderTerm = term;
     group.electedEnd = span.endEpochNanos();

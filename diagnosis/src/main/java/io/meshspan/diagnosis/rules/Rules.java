@@ -55,7 +55,7 @@ public final class Rules {
     // Causes come before the rules that ask for them.
     LastContacts lastContacts = rules.add("nodes", new LastContacts(onLinkDropped));
     rules.add("nodes", new PeerReports(nodes, lastContacts));
-    rules.add("absence", new AbsenceRule(nodes, reporter));
+    rules.add("absence", new AbsenceRule(nodes, reporter, settings.minSilence().toNanos()));
     PartitionRule partitions =
         rules.add("partition", new PartitionRule(nodes, lastContacts, reporter));
     LinkSuspects suspects = new LinkSuspects(partitions, reporter);
@@ -72,6 +72,7 @@ public final class Rules {
     rules.add(
         "raft", new LeaderlessRule(nodes, groups, reporter, settings.noLeaderFor().toNanos()));
     rules.add("raft", new UnstableLeaderRule(groups, partitions, reporter));
+    rules.add("servers", new ServerRule(nodes, reporter, settings));
     rules.add("slow-replica", new SlowReplicaRule(reporter, minSlowdown, onOperationDropped));
     requests = rules.add("requests", new RequestRule(settings, reporter, blindSpots));
     ContractRule contracts = rules.add("contracts", new ContractRule(reporter, onOperationDropped));

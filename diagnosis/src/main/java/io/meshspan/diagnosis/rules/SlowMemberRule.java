@@ -7,6 +7,7 @@ import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Evidence;
 import io.meshspan.diagnosis.finding.FindingKind;
 import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.servers.Quorums;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.verdict.Reporter;
 import io.meshspan.store.Span;
@@ -54,7 +55,7 @@ final class SlowMemberRule implements Rule {
   }
 
   private void onSpan(Span span, Node node, long now) {
-    if (!evidence.hasKindOf(span) || !node.isSettled(now)) {
+    if (!evidence.hasKindOf(span) || !node.isSettled(now) || Quorums.covers(span)) {
       return;
     }
     double value =

@@ -33,6 +33,13 @@ public final class Attributes {
     return text(span.attributes(), key);
   }
 
+  /** The first hundred elements of an array; empty if there is none. */
+  public static List<String> texts(Span span, String key) {
+    return find(span.attributes(), key) instanceof AttributeValue.Sequence array
+        ? array.values().stream().limit(100).map(each -> Texts.shortened(each.text(), 200)).toList()
+        : List.of();
+  }
+
   /** Returns NaN if there is none. Zipkin has numbers as text. */
   public static double number(Span span, String key) {
     AttributeValue value = find(span.attributes(), key);

@@ -1,6 +1,7 @@
 package io.meshspan.instrumentation.common.server;
 
 import io.meshspan.api.mesh.LinkReason;
+import java.util.function.LongSupplier;
 
 /** What this node's requests to one peer, on one connection, have shown. Thread-safe. */
 public final class PeerConnection {
@@ -10,6 +11,7 @@ public final class PeerConnection {
   /** A connection without a request for this long is no longer in use. */
   private static final long IDLE = 5 * Reporter.SECOND;
 
+  private final LongSupplier clock;
   private boolean isWaiting;
   private long deadline;
   private boolean isUsed;
@@ -19,7 +21,9 @@ public final class PeerConnection {
   private int failures;
   private LinkReason reason;
 
-  PeerConnection() {}
+  PeerConnection(LongSupplier clock) {
+    this.clock = clock;
+  }
 
   /**
    * An answer is expected. If one is expected already, its deadline stays.
@@ -29,7 +33,7 @@ public final class PeerConnection {
   public synchronized void expect(long holdNanos) {
     if (!isWaiting) {
       isWaiting = true;
-      deadline = System.nanoTime() + holdNanos + TIMEOUT;
+      deadline = clock.getAsLong() + holdNanos + TIMEOUT;
     }
   }
 
@@ -61,7 +65,7 @@ public final class PeerConnection {
   private void end() {
     isWaiting = false;
     isUsed = true;
-    endedAt = System.nanoTime();
+    endedAt = clock.getAsLong();
   }
 
   /** This node stood still, so what timed out meanwhile says nothing about the peer. */

@@ -5,6 +5,7 @@ import io.meshspan.api.mesh.LinkReason;
 import io.meshspan.api.mesh.LinkState;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 
 /**
  * Reports {@code mesh.link_change} from this node's connections. The link to a peer is down if a
@@ -25,12 +26,20 @@ public final class PeerLinks {
   }
 
   private final long ownId;
+  private final LongSupplier clock;
   private final Map<Long, Link> links = new ConcurrentHashMap<>();
   private final Interval repetition = new Interval(10 * Reporter.SECOND);
-  private long lastRound = System.nanoTime();
-  private long settledAt = lastRound;
+  private long lastRound;
+  private long settledAt;
 
   public PeerLinks(Reporter reporter) {
+    this(reporter, System::nanoTime);
+  }
+
+  PeerLinks(Reporter reporter, LongSupplier clock) {
+    this.clock = clock;
+    lastRound = clock.getAsLong();
+    settledAt = lastRound;
     ownId = reporter.identity().nodeId();
     reporter.everyRound(this::report);
   }
@@ -45,7 +54,7 @@ public final class PeerLinks {
     PeerConnection known = link.connections.get(purpose);
     return known != null
         ? known
-        : link.connections.computeIfAbsent(purpose, any -> new PeerConnection());
+        : link.connections.computeIfAbsent(purpose, any -> new PeerConnection(clock));
   }
 
   private void report(NodeSpans spans) {

@@ -1,0 +1,176 @@
+package io.meshspan.diagnosis.rules;
+
+import static io.meshspan.diagnosis.rules.Absence.PAUSE;
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.finding.Change;
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.support.Texts;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.store.Span;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Takes what nodes say of their own pauses. A long one, or many in a row, is a finding with its
+ * cause. A shorter one is shown with the findings that follow it.
+ */
+final class Pauses {
+  static final String SPAN = "mesh.node_pause";
+
+  private static final String LENGTH = "mesh.pause.time";
+
+  /** Pauses count together if they fill a third of this time. */
+  private static final long WINDOW = 20 * SECOND;
+
+  private static final long NOTEWORTHY = SECOND;
+  private static final int MAX_RECENT = 128;
+
+  private final Reporter reporter;
+  private final long minPause;
+  private final Map<Node, Deque<Span>> recent = new HashMap<>();
+  private final Map<Node, Span> unjudged = new LinkedHashMap<>();
+
+  Pauses(Reporter reporter, long minPause) {
+    this.reporter = reporter;
+    this.minPause = minPause;
+  }
+
+  void add(Span span, Node node, long now) {
+    Deque<Span> own = recent.computeIfAbsent(node, any -> new ArrayDeque<>());
+    own.removeIf(
+        each ->
+            span.startEpochNanos() - each.startEpochNanos() > WINDOW || lengthOf(each) >= minPause);
+    own.addLast(span);
+    if (own.size() > MAX_RECENT) {
+      own.removeFirst();
+    }
+    unjudged.merge(node, span, (old, next) -> lengthOf(old) > lengthOf(next) ? old : next);
+  }
+
+  /** Called after the absences of this evaluation are known. */
+  void evaluate(Map<Node, Absence> absences, long now) {
+    unjudged.forEach((node, span) -> judge(node, span, absences.get(node), now));
+    unjudged.clear();
+    recent
+        .entrySet()
+        .removeIf(
+            each ->
+                each.getKey().isRetired()
+                    || each.getKey().activity().spanTime(now)
+                            - each.getValue().peekLast().endEpochNanos()
+                        > MINUTE);
+  }
+
+  private void judge(Node node, Span pause, Absence absence, long now) {
+    boolean explainsAbsence =
+        absence != null
+            && absence.gap != null
+            && Math.abs(absence.gap.until() - pause.endEpochNanos()) < minPause
+            && 2 * lengthOf(pause) > absence.gap.until() - absence.gap.from();
+    boolean wasMissed = explainsAbsence && absence.isReported;
+    if (explainsAbsence) {
+      absence.isConcluded = true;
+      absence.isFinal = true;
+    }
+    Statement stood =
+        Sentence.STOOD_STILL.with(node, Duration.ofNanos(lengthOf(pause)), causeOf(List.of(pause)));
+    List<Span> series = List.copyOf(recent.get(node));
+    long total = series.stream().mapToLong(Pauses::lengthOf).sum();
+    if (wasMissed || lengthOf(pause) >= minPause) {
+      report(node, wasMissed ? absence.since : pause.startEpochNanos(), stood, List.of(pause), now);
+    } else if (series.size() > 1 && total >= Math.max(minPause, WINDOW / 3)) {
+      long since = series.get(0).startEpochNanos();
+      Duration within = Duration.ofNanos(series.get(series.size() - 1).endEpochNanos() - since);
+      report(
+          node,
+          since,
+          Sentence.KEEPS_PAUSING.with(node, Duration.ofNanos(total), within, causeOf(series)),
+          series,
+          now);
+    } else if (lengthOf(pause) >= NOTEWORTHY) {
+      Change change =
+          new Change(pause.startEpochNanos(), node.name(), stood.text(), pause.traceId());
+      Set<Subject> affected =
+          Set.of(node.subject(), new Subject.OfService(node.service().name()), Subject.Whole.MESH);
+      reporter.changed(
+          change,
+          WINDOW,
+          topic ->
+              topic.mesh().equals(node.mesh())
+                  && !Collections.disjoint(topic.subjects(), affected));
+    }
+    if (wasMissed) {
+      reporter.expire(absence.topic);
+    }
+  }
+
+  private void report(Node node, long since, Statement statement, List<Span> pauses, long now) {
+    List<SpanRef> evidence =
+        pauses.stream().limit(3).map(each -> SpanRef.of(each, node.name())).toList();
+    long until = Math.max(since, pauses.get(pauses.size() - 1).endEpochNanos());
+    reporter.report(
+        new Verdict(node.topic(PAUSE), Confidence.CERTAIN, since, until, statement, evidence), now);
+  }
+
+  /** Names what took a tenth of the time or more. */
+  private static Statement causeOf(List<Span> pauses) {
+    long total = pauses.stream().mapToLong(Pauses::lengthOf).sum();
+    long collecting = sum(pauses, "mesh.pause.gc_time");
+    long throttled = sum(pauses, "mesh.pause.throttled_time");
+    Span last = pauses.get(pauses.size() - 1);
+    String collector =
+        Stream.of("jvm.gc.name", "jvm.gc.cause")
+            .map(key -> Texts.shortened(Attributes.text(last, key), 60))
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining(", "));
+    List<Statement> causes = new ArrayList<>();
+    if (10 * collecting >= total) {
+      causes.add(
+          Sentence.OF_COLLECTION.with(
+              Duration.ofNanos(collecting), collector.isEmpty() ? "" : " (" + collector + ")"));
+    }
+    if (10 * throttled >= total) {
+      causes.add(Sentence.OF_THROTTLING.with(Duration.ofNanos(throttled)));
+    }
+    if (!causes.isEmpty()) {
+      return Sentence.PAUSE_CAUSES.with(causes);
+    }
+    boolean isKnown = !Double.isNaN(Attributes.number(last, "mesh.pause.gc_time"));
+    return (isKnown ? Sentence.NOT_COLLECTION : Sentence.NO_CAUSE).with();
+  }
+
+  /** One span may sum up a storm of pauses, and the times between them. */
+  private static long lengthOf(Span pause) {
+    return Double.isNaN(Attributes.number(pause, LENGTH))
+        ? pause.durationNanos()
+        : part(pause, LENGTH);
+  }
+
+  private static long sum(List<Span> pauses, String key) {
+    return pauses.stream().mapToLong(each -> part(each, key)).sum();
+  }
+
+  private static long part(Span pause, String key) {
+    return Math.max(
+        0, Math.min(pause.durationNanos(), (long) (Attributes.number(pause, key) * SECOND)));
+  }
+}

@@ -1,0 +1,45 @@
+package io.meshspan.diagnosis.servers;
+
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.store.Span;
+import io.meshspan.store.node.MeshId;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The clusters that send spans of the family {@code replication}, one for each mesh. */
+public final class KafkaClusters {
+  private final Nodes nodes;
+  private final Quorums quorums;
+  private final Reporter reporter;
+  private final Map<MeshId, KafkaCluster> byMesh = new LinkedHashMap<>();
+
+  public KafkaClusters(Nodes nodes, Quorums quorums, Reporter reporter) {
+    this.nodes = nodes;
+    this.quorums = quorums;
+    this.reporter = reporter;
+  }
+
+  private KafkaCluster of(Node node) {
+    return byMesh.computeIfAbsent(
+        node.mesh(),
+        any -> new KafkaCluster(new Brokers(nodes, reporter, node), quorums, reporter));
+  }
+
+  public void onStatus(Span span, Node node, long now) {
+    of(node).brokers.onStatus(span, node, now);
+  }
+
+  public void onBrokerChange(Span span, Node node, long now) {
+    of(node).brokers.onBrokerChange(span, node, now);
+  }
+
+  public void onInSyncChange(Span span, Node node, long now) {
+    of(node).inSync.onChange(span, node, now);
+  }
+
+  public void evaluate(long now) {
+    byMesh.values().removeIf(cluster -> !cluster.evaluate(now));
+  }
+}

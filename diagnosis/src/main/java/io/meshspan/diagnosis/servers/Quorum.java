@@ -1,0 +1,205 @@
+package io.meshspan.diagnosis.servers;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.store.Span;
+import io.meshspan.store.node.MeshId;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** One consensus group, as its servers describe it in {@code raft.status}. */
+final class Quorum {
+  private static final long FORMING = MINUTE;
+
+  /** A server that starts may need long to load a snapshot. */
+  private static final long JOINING = 5 * MINUTE;
+
+  /** An election takes a few seconds, and a server then finds the winner. */
+  private static final long MEMBER_WAITS = 10 * SECOND;
+
+  private final Nodes nodes;
+  private final Reporter reporter;
+  private final MeshId mesh;
+  private final Statement name;
+  private final long noLeaderFor;
+  private final long firstSeenAt;
+  private final Map<Node, Member> members = new LinkedHashMap<>();
+  private long leaderlessAt = NEVER;
+  private boolean wasMajorityLost;
+
+  private static final class Member {
+    Latest status;
+    long hadLeaderAt = NEVER;
+
+    /** The first status without a leader; null while it has one. */
+    Latest lost;
+
+    boolean isVoter() {
+      return status.names("raft.voters").contains(status.node().name());
+    }
+  }
+
+  Quorum(Nodes nodes, Reporter reporter, MeshId mesh, Statement name, long noLeaderFor, long now) {
+    this.nodes = nodes;
+    this.reporter = reporter;
+    this.mesh = mesh;
+    this.name = name;
+    this.noLeaderFor = noLeaderFor;
+    this.firstSeenAt = now;
+  }
+
+  void onStatus(Span span, Node node, long now) {
+    Member member = members.computeIfAbsent(node, any -> new Member());
+    if (member.status != null && member.status.isNewerThan(span, now)) {
+      return;
+    }
+    boolean isContinuous = member.status != null && member.status.at() >= node.steadyAt() - SECOND;
+    member.status = new Latest(node, span, now);
+    if (!Attributes.text(span, "raft.leader.id").isEmpty()) {
+      member.hadLeaderAt = now;
+      member.lost = null;
+    } else if (member.lost == null || !isContinuous) {
+      member.lost = member.status;
+    }
+  }
+
+  /** Whether a node is known to have lost its leader, so that its view of the cluster is old. */
+  boolean isCutOff(Node node) {
+    Member member = members.get(node);
+    return member != null && member.lost != null;
+  }
+
+  /** Whether a server was missing, or the group had no leader, since a time. */
+  boolean wasTroubledSince(long time) {
+    return leaderlessAt > time
+        || members.keySet().stream().anyMatch(node -> node.missingAt() > time);
+  }
+
+  /** Returns false once no server is left. */
+  boolean evaluate(long now) {
+    members.keySet().removeIf(Node::isRetired);
+    List<Member> current =
+        members.values().stream().filter(each -> each.status.isCurrent(now)).toList();
+    boolean isForming =
+        now - firstSeenAt < FORMING
+            && members.values().stream().allMatch(each -> each.hadLeaderAt == NEVER);
+    boolean isLeaderless = !isForming && findNoLeader(current, now);
+    for (Member member : members.values()) {
+      Node node = member.status.node();
+      if (member.lost == null || !node.isUp()) {
+        reporter.end(node.topic("lost-leader"), member.status.span().endEpochNanos());
+      } else if (!isLeaderless && !isForming && current.contains(member)) {
+        findLostLeader(member, now);
+      }
+    }
+    findStall(current, now);
+    return !members.isEmpty();
+  }
+
+  /** Returns whether the voters that have no leader or are gone leave no majority. */
+  private boolean findNoLeader(List<Member> current, long now) {
+    Topic topic = Topic.of(mesh, "no-leader", Subject.Whole.MESH);
+    Optional<Member> led = current.stream().filter(each -> each.lost == null).findFirst();
+    if (led.isPresent() || current.isEmpty()) {
+      led.ifPresent(each -> reporter.end(topic, each.status.span().endEpochNanos()));
+      return false;
+    }
+    Member last = Collections.max(current, Comparator.comparingLong(each -> each.lost.at()));
+    List<String> voters = last.status.names("raft.voters");
+    List<Node> gone =
+        voters.stream()
+            .flatMap(id -> nodes.find(last.status.node(), id).stream())
+            .filter(node -> !node.isUp())
+            .toList();
+    List<Node> searching =
+        current.stream().filter(Member::isVoter).map(each -> each.status.node()).toList();
+    if (2 * (voters.size() - gone.size() - searching.size()) > voters.size()) {
+      return false;
+    }
+    // A server that has just started or woken up does not begin the count again.
+    long hadLeaderAt =
+        members.values().stream().mapToLong(each -> each.hadLeaderAt).max().orElse(NEVER);
+    long nanos = now - Math.max(hadLeaderAt, firstSeenAt);
+    long since = last.status.node().activity().spanTime(now - nanos);
+    if (nanos >= noLeaderFor + SECOND && last.status.at() - hadLeaderAt >= noLeaderFor) {
+      leaderlessAt = now;
+      Duration length = Duration.ofNanos(nanos);
+      boolean lacksMajority = 2 * (voters.size() - gone.size()) <= voters.size();
+      if (lacksMajority || !wasMajorityLost || !reporter.isOpen(topic)) {
+        reporter.report(
+            new Verdict(
+                topic,
+                Confidence.CERTAIN,
+                since,
+                since + nanos,
+                lacksMajority
+                    ? Sentence.NO_MAJORITY.with(name, gone.size(), voters.size(), gone)
+                    : Sentence.NO_LEADER_AMONG.with(name, length, searching),
+                current.stream().map(each -> each.lost.ref()).toList()),
+            now);
+        wasMajorityLost = lacksMajority;
+      } else {
+        reporter.keep(topic, now); // the servers are back, and elect a leader
+      }
+    }
+    return true;
+  }
+
+  private void findLostLeader(Member member, long now) {
+    Node node = member.status.node();
+    long limit =
+        member.hadLeaderAt >= node.startedAt() ? Math.max(MEMBER_WAITS, noLeaderFor) : JOINING;
+    if (member.status.at() - Math.max(member.lost.at(), leaderlessAt) >= limit) {
+      long since = member.lost.span().endEpochNanos();
+      long until = member.status.span().endEpochNanos();
+      reporter.report(
+          new Verdict(
+              node.topic("lost-leader"),
+              Confidence.CERTAIN,
+              since,
+              until,
+              Sentence.LOST_LEADER.with(node, Duration.ofNanos(until - since)),
+              List.of(member.lost.ref())),
+          now);
+    }
+  }
+
+  private void findStall(List<Member> current, long now) {
+    Topic topic = Topic.of(mesh, "stalled-log", Subject.Whole.MESH);
+    Optional<Latest> stalled =
+        current.stream()
+            .map(each -> each.status)
+            .filter(status -> status.nanos("raft.commit.wait_time") >= noLeaderFor)
+            // A leader that wakes up has waited through its own pause.
+            .filter(status -> status.at() - status.node().steadyAt() >= noLeaderFor)
+            .findFirst();
+    if (stalled.isEmpty()) {
+      reporter.expire(topic);
+      return;
+    }
+    Latest leader = stalled.get();
+    long waited = leader.nanos("raft.commit.wait_time");
+    long end = leader.span().endEpochNanos();
+    Statement statement = Sentence.STALLED_LOG.with(leader.node(), Duration.ofNanos(waited));
+    reporter.report(
+        new Verdict(topic, Confidence.CERTAIN, end - waited, end, statement, List.of(leader.ref())),
+        now);
+  }
+}

@@ -1,0 +1,240 @@
+package io.meshspan.diagnosis.servers;
+
+import static io.meshspan.diagnosis.support.Times.MILLI;
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.store.Span;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.LongStream;
+
+/**
+ * Finds {@code slow-disk}: a server whose flushes, appends or reads stay slow, or keep stalling.
+ */
+public final class SlowDisks {
+  private static final String KIND = "slow-disk";
+  private static final long SLOW = 100 * MILLI;
+
+  /** A consumer that is behind reads what is not in the page cache. */
+  private static final long SLOW_READ = 500 * MILLI;
+
+  /** A flush is slow if it takes this many times as long as usual, here or on the peers. */
+  private static final int FACTOR = 5;
+
+  private static final long KEEP_OPEN = 10 * SECOND;
+
+  /** The span of a pause may arrive a batch after the operation that it has prolonged. */
+  private static final long PAUSE_SHOWS = 1500 * MILLI;
+
+  private enum Operation {
+    APPEND(Sentence.AN_APPEND),
+    READ(Sentence.A_READ),
+    FLUSH(Sentence.A_FLUSH);
+
+    final Sentence words;
+
+    Operation(Sentence words) {
+      this.words = words;
+    }
+  }
+
+  private static final class Server {
+    final Map<Operation, Disk> disks = new EnumMap<>(Operation.class);
+    long usualFlush = -1;
+    Span lastPause;
+  }
+
+  private final Reporter reporter;
+  private final long slow;
+  private final Map<Node, Server> servers = new LinkedHashMap<>();
+  private final Deque<Waiting> waiting = new ArrayDeque<>();
+  private long cleanedAt;
+
+  private record Waiting(Operation operation, Latest slow) {}
+
+  public SlowDisks(Reporter reporter, long minSlowdown) {
+    this.reporter = reporter;
+    this.slow = Math.max(SLOW, minSlowdown);
+  }
+
+  public void onFlush(Span span, Node node, long now) {
+    Server server = servers.computeIfAbsent(node, any -> new Server());
+    long nanos = span.durationNanos();
+    if (nanos >= slow && nanos >= FACTOR * usualFlush(node).orElse(SECOND / FACTOR)) {
+      add(Operation.FLUSH, span, node, now);
+    } else {
+      server.usualFlush =
+          server.usualFlush < 0 ? nanos : server.usualFlush + (nanos - server.usualFlush) / 32;
+    }
+  }
+
+  /** The lower of its own and its peers' median, so that a disk that was always slow is found. */
+  private OptionalLong usualFlush(Node node) {
+    long[] peers =
+        node.somePeers().stream()
+            .map(servers::get)
+            .filter(Objects::nonNull)
+            .mapToLong(each -> each.usualFlush)
+            .filter(each -> each >= 0)
+            .sorted()
+            .toArray();
+    return LongStream.of(
+            servers.get(node).usualFlush, peers.length == 0 ? -1 : peers[peers.length / 2])
+        .filter(each -> each >= 0)
+        .min();
+  }
+
+  /** Kafka flushes a full segment in the background, which may take seconds on any disk. */
+  public void onSlowIo(Span span, Node node, long now) {
+    String operation = Attributes.text(span, "replication.disk.operation");
+    if (operation.equals("append") && span.durationNanos() >= slow) {
+      add(Operation.APPEND, span, node, now);
+    } else if (operation.equals("read") && span.durationNanos() >= Math.max(slow, SLOW_READ)) {
+      add(Operation.READ, span, node, now);
+    }
+  }
+
+  private void add(Operation operation, Span span, Node node, long now) {
+    if (node.isSettled(now) && waiting.size() < Nodes.MAX_NODES) {
+      waiting.addLast(new Waiting(operation, new Latest(node, span, now)));
+    }
+  }
+
+  public void onPause(Span span, Node node, long now) {
+    Server server = servers.get(node);
+    if (server != null) {
+      server.lastPause = span;
+      server.disks.values().forEach(disk -> disk.forgetDuring(span));
+    }
+  }
+
+  public void evaluate(long now) {
+    Set<Node> changed = new LinkedHashSet<>();
+    for (Iterator<Waiting> each = waiting.iterator(); each.hasNext(); ) {
+      Waiting next = each.next();
+      Latest slowOne = next.slow();
+      if (slowOne.span().durationNanos() < SECOND / 2 || now - slowOne.at() >= PAUSE_SHOWS) {
+        each.remove();
+        // It may have been frozen without saying so.
+        if (slowOne.node().steadyAt() <= slowOne.at() - slowOne.span().durationNanos()) {
+          accept(next);
+          changed.add(slowOne.node());
+        }
+      }
+    }
+    changed.forEach(node -> judge(node, servers.get(node), now));
+    if (now - cleanedAt > MINUTE) {
+      cleanedAt = now;
+      servers.keySet().removeIf(Node::isRetired);
+    }
+  }
+
+  private void accept(Waiting next) {
+    Server server = servers.computeIfAbsent(next.slow().node(), any -> new Server());
+    Disk disk = server.disks.computeIfAbsent(next.operation(), any -> new Disk());
+    disk.addSlow(next.slow());
+    if (server.lastPause != null) {
+      disk.forgetDuring(server.lastPause);
+    }
+  }
+
+  private void judge(Node node, Server server, long now) {
+    List<Statement> parts = new ArrayList<>();
+    List<Latest> evidence = new ArrayList<>();
+    server.disks.forEach(
+        (operation, disk) -> {
+          List<Latest> series =
+              disk.lastingSeries(
+                  !reporter.isOpen(node.topic(KIND)) && arePeersSlow(node, operation, now));
+          if (!series.isEmpty() && disk.wasSlowSince(now - KEEP_OPEN)) {
+            disk.forgetStalls();
+            evidence.addAll(series);
+            Statement takes = Sentence.TAKES.with(operation.words.with(), median(series));
+            OptionalLong usual =
+                operation == Operation.FLUSH ? usualFlush(node) : OptionalLong.empty();
+            parts.add(
+                usual.isPresent()
+                    ? Sentence.INSTEAD_OF.with(takes, Duration.ofNanos(usual.getAsLong()))
+                    : takes);
+          }
+        });
+    if (!parts.isEmpty()) {
+      report(
+          node,
+          Confidence.VERY_LIKELY,
+          Sentence.SLOW_DISK.with(node, parts),
+          evidence,
+          KEEP_OPEN,
+          now);
+      return;
+    }
+    server.disks.forEach(
+        (operation, disk) -> {
+          List<Latest> stalls = disk.repeatedStalls();
+          if (!stalls.isEmpty() && disk.wasSlowSince(now - KEEP_OPEN)) {
+            Duration within =
+                Duration.ofNanos(
+                    stalls.get(stalls.size() - 1).span().endEpochNanos()
+                        - stalls.get(0).span().startEpochNanos());
+            Statement statement =
+                Sentence.DISK_STALLS.with(
+                    node, stalls.size(), within, operation.words.with(), median(stalls));
+            report(node, Confidence.LIKELY, statement, stalls, 2 * MINUTE, now);
+          }
+        });
+  }
+
+  private boolean arePeersSlow(Node node, Operation operation, long now) {
+    List<Server> peers =
+        node.somePeers().stream().map(servers::get).filter(Objects::nonNull).toList();
+    long slowPeers =
+        peers.stream()
+            .map(each -> each.disks.get(operation))
+            .filter(disk -> disk != null && disk.wasSlowSince(now - 3 * SECOND))
+            .count();
+    return 2 * slowPeers > peers.size();
+  }
+
+  private static Duration median(List<Latest> operations) {
+    long[] sorted =
+        operations.stream().mapToLong(each -> each.span().durationNanos()).sorted().toArray();
+    return Duration.ofNanos(sorted[sorted.length / 2]);
+  }
+
+  private void report(
+      Node node,
+      Confidence confidence,
+      Statement statement,
+      List<Latest> evidence,
+      long keepFor,
+      long now) {
+    long since =
+        evidence.stream().mapToLong(each -> each.span().startEpochNanos()).min().orElseThrow();
+    long until =
+        evidence.stream().mapToLong(each -> each.span().endEpochNanos()).max().orElseThrow();
+    List<SpanRef> spans = evidence.stream().limit(3).map(Latest::ref).toList();
+    reporter.report(
+        new Verdict(node.topic(KIND), confidence, since, until, statement, spans), keepFor, now);
+  }
+}
