@@ -111,6 +111,15 @@ final class BrokerAdvice {
     }
   }
 
+  static final class ServeFetch {
+    private ServeFetch() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(@Advice.Argument(0) Object parameters) {
+      KafkaHooks.onFetchReceived(parameters);
+    }
+  }
+
   static final class StopFetching {
     private StopFetching() {}
 

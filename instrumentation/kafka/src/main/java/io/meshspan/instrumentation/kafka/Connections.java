@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class Connections {
   private static final String QUORUM = "quorum";
+  private static final String INCOMING = "incoming";
 
   /** Kafka fails requests at once while it waits to connect again, for up to a second. */
   private static final long REASON_LASTS = 3 * Reporter.SECOND;
@@ -59,6 +60,14 @@ final class Connections {
       connection.failed(LinkReason.TIMED_OUT);
     } else {
       connection.failed(reasonOf(leaderOf(sender), LinkReason.CLOSED));
+    }
+  }
+
+  /** A peer whose fetches arrive is reachable, even if it is too slow to answer this node's. */
+  void fetchReceived(Object parameters) {
+    long peerId = Members.FETCHING_REPLICA.getLong(parameters);
+    if (peerId >= 0) { // consumers have negative ids
+      links.connection(peerId, INCOMING).answered();
     }
   }
 

@@ -105,6 +105,10 @@ public final class KafkaHooks {
     observe(known -> known.connections().fetched(sender, failure));
   }
 
+  public static void onFetchReceived(Object parameters) {
+    observe(known -> known.connections().fetchReceived(parameters));
+  }
+
   public static void onFetcherClosed(Object sender) {
     observe(known -> known.connections().closed(sender));
   }

@@ -69,6 +69,10 @@ public final class KafkaLibrary implements LibraryHooks {
         required(Members.SEGMENT, "flush()", BrokerAdvice.Flush.class),
         // Links
         required(SENDER, "sendRequest(Builder)", BrokerAdvice.Fetch.class),
+        required(
+            "kafka.server.ReplicaManager",
+            "fetchMessages(FetchParams,..)",
+            BrokerAdvice.ServeFetch.class),
         required(SENDER, "initiateClose()", BrokerAdvice.StopFetching.class),
         required(
             "org.apache.kafka.clients.NetworkClient",

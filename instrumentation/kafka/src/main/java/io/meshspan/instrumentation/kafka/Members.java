@@ -98,6 +98,8 @@ final class Members {
   static final Accessor FETCHER_ID = Accessor.of("fetcherId", "kafka.server.BrokerBlockingSender");
   static final Accessor FETCH_WAIT =
       Accessor.of("maxWait", KAFKA + "common.requests.FetchRequest$Builder");
+  static final Accessor FETCHING_REPLICA =
+      Accessor.of("replicaId", LOG + "FetchParams", KAFKA + "server.storage.log.FetchParams");
   static final Accessor CHANNEL_STATE = Accessor.of("state", KAFKA + "common.network.ChannelState");
 
   // Scala
