@@ -11,7 +11,7 @@ import java.util.Set;
  *
  * @param first the start of the oldest
  * @param last the start of the newest
- * @param number the block height or the round of the newest
+ * @param number the block height, the round or the partitions led of the newest
  */
 record Activity(
     NodeKey node,
@@ -27,6 +27,7 @@ record Activity(
   static final String PRE_VOTE = "raft.pre_vote";
   static final String COMMIT = "raft.commit";
   static final String REPLICATION = "raft.log_replicate";
+  static final String STATUS = "raft.status";
 
   /** The state of commits that a restarted server repeats. They say nothing about the present. */
   static final String REPLAYED = "replayed";
@@ -36,11 +37,11 @@ record Activity(
   private static final Set<String> FAILED = Set.of("timed_out", "unanswered");
 
   /**
-   * What the spans have in common. Only Raft's have a group, a state and a term.
+   * What the spans have in common. Only Raft's have a group, a protocol and a term.
    *
-   * @param state a role or an outcome; "" for none
+   * @param state a role, an outcome or a broker's state; "" for none
    */
-  record Type(String name, SpanKind kind, String group, String state, long term) {}
+  record Type(String name, SpanKind kind, String group, String protocol, String state, long term) {}
 
   boolean is(String name) {
     return type.name().equals(name);
@@ -53,6 +54,11 @@ record Activity(
   /** Whether only a Raft server sends such spans. */
   boolean isOfRaftServer() {
     return type.name().startsWith("raft.") && !is("raft.write");
+  }
+
+  /** Of a status: whether the server has no leader, and asks for votes. */
+  boolean isCandidate() {
+    return type.state().equals("candidate");
   }
 
   boolean claimsToLead() {

@@ -45,6 +45,8 @@ final class ActivityScan {
       Set.of(
           Activity.COMMIT,
           Activity.REPLICATION,
+          Activity.STATUS,
+          NodeRoles.BROKER,
           NodeRoles.AGGREGATION,
           NodeRoles.TRAINING,
           NodeRoles.BLOCK,
@@ -60,7 +62,10 @@ final class ActivityScan {
           "raft.pre_vote.outcome",
           "raft.entries.replayed",
           "ledger.block.height",
-          "fl.round");
+          "fl.round",
+          "raft.protocol",
+          "replication.broker.state",
+          "replication.partitions.leading");
   private static final int NODE = 0;
   private static final int GROUP = 1;
   private static final int TERM = 2;
@@ -70,6 +75,9 @@ final class ActivityScan {
   private static final int REPLAYED = 6;
   private static final int HEIGHT = 7;
   private static final int ROUND = 8;
+  private static final int PROTOCOL = 9;
+  private static final int BROKER_STATE = 10;
+  private static final int LEADING = 11;
 
   private record Key(NodeNames.Sender sender, Activity.Type type) {}
 
@@ -154,7 +162,14 @@ final class ActivityScan {
     NodeNames.Sender sender = names.add(span.series().resource(), text(span, NODE), start);
     Sum sum = sums.computeIfAbsent(new Key(sender, typeOf(span)), any -> new Sum());
     if (start >= sum.last && ROLES.contains(span.series().name())) {
-      sum.number = number(span, span.series().name().equals(NodeRoles.BLOCK) ? HEIGHT : ROUND);
+      sum.number =
+          number(
+              span,
+              switch (span.series().name()) {
+                case NodeRoles.BLOCK -> HEIGHT;
+                case NodeRoles.BROKER -> LEADING;
+                default -> ROUND;
+              });
     }
     sum.first = Math.min(sum.first, start);
     sum.last = Math.max(sum.last, start);
@@ -165,7 +180,8 @@ final class ActivityScan {
   private static Activity.Type typeOf(SpanCursor span) {
     String name = span.series().name();
     if (!name.startsWith("raft.")) {
-      return new Activity.Type(name, span.series().kind(), "", "", Activity.NO_TERM);
+      String state = name.equals(NodeRoles.BROKER) ? text(span, BROKER_STATE) : "";
+      return new Activity.Type(name, span.series().kind(), "", "", state, Activity.NO_TERM);
     }
     String state =
         switch (name) {
@@ -178,6 +194,7 @@ final class ActivityScan {
         name,
         span.series().kind(),
         text(span, GROUP),
+        text(span, PROTOCOL),
         isReplay ? Activity.REPLAYED : state,
         number(span, TERM).orElse(Activity.NO_TERM));
   }

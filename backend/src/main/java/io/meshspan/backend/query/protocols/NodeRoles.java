@@ -43,6 +43,9 @@ public record NodeRoles(
   static final String TRAINING = "fl.local_training";
   static final String BLOCK = "ledger.block_create";
   static final String VOTE = "dao.vote_cast";
+  static final String BROKER = "replication.status";
+
+  private static final Map<String, String> PROTOCOLS = Map.of("kraft", "KRaft", "zab", "Zab");
 
   /**
    * The nodes that have spans in a time range.
@@ -106,17 +109,24 @@ public record NodeRoles(
                   roles
                       .computeIfAbsent(claim.node(), any -> new ArrayList<>())
                       .add(
-                          "Raft leader"
+                          protocol(claim)
+                              + " leader"
                               + (namesGroup ? " of " + group.name() : "")
                               + (claim.term() == Activity.NO_TERM
                                   ? ""
-                                  : ", term " + claim.term())));
+                                  : ", " + termName(claim) + " " + claim.term())));
     }
     return roles;
   }
 
   /** Of a node that leads no group. After a claim has ended, its role is unknown. */
   private static List<String> raftRole(NodeHistory history) {
+    Optional<Activity> status = history.newest(Activity.STATUS);
+    if (status.isPresent()) {
+      Activity newest = status.get();
+      return List.of(
+          protocol(newest) + " " + (newest.claimsToLead() ? "server" : newest.type().state()));
+    }
     return history.oldestFirst().stream()
         .filter(Activity::isOfRaftServer)
         .reduce((older, newer) -> newer)
@@ -129,8 +139,27 @@ public record NodeRoles(
         .toList();
   }
 
+  private static String protocol(Activity activity) {
+    return PROTOCOLS.getOrDefault(activity.type().protocol(), "Raft");
+  }
+
+  private static String termName(Activity activity) {
+    return activity.type().protocol().equals("zab") ? "epoch" : "term";
+  }
+
+  /** As the broker itself reports it. */
+  private static String brokerRole(Activity status) {
+    String state = status.type().state();
+    if (!state.isEmpty() && !state.equals("active")) {
+      return "broker, " + state.replace('_', ' ');
+    }
+    long leading = status.number().orElse(0);
+    return "broker, leads " + leading + (leading == 1 ? " partition" : " partitions");
+  }
+
   private static List<String> otherRoles(NodeHistory history) {
     List<String> roles = new ArrayList<>();
+    history.newest(BROKER).ifPresent(each -> roles.add(brokerRole(each)));
     history
         .newest(TRAINING)
         .ifPresent(each -> roles.add("learning client" + numbered(", round", each)));

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * The spans of one Raft group, and who leads it at their end. Heartbeats have no spans, so a claim
- * to lead lasts until other spans contradict it.
+ * to lead lasts until other spans contradict it. Where servers report their status, {@link
+ * ReportedLeader} decides instead.
  */
 final class RaftGroup {
   /** Spans of different nodes that are closer than this have no certain order. */
@@ -96,6 +97,10 @@ final class RaftGroup {
 
   /** The newest claim that nothing has ended. */
   Optional<Activity> leader() {
+    List<Activity> statuses = activities.stream().filter(each -> each.is(Activity.STATUS)).toList();
+    if (!statuses.isEmpty()) {
+      return ReportedLeader.of(statuses, nodes);
+    }
     return activities.stream()
         .filter(Activity::claimsToLead)
         .sorted(Comparator.comparingLong(Activity::last).reversed())
