@@ -60,6 +60,7 @@ public final class McpApi {
         Stream.of(
                 new MeshTools(diagnosis, settings, silences).tools(),
                 new ServiceTools(diagnosis).tools(),
+                ReplicationTool.tools(),
                 QueryTools.tools(),
                 TraceTools.tools())
             .flatMap(List::stream)

@@ -17,6 +17,7 @@ import io.meshspan.backend.query.protocols.Rates;
 import io.meshspan.backend.query.protocols.SpanSearch;
 import io.meshspan.backend.query.protocols.SpanSums;
 import io.meshspan.backend.query.protocols.SumsQuery;
+import io.meshspan.backend.query.replication.Replication;
 import io.meshspan.backend.query.traceql.TraceQl;
 import io.meshspan.backend.query.traceql.parse.TraceQlException;
 import io.meshspan.store.SpanPredicate;
@@ -52,6 +53,8 @@ final class ProtocolApi {
             this::rates,
             "nodes",
             this::nodes,
+            "replication",
+            this::replication,
             "meshes",
             this::meshes,
             "spans",
@@ -124,6 +127,13 @@ final class ProtocolApi {
   private ResponseBody nodes(ApiRequest request) {
     NodeRoles.Result nodes = NodeRoles.of(queriesOf(request), ranges.apply(request));
     return JsonResponse.of(json -> ProtocolJson.write(nodes, json));
+  }
+
+  private ResponseBody replication(ApiRequest request) {
+    TimeRange range = ranges.apply(request);
+    String topic = request.parameters().text("topic").orElse("").strip();
+    Replication found = Replication.of(queriesOf(request), range, topic);
+    return JsonResponse.of(json -> ReplicationJson.write(found, range, json));
   }
 
   private ResponseBody meshes(ApiRequest request) {

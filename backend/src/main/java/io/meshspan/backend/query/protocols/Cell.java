@@ -58,8 +58,8 @@ public final class Cell {
     }
   }
 
-  /** Zipkin has numbers as text. */
-  static double number(AttributeValue value) {
+  /** Zipkin has numbers as text. NaN for anything else. */
+  public static double number(AttributeValue value) {
     if (value instanceof AttributeValue.Whole whole) {
       return (double) whole.value();
     }

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** How far back a query can read within its budget of spans, by the store's sums. */
-final class ScanBudget {
+public final class ScanBudget {
   /** Spans of other names are in the same blocks, so rare spans are not free either. */
-  static final long MAX_PASSED = 1_000_000;
+  public static final long MAX_PASSED = 1_000_000;
 
   private ScanBudget() {}
 
@@ -23,13 +23,19 @@ final class ScanBudget {
     }
   }
 
+  static long readFrom(QueryService queries, TimeRange range, Predicate<String> names, long spans) {
+    return readFrom(queries, range, names, spans, MAX_PASSED);
+  }
+
   /**
    * Counts back in growing windows, until the budget is spent or the range ends. Spans of all
    * meshes count, since the store's sums do not tell them apart.
    *
    * @param spans the budget of spans with these names
+   * @param passed the budget of spans with any name
    */
-  static long readFrom(QueryService queries, TimeRange range, Predicate<String> names, long spans) {
+  public static long readFrom(
+      QueryService queries, TimeRange range, Predicate<String> names, long spans, long passed) {
     long start = range.startEpochNanos();
     long end = range.endEpochNanos();
     Minute spent = new Minute(0, 0);
@@ -44,7 +50,7 @@ final class ScanBudget {
         double share =
             Math.min(
                 (double) (spans - spent.wanted()) / (double) minute.wanted(),
-                (double) (MAX_PASSED - spent.all()) / (double) minute.all());
+                (double) (passed - spent.all()) / (double) minute.all());
         if (share < 1) {
           long first = Math.max(start, each.getKey() * MINUTE_NANOS);
           long last = first + Math.min(end - first, MINUTE_NANOS - first % MINUTE_NANOS);

@@ -23,7 +23,25 @@ final class SpanFacts {
       List.of("messaging.operation.type", "messaging.operation");
   private static final Set<String> CONSUMING = Set.of("receive", "process", "settle");
 
+  /** What a server records about itself, whether or not it has clients. */
+  private static final Set<String> REPORTS =
+      Set.of(
+          "raft.status",
+          "raft.log_flush",
+          "mesh.node_pause",
+          "replication.status",
+          "replication.append",
+          "replication.slow_io",
+          "replication.in_sync_change",
+          "replication.leader_change",
+          "replication.broker_change");
+
   private SpanFacts() {}
+
+  /** Whether it is no request, even as a root. */
+  static boolean isReport(Span span) {
+    return REPORTS.contains(span.name());
+  }
 
   /** An HTTP status of 4xx is no failure, and 5xx is one, whatever the span's status. */
   static boolean failed(Span span) {

@@ -108,6 +108,9 @@ final class TraceAnalysis {
   }
 
   private static boolean isRequest(Node node) {
+    if (SpanFacts.isReport(node.span)) {
+      return false;
+    }
     SpanKind kind = node.span.kind();
     if (node.parent == null) {
       // Other spans with a missing parent are usually part of a request that has not ended yet.

@@ -1,0 +1,92 @@
+package io.meshspan.backend.api.meshspan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.meshspan.backend.Backend;
+import io.meshspan.backend.BackendConfig;
+import io.meshspan.backend.Client;
+import io.meshspan.backend.page.ClusterFaults;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.time.Instant;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** The route and the MCP tool {@code replication}, over {@link ClusterFaults}. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class ReplicationApiTest {
+  private final Backend backend = Backend.start(BackendConfig.onFreePorts());
+  private final Client client = new Client(backend);
+  private final ClusterFaults recording = ClusterFaults.sendTo(backend);
+  private final long outOfSync = recording.start() + 40_100_000_000L;
+
+  @AfterAll
+  void stop() {
+    backend.close();
+  }
+
+  private String tool(String arguments) {
+    String call =
+        "{'jsonrpc':'2.0','id':1,'method':'tools/call','params':{'name':'replication','arguments':{%s}}}"
+            .formatted(arguments);
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + backend.queryPort() + "/mcp"))
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(call.replace('\'', '"')))
+            .build();
+    return Client.parse(client.send(request).body()).at("/result/content/0/text").asText();
+  }
+
+  @Test
+  void theRouteNamesTheProblemAndItsSuspect() {
+    JsonNode answer = client.json("/api/meshspan/replication");
+
+    assertThat(answer.path("clusters").findValuesAsText("mesh")).containsExactly("kafka");
+    JsonNode problem = answer.at("/clusters/0/problems/0");
+    assertThat(problem.path("kind").asText()).isEqualTo("under_replicated");
+    assertThat(problem.path("count").asLong()).isEqualTo(300);
+    assertThat(problem.path("suspects")).hasToString("[\"kafka-2\"]");
+    assertThat(problem.path("sinceUnixNano").asLong()).isEqualTo(outOfSync);
+    assertThat(client.get("/api/meshspan/traces/" + problem.path("traceId").asText()).body())
+        .contains("replication.out_of_sync.brokers");
+  }
+
+  @Test
+  void theRouteTakesATopicAndAMesh() {
+    assertThat(
+            client
+                .json("/api/meshspan/replication?topic=payments")
+                .at("/clusters/0/topics")
+                .findValuesAsText("name"))
+        .containsExactly("payments");
+    assertThat(client.json("/api/meshspan/replication?mesh=zookeeper").path("clusters")).isEmpty();
+  }
+
+  @Test
+  void theToolBeginsWithTheProblems() {
+    assertThat(tool(""))
+        .containsSubsequence(
+            "- 300 partitions are under-replicated",
+            "Since " + Instant.EPOCH.plusNanos(outOfSync) + ". Check first: kafka-2.",
+            "- kafka-2: active; leads 250, follows 500; commit p50 4.0 ms, p99 4.0 ms;"
+                + " left in-sync sets: 300; slow_append: 1",
+            "Fetches: Slow as a follower, for most leaders: kafka-2.",
+            "Slowest commits, 5 of 120:",
+            "321.0 ms, completed, waited for kafka-2",
+            "Worst partitions, 5 of 8:",
+            "under_replicated; commit p50 321.0 ms");
+    assertThat(tool("'topic':'orders-3'")).contains("Worst partitions, 1 of 1:");
+    assertThat(tool("'mesh':'zookeeper'")).startsWith("No spans of the family replication");
+  }
+
+  @Test
+  void reportsOfServersAreNoRequestsOfTheirService() {
+    JsonNode operations =
+        client.json("/api/meshspan/service?name=kafka-2&mesh=kafka").path("operations");
+
+    assertThat(operations.valueStream().map(each -> each.path("name").asText()))
+        .containsExactly("replication.commit");
+  }
+}
