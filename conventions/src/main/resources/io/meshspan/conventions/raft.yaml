@@ -569,7 +569,7 @@ groups:
     title: Log does not commit
     brief: A leader has proposed entries, and has committed none of them for five seconds.
     check: Check the followers' disks and links, and take a thread dump of the leader.
-    explains: [expired-sessions, fenced-broker]
+    explains: [no-leader, expired-sessions, fenced-broker]
 
   - id: finding.expired-sessions
     type: finding

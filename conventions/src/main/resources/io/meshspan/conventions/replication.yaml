@@ -489,7 +489,7 @@ groups:
       Records have waited five seconds for an in-sync follower, or too few replicas are in sync.
       Producers with acks=all wait or fail.
     check: Check the named broker's disk, network and request threads.
-    explains: [out-of-sync]
+    explains: [out-of-sync, fenced-broker]
     lag: 5
 
   - id: finding.offline-partitions

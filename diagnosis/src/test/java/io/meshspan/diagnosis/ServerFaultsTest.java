@@ -103,6 +103,17 @@ final class ServerFaultsTest {
   }
 
   @Test
+  void aFlushThatHangsExplainsALogThatDoesNotCommit() {
+    servers.scene.span("k1", "raft.log_flush", 80).lasting(20).add();
+    servers.during(80, 100, "k1", "raft.log_flush", (span, second) -> null);
+    servers.during(
+        80, 100, "k1", "raft.status", (span, second) -> span.with("raft.commit.wait_time", second));
+    List<Finding> findings = servers.run(120).findings();
+    assertThat(names(findings)).containsExactly("stalled-log mesh", "slow-disk k1");
+    assertThat(findings.get(0).cause()).hasValue(findings.get(1).id());
+  }
+
+  @Test
   void aDiskThatWasAlwaysSlowIsComparedWithItsPeers() {
     flushes(0, 60, "k3", 0.4);
     assertThat(names(servers.run(60).findings())).containsExactly("slow-disk k3");
@@ -140,6 +151,7 @@ final class ServerFaultsTest {
     for (int at : new int[] {60, 100, 140}) {
       servers.scene.span("k2", "raft.log_flush", at).lasting(1.21).add();
       servers.scene.span("k2", "mesh.node_pause", at).lasting(1.2).add();
+      servers.scene.span("k2", "mesh.node_pause", at + 1.5).lasting(0.3).add();
     }
     assertThat(servers.run(160).findings()).isEmpty();
   }

@@ -20,6 +20,7 @@ final class Disk {
   private static final int MIN_SLOW_SECONDS_OF_ALL = 20;
 
   private static final long MAX_INTERRUPTION = 2500 * MILLI;
+  private static final long HANG = 5 * SECOND;
   private static final long STALL = SECOND;
   private static final int MIN_STALLS = 3;
   private static final long STALLS_WITHIN = 5 * MINUTE;
@@ -66,7 +67,7 @@ final class Disk {
 
   /** The slow operations that have followed each other, if that has lasted. Else empty. */
   List<Latest> lastingSeries(boolean arePeersSlow) {
-    if (series.size() < 2) {
+    if (series.isEmpty() || (series.size() == 1 && series.peek().span().durationNanos() < HANG)) {
       return List.of();
     }
     long seconds =
@@ -96,7 +97,7 @@ final class Disk {
         : List.of();
   }
 
-  /** A finding has used them, so they begin no second one. */
+  /** They belong to a finding, so they begin no second one. */
   void forgetStalls() {
     stalls.clear();
   }

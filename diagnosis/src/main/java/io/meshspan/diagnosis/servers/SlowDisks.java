@@ -6,6 +6,7 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.node.Activity;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.support.Attributes;
@@ -44,8 +45,11 @@ public final class SlowDisks {
 
   private static final long KEEP_OPEN = 10 * SECOND;
 
-  /** The span of a pause may arrive a batch after the operation that it has prolonged. */
+  /** A node records a pause within this time of its end. */
   private static final long PAUSE_SHOWS = 1500 * MILLI;
+
+  /** A node records at most one pause a second. */
+  private static final int PAUSES_KEPT = 16;
 
   private enum Operation {
     APPEND(Sentence.AN_APPEND),
@@ -62,7 +66,7 @@ public final class SlowDisks {
   private static final class Server {
     final Map<Operation, Disk> disks = new EnumMap<>(Operation.class);
     long usualFlush = -1;
-    Span lastPause;
+    final Deque<Span> pauses = new ArrayDeque<>();
   }
 
   private final Reporter reporter;
@@ -124,7 +128,10 @@ public final class SlowDisks {
   public void onPause(Span span, Node node, long now) {
     Server server = servers.get(node);
     if (server != null) {
-      server.lastPause = span;
+      server.pauses.addLast(span);
+      if (server.pauses.size() > PAUSES_KEPT) {
+        server.pauses.removeFirst();
+      }
       server.disks.values().forEach(disk -> disk.forgetDuring(span));
     }
   }
@@ -134,7 +141,7 @@ public final class SlowDisks {
     for (Iterator<Waiting> each = waiting.iterator(); each.hasNext(); ) {
       Waiting next = each.next();
       Latest slowOne = next.slow();
-      if (slowOne.span().durationNanos() < SECOND / 2 || now - slowOne.at() >= PAUSE_SHOWS) {
+      if (!mayBePause(slowOne, now)) {
         each.remove();
         // It may have been frozen without saying so.
         if (slowOne.node().steadyAt() <= slowOne.at() - slowOne.span().durationNanos()) {
@@ -150,12 +157,24 @@ public final class SlowDisks {
     }
   }
 
+  /** Whether the span of a pause that has prolonged an operation may still be on its way. */
+  private static boolean mayBePause(Latest operation, long now) {
+    Activity activity = operation.node().activity();
+    return operation.span().durationNanos() >= SECOND / 2
+        && activity.spanTime(activity.lastSeenAt()) - operation.span().endEpochNanos() < PAUSE_SHOWS
+        && now - operation.at() < MINUTE;
+  }
+
   private void accept(Waiting next) {
     Server server = servers.computeIfAbsent(next.slow().node(), any -> new Server());
     Disk disk = server.disks.computeIfAbsent(next.operation(), any -> new Disk());
     disk.addSlow(next.slow());
-    if (server.lastPause != null) {
-      disk.forgetDuring(server.lastPause);
+    server.pauses.forEach(disk::forgetDuring);
+    if (reporter
+        .find(next.slow().node().topic(KIND))
+        .filter(open -> open.confidence() == Confidence.VERY_LIKELY)
+        .isPresent()) {
+      disk.forgetStalls();
     }
   }
 
