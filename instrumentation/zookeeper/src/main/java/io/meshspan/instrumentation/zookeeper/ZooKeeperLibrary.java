@@ -7,6 +7,7 @@ import static io.meshspan.instrumentation.zookeeper.Fields.SERVER;
 import io.meshspan.instrumentation.common.hooks.Accessor;
 import io.meshspan.instrumentation.common.hooks.Hook;
 import io.meshspan.instrumentation.common.hooks.LibraryHooks;
+import io.meshspan.instrumentation.common.hooks.VersionFile;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,8 +19,6 @@ public final class ZooKeeperLibrary implements LibraryHooks {
   private static final String PEER = QUORUM + "QuorumPeer";
   private static final String LEADER = QUORUM + "Leader";
   private static final String LEARNER = QUORUM + "Learner";
-
-  public ZooKeeperLibrary() {}
 
   @Override
   public String name() {
@@ -83,18 +82,15 @@ public final class ZooKeeperLibrary implements LibraryHooks {
   }
 
   @Override
+  public Optional<String> version(ClassLoader loader) {
+    return VersionFile.read(loader, "META-INF/maven/org.apache.zookeeper/zookeeper/pom.properties");
+  }
+
+  /** A ZooKeeper that was repackaged without its version is judged by its classes. */
+  @Override
   public Optional<String> versionProblem(ClassLoader loader) {
-    try {
-      // An interface of constants, so loading it runs no code of the server.
-      Class<?> info = Class.forName("org.apache.zookeeper.version.Info", false, loader);
-      int major = info.getField("MAJOR").getInt(null);
-      int minor = info.getField("MINOR").getInt(null);
-      String version = major + "." + minor + "." + info.getField("MICRO").getInt(null);
-      return major == 3 && (minor == 8 || minor == 9)
-          ? Optional.empty()
-          : Optional.of("its version is " + version + ", and Meshspan supports 3.8 and 3.9");
-    } catch (ReflectiveOperationException | LinkageError e) {
-      return Optional.empty(); // repackaged without its version, so its classes decide
-    }
+    return version(loader)
+        .filter(version -> !version.startsWith("3.8.") && !version.startsWith("3.9."))
+        .map(version -> "its version is " + version + ", and Meshspan supports 3.8 and 3.9");
   }
 }
