@@ -2,13 +2,17 @@ package io.meshspan.backend.api.mcp;
 
 import io.meshspan.backend.api.endpoint.NotFoundException;
 import io.meshspan.backend.query.analysis.CriticalPath;
+import io.meshspan.backend.query.analysis.Followers;
+import io.meshspan.backend.query.analysis.SendReplications;
 import io.meshspan.backend.query.analysis.TraceComparison;
 import io.meshspan.backend.query.analysis.TraceLinks;
+import io.meshspan.backend.query.analysis.TracePauses;
 import io.meshspan.backend.query.protocols.NodeNames;
 import io.meshspan.backend.query.traceql.evaluate.TraceTree;
 import io.meshspan.store.Span;
 import io.meshspan.store.SpanId;
 import io.meshspan.store.Trace;
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -38,7 +42,7 @@ final class TraceTools {
             (call, answer) -> call.trace(TRACE.name(), trace -> topology(trace, call, answer))),
         new Tool(
             "critical_path",
-            "What a trace waited for: the spans that determined its duration, longest first. A Raft write waits for its majority, not for its slowest follower.",
+            "What a trace waited for: the spans that determined its duration, longest first. A Raft write waits for its majority, a Kafka partition for its slowest in-sync follower. Also the pauses of its JVMs, and the replication of Kafka sends.",
             List.of(
                 TRACE,
                 Tool.Parameter.optional("limit", "integer", "The number of spans. Default: 20.")),
@@ -109,10 +113,10 @@ final class TraceTools {
     }
   }
 
-  private static void criticalPath(Trace trace, Call call, Answer answer) {
+  private static void criticalPath(Trace trace, Call call, Answer answer) throws IOException {
     int limit = call.number("limit", DEFAULT_ON_PATH, Integer.MAX_VALUE);
     CriticalPath path = CriticalPath.of(trace);
-    Function<Span, String> nodeOf = NodeNames.of(call.queries(), trace.spans());
+    NodeNames nodeOf = NodeNames.of(call.queries(), trace.spans());
     IdentityHashMap<Span, Long> nanos = new IdentityHashMap<>();
     path.sections().forEach(each -> nanos.merge(each.span(), each.end() - each.start(), Long::sum));
     long total = nanos.values().stream().mapToLong(Long::longValue).sum();
@@ -127,9 +131,12 @@ final class TraceTools {
         .forEach(
             span ->
                 answer.line(
-                    "- %s (%.0f %%) in %s [%s]",
+                    "- %s (%.0f %%) %sin %s [%s]",
                     Answer.duration(nanos.get(span)),
                     100.0 * nanos.get(span) / (double) total,
+                    Followers.awaitedIn(span)
+                        .map(id -> "waiting for follower " + answer.value(id) + ", ")
+                        .orElse(""),
                     answer.span(span, nodeOf),
                     span.spanId().hex()));
     answer.cutIf(
@@ -141,14 +148,26 @@ final class TraceTools {
                 answer.line(
                     "Not waited for, since a majority had answered: %s %s",
                     answer.span(span, nodeOf), answer.attributes(span.attributes())));
+    for (Span span : path.outOfSync()) {
+      answer.line(
+          "Not waited for, since it is out of sync: follower %s, in %s",
+          answer.value(Followers.awaitedIn(span).orElse("?")), answer.span(span, nodeOf));
+    }
+    RelatedTracesText.writePauses(
+        TracePauses.of(trace, path, nodeOf, call.queries()), trace, answer);
+    RelatedTracesText.writeSends(SendReplications.of(trace, call.queries()), answer);
   }
 
-  private static void details(Trace trace, Call call, Answer answer) {
+  private static void details(Trace trace, Call call, Answer answer) throws IOException {
     Span span = find(trace, call.required("span_id"));
     answer.line(
         "%s, from %s",
         answer.span(span, NodeNames.of(call.queries(), trace.spans())),
         Answer.time(span.startEpochNanos()));
+    if (call.text("key").isEmpty()) {
+      RelatedTracesText.writeSends(
+          SendReplications.of(trace, span::equals, call.queries()), answer);
+    }
     SpanDetails details = new SpanDetails(span, TraceLinks.of(trace, call.queries()), answer);
     call.text("key").ifPresentOrElse(details::writeValue, details::writeAll);
   }

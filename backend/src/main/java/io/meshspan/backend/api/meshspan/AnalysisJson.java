@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.meshspan.backend.query.QueryService;
 import io.meshspan.backend.query.TraceSummary;
 import io.meshspan.backend.query.analysis.CriticalPath;
+import io.meshspan.backend.query.analysis.Followers;
 import io.meshspan.backend.query.analysis.TraceComparison;
 import io.meshspan.backend.query.protocols.NodeNames;
 import io.meshspan.store.Span;
@@ -21,21 +22,26 @@ final class AnalysisJson {
   private AnalysisJson() {}
 
   /** Writes fields into the current object. */
-  static void writeCriticalPath(Trace trace, JsonGenerator json) throws IOException {
-    CriticalPath path = CriticalPath.of(trace);
+  static void writeCriticalPath(CriticalPath path, JsonGenerator json) throws IOException {
     json.writeArrayFieldStart("criticalPath");
     for (CriticalPath.Section section : path.sections()) {
       json.writeStartObject();
       json.writeStringField("spanId", section.span().spanId().hex());
+      Optional<String> follower = Followers.awaitedIn(section.span());
+      if (follower.isPresent()) {
+        json.writeStringField("follower", follower.get());
+      }
       writeNanos("offsetNano", section.start() - section.span().startEpochNanos(), json);
       writeNanos("durationNano", section.end() - section.start(), json);
       json.writeEndObject();
     }
     json.writeEndArray();
-    ProtocolJson.writeTexts(
-        "beyondQuorum",
-        path.beyondQuorum().stream().map(span -> span.spanId().hex()).toList(),
-        json);
+    ProtocolJson.writeTexts("beyondQuorum", idsOf(path.beyondQuorum()), json);
+    ProtocolJson.writeTexts("outOfSync", idsOf(path.outOfSync()), json);
+  }
+
+  static List<String> idsOf(List<Span> spans) {
+    return spans.stream().map(span -> span.spanId().hex()).toList();
   }
 
   static void writeComparison(Trace first, Trace second, QueryService queries, JsonGenerator json)

@@ -6,7 +6,11 @@ import io.meshspan.backend.query.QueryService;
 import io.meshspan.backend.query.ServiceCount;
 import io.meshspan.backend.query.SharedSpanIds;
 import io.meshspan.backend.query.TraceSummary;
+import io.meshspan.backend.query.analysis.CriticalPath;
+import io.meshspan.backend.query.analysis.Followers;
+import io.meshspan.backend.query.analysis.SendReplications;
 import io.meshspan.backend.query.analysis.TraceLinks;
+import io.meshspan.backend.query.analysis.TracePauses;
 import io.meshspan.backend.query.nodes.NodeDirectory;
 import io.meshspan.backend.query.protocols.NodeNames;
 import io.meshspan.store.Event;
@@ -38,6 +42,9 @@ final class MeshspanTraceJson {
   private final NodeNames names;
   private final TraceLinks links;
   private final LinkResolver targets;
+  private final CriticalPath path;
+  private final List<TracePauses.Found> pauses;
+  private final List<SendReplications.Found> sends;
   private final Map<SpanId, List<IncomingLink>> incoming = new HashMap<>();
   private final boolean isCompact;
   private final Map<Resource, Integer> resources = new LinkedHashMap<>();
@@ -69,6 +76,9 @@ final class MeshspanTraceJson {
     this.names = NodeNames.of(queries, trace.spans());
     this.links = TraceLinks.of(trace, queries);
     this.targets = new LinkResolver(trace, links, queries);
+    this.path = CriticalPath.of(this.trace);
+    this.pauses = TracePauses.of(this.trace, path, names, queries);
+    this.sends = SendReplications.of(this.trace, queries);
     for (Span span : this.trace.spans()) {
       if (span.kind() == SpanKind.SERVER || span.kind() == SpanKind.CONSUMER) {
         span.parent().ifPresent(answered::add);
@@ -104,7 +114,9 @@ final class MeshspanTraceJson {
       json.writeEndObject();
     }
     json.writeEndArray();
-    AnalysisJson.writeCriticalPath(trace, json);
+    AnalysisJson.writeCriticalPath(path, json);
+    RelatedTracesJson.writePauses(pauses, json);
+    RelatedTracesJson.writeSends(sends, json);
     SearchResultJson.writeServices(ServiceCount.of(trace), json);
     json.writeEndObject();
   }
@@ -124,6 +136,7 @@ final class MeshspanTraceJson {
     if (!answered.contains(span.spanId())) {
       ProcessJson.writeCalled(span, queries, names, json);
     }
+    writeText("follower", Followers.awaitedIn(span).orElse(""), json);
     json.writeStringField("startUnixNano", Long.toString(span.startEpochNanos()));
     json.writeStringField("durationNano", Long.toString(span.durationNanos()));
     if (!isCompact

@@ -1,6 +1,6 @@
 /**
  * The JSON API of the page, below {@code /api/meshspan}. The routes of the overview, of services
- * and of protocols, and the fields for the critical path and for health, are in
+ * and of protocols, and the fields for the critical path, pauses, sends and health, are in
  * docs/reference/api.md.
  *
  * <p>Ids are lower-case hex: 32 digits for traces, 16 for spans. Times and durations are

@@ -28,14 +28,16 @@ import java.util.stream.Collectors;
  *   <li>A request ends with its response. Other work lasts until its last message is handled.
  *   <li>A Raft leader waits for the acknowledgement that completes its majority, not for slower
  *       followers. The size of the group is taken from the followers in the trace.
+ *   <li>A partition's leader waits for the slowest follower of the in-sync set, and for no other.
  *   <li>Clocks are rounded or slightly wrong. A child that ends just after its parent, or just
  *       after the next step has started, was waited for. It is clipped.
  * </ul>
  *
  * @param sections in order of time, without gaps
- * @param beyondQuorum replications that were not waited for
+ * @param beyondQuorum Raft's replications that were not waited for
+ * @param outOfSync fetches that were not waited for
  */
-public record CriticalPath(List<Section> sections, List<Span> beyondQuorum) {
+public record CriticalPath(List<Section> sections, List<Span> beyondQuorum, List<Span> outOfSync) {
   private static final long MILLISECOND = Duration.ofMillis(1).toNanos();
 
   /** The clock error that is tolerated: this time, or this share of a span if that is more. */
@@ -72,6 +74,7 @@ public record CriticalPath(List<Section> sections, List<Span> beyondQuorum) {
 
     private final List<Section> sections = new ArrayList<>();
     private final List<Span> beyondQuorum = new ArrayList<>();
+    private final List<Span> outOfSync = new ArrayList<>();
     private final Deque<Wait> waits = new ArrayDeque<>();
 
     /**
@@ -118,7 +121,7 @@ public record CriticalPath(List<Section> sections, List<Span> beyondQuorum) {
         explain(waits.pop());
       }
       sections.sort(Comparator.comparingLong(Section::start));
-      return new CriticalPath(sections, beyondQuorum);
+      return new CriticalPath(sections, beyondQuorum, outOfSync);
     }
 
     /** Work that answers no request is done when the messages that it has sent are. */
@@ -141,7 +144,7 @@ public record CriticalPath(List<Section> sections, List<Span> beyondQuorum) {
     private void explain(Wait wait) {
       Span span = tree.span(wait.span());
       Map<Integer, Long> ends = new LinkedHashMap<>();
-      for (int child : awaited(wait.span())) {
+      for (int child : withinQuorum(wait.span(), inSyncChildren(wait.span()))) {
         ends.put(child, endsBy(child, reach[child], wait.end()) ? reach[child] : end(child));
       }
       long cursor = wait.end();
@@ -184,15 +187,24 @@ public record CriticalPath(List<Section> sections, List<Span> beyondQuorum) {
       }
     }
 
-    /** The children, without replications that end after the majority has acknowledged. */
-    private List<Integer> awaited(int parent) {
-      List<Integer> all = children.getOrDefault(parent, List.of());
+    /** The children, without the fetches of followers that are out of sync. */
+    private List<Integer> inSyncChildren(int parent) {
+      List<Integer> awaited = new ArrayList<>();
+      for (int child : children.getOrDefault(parent, List.of())) {
+        if (Followers.isOutOfSync(tree.span(child))) {
+          outOfSync.add(tree.span(child));
+        } else {
+          awaited.add(child);
+        }
+      }
+      return awaited;
+    }
+
+    /** These children, without replications that end after the majority has acknowledged. */
+    private List<Integer> withinQuorum(int parent, List<Integer> all) {
       Map<String, List<Integer>> rounds =
           all.stream()
-              .filter(
-                  i ->
-                      tree.span(i).name().equals("raft.log_replicate")
-                          && tree.span(i).kind() == SpanKind.CLIENT)
+              .filter(i -> Followers.isRaftReplication(tree.span(i)))
               .collect(Collectors.groupingBy(i -> text(i, "raft.follower.id")));
       // A span that writes several times waits for each write: it needs the followers' last
       // answers.
@@ -226,11 +238,7 @@ public record CriticalPath(List<Section> sections, List<Span> beyondQuorum) {
     }
 
     private String text(int i, String key) {
-      return tree.span(i).attributes().stream()
-          .filter(each -> each.key().equals(key))
-          .map(each -> each.value().text())
-          .findFirst()
-          .orElse("");
+      return SpanValues.text(tree.span(i), key).orElse("");
     }
   }
 }

@@ -20,13 +20,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Adds to a trace the Raft replications that link to it. A replication carries the entries of many
- * requests, so it is recorded as a trace of its own; but a request waits for it.
+ * Adds to a trace the replications that link to it. A Raft replication carries the entries of many
+ * requests, and a partition's follower gets no trace context. So each is recorded as a trace of its
+ * own, although another trace waits for it.
  */
 public final class LinkedReplications {
   /** On an added span, the id of the trace that it is stored in. */
   private static final String ORIGIN = "meshspan.linked_trace";
 
+  private static final Set<String> NAMES = Set.of("raft.log_replicate", "replication.append");
   private static final int MAX_SPANS = 64;
 
   private LinkedReplications() {}
@@ -35,9 +37,7 @@ public final class LinkedReplications {
   public static Trace addTo(Trace trace, QueryService queries) throws IOException {
     List<IncomingLink> links =
         TraceLinks.of(trace, queries).incoming().stream()
-            .filter(
-                link ->
-                    link.name().equals("raft.log_replicate") && !link.traceId().equals(trace.id()))
+            .filter(link -> NAMES.contains(link.name()) && !link.traceId().equals(trace.id()))
             .toList();
     if (links.isEmpty() || links.size() > MAX_SPANS) {
       return trace; // a part would give a wrong majority

@@ -1,0 +1,33 @@
+package io.meshspan.backend.query.analysis;
+
+import static io.meshspan.backend.query.analysis.SpanValues.text;
+
+import io.meshspan.store.Span;
+import io.meshspan.store.SpanKind;
+import java.util.Optional;
+
+/**
+ * A producer's span of one record. Spring's spans have neither partition nor offset, nor has a send
+ * that failed; one with {@code acks=0} has no offset.
+ */
+public record KafkaSend(Span span, String topic, Optional<Long> partition, Optional<Long> offset) {
+  /** Knows the keys of each version of OpenTelemetry's conventions, newest first. */
+  static Optional<KafkaSend> of(Span span) {
+    if (span.kind() != SpanKind.PRODUCER
+        || !text(span, "messaging.system").orElse("").equalsIgnoreCase("kafka")) {
+      return Optional.empty();
+    }
+    Optional<Long> partition =
+        text(
+                span,
+                "messaging.destination.partition.id",
+                "messaging.kafka.destination.partition",
+                "messaging.kafka.partition")
+            .flatMap(SpanValues::natural);
+    Optional<Long> offset =
+        text(span, "messaging.kafka.offset", "messaging.kafka.message.offset")
+            .flatMap(SpanValues::natural);
+    return text(span, "messaging.destination.name", "messaging.destination")
+        .map(topic -> new KafkaSend(span, topic, partition, partition.flatMap(any -> offset)));
+  }
+}
