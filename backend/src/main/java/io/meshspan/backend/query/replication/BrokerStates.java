@@ -130,6 +130,12 @@ final class BrokerStates {
     return change != null && IN_SERVICE.contains(change.getValue().state());
   }
 
+  /** Whether its state has not changed shortly before a time. */
+  boolean isSettledAt(long time) {
+    Long since = changes.floorKey(time);
+    return since == null || since.equals(changes.firstKey()) || time - since > CURRENT;
+  }
+
   /** Adds the known states. The last one lasts until the given time. */
   void addTo(Periods periods, long end) {
     changes.forEach(

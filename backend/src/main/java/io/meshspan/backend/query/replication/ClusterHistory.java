@@ -88,7 +88,7 @@ final class ClusterHistory {
       Report evidence = evidence(kind);
       beginnings.putIfAbsent(kind, evidence);
       if (BLAME.containsKey(kind)) {
-        for (String suspect : Complaints.of(kind, current.values()).suspects()) {
+        for (String suspect : complaints(kind, now).suspects()) {
           if (periods.containsKey(suspect)) {
             periods.get(suspect).add(BLAME.get(kind), now, now + SECOND, evidence.trace());
           }
@@ -105,6 +105,10 @@ final class ClusterHistory {
       total = kind == Kind.OFFLINE ? Math.max(total, partitions) : total + partitions;
     }
     return total;
+  }
+
+  private Complaints complaints(Kind kind, long time) {
+    return Complaints.of(kind, current.values(), broker -> states.get(broker).isSettledAt(time));
   }
 
   private Report evidence(Kind kind) {
@@ -146,7 +150,7 @@ final class ClusterHistory {
 
   private Problem ofPartitions(Kind kind, Report first) {
     long count = partitions(kind);
-    Complaints complaints = Complaints.of(kind, current.values());
+    Complaints complaints = complaints(kind, heard.last());
     // A stalled partition says how long it has waited.
     long waited = kind == Kind.STALLED ? first.trouble().stalledNanos() : 0;
     return new Problem(

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The leaders that report one kind of problem at one time, and the followers that they name.
@@ -24,8 +25,9 @@ record Complaints(Map<String, Set<String>> named, Set<String> followers, Set<Str
    * complaint, as leader or as follower, that one is the suspect.
    *
    * @param current the newest report of each broker that is in service
+   * @param isSettled whether a broker has had its state for a while
    */
-  static Complaints of(Problem.Kind kind, Collection<Report> current) {
+  static Complaints of(Problem.Kind kind, Collection<Report> current, Predicate<String> isSettled) {
     Map<String, Set<String>> named = new TreeMap<>(BrokerNames.ORDER);
     Set<String> followers = new TreeSet<>(BrokerNames.ORDER);
     Set<String> common = new TreeSet<>(BrokerNames.ORDER);
@@ -45,7 +47,8 @@ record Complaints(Map<String, Set<String>> named, Set<String> followers, Set<Str
         }
       }
     }
-    // A follower that is away needs no other explanation.
+    // A follower that is away, or has just come back, needs no other explanation.
+    reporting.removeIf(isSettled.negate());
     boolean hasCommonCause = pairs > 1 && !common.isEmpty() && reporting.containsAll(followers);
     return new Complaints(named, followers, hasCommonCause ? common : followers);
   }

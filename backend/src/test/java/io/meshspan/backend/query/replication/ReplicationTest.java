@@ -186,6 +186,12 @@ final class ReplicationTest {
         .containsExactly(
             "1 partition is stalled: b1 waits for b2 and b3. [b2, b3] since 20",
             "b2 and b3 have stopped reporting. [b2, b3] since 20");
+
+    reports(61, 63, "", "b2", "b3");
+    reports(61, 63, "partitions.stalled=1 stalled.brokers=[b2,b3]", "b1");
+    assertThat(problems())
+        .as("nor while they catch up")
+        .containsExactly("1 partition is stalled: b1 waits for b2 and b3. [b2, b3] since 20");
   }
 
   @Test
