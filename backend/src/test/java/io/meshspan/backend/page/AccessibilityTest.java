@@ -36,6 +36,7 @@ class AccessibilityTest {
     this.chromium = chromium;
     this.person = new Person(page::url, chromium);
     var unused = RecordedFaults.sendTo(page.backend());
+    var unusedClusters = ClusterFaults.sendTo(page.backend());
     new Shop().sendTo(page);
   }
 
@@ -71,6 +72,7 @@ class AccessibilityTest {
                 "In the second")),
         Stream.of(
                 "raft",
+                "replication",
                 "mesh",
                 "mape_k",
                 "crdt",

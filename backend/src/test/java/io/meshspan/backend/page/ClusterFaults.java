@@ -118,7 +118,7 @@ public final class ClusterFaults {
           raft(second, "zookeeper-" + id, "raft.status", 0)
               .with("raft.term", leader == 2 ? 2 : 1)
               .with("raft.role", leader == 0 ? "candidate" : id == leader ? "leader" : "follower")
-              .with("raft.commit.index", leader == 2 ? second - 26 : 5_000 + Math.min(second, 19));
+              .with("raft.commit.index", leader == 2 ? second - 25 : 5_000 + Math.min(second, 19));
       if (leader > 0) {
         status.with("raft.leader.id", "zookeeper-" + leader);
       }

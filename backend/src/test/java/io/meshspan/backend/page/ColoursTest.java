@@ -23,6 +23,7 @@ class ColoursTest {
   private static final List<String> FAMILIES =
       List.of(
           "raft",
+          "replication",
           "mesh",
           "mape_k",
           "crdt",

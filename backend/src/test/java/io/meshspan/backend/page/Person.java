@@ -86,7 +86,7 @@ final class Person {
   }
 
   static String hasMark(String lane, String text) {
-    return "all(document, 'mark-chart').some(chart => chart.scene.marks.some(mark => mark.label.startsWith('%s,') && mark.label.includes('%s')))"
+    return "all(document, 'mark-chart').some(chart => chart.scene.marks.some(mark => mark.label.startsWith('%s,') && mark.label.replace(/\\s/g, ' ').includes('%s')))"
         .formatted(lane, text);
   }
 

@@ -11,6 +11,7 @@ import {byName} from '../model/sums.js';
 
 const [WIDTH, HEIGHT] = [460, 320];
 const MOST_NODES = 20;
+const LONGEST_NAME = 16;
 
 /**
  * The nodes that were heard, and those that findings miss.
@@ -68,15 +69,22 @@ export function meshMap(nodes, links, open, route = []) {
       ${fault ? svg`<text class="failure" x=${(from.x + to.x) / 2} y=${(from.y + to.y) / 2}>${fault}</text>` : ''}`
     );
   });
+  // The mesh is the end of a name, so it would be all that is left of a shortened one.
+  const locals = nodes.map(({name}) => name.replace(/@[^@]*$/, ''));
+  const labelOf = (/** @type {string} */ name, /** @type {string} */ local) =>
+    shortened(
+      name.length > LONGEST_NAME && locals.indexOf(local) === locals.lastIndexOf(local) ? local : name,
+      LONGEST_NAME,
+    );
   return html`<svg class="map" viewBox="0 0 ${WIDTH} ${HEIGHT}" role="group" aria-label="Map of the nodes">
-    ${lines}${nodes.map(node => {
+    ${lines}${nodes.map((node, index) => {
       const {x, y} = /** @type {{x: number, y: number}} */ (places.get(node.name));
       const leads = node.leader && !node.fault && !node.stopped;
       const role = node.fault || (node.stopped ? 'stopped' : leads ? 'leader' : '');
       const side = y < HEIGHT / 2 - 1 ? -1 : 1;
       return svg`<a href=${tracesOf(node.name)} class="${leads ? 'leader' : ''} ${node.fault ? 'failure' : ''} ${node.isGone || node.stopped ? 'gone' : ''}">
       <circle cx=${x} cy=${y} r="13"></circle><text class="sign" aria-hidden="true" x=${x} y=${y}>${node.isGone ? '×' : node.fault ? '!' : leads ? 'L' : ''}</text>
-      <text x=${x} y=${y + side * 25}>${shortened(node.name, 16)}</text><text class="role" x=${x} y=${y + side * 40}>${role}</text></a>`;
+      <text x=${x} y=${y + side * 25}>${labelOf(node.name, locals[index])}</text><text class="role" x=${x} y=${y + side * 40}>${role}</text></a>`;
     })}
   </svg>`;
 }

@@ -6,7 +6,7 @@ import {panels} from '../charts/styles.js';
 import {base, marks} from '../parts/base.js';
 import {Loader} from '../parts/loader.js';
 import {findingsAmong} from '../model/meshes.js';
-import {PROTOCOLS} from '../model/protocols.js';
+import {PROTOCOLS, familyOf} from '../model/protocols.js';
 import {epochNanos} from '../model/sums.js';
 import {itemsOf, loadSources} from '../protocols/sources.js';
 import {picturesOf} from './pictures.js';
@@ -63,7 +63,7 @@ class IncidentChart extends LitElement {
   async load(signal) {
     const [finding] = findingsAmong([this.finding], [this.finding.mesh]);
     const registry = await api.registry();
-    const family = registry.findings.get(finding.kind)?.family ?? '';
+    const family = familyOf(finding, registry);
     const since = Date.parse(finding.since);
     /** @param {import('./pictures.js').Picture} picture @param {number} from @param {number} to */
     const draw = async ({sources, filter, panel: panelOf}, from, to) => {

@@ -1,7 +1,7 @@
 // @ts-check
 // Which chart shows a finding: a panel of its family's view, or one that compares its nodes with their peers.
 import {curves} from '../charts/curves.js';
-import {GONE, PROTOCOLS} from '../model/protocols.js';
+import {GONE, PROTOCOLS, familyOf} from '../model/protocols.js';
 import {counted, figure, groups, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
 import {moduleOf} from '../protocols/sources.js';
@@ -37,7 +37,7 @@ export async function picturesOf(finding, registry) {
   );
   if (GONE.includes(kind)) return [activity];
   const operation = finding.evidence.find(each => each.span)?.span ?? '';
-  const family = registry.findings.get(kind)?.family ?? '';
+  const family = familyOf(finding, registry);
   if (kind === 'slow-replica' && operation) {
     return [
       comparison(`Mean duration of ${operation}`, [operation], (cells, frame, title) => {
@@ -69,8 +69,8 @@ async function panelOf(family, {kind, about}) {
     filter: family === 'raft' && group ? `{ span.raft.group.id = ${JSON.stringify(group)} }` : '',
     panel(data) {
       /** @type {Panel[]} */
-      const all = module.panels(data, {route: '', pathWith: () => `/protocols/${family}`});
-      return all.find(panel => panel.shows?.includes(kind)) ?? all[0];
+      const all = module.panels(data, {route: '', topic: '', pathWith: () => `/protocols/${family}`});
+      return all.find(panel => panel.shows?.includes(kind)) ?? all.find(panel => !panel.isSummary) ?? all[0];
     },
   };
 }

@@ -11,6 +11,7 @@ import {epochNanos} from './sums.js';
 /** Titles by family. @type {Readonly<Record<string, string>>} */
 export const PROTOCOLS = Object.freeze({
   raft: 'Raft',
+  replication: 'Partitions',
   mesh: 'Mesh',
   mape_k: 'MAPE-K',
   crdt: 'CRDT',
@@ -41,13 +42,23 @@ export function concerns({kind}, family, {findings}) {
 }
 
 /**
+ * The family whose view shows a finding. A slow disk may show in Raft's log, or in those of partitions.
+ * @param {Finding} finding
+ * @param {import('./registry.js').Registry} registry
+ */
+export const familyOf = ({kind, evidence}, {findings}) =>
+  kind === 'slow-disk' && evidence.some(({span}) => span === 'replication.slow_io')
+    ? 'replication'
+    : (findings.get(kind)?.family ?? '');
+
+/**
  * The view that shows a finding, around its time.
  * @param {Finding} finding
  * @param {import('./registry.js').Registry} registry
  */
 export function pictureOf(finding, registry) {
   const {kind, traces} = finding;
-  const family = registry.findings.get(kind)?.family ?? '';
+  const family = familyOf(finding, registry);
   const [service] = servicesOf(finding);
   if (service !== undefined) return pageOf(service, finding);
   if (!Object.hasOwn(PROTOCOLS, family) || ['clock-skew', 'slow-replica', 'failing-requests'].includes(kind))

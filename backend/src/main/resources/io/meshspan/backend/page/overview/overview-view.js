@@ -25,6 +25,9 @@ import {nodeTable, requestTable} from './tables.js';
 /** @param {URL} url */
 export const view = url => html`<overview-view .state=${readState(url, {})}></overview-view>`;
 
+/** As Kafka's and ZooKeeper's nodes do. @param {{roles: string[]}} node */
+const reportsStatus = ({roles}) => roles.some(role => /^(KRaft|Zab|broker)\b/.test(role));
+
 /** What is going on, in one screen: incidents, nodes, families and the newest requests. */
 class OverviewView extends LitElement {
   static properties = {state: {}};
@@ -174,6 +177,11 @@ class OverviewView extends LitElement {
         [caller, callee].map(({node, mesh}) => nameOf(node, mesh)),
       );
     }
+    const servers = nodes.filter(reportsStatus);
+    const clusters =
+      servers.length > 0
+        ? await (await import('./clusters.js')).clustersOf(nodes, servers, time, signal)
+        : {links: [], panel: ''};
     return {
       status,
       registry,
@@ -181,7 +189,8 @@ class OverviewView extends LitElement {
       nodes,
       nodesReadFrom: partial ? BigInt(readFromUnixNano ?? time.end) : null,
       rates,
-      links,
+      links: [...links, ...clusters.links],
+      partitions: clusters.panel,
       time,
       requests: found.traces.filter((/** @type {any} */ trace) => trace.group === 'request'),
     };
@@ -215,7 +224,7 @@ class OverviewView extends LitElement {
   }
 
   /** @param {Awaited<ReturnType<OverviewView['load']>>} loaded */
-  content({status, registry, diagnosis, nodes, nodesReadFrom, rates, links, time, requests}) {
+  content({status, registry, diagnosis, nodes, nodesReadFrom, rates, links, partitions, time, requests}) {
     if (status.spansHeld === 0) return html`<first-span .port=${status.ports.otlpHttp}></first-span>`;
     if (nodes.length === 0 && diagnosis.findings.length === 0) {
       return html`<page-state
@@ -230,7 +239,7 @@ class OverviewView extends LitElement {
     );
     const all = withState(nodes, open);
     const ratesFrom = BigInt(rates.readFromUnixNano ?? time.start);
-    return html`${incidentPanel(diagnosis, registry)}
+    return html`${incidentPanel(diagnosis, registry)}${partitions}
       <div class="halves">
         <section class="panel">
           <h2>${counted(all.length, 'node')}</h2>

@@ -26,28 +26,39 @@ export const sources = {
     steps: 1,
   },
   failures: {q: '{ name = "mesh.message_forward" && status = error }', limit: 30},
+  statuses: {name: ['raft.status', 'replication.status'], shortestStep: 2000},
+  pauses: {q: '{ name = "mesh.node_pause" }', limit: 200},
 };
 
 /** @type {Record<string, Tone>} */
 const TONES = {down: 'failure', lossy: 'warning', slow: 'warning'};
 
 /**
- * @param {{messages: Cell[], changes: Span[], processes: Span[], routes: Cell[], failures: Span[]}} data
+ * @param {Record<'messages' | 'routes' | 'statuses', Cell[]> & Record<'changes' | 'processes' | 'failures' | 'pauses', Span[]>} data
  * @param {import('./protocol-view.js').Selection} selection @returns {Panel[]}
  */
-export function panels({messages, changes, processes, routes, failures}, {route, pathWith}) {
+export function panels({messages, changes, processes, routes, failures, statuses, pauses}, {route, pathWith}) {
   const sent = messages.filter(cell => cell.by['mesh.next_hop.id']);
   const reports = changes.filter(span => span.attributes['mesh.peer.id']);
   const links = [
     ...sent.map(cell => [cell.node, cell.by['mesh.next_hop.id']]),
-    ...reports.map(span => [span.node, String(span.attributes['mesh.peer.id'])]),
+    ...reports.filter(span => sent.length > 0 || isInUse(reports, span)).map(ends),
   ];
-  const names = [...new Set(links.flat())].sort(byName);
+  const names = [...new Set([...links.flat(), ...reports.flatMap(ends)])].sort(byName);
   return [
     {
       title: 'Nodes',
-      source: 'messages',
-      draw: (frame, title) => lanes(title, [...messages.map(activity), ...processes.map(lifecycle)], frame),
+      source: messages.length > 0 ? 'messages' : 'statuses',
+      draw: (frame, title) =>
+        lanes(
+          title,
+          [
+            ...(messages.length > 0 ? messages.map(activity) : statuses.map(running)),
+            ...processes.map(lifecycle),
+            ...pauses.map(pause),
+          ],
+          frame,
+        ),
     },
     {
       title: 'Links',
@@ -66,20 +77,25 @@ export function panels({messages, changes, processes, routes, failures}, {route,
                   state: 'carries messages',
                 }),
             ),
-            ...faults(reports, frame.to),
+            ...(sent.length > 0
+              ? states(reports, TONES, [], frame.to)
+              : states(withoutRepeats(reports, processes), {...TONES, up: 'usual'}, processes, frame.to)),
           ],
           frame,
         ),
     },
     {
-      title: 'Messages that arrived, and the last reported round trip',
+      title:
+        sent.length > 0
+          ? 'Messages that arrived, and the last reported round trip'
+          : 'Links, as each end last reported them',
       source: 'messages',
       draw: frame => {
         const open = frame.findings.filter(finding => isOpenAt(finding, frame.to));
         return (
           names.length > 0 &&
           html`<div class="halves">
-            ${grid('from \\ to', names, names, traffic(messages, reports))}
+            ${grid('from \\ to', names, names, sent.length > 0 ? traffic(messages, reports) : lastStates(reports))}
             ${meshMap(
               withState(
                 names.map(name => ({name})),
@@ -139,6 +155,9 @@ export function panels({messages, changes, processes, routes, failures}, {route,
   ];
 }
 
+/** @param {Span} report of a link */
+const ends = report => [report.node, String(report.attributes['mesh.peer.id'])];
+
 /** @param {string} path a list as text */
 const hopsOf = path => path.split(/[[\]",\s]+/).filter(Boolean);
 
@@ -164,26 +183,84 @@ const lifecycle = ({node, name, at, nanos, href}) =>
       }
     : {lane: node, from: at, href, tone: 'strong', state: 'start or orderly stop', caption: 'stopped'};
 
+/** For systems that trace no messages. @param {Cell} cell @returns {Item} */
+const running = cell => ({...cell, lane: cell.node, tone: 'usual', state: 'reports its status'});
+
+/** @param {Span} span @returns {Item} */
+function pause({node, at, nanos, href, attributes}) {
+  const part = (/** @type {string} */ key, /** @type {string} */ text) =>
+    attributes[key] > 0 ? `, ${duration(attributes[key] * 1e9)} ${text}` : '';
+  // One span may sum up several pauses.
+  const lost = attributes['mesh.pause.time'] * 1e9 || nanos;
+  return {
+    lane: node,
+    from: at,
+    to: at + nanos / 1e6,
+    href,
+    tone: 'warning',
+    state: 'stood still',
+    caption: lost >= 1e9 ? `stood still for ${duration(lost)}` : '',
+    detail: `For ${duration(lost)}${part('mesh.pause.gc_time', 'of garbage collection')}${part('mesh.pause.throttled_time', 'of CPU throttling')}`,
+  };
+}
+
+/** @param {Span[]} reports @param {string} from @param {string} to */
+const lastReport = (reports, from, to) =>
+  reports.findLast(span => span.node === from && span.attributes['mesh.peer.id'] === to);
+
+/** Whether a report is the last of its end, and that end still tries the link. @param {Span[]} reports @param {Span} span */
+const isInUse = (reports, span) =>
+  span.attributes['mesh.link.state'] !== 'unused' &&
+  lastReport(reports, span.node, span.attributes['mesh.peer.id']) === span;
+
+/** @param {Span[]} reports @returns {Parameters<typeof grid>[3]} */
+const lastStates = reports => (from, to) => {
+  const report = lastReport(reports, from, to);
+  const state = String(report?.attributes['mesh.link.state']);
+  return (
+    report && {
+      tone: Object.hasOwn(TONES, state) ? TONES[state] : 'usual',
+      text: state === 'unused' ? 'not in use' : state,
+      detail: report.attributes['mesh.link.reason'],
+      href: report.href,
+    }
+  );
+};
+
+/** Servers repeat that a link is down. @param {Span[]} reports @param {Span[]} processes */
+const withoutRepeats = (reports, processes) =>
+  reports.filter(({node, at, attributes}, index) => {
+    const before = lastReport(reports.slice(0, index), node, attributes['mesh.peer.id']);
+    return (
+      !before ||
+      before.attributes['mesh.link.state'] !== attributes['mesh.link.state'] ||
+      processes.some(span => span.node === node && span.at > before.at && span.at <= at)
+    );
+  });
+
 /**
- * A fault lasts until its end of the link reports another state.
+ * A state lasts until its end of the link reports another, stops, or starts again.
  * @param {Span[]} reports
+ * @param {Record<string, Tone>} tones of the states to draw
+ * @param {Span[]} processes
  * @param {number} end
  * @returns {Item[]}
  */
-function faults(reports, end) {
+function states(reports, tones, processes, end) {
   return [...groups(reports, span => `${span.node} ${span.attributes['mesh.peer.id']}`).values()].flatMap(ofEnd =>
     ofEnd.flatMap(({node, at, href, attributes}, index) => {
       const state = String(attributes['mesh.link.state']);
-      return Object.hasOwn(TONES, state)
+      const ended = processes.find(span => span.node === node && span.at > at)?.at ?? end;
+      return Object.hasOwn(tones, state)
         ? [
             {
               lane: linkName(node, String(attributes['mesh.peer.id'])),
               from: at,
-              to: ofEnd[index + 1]?.at ?? end,
+              to: Math.min(ofEnd[index + 1]?.at ?? end, ended),
               href,
-              tone: TONES[state],
+              tone: tones[state],
               state,
-              detail: `${node} reports: ${attributes['mesh.link.reason'] ?? quality(attributes)}`,
+              detail: `${node} reports: ${attributes['mesh.link.reason'] ?? (quality(attributes) || state)}`,
             },
           ]
         : [];
@@ -204,7 +281,7 @@ function traffic(messages, reports) {
   const receivedBy = groups(messages, cell => `${cell.by['mesh.previous_hop.id']} ${cell.node}`);
   return (from, to) => {
     const cells = sentBy.get(`${from} ${to}`) ?? [];
-    const report = reports.findLast(span => span.node === from && span.attributes['mesh.peer.id'] === to);
+    const report = lastReport(reports, from, to);
     if (cells.length === 0 && !report) return undefined;
     const sent = sum(cells, cell => cell.count);
     const arrived = Math.min(

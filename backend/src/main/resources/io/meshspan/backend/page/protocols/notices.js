@@ -54,7 +54,8 @@ export function firstSpan(family, registry) {
     <p>
       ${registry.families.get(family)?.brief} Record these spans with
       <code>meshspan.${family.replace('_k', 'K')}()</code>, or with any OpenTelemetry SDK.
-      <code>docs/guide/${family}.md</code> has an example, and <code>./meshspan demo</code> sends them.
+      <code>docs/guide/${family}.md</code> has an example, and
+      <code>./meshspan demo${family === 'replication' ? ' kafka' : ''}</code> sends them.
     </p>
     <ul>
       ${spans.map(([name, {brief}]) => html`<li><code>${name}</code> <span class="muted">${brief}</span></li>`)}

@@ -5,7 +5,7 @@ import * as api from '../api.js';
 import {curves} from '../charts/curves.js';
 import {timeOfDay} from '../charts/frame.js';
 import {panels} from '../charts/styles.js';
-import {base, detail, go, marks} from '../parts/base.js';
+import {base, detail, go, marks, value} from '../parts/base.js';
 import {invalidFilters} from '../parts/invalid-filters.js';
 import {Loader} from '../parts/loader.js';
 import '../parts/mesh-chooser.js';
@@ -23,12 +23,13 @@ import {itemsOf, loadSources, moduleOf} from './sources.js';
  * @typedef {object} Panel
  * @property {string} title @property {string} source the one that limits its time
  * @property {string[]} [shows] the kinds of findings that have it as their chart; others have the first panel
+ * @property {boolean} [isSummary] it is about the end of the time range, and no chart of a finding
  * @property {(frame: import('../charts/frame.js').Frame, title: string) => unknown} draw null where there is nothing to
  *   show
- * @typedef {{route: string, pathWith: (change: Record<string, string>) => string}} Selection
+ * @typedef {{route: string, topic: string, pathWith: (change: Record<string, string>) => string}} Selection
  */
 
-const DEFAULTS = Object.freeze({route: '', filter: ''});
+const DEFAULTS = Object.freeze({route: '', filter: '', topic: ''});
 
 /** Without a chosen mesh, each has its own panels. */
 const MOST_MESHES = 4;
@@ -44,8 +45,23 @@ class ProtocolView extends LitElement {
     marks,
     panels,
     css`
-      query-line {
+      query-line,
+      .topic {
         flex: 1 1 280px;
+      }
+      .topic {
+        display: grid;
+        gap: 2px;
+        font-size: var(--small);
+        color: var(--muted);
+      }
+      .topic input {
+        color: var(--ink);
+        font-size: var(--text);
+      }
+      .wrapping [role='group'] td:first-child {
+        white-space: normal;
+        min-width: 11em;
       }
       nav {
         display: flex;
@@ -99,6 +115,11 @@ class ProtocolView extends LitElement {
     return Object.hasOwn(PROTOCOLS, this.family) && Object.keys(timeProblems(this.state)).length === 0;
   }
 
+  /** Then a topic filters the view, instead of TraceQL. */
+  get hasTopics() {
+    return this.family === 'replication';
+  }
+
   /** @param {Map<string, unknown>} changed */
   willUpdate(changed) {
     if (!changed.has('state')) return;
@@ -111,10 +132,9 @@ class ProtocolView extends LitElement {
 
   /** @param {AbortSignal} signal */
   async load(signal) {
-    const {
-      family,
-      state: {filter, mesh},
-    } = this;
+    const {family} = this;
+    const {mesh} = this.state;
+    const filter = this.hasTopics ? this.state.topic : this.state.filter;
     const [module, status, registry] = await Promise.all([moduleOf(family), api.status(signal), api.registry()]);
     const time = {...stored(interval(this.state, Date.now()), status), mesh};
     const [{findings}, rates, sources] = await Promise.all([
@@ -166,13 +186,7 @@ class ProtocolView extends LitElement {
       </nav>
       <div class="top">
         <h1>${isKnown ? PROTOCOLS[this.family] : 'Protocols'}</h1>
-        <query-line
-          .query=${this.state.filter}
-          .time=${this.state}
-          label="Filter of spans in TraceQL"
-          example='Filter: { resource.service.name = "orders" }'
-          @query=${detail(filter => this.write({filter}))}
-        ></query-line>
+        ${this.filterField()}
         <mesh-chooser .state=${this.state} @state-change=${detail(change => this.write(change))}></mesh-chooser>
         <time-range
           .time=${this.state}
@@ -191,9 +205,32 @@ class ProtocolView extends LitElement {
     </div>`;
   }
 
+  filterField() {
+    return this.hasTopics
+      ? html`<label class="topic"
+          >Topic or partition<input
+            type="search"
+            name="topic"
+            placeholder="orders, or orders-3"
+            .value=${this.state.topic}
+            @change=${value(topic => this.write({topic: topic.trim()}))}
+        /></label>`
+      : html`<query-line
+          .query=${this.state.filter}
+          .time=${this.state}
+          label="Filter of spans in TraceQL"
+          example='Filter: { resource.service.name = "orders" }'
+          @query=${detail(filter => this.write({filter}))}
+        ></query-line>`;
+  }
+
   /** @param {Awaited<ReturnType<ProtocolView['load']>>} loaded */
   content({module, registry, rates, filter, sources, frame}) {
-    const selection = {route: this.state.route, pathWith: this.pathWith.bind(this)};
+    const selection = {
+      route: this.state.route,
+      topic: this.hasTopics ? filter : '',
+      pathWith: this.pathWith.bind(this),
+    };
     const meshes = meshesOf(Object.values(sources).flatMap(source => source.items));
     const drawn = meshes
       .slice(0, MOST_MESHES)
@@ -202,7 +239,8 @@ class ProtocolView extends LitElement {
         return /** @type {Panel[]} */ (module.panels(itemsOf(sources, mesh), selection)).map(panel => {
           const title = meshes.length > 1 ? `${panel.title} in ${mesh}` : panel.title;
           const {readFrom, isPartial} = sources[panel.source];
-          return {title, readFrom, isPartial, body: panel.draw({...frame, findings, readFrom}, title)};
+          const body = panel.draw({...frame, findings, readFrom}, title);
+          return {title, readFrom: panel.isSummary ? 0 : readFrom, isPartial, body};
         });
       })
       .filter(panel => panel.body);
@@ -210,7 +248,7 @@ class ProtocolView extends LitElement {
       return html`${findingsAbove(frame.findings, this.family, registry)}${firstSpan(this.family, registry)}`;
     if (drawn.length === 0 && filter)
       return html`<page-state heading="No spans match the filter"
-        ><button @click=${() => this.write({filter: ''})}>Clear the filter</button></page-state
+        ><button @click=${() => this.write({filter: '', topic: ''})}>Clear the filter</button></page-state
       >`;
     return html`${findingsAbove(frame.findings, this.family, registry)}
       ${meshes.length > MOST_MESHES

@@ -4,6 +4,7 @@ import {lanes} from '../charts/lanes.js';
 import {table, toned, when} from '../charts/tables.js';
 import {byName, counted, figure, groups, last, mean, named} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {dialectOf, recovery, recoveryTable, reportedLag, reportedRoles} from './raft-status.js';
 
 /**
  * @typedef {import('../model/sums.js').Cell} Cell
@@ -16,11 +17,19 @@ import {duration} from '../model/time.js';
 export const sources = {
   log: {
     name: ['raft.commit', 'raft.log_replicate'],
-    by: ['raft.role', 'raft.group.id', 'raft.follower.id', 'raft.replication.outcome'],
+    by: ['raft.role', 'raft.group.id', 'raft.follower.id', 'raft.replication.outcome', 'raft.protocol'],
     value: ['raft.term', 'raft.commit.index', 'raft.log.flush_time'],
   },
   preVotes: {name: ['raft.pre_vote'], by: ['raft.group.id', 'raft.pre_vote.outcome']},
   elections: {q: '{ name = "raft.leader_election" }', limit: 100},
+  statuses: {
+    name: ['raft.status'],
+    by: ['raft.role', 'raft.group.id', 'raft.leader.id', 'raft.protocol'],
+    value: ['raft.term', 'raft.commit.index', 'raft.commit.wait_time'],
+    shortestStep: 2000,
+  },
+  flushes: {name: ['raft.log_flush']},
+  recoveries: {q: '{ name = "raft.catch_up" || name = "raft.session_expiry" }', limit: 100},
 };
 
 /** @type {Record<string, Tone>} */
@@ -33,45 +42,63 @@ const TONES = {
   unanswered: 'failure',
 };
 
-/** @param {{log: Cell[], preVotes: Cell[], elections: Span[]}} data @returns {Panel[]} */
-export function panels({log, preVotes, elections}) {
+/**
+ * @param {Record<'log' | 'preVotes' | 'statuses' | 'flushes', Cell[]> & Record<'elections' | 'recoveries', Span[]>} data
+ * @returns {Panel[]}
+ */
+export function panels({log, preVotes, elections, statuses, flushes, recoveries}) {
   const commits = named(log, 'raft.commit');
+  const dialect = dialectOf([...statuses, ...log].map(cell => cell.by['raft.protocol']));
+  // A status says more than the spans of the log, which KRaft and Zab record only for probes.
+  const reporting = new Set(statuses.map(cell => cell.by['raft.protocol']).filter(Boolean));
+  const isUnreported = (/** @type {Cell} */ cell) => !reporting.has(cell.by['raft.protocol']);
+  const source = reporting.size > 0 ? 'statuses' : 'log';
   const hasGroups =
     new Set(
       [
-        ...[...log, ...preVotes].map(cell => cell.by['raft.group.id']),
+        ...[...log, ...preVotes, ...statuses].map(cell => cell.by['raft.group.id']),
         ...elections.map(span => span.attributes['raft.group.id']),
       ].filter(Boolean),
     ).size > 1;
   const server = (/** @type {string} */ node, /** @type {string | undefined} */ group) =>
     hasGroups && group ? `${node} · ${group}` : node;
-  const indexes = commits.map(cell => ({
+  const indexes = commits.filter(isUnreported).map(cell => ({
     ...cell,
     series: server(cell.node, cell.by['raft.group.id']),
     value: cell.values['raft.commit.index']?.max,
   }));
+  const reported = statuses
+    .filter(cell => !isUnreported(cell))
+    .map(cell => ({
+      ...cell,
+      series: server(cell.node, cell.by['raft.group.id']),
+      value: cell.values['raft.commit.index']?.last,
+    }));
   return [
     {
-      title: 'Roles and terms',
-      source: 'log',
+      title: `Roles and ${dialect.term}s${dialect.name && ` (${dialect.name})`}`,
+      source,
       draw: (frame, title) =>
         lanes(
           title,
           [
+            ...reportedRoles(statuses, server),
             ...log
+              .filter(isUnreported)
               .filter(cell => !hasGroups || cell.name === 'raft.commit' || cell.by['raft.group.id'])
               .map(cell => role(cell, server(cell.node, cell.by['raft.group.id']))),
             ...preVotes
               .filter(cell => cell.by['raft.pre_vote.outcome'] in TONES)
               .map(cell => preVote(cell, server(cell.node, cell.by['raft.group.id']))),
             ...elections.map(span => candidacy(span, server(span.node, span.attributes['raft.group.id']))),
+            ...recoveries.map(span => recovery(span, server(span.node, span.attributes['raft.group.id']))),
           ],
           frame,
         ),
     },
     {
       title: 'Time to store an entry',
-      shows: ['slow-follower'],
+      shows: ['slow-follower', 'slow-disk'],
       source: 'log',
       draw: (frame, title) =>
         curves(
@@ -86,6 +113,7 @@ export function panels({log, preVotes, elections}) {
                 value: (mean(cell.values['raft.log.flush_time']) ?? NaN) * 1e9,
                 detail: 'A flush of its own log',
               })),
+            ...flushes.map(cell => ({...cell, series: cell.node, value: cell.max, detail: 'The longest flush'})),
           ]),
           frame,
           {format: duration},
@@ -97,20 +125,38 @@ export function panels({log, preVotes, elections}) {
       draw: (_, title) =>
         table(
           title,
-          ['Time', '#Term', 'Candidate', 'Outcome', '#Votes', 'For', 'Against', '#Took'],
+          [
+            'Time',
+            dialect.term === 'epoch' ? '#Epoch' : '#Term',
+            'Candidate',
+            'Outcome',
+            '#Votes',
+            'For',
+            'Against',
+            '#Took',
+          ],
           elections.toReversed().map(election),
         ),
+    },
+    {
+      title: 'Catch-ups and expired sessions',
+      source: 'recoveries',
+      draw: (_, title) => recoveryTable(title, recoveries),
     },
     {
       title: 'Replication, as the leader sees it',
       source: 'log',
       draw: (frame, title) => lanes(title, named(log, 'raft.log_replicate', 'CLIENT').map(replication), frame),
     },
-    {title: 'Commit index', source: 'log', draw: (frame, title) => curves(title, indexes, frame, {fitsRange: true})},
+    {
+      title: `Commit index${reporting.has('zab') ? ', which starts again in each epoch' : ''}`,
+      source,
+      draw: (frame, title) => curves(title, [...indexes, ...reported], frame, {fitsRange: true}),
+    },
     {
       title: 'Entries behind the newest commit',
-      source: 'log',
-      draw: (frame, title) => curves(title, lag(indexes), frame),
+      source,
+      draw: (frame, title) => curves(title, [...lag(indexes), ...reportedLag(reported)], frame),
     },
   ];
 }
@@ -155,8 +201,8 @@ function candidacy({at, href, attributes}, lane) {
     from: at,
     href,
     tone: TONES[outcome] ?? 'usual',
-    state: `election ${outcome.replace('_', ' ')}`,
-    detail: `term ${figure(attributes['raft.term'])}`,
+    state: outcome === 'joined' ? 'joined a leader' : `election ${outcome.replace('_', ' ')}`,
+    detail: `${dialectOf([attributes['raft.protocol']]).term} ${figure(attributes['raft.term'])}`,
   };
 }
 

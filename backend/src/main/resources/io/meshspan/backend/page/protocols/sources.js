@@ -2,36 +2,58 @@
 // Loads the sums and spans that panels draw.
 import * as api from '../api.js';
 import {localName} from '../model/meshes.js';
+import {readClusters} from '../model/replication.js';
 import {millis, readSpans, readSums} from '../model/sums.js';
 
 /**
- * @typedef {{name: string[], by?: string[], value?: string[], steps?: number} | {q: string, limit: number}
- *   | {service: string}} Source
+ * @typedef {{name: string[], by?: string[], value?: string[], steps?: number, shortestStep?: number}
+ *   | {q: string, limit: number} | {service: string} | {replication: boolean}} Source shortestStep: in milliseconds,
+ *   for spans that come at intervals
  * @typedef {object} Loaded
- * @property {import('../model/meshes.js').Located[]} items cells, spans, or the one service that was asked for
+ * @property {import('../model/meshes.js').Located[]} items cells, spans, clusters, or the one service that was asked for
  * @property {number} readFrom the time before which there were too many spans to read
  * @property {boolean} isPartial
  */
+
+const STEPS = 120;
 
 /** The module of a family, which exports `sources` and `panels`. @param {string} family */
 export const moduleOf = family => import(`./${family.replace('_', '-')}.js`);
 
 /**
  * @param {Record<string, Source>} sources
- * @param {string} filter in TraceQL; '' for none
+ * @param {string} filter in TraceQL, or for `replication` a topic or partition; '' for none
  * @param {api.Scope} scope
  * @param {AbortSignal} signal
  * @returns {Promise<Record<string, Loaded>>}
  */
 export async function loadSources(sources, filter, scope, signal) {
-  return Object.fromEntries(
-    await Promise.all(
-      Object.entries(sources).map(async ([name, source]) => [name, await load({...source, filter}, scope, signal)]),
+  const loaded = await Promise.all(
+    Object.entries(sources).map(async ([name, source]) =>
+      'replication' in source
+        ? loadClusters(name, filter, scope, signal)
+        : {[name]: await load({...source, filter}, scope, signal)},
     ),
   );
+  return Object.assign({}, ...loaded);
 }
 
-/** @param {Source & {filter: string}} source @param {api.Scope} scope @param {AbortSignal} signal */
+/**
+ * Also gives the source `commits`, since these are read for a shorter time.
+ * @param {string} name @param {string} topic @param {api.Scope} scope @param {AbortSignal} signal
+ */
+async function loadClusters(name, topic, scope, signal) {
+  const answer = await api.within('replication', {topic}, scope, signal);
+  return {
+    [name]: {items: readClusters(answer), readFrom: millis(answer.readFromUnixNano ?? '0'), isPartial: answer.partial},
+    commits: {items: [], readFrom: millis(answer.commitsFromUnixNano ?? '0'), isPartial: false},
+  };
+}
+
+/**
+ * @param {Exclude<Source, {replication: boolean}> & {filter: string}} source
+ * @param {api.Scope} scope @param {AbortSignal} signal
+ */
 async function load(source, scope, signal) {
   if ('service' in source) {
     const answer = await api.within('service', {name: source.service}, scope, signal).catch(error => {
@@ -44,7 +66,9 @@ async function load(source, scope, signal) {
     const items = readSpans(answer);
     return {items, readFrom: answer.partial ? (items[0]?.at ?? millis(scope.end)) : 0, isPartial: false};
   }
-  const answer = await api.within('sums', {steps: 120, ...source}, scope, signal);
+  const {shortestStep = 0, ...parameters} = source;
+  const steps = Math.max(1, Math.min(STEPS, Math.floor(millis(scope.end - scope.start) / shortestStep) || 1));
+  const answer = await api.within('sums', {steps, ...parameters}, scope, signal);
   return {items: readSums(answer), readFrom: millis(answer.readFromUnixNano ?? '0'), isPartial: answer.partial};
 }
 

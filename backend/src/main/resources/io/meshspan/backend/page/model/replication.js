@@ -1,0 +1,91 @@
+// @ts-check
+// The answer of /api/meshspan/replication, as the view of partitions and the overview read it.
+import {byName, counted, groups, millis, sum} from './sums.js';
+import {tracePath} from './route.js';
+
+/**
+ * @typedef {{count: number, p50Nano: string, p99Nano: string, maxNano: string, slow: boolean, traceId: string}} Timing
+ * @typedef {object} Problem
+ * @property {string} kind @property {string} sentence @property {string[]} suspects
+ * @property {string} sinceUnixNano @property {boolean} older @property {string} traceId
+ * @typedef {{kind: string, atUnixNano: string, count: number, maxNano: string, traceId: string}} BrokerEvent
+ * @typedef {object} Broker
+ * @property {string} name @property {string} [state] @property {Timing} [commits] @property {number} slowCount
+ * @property {{leading: number, following: number, stalled: number, underReplicated: number}} [partitions]
+ * @property {Array<Timing & {step: number}>} steps @property {BrokerEvent[]} events
+ * @property {Array<{state: string, fromUnixNano: string, toUnixNano: string, traceId: string}>} periods
+ * @typedef {object} Commit
+ * @property {string} partition @property {string} leader @property {string} atUnixNano @property {string} durationNano
+ * @property {string} [outcome] @property {string} [waitedFor] @property {string} traceId
+ * @typedef {object} Fetches
+ * @property {string} [verdict] @property {string[]} slowFollowers @property {string[]} slowLeaders
+ * @property {Array<Timing & {leader: string, follower: string}>} pairs
+ * @typedef {object} Partition
+ * @property {string} name @property {string} [leader] @property {string} [problem] @property {Timing} [commits]
+ * @property {number} slowCount @property {Commit} [longest]
+ * @typedef {object} Cluster
+ * @property {string} mesh @property {string} [lastReportUnixNano] @property {Problem[]} problems
+ * @property {Array<Record<string, number>>} counts @property {Broker[]} brokers @property {Fetches} fetches
+ * @property {Array<{name: string, partitionCount: number, commits?: Timing, slowCount: number}>} topics
+ * @property {number} topicCount @property {Partition[]} partitions @property {number} partitionCount
+ * @property {Commit[]} slowCommits @property {number} slowCount
+ * @property {(step: number) => number} timeOf the middle of a step, in epoch milliseconds
+ */
+
+/** @param {any} answer @returns {Array<Cluster & {node: string}>} */
+export function readClusters(answer) {
+  const [start, length] = [millis(answer.startUnixNano), millis(answer.stepNano)];
+  return answer.clusters.map((/** @type {Cluster} */ cluster) => ({
+    ...cluster,
+    node: '',
+    brokers: cluster.brokers.toSorted((a, b) => byName(a.name, b.name)),
+    timeOf: (/** @type {number} */ step) => start + (step + 0.5) * length,
+  }));
+}
+
+/** After this time without any report, the last one may not describe the present. */
+const STALE_MILLIS = 30_000;
+
+/** Whether all brokers fell silent well before a time. @param {Cluster} cluster @param {number} time in epoch milliseconds */
+export const isStale = ({lastReportUnixNano = '0'}, time) =>
+  Math.min(time, Date.now()) - millis(lastReportUnixNano) > STALE_MILLIS;
+
+/** For a cluster without problems. @param {Cluster} cluster */
+export function calm({brokers}) {
+  const reporting = brokers.filter(broker => broker.partitions);
+  const partitions = sum(reporting, broker => broker.partitions?.leading);
+  return `${counted(partitions, 'partition')} on ${counted(reporting.length, 'broker')}; all replicas are in sync.`;
+}
+
+/** @param {BrokerEvent} event */
+export const isSlowIo = event => event.kind.startsWith('slow_');
+
+const MOST_CURVES = 6;
+
+/**
+ * The 99th percentile of each step: of the slowest brokers, and the median of the others.
+ * @param {Cluster} cluster
+ * @returns {import('../charts/curves.js').Point[]}
+ */
+export function commitTimes({brokers, timeOf}) {
+  const points = (/** @type {Broker} */ {name, steps}) =>
+    steps.map(({step, count, p99Nano, traceId}) => ({
+      series: name,
+      at: timeOf(step),
+      value: Number(p99Nano),
+      href: tracePath(traceId),
+      detail: counted(count, 'probe'),
+    }));
+  const leaders = brokers
+    .filter(broker => broker.commits)
+    .sort((a, b) => Number(b.commits?.p99Nano) - Number(a.commits?.p99Nano));
+  if (leaders.length <= MOST_CURVES) return leaders.flatMap(points);
+  const others = leaders.slice(MOST_CURVES - 1);
+  return [
+    ...leaders.slice(0, MOST_CURVES - 1).flatMap(points),
+    ...[...groups(others.flatMap(points), point => point.at).values()].map(same => ({
+      ...same.sort((a, b) => a.value - b.value)[same.length >> 1],
+      series: `median of the other ${others.length}`,
+    })),
+  ];
+}

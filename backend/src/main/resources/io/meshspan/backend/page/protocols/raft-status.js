@@ -1,0 +1,125 @@
+// @ts-check
+// What servers report about themselves once a second, as those of KRaft and Zab do, and their rarer events.
+import {table, when} from '../charts/tables.js';
+import {counted, figure, groups, last} from '../model/sums.js';
+import {duration} from '../model/time.js';
+
+/**
+ * @typedef {import('../model/sums.js').Cell} Cell
+ * @typedef {import('../model/sums.js').Span} Span
+ * @typedef {import('../charts/lanes.js').Item} Item
+ */
+
+/** Exporters send in batches, so a server's newest reports may be on their way. */
+const BATCH_MILLIS = 6000;
+
+/** What a protocol is called, and what it calls a term. @type {ReadonlyMap<string, {name: string, term: string}>} */
+const DIALECTS = new Map([
+  ['kraft', {name: 'KRaft', term: 'term'}],
+  ['zab', {name: 'Zab', term: 'epoch'}],
+]);
+
+/** The one that all have; else Raft's, without a name. @param {unknown[]} protocols values of raft.protocol */
+export function dialectOf(protocols) {
+  const [only, other] = new Set(protocols.filter(Boolean));
+  return (other === undefined && DIALECTS.get(String(only))) || {name: '', term: 'term'};
+}
+
+/** @param {Cell[]} statuses @param {(node: string, group: string | undefined) => string} server @returns {Item[]} */
+export function reportedRoles(statuses, server) {
+  const stepOf = (/** @type {Cell} */ cell) => `${cell.from} ${cell.by['raft.group.id']}`;
+  const led = new Set(statuses.filter(cell => cell.by['raft.leader.id']).map(stepOf));
+  return statuses.map(cell => {
+    const {'raft.role': role, 'raft.leader.id': leader, 'raft.protocol': protocol} = cell.by;
+    const term = `${dialectOf([protocol]).term} ${figure(cell.values['raft.term']?.last)}`;
+    const item = {...cell, lane: server(cell.node, cell.by['raft.group.id'])};
+    const waited = cell.values['raft.commit.wait_time']?.max;
+    if (role === 'leader')
+      return waited
+        ? {
+            ...item,
+            tone: 'warning',
+            state: 'leader that cannot commit',
+            detail: `${term}, for ${duration(waited * 1e9)}`,
+          }
+        : {...item, tone: 'strong', state: 'leader', detail: term, caption: term};
+    if (leader)
+      return {
+        ...item,
+        tone: 'usual',
+        state: role,
+        detail: `${term}, led by ${leader}`,
+        caption: role === 'observer' ? role : '',
+      };
+    return led.has(stepOf(cell))
+      ? {...item, tone: 'warning', state: 'knows no leader', detail: `${role}, ${term}`}
+      : {...item, tone: 'failure', state: 'nobody leads', detail: `${role}, ${term}`, caption: 'no leader'};
+  });
+}
+
+/**
+ * Zab's index starts again in each epoch. A server of an earlier epoch therefore lacks at least all of the newest.
+ * @param {Array<Cell & {series: string, value: number | undefined}>} indexes of statuses
+ */
+export function reportedLag(indexes) {
+  const epochOf = (/** @type {Cell} */ cell) =>
+    cell.by['raft.protocol'] === 'zab' ? (cell.values['raft.term']?.last ?? 0) : 0;
+  const known = indexes.filter(cell => cell.value !== undefined);
+  return [...groups(known, cell => cell.by['raft.group.id']).values()].flatMap(ofGroup => {
+    /** @type {Map<string, typeof indexes[number]>} */
+    const servers = new Map();
+    /** @type {typeof indexes[number] | undefined} */
+    let leader;
+    return [...groups(ofGroup, cell => cell.from).values()].flatMap(step => {
+      // Against the step before, since servers report at different moments.
+      const before = leader;
+      for (const cell of step) servers.set(cell.series, cell);
+      leader = step.filter(cell => cell.by['raft.role'] === 'leader').reduce(newer, leader);
+      const {at} = last(step);
+      return [...servers.values()]
+        .filter(cell => cell.from === step[0].from || at - cell.at > BATCH_MILLIS)
+        .map(cell => {
+          const [newest, epochs] = before ? [before.value ?? 0, epochOf(before) - epochOf(cell)] : [0, 0];
+          if (epochs > 0) return {...cell, at, value: newest, detail: 'At least; it is in an earlier epoch'};
+          return {...cell, at, value: epochs < 0 ? 0 : Math.max(0, newest - (cell.value ?? 0))};
+        });
+    });
+  });
+}
+
+/** A deposed leader may not know it yet. @template {Cell} T @param {T | undefined} known @param {T} cell */
+const newer = (known, cell) =>
+  (known?.values['raft.term']?.last ?? 0) > (cell.values['raft.term']?.last ?? 0) ? known : cell;
+
+/** @param {Span} span a catch-up or an expiry of sessions */
+function described({name, attributes}) {
+  if (name === 'raft.session_expiry') return `${counted(attributes['raft.sessions.count'], 'session')} expired`;
+  const {'raft.leader.id': leader, 'raft.catch_up.mode': mode} = attributes;
+  return `caught up${leader ? ` with ${leader}` : ''}${mode ? ` by ${mode}` : ''}`;
+}
+
+/** @param {Span} span @param {string} lane @returns {Item} */
+export const recovery = (span, lane) => ({
+  lane,
+  from: span.at,
+  href: span.href,
+  ...(span.name === 'raft.session_expiry'
+    ? {tone: 'warning', state: 'sessions expired'}
+    : {tone: span.error ? 'failure' : 'usual', state: span.error ? 'catch-up failed' : 'catch-up'}),
+  detail: span.error || described(span),
+});
+
+/** @param {string} title @param {Span[]} spans */
+export const recoveryTable = (title, spans) =>
+  table(
+    title,
+    ['Time', 'Server', 'Event', '#Took'],
+    spans
+      .toReversed()
+      .map(span => [
+        when(span),
+        span.node,
+        span.error ? `catch-up failed: ${span.error}` : described(span),
+        span.name === 'raft.catch_up' ? duration(span.nanos) : '',
+      ]),
+  );
