@@ -145,6 +145,14 @@ public final class ClusterFaults {
         .with("raft.catch_up.mode", "snapshot");
     raft(35, "zookeeper-2", "raft.session_expiry", 0).with("raft.sessions.count", 12);
     raft(40, "zookeeper-3", "raft.log_flush", 700);
+    TraceScript probe = trace(41);
+    probe
+        .span(-1, inMesh("zookeeper-2"), "raft.commit", "INTERNAL", 0, 2 * MILLI)
+        .with("raft.protocol", "zab");
+    probe
+        .span(0, inMesh("zookeeper-2"), "raft.log_replicate", "CLIENT", 0, 2 * MILLI)
+        .with("raft.protocol", "zab")
+        .with("raft.follower.id", "zookeeper-3");
   }
 
   private void link(int second, String node, String peer, String state) {

@@ -29,6 +29,7 @@ final class SpanFacts {
           "raft.status",
           "raft.log_flush",
           "mesh.node_pause",
+          "mesh.link_change",
           "replication.status",
           "replication.append",
           "replication.slow_io",
@@ -38,9 +39,13 @@ final class SpanFacts {
 
   private SpanFacts() {}
 
-  /** Whether it is no request, even as a root. */
+  /** Whether it is neither a request nor a call. Of KRaft and Zab, only commits are requests. */
   static boolean isReport(Span span) {
-    return REPORTS.contains(span.name());
+    String name = span.name();
+    return REPORTS.contains(name)
+        || (name.startsWith("raft.")
+            && !name.equals("raft.commit")
+            && !first(span, List.of("raft.protocol")).isEmpty());
   }
 
   /** An HTTP status of 4xx is no failure, and 5xx is one, whatever the span's status. */
@@ -81,6 +86,7 @@ final class SpanFacts {
   static boolean isOutgoing(Span span) {
     return span.kind() == SpanKind.PRODUCER
         || (span.kind() == SpanKind.CLIENT
+            && !isReport(span)
             && !CONSUMING.contains(first(span, MESSAGING_OPERATION_KEYS)));
   }
 

@@ -88,5 +88,10 @@ final class ReplicationApiTest {
 
     assertThat(operations.valueStream().map(each -> each.path("name").asText()))
         .containsExactly("replication.commit");
+    JsonNode map = client.json("/api/meshspan/service-map?mesh=zookeeper");
+    assertThat(map.path("edges")).isEmpty();
+    assertThat(map.path("nodes").valueStream().mapToLong(node -> node.path("count").asLong()).sum())
+        .as("the one commit")
+        .isEqualTo(1);
   }
 }
