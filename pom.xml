@@ -64,6 +64,7 @@
     <re2j.version>1.8</re2j.version>
     <thrift.version>0.23.0</thrift.version>
     <jaeger-client.version>1.8.1</jaeger-client.version>
+    <kafka-demo.version>4.3.1</kafka-demo.version>
     <aircompressor.version>2.0.3</aircompressor.version>
     <armeria.version>1.40.0</armeria.version>
     <archunit.version>1.5.0</archunit.version>

@@ -14,6 +14,8 @@
   <properties>
     <test.forks>2</test.forks>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- The bill of materials lists what is in the jar. -->
+    <includeProvidedScope>false</includeProvidedScope>
   </properties>
 
   <dependencies>
@@ -30,6 +32,11 @@
     <!-- parquet-java, with stand-ins for the few classes of Hadoop that it names -->
     <dependency><groupId>blue.strategic.parquet</groupId><artifactId>parquet-floor</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <dependency>
+      <!-- For the demo's producer, whose process gets it from the download. Not in the jar. -->
+      <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka-demo.version}</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>runtime</scope></dependency>
     <dependency>
       <!-- Only its runnable jar, which tests start as processes: built before, never on a class path here. -->
@@ -43,6 +50,11 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <!-- The address of Maven Central. -->
+      <resource><directory>src/main/filtered</directory><filtering>true</filtering></resource>
+    </resources>
     <plugins>
       <!-- What tests the jars as processes comes after they are packaged. -->
       <plugin><artifactId>maven-failsafe-plugin</artifactId></plugin>
@@ -141,4 +153,17 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>soak</id>
+      <dependencies>
+        <dependency>
+          <!-- Only its jar, which the Kafka demo gives to the brokers: built before. -->
+          <groupId>io.meshspan</groupId><artifactId>meshspan-agent-extension</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
