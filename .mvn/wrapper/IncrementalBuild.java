@@ -23,9 +23,11 @@ import java.util.regex.Pattern;
  */
 final class IncrementalBuild {
   private static final List<String> COMMAND =
-      List.of("pom.xml", ".mvn", "conventions", "codegen", "log", "api", "sdk", "store", "backend", "cli");
+      List.of("pom.xml", ".mvn", "conventions", "codegen", "log", "api", "sdk", "store", "diagnosis", "backend", "cli");
   private static final List<String> MESH =
       List.of("pom.xml", ".mvn", "conventions", "codegen", "log", "api", "sdk", "instrumentation", "mesh");
+  private static final List<String> AGENT =
+      List.of("pom.xml", ".mvn", "conventions", "codegen", "log", "api", "sdk", "instrumentation", "agent");
   private static final Pattern MODULE = Pattern.compile("\\[INFO] Building (\\S+) .*\\[(\\d+/\\d+)]");
   private static final Pattern COLOUR = Pattern.compile("\\x1b\\[[0-9;]*m");
   private static final int MOST_ERRORS = 20;
@@ -33,9 +35,20 @@ final class IncrementalBuild {
   public static void main(String[] args) throws Exception {
     Path home = Path.of(args[0]).toAbsolutePath().normalize();
     List<String> command = Arrays.asList(args).subList(1, args.length);
-    boolean needsMesh = !Collections.disjoint(command, List.of("demo", "node", "identity"));
+    boolean needsMesh =
+        !Collections.disjoint(command, List.of("demo", "node", "identity"))
+            && Collections.indexOfSubList(command, List.of("demo", "kafka")) < 0;
+    boolean needsAgent =
+        !Collections.disjoint(command, List.of("attach", "detach")) || command.containsAll(List.of("demo", "kafka"));
+    List<String> others = new ArrayList<>();
     if (needsMesh && isStale(home, "mesh/target/meshspan-mesh.jar", MESH)) {
-      build(home, "cli,mesh", "the command and the mesh"); // modules that both need are built once
+      others.add("mesh");
+    }
+    if (needsAgent && isStale(home, "agent/target/meshspan-agent.jar", AGENT)) {
+      others.add("agent");
+    }
+    if (!others.isEmpty()) { // modules that all need are built once
+      build(home, "cli," + String.join(",", others), "the command and the " + String.join(" and the ", others));
     } else if (isStale(home, "cli/target/meshspan.jar", COMMAND)) {
       build(home, "cli", "the command");
     }

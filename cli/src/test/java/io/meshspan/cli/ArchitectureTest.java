@@ -19,6 +19,15 @@ final class ArchitectureTest {
           .resideInAnyPackage("io.meshspan.mesh..", "org.apache.ratis..", "org.apache.pekko..");
 
   @ArchTest
+  static final ArchRule kafkasClientIsNotInTheJar =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("io.meshspan.cli.kafka.client")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("org.apache.kafka..", "io.meshspan.cli.kafka.client");
+
+  @ArchTest
   static final ArchRule theBackendIsKnownByItsDoor =
       noClasses()
           .should()

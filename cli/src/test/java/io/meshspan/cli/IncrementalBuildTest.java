@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +39,9 @@ final class IncrementalBuildTest {
             "api",
             "sdk",
             "store",
+            "diagnosis",
             "backend",
+            "agent",
             "instrumentation",
             "cli/target",
             "mesh/target")) {
@@ -58,18 +61,18 @@ final class IncrementalBuildTest {
     assertThat(sources.resolve("mvnw").toFile().setExecutable(true)).isTrue();
   }
 
-  private MeshspanProcess run(String command) throws InterruptedException {
+  private MeshspanProcess run(String... arguments) throws InterruptedException {
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-    MeshspanProcess program =
-        MeshspanProcess.start(
-            new ProcessBuilder(
+    List<String> command =
+        new ArrayList<>(
+            List.of(
                 java.toString(),
                 "-XX:TieredStopAtLevel=1",
                 PROGRAM.toString(),
-                sources.toString(),
-                command,
-                "--for",
-                "9s"));
+                sources.toString()));
+    command.addAll(List.of(arguments));
+    command.addAll(List.of("--for", "9s"));
+    MeshspanProcess program = MeshspanProcess.start(new ProcessBuilder(command));
     program.awaitEnd();
     return program;
   }
@@ -92,6 +95,13 @@ final class IncrementalBuildTest {
     assertThat(build.err()).contains("building the command and the mesh", "  2/13 meshspan-api");
     assertThat(build.process().exitValue()).isZero();
     assertThat(log()).contains("-pl cli,mesh -am package -DskipTests");
+  }
+
+  @Test
+  void buildsTheAgentInsteadOfTheMeshForTheKafkaDemo() throws Exception {
+    Files.createFile(sources.resolve("mesh/Changed.java"));
+    assertThat(run("demo", "kafka").err()).contains("building the command and the agent");
+    assertThat(log()).contains("-pl cli,agent -am package");
   }
 
   @Test

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.api.OneMeshAtATime;
 import io.meshspan.cli.Manifests.Start;
+import io.meshspan.cli.demo.BundledJar;
 import io.meshspan.cli.demo.DemoApi;
-import io.meshspan.cli.demo.MeshJar;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -132,7 +132,8 @@ final class KubernetesIT {
 
   private static ProcessBuilder mesh(List<String> arguments) {
     return new ProcessBuilder(
-        MeshspanProcess.command(MeshJar.find(), List.of(), arguments.toArray(String[]::new)));
+        MeshspanProcess.command(
+            BundledJar.MESH.find(), List.of(), arguments.toArray(String[]::new)));
   }
 
   private MeshspanProcess start(ProcessBuilder builder) {

@@ -77,24 +77,18 @@ final class ControlSocket implements AutoCloseable {
       ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
       server.bind(UnixDomainSocketAddress.of(path));
       ControlSocket socket = new ControlSocket(server, path);
-      startDaemon(() -> socket.acceptAll(handler));
+      Daemon.start("control", () -> socket.acceptAll(handler));
       return socket;
     } catch (IOException | UnsupportedOperationException e) {
       throw new UserErrorException("Cannot open " + path + " (" + e.getMessage() + ").", e);
     }
   }
 
-  private static void startDaemon(Runnable task) {
-    Thread thread = new Thread(task, "meshspan-control");
-    thread.setDaemon(true);
-    thread.start();
-  }
-
   private void acceptAll(Function<String, List<String>> handler) {
     while (server.isOpen()) {
       try {
         SocketChannel client = server.accept();
-        startDaemon(() -> respond(client, handler));
+        Daemon.start("control", () -> respond(client, handler));
       } catch (IOException e) {
         // closed
       }

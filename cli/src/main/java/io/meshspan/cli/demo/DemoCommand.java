@@ -5,6 +5,7 @@ import io.meshspan.cli.command.HeapTrimmer;
 import io.meshspan.cli.command.PortOffset;
 import io.meshspan.cli.command.UserErrorException;
 import io.meshspan.cli.command.VersionProvider;
+import io.meshspan.cli.kafka.KafkaJars;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -19,21 +21,24 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code meshspan demo}: the reference mesh and the page. */
+/** {@code meshspan demo}: the reference mesh or a Kafka cluster, and the page. */
 @Command(
     name = "demo",
-    header = "Starts a mesh of several nodes, and the backend with its page.",
+    header = "Starts a mesh of several nodes or a Kafka cluster, and the backend with its page.",
     description = {
-      "Each node is a process, and so is the service that issues their identities. Ctrl-C stops"
-          + " all of them."
+      "Each node or broker is a process, and so are the mesh's identity service and Kafka's"
+          + " producer. Ctrl-C stops all of them."
     },
     mixinStandardHelpOptions = true,
     versionProvider = VersionProvider.class,
     footerHeading = "%nExamples:%n",
     footer = {
       "  meshspan demo",
+      "  meshspan demo kafka                        three Kafka brokers with the agent",
+      "  meshspan demo kafka --partitions 1000",
       "  meshspan demo --for 90s --nodes 3",
       "  meshspan demo --data ./mesh-data           keeps logs and state of the nodes",
       "  meshspan demo --faults on                  injects random faults",
@@ -43,8 +48,20 @@ import picocli.CommandLine.Spec;
 public final class DemoCommand implements Callable<Integer> {
   private static final Pattern RANDOM = Pattern.compile("on(?::([0-9]{1,9}))?");
   private static final List<String> EBPF_MODES = List.of("auto", "kernel", "user", "off");
+  private static final List<String> MESH_OPTIONS =
+      List.of("--nodes", "--svid-lifetime", "--ebpf", "--metrics");
+  private static final List<String> KAFKA_OPTIONS = List.of("--partitions", "--repository");
+  private static final int KAFKA_RATE = 20;
 
   @Spec private CommandSpec spec;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "kafka",
+      description =
+          "Instead of the mesh: downloads Kafka from Maven Central, and starts three brokers with"
+              + " the agent, and a producer.")
+  private Optional<String> system;
 
   @Option(
       names = "--for",
@@ -103,7 +120,8 @@ public final class DemoCommand implements Callable<Integer> {
       paramLabel = "N",
       description =
           "Messages and transactions a second in the whole mesh, 1 to 50; one in five is a"
-              + " transaction (default: 5 for every 6 nodes).")
+              + " transaction (default: 5 for every 6 nodes). For Kafka:"
+              + " records a second, 1 to 1000 (default: 20).")
   private Optional<Integer> rate;
 
   @Option(
@@ -113,31 +131,41 @@ public final class DemoCommand implements Callable<Integer> {
               + " node-2 at the next port, and so on.")
   private boolean hasMetrics;
 
+  @Option(
+      names = "--partitions",
+      paramLabel = "N",
+      defaultValue = "6",
+      description = "For Kafka: partitions of the topic, 1 to 1000 (default: 6).")
+  private int partitions;
+
+  @Option(
+      names = "--repository",
+      paramLabel = "URL",
+      description =
+          "For Kafka: a mirror of Maven Central (default: MVNW_REPOURL, or the mirror in Maven's"
+              + " settings.xml).")
+  private Optional<String> repository;
+
   DemoCommand() {}
 
   @Override
   public Integer call() throws InterruptedException {
-    checkOptions();
+    boolean isKafka = system.isPresent();
+    if (isKafka) {
+      checkKafkaOptions();
+    } else {
+      checkMeshOptions();
+    }
     PrintWriter out = spec.commandLine().getOut();
-    FaultSchedule schedule = schedule(out);
-    Path jar = MeshJar.find();
+    FaultSchedule schedule = schedule(isKafka ? KafkaFaults.KINDS : FaultKind.ALL, out);
+    Function<DemoDirectory, DemoSystem> systemIn = isKafka ? prepareKafka(out) : prepareMesh();
     HeapTrimmer.enable();
     try (DemoDirectory directory =
             data == null ? DemoDirectory.temporary() : DemoDirectory.at(data);
-        Demo demo =
-            Demo.start(
-                new Demo.Plan(
-                    jar,
-                    nodes,
-                    directory,
-                    portOffset.value(),
-                    svidLifetime,
-                    ebpf,
-                    rate,
-                    hasMetrics,
-                    schedule))) {
+        Demo demo = new Demo(systemIn.apply(directory), directory, portOffset.value(), schedule)) {
       Thread stop = new Thread(() -> stop(demo, directory), "meshspan-stop");
       Runtime.getRuntime().addShutdownHook(stop);
+      demo.start();
       demo.printIntroduction(out);
       try {
         demo.run(out, runTime == null ? Duration.ofDays(365) : runTime);
@@ -149,7 +177,48 @@ public final class DemoCommand implements Callable<Integer> {
     return 0;
   }
 
-  private void checkOptions() {
+  private Function<DemoDirectory, DemoSystem> prepareMesh() {
+    Path jar = BundledJar.MESH.find();
+    return directory ->
+        new ReferenceMesh(
+            new ReferenceMesh.Plan(
+                jar, nodes, directory, portOffset.value(), svidLifetime, ebpf, rate, hasMetrics));
+  }
+
+  /** Downloads before the demo has a folder, so that Ctrl-C leaves none. */
+  private Function<DemoDirectory, DemoSystem> prepareKafka(PrintWriter out) {
+    Path agent = BundledJar.AGENT.find();
+    KafkaJars jars = KafkaJars.fetch(repository, out);
+    return directory ->
+        new KafkaCluster(
+            new KafkaCluster.Plan(
+                jars, agent, directory, portOffset.value(), partitions, rate.orElse(KAFKA_RATE)));
+  }
+
+  private void checkKafkaOptions() {
+    if (!system.equals(Optional.of("kafka"))) {
+      throw invalid(
+          "unknown demo \"" + system.get() + "\": specify kafka, or nothing for the mesh");
+    }
+    reject(MESH_OPTIONS, "applies only to the mesh, not to the three brokers of \"demo kafka\"");
+    if (partitions < 1 || partitions > 1_000) {
+      throw invalid("--partitions: must be 1 to 1000, not " + partitions);
+    }
+    if (rate.filter(each -> each < 1 || each > 1_000).isPresent()) {
+      throw invalid("--rate: must be 1 to 1000 records a second, not " + rate.get());
+    }
+  }
+
+  private void reject(List<String> options, String reason) {
+    for (String option : options) {
+      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+        throw invalid(option + ": " + reason);
+      }
+    }
+  }
+
+  private void checkMeshOptions() {
+    reject(KAFKA_OPTIONS, "applies only to \"demo kafka\"");
     if (nodes < 3 || nodes > 9) {
       throw invalid("--nodes: must be 3 to 9, not " + nodes);
     }
@@ -169,20 +238,20 @@ public final class DemoCommand implements Callable<Integer> {
     return new ParameterException(spec.commandLine(), message);
   }
 
-  private FaultSchedule schedule(PrintWriter out) {
+  private FaultSchedule schedule(List<FaultKind> kinds, PrintWriter out) {
     if (faults.equals("off")) {
       return FaultSchedule.none();
     }
     Matcher random = RANDOM.matcher(faults);
     if (!random.matches()) {
-      return FaultScheduleFile.read(Path.of(faults));
+      return FaultScheduleFile.read(Path.of(faults), kinds);
     }
     int seed =
         random.group(1) == null
             ? new Random().nextInt(1_000_000)
             : Integer.parseInt(random.group(1));
     out.println("Random faults; to repeat them, use --faults on:" + seed);
-    return new RandomFaultSchedule(new Random(seed));
+    return new RandomFaultSchedule(new Random(seed), kinds);
   }
 
   private static void stop(Demo demo, DemoDirectory directory) {

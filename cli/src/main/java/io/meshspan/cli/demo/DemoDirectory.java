@@ -49,8 +49,9 @@ final class DemoDirectory implements AutoCloseable {
     return path;
   }
 
-  boolean isTemporary() {
-    return temporary;
+  /** What to say after the path of a log. */
+  String retentionNote() {
+    return temporary ? " (deleted at the end; --data DIR keeps them)" : "";
   }
 
   /** Creates the folder of a process. */

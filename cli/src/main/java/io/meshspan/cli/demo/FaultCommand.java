@@ -39,6 +39,7 @@ import picocli.CommandLine.Spec;
       "  meshspan fault start split-vote mesh",
       "  meshspan fault start out-of-gas node-2",
       "  meshspan fault start missed-quorum mesh",
+      "  meshspan fault start cut kafka-1--kafka-2 in the Kafka demo",
       "  meshspan fault stop 3                     without a number: stops all"
     })
 public final class FaultCommand implements Runnable {
@@ -59,6 +60,17 @@ public final class FaultCommand implements Runnable {
     print(response.lines());
   }
 
+  /** All kinds if no demo runs, so that a wrong name is still reported first. */
+  private static List<FaultKind> supportedKinds(PortOffset demo) {
+    try {
+      return ControlSocket.request(demo.value(), FaultProtocol.kindsRequest()).lines().stream()
+          .map(FaultKind::of)
+          .toList();
+    } catch (UserErrorException e) {
+      return FaultKind.ALL;
+    }
+  }
+
   private void print(List<String> lines) {
     PrintWriter out = spec.commandLine().getOut();
     lines.forEach(out::println);
@@ -67,19 +79,14 @@ public final class FaultCommand implements Runnable {
 
   @Command(
       name = "list",
-      description = "Lists all faults, and those that are active in a demo.",
+      description = "Lists the faults of the running demo, and those that are active.",
       mixinStandardHelpOptions = true)
   int list(@Mixin PortOffset demo) {
-    PrintWriter out = spec.commandLine().getOut();
-    for (FaultKind kind : FaultKind.values()) {
-      out.printf("  %-14s %-5s  %s%n", kind.text(), kind.target(), kind.description());
-    }
-    out.println();
     try {
-      List<String> active =
-          ControlSocket.request(demo.value(), FaultProtocol.listRequest()).lines();
-      print(active.isEmpty() ? List.of("No active faults.") : active);
+      send(demo, FaultProtocol.listRequest());
     } catch (UserErrorException e) {
+      print(FaultKind.ALL.stream().map(kind -> kind.listing(kind.description())).toList());
+      print(List.of("", "The Kafka demo has " + FaultKind.names(KafkaFaults.KINDS) + "."));
       print(List.of(e.getMessage()));
     }
     return 0;
@@ -99,7 +106,7 @@ public final class FaultCommand implements Runnable {
               index = "1",
               paramLabel = "TARGET",
               description =
-                  "A node such as node-2, or \"leader\"; a link such as node-1--node-2; a group"
+                  "A node such as node-2 or kafka-2, or \"leader\"; a link such as node-1--node-2; a group"
                       + " such as node-1,node-2; or \"mesh\" for all nodes.")
           String target,
       @Option(
@@ -123,9 +130,8 @@ public final class FaultCommand implements Runnable {
               description = "Share of frames that \"drop\" loses, up to 1 (default: 0.5).")
           double share,
       @Mixin PortOffset demo) {
-    Fault fault = new Fault(FaultKind.of(kind), target, time, delay, share);
+    Fault fault = new Fault(FaultKind.of(kind, supportedKinds(demo)), target, time, delay, share);
     send(demo, FaultProtocol.startRequest(fault));
-    print(List.of("In the traces, look for " + fault.kind().symptoms() + "."));
     return 0;
   }
 

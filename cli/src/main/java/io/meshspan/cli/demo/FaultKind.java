@@ -2,11 +2,10 @@ package io.meshspan.cli.demo;
 
 import io.meshspan.api.catalog.NearestName;
 import io.meshspan.cli.command.UserErrorException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** The faults that can be injected into a demo. */
+/** The faults that can be injected into a demo, as the reference mesh shows them. */
 public enum FaultKind {
   KILL(
       Target.NODE,
@@ -129,6 +128,9 @@ public enum FaultKind {
       "overflows the node's eBPF ring buffer; needs eBPF in the kernel",
       "ebpf.buffer_read with ebpf.events.lost above 0");
 
+  /** The kinds of the reference mesh. */
+  static final List<FaultKind> ALL = List.of(values());
+
   private final Target target;
   private final Mechanism mechanism;
   private final Parameter parameter;
@@ -204,18 +206,41 @@ public enum FaultKind {
 
   /** Parses a name; throws {@link UserErrorException} if it is unknown. */
   public static FaultKind of(String text) {
-    return Arrays.stream(values())
-        .filter(kind -> kind.text().equals(text))
-        .findFirst()
-        .orElseThrow(() -> unknown(text));
+    return of(text, ALL);
   }
 
-  private static UserErrorException unknown(String text) {
-    List<String> names = Arrays.stream(values()).map(FaultKind::text).toList();
+  /** Parses a name; throws {@link UserErrorException} unless the demo supports that kind. */
+  static FaultKind of(String text, List<FaultKind> supported) {
+    FaultKind found =
+        ALL.stream()
+            .filter(kind -> kind.text().equals(text))
+            .findFirst()
+            .orElseThrow(() -> unknown(text, supported));
+    found.checkAmong(supported);
+    return found;
+  }
+
+  void checkAmong(List<FaultKind> supported) {
+    if (!supported.contains(this)) {
+      throw new UserErrorException(
+          "This demo has no fault \"" + text() + "\"; there are " + names(supported) + ".");
+    }
+  }
+
+  static String names(List<FaultKind> kinds) {
+    return String.join(", ", kinds.stream().map(FaultKind::text).toList());
+  }
+
+  /** A line for {@code fault list}. */
+  String listing(String description) {
+    return String.format("  %-14s %-5s  %s", text(), target, description);
+  }
+
+  private static UserErrorException unknown(String text, List<FaultKind> supported) {
     String hint =
-        NearestName.to(text, names)
+        NearestName.to(text, supported.stream().map(FaultKind::text).toList())
             .map(name -> "did you mean " + name + "?")
-            .orElse("there are " + String.join(", ", names) + ".");
+            .orElse("there are " + names(supported) + ".");
     return new UserErrorException("Unknown fault \"" + text + "\"; " + hint);
   }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.cli.command.UserErrorException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -18,6 +19,7 @@ final class FaultProtocol {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final FaultInjector faults;
+  private final FaultEffects effects;
   private final Consumer<String> messages;
 
   /**
@@ -25,8 +27,9 @@ final class FaultProtocol {
    *
    * @param messages receives a message for each start and end, for the demo's terminal
    */
-  FaultProtocol(FaultInjector faults, Consumer<String> messages) {
+  FaultProtocol(FaultInjector faults, FaultEffects effects, Consumer<String> messages) {
     this.faults = faults;
+    this.effects = effects;
     this.messages = messages;
   }
 
@@ -47,6 +50,12 @@ final class FaultProtocol {
     return request.toString();
   }
 
+  /** Asks for the names of the supported kinds. */
+  static String kindsRequest() {
+    return request("kinds").toString();
+  }
+
+  /** Asks for the supported kinds and the active faults, as text. */
   static String listRequest() {
     return request("list").toString();
   }
@@ -65,9 +74,19 @@ final class FaultProtocol {
     return switch (request.path("do").asText()) {
       case "start" -> start(request);
       case "stop" -> stop(request);
-      case "list" -> faults.active().stream().map(FaultProtocol::message).toList();
+      case "kinds" -> effects.kinds().stream().map(FaultKind::text).toList();
+      case "list" -> list();
       default -> throw new UserErrorException("Unknown command.");
     };
+  }
+
+  private List<String> list() {
+    List<String> lines = new ArrayList<>();
+    effects.kinds().forEach(kind -> lines.add(kind.listing(effects.description(kind))));
+    lines.add("");
+    List<String> active = faults.active().stream().map(FaultProtocol::message).toList();
+    lines.addAll(active.isEmpty() ? List.of("No active faults.") : active);
+    return lines;
   }
 
   private List<String> start(JsonNode request) {
@@ -80,7 +99,7 @@ final class FaultProtocol {
             request.path("share").asDouble());
     String message = message(faults.start(fault));
     messages.accept(message);
-    return List.of(message);
+    return List.of(message, "In the traces, look for " + effects.symptoms(fault.kind()) + ".");
   }
 
   private List<String> stop(JsonNode request) {

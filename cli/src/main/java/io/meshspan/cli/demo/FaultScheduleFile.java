@@ -30,9 +30,9 @@ final class FaultScheduleFile implements FaultSchedule {
   }
 
   /** Throws {@link UserErrorException} with the line number if a line is invalid. */
-  static FaultScheduleFile read(Path file) {
+  static FaultScheduleFile read(Path file, List<FaultKind> supported) {
     try {
-      return parse(file, TextFile.readSettings(file));
+      return parse(file, TextFile.readSettings(file), supported);
     } catch (NotTextException e) {
       throw new UserErrorException("--faults: " + file + ": " + e.getMessage() + ".", e);
     } catch (IOException e) {
@@ -41,13 +41,13 @@ final class FaultScheduleFile implements FaultSchedule {
     }
   }
 
-  static FaultScheduleFile parse(Path file, String text) {
+  static FaultScheduleFile parse(Path file, String text, List<FaultKind> supported) {
     List<String> lines = text.lines().toList();
     List<Entry> entries = new ArrayList<>();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i).replaceAll("#.*", "").strip();
       if (!line.isEmpty()) {
-        entries.add(Entry.parse(line, file + " line " + (i + 1)));
+        entries.add(Entry.parse(line, file + " line " + (i + 1), supported));
       }
     }
     entries.sort(Comparator.comparing(Entry::start));
@@ -58,7 +58,7 @@ final class FaultScheduleFile implements FaultSchedule {
     private static final Pattern FORMAT =
         Pattern.compile("(\\S+) (\\S+) (\\S+)(?: by (\\S+))?(?: share (\\S+))?(?: for (\\S+))?");
 
-    private static Entry parse(String line, String place) {
+    private static Entry parse(String line, String place, List<FaultKind> supported) {
       // Scripts and spreadsheets write 30s as 30.0s, and put values in quotes.
       String plain = line.replace("\"", "").replaceAll("(?<=\\d)\\.0{1,2}(?=[a-z])", "");
       Matcher entry = FORMAT.matcher(plain.replaceAll("\\s+", " "));
@@ -77,7 +77,7 @@ final class FaultScheduleFile implements FaultSchedule {
         return new Entry(
             times.convert(entry.group(1)),
             new Fault(
-                FaultKind.of(entry.group(2)),
+                FaultKind.of(entry.group(2), supported),
                 entry.group(3),
                 time == null ? Fault.DEFAULT_TIME : times.convert(time),
                 delay == null ? Fault.DEFAULT_DELAY : new DurationConverter.Delay().convert(delay),

@@ -2,29 +2,18 @@ package io.meshspan.cli.demo;
 
 import io.meshspan.cli.command.UserErrorException;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** The nodes and links of a demo, as targets of faults. */
 final class FaultTargets {
-  private final List<MeshProcess> nodes;
+  private final DemoSystem system;
 
-  /**
-   * Targets in a demo.
-   *
-   * @param nodes a live view of its nodes
-   */
-  FaultTargets(List<MeshProcess> nodes) {
-    this.nodes = nodes;
+  FaultTargets(DemoSystem system) {
+    this.system = system;
   }
 
-  List<MeshProcess> nodes() {
-    return nodes;
-  }
-
-  MeshProcess node(String name) {
-    return nodes.stream()
+  DemoProcess node(String name) {
+    return system.nodes().stream()
         .filter(node -> node.name().equals(name))
         .findFirst()
         .orElseThrow(
@@ -34,31 +23,24 @@ final class FaultTargets {
   }
 
   private List<String> names() {
-    return nodes.stream().map(MeshProcess::name).toList();
+    return system.nodes().stream().map(DemoProcess::name).toList();
   }
 
   String leader() {
-    return MeshProcess.leaderOf(nodes)
-        .map(MeshProcess::name)
+    return system
+        .leader()
+        .map(leader -> leader.node().name())
         .orElseThrow(
             () ->
                 new UserErrorException(
                     "There is no leader now; wait for the election, or specify a node."));
   }
 
-  Set<String> links() {
-    Set<String> links = new TreeSet<>();
-    for (MeshProcess node : nodes) {
-      node.neighbours().forEach(other -> links.add(Fault.link(node.name(), other)));
-    }
-    return links;
-  }
-
   /** All valid targets for a kind of fault. Groups are minorities of adjacent node numbers. */
   List<String> candidates(FaultKind kind) {
     return switch (kind.target()) {
       case NODE -> names();
-      case LINK -> List.copyOf(links());
+      case LINK -> List.copyOf(system.links());
       case GROUP -> {
         List<String> names = names();
         int size = (names.size() - 1) / 2;
@@ -76,14 +58,14 @@ final class FaultTargets {
     switch (fault.kind().target()) {
       case NODE -> checkNode(fault.kind(), node(target));
       case LINK -> {
-        if (!links().contains(target)) {
+        if (!system.links().contains(target)) {
           throw new UserErrorException(
-              "Unknown link " + target + "; there are " + String.join(", ", links()) + ".");
+              "Unknown link " + target + "; there are " + String.join(", ", system.links()) + ".");
         }
       }
       case GROUP -> {
         fault.group().forEach(this::node);
-        if (fault.group().size() == nodes.size()) {
+        if (fault.group().size() == system.nodes().size()) {
           throw new UserErrorException(
               "A partition must leave at least one node on the other side.");
         }
@@ -97,17 +79,9 @@ final class FaultTargets {
     }
   }
 
-  private static void checkNode(FaultKind kind, MeshProcess node) {
+  private static void checkNode(FaultKind kind, DemoProcess node) {
     if (!node.isReady()) {
       throw new UserErrorException(node.name() + " is not up; wait until it is.");
-    }
-    String ebpf = node.status().ebpf();
-    if (kind == FaultKind.FULL_BUFFER && !ebpf.equals("kernel")) {
-      throw new UserErrorException(
-          node.name()
-              + " has no eBPF in the kernel"
-              + (ebpf.isEmpty() ? " yet" : " (ebpf=" + ebpf + ")")
-              + "; see docs/demo.md for the requirements.");
     }
     if (kind == FaultKind.PAUSE && !node.supportsSignals()) {
       throw new UserErrorException(

@@ -25,7 +25,7 @@ final class ForegroundProcess {
    */
   static int run(int megabytes, List<String> arguments, Consumer<String> output)
       throws InterruptedException {
-    Path jar = MeshJar.find();
+    Path jar = BundledJar.MESH.find();
     List<String> command = MeshLauncher.java(megabytes, jar);
     command.addAll(List.of("-jar", jar.toString()));
     command.addAll(arguments);

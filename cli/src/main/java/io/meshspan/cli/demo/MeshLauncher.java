@@ -2,10 +2,9 @@ package io.meshspan.cli.demo;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
-/** Creates the child processes of a demo with their command lines. */
+/** Creates the child processes of the reference mesh with their command lines. */
 final class MeshLauncher {
   /**
    * Maps the class data archive at a fixed address, so that processes share its memory. Newer JVMs
@@ -24,7 +23,7 @@ final class MeshLauncher {
    *
    * @param identity the node's endpoint of the identity service
    */
-  static MeshProcess node(int number, String identity, Demo.Plan plan, int otlpPort) {
+  static MeshProcess node(int number, String identity, ReferenceMesh.Plan plan, int otlpPort) {
     String name = "node-" + number;
     List<String> command = java(256, plan.jar());
     // A killed node loses the spans that it has not sent yet.
@@ -41,14 +40,14 @@ final class MeshLauncher {
     return process(name, command, plan);
   }
 
-  static MeshProcess identityService(Demo.Plan plan) {
+  static MeshProcess identityService(ReferenceMesh.Plan plan) {
     List<String> command = java(48, plan.jar());
     command.addAll(List.of("-jar", plan.jar().toString(), "identity"));
     command.addAll(List.of("--svid-lifetime", String.valueOf(plan.svidLifetime().toSeconds())));
     return process("identity", command, plan);
   }
 
-  private static MeshProcess process(String name, List<String> command, Demo.Plan plan) {
+  private static MeshProcess process(String name, List<String> command, ReferenceMesh.Plan plan) {
     Path folder = plan.directory().of(name);
     command.addAll(List.of("--nodes", String.valueOf(plan.nodes())));
     command.addAll(List.of("--data", folder.toString()));
@@ -56,19 +55,13 @@ final class MeshLauncher {
     return new MeshProcess(name, List.copyOf(command), folder);
   }
 
-  /** JVM options for many small processes on few cores, where start-up time matters most. */
+  /** The start of a command line for the mesh's jar. */
   static List<String> java(int megabytes, Path jar) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(
-        List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx" + megabytes + "m"));
+    List<String> command = DemoProcess.java(megabytes);
     Path archive = jar.resolveSibling("meshspan-mesh.jsa");
     if (Files.exists(archive)) { // created by the build; other JVM versions ignore it
       command.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:disable"));
       command.addAll(FIXED_ARCHIVE_ADDRESS);
-    }
-    if (Runtime.version().feature() >= 24) { // avoids warnings about Netty and Pekko
-      command.add("--sun-misc-unsafe-memory-access=allow");
     }
     return command;
   }

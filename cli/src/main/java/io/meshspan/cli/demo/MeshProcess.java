@@ -1,83 +1,53 @@
 package io.meshspan.cli.demo;
 
-import io.meshspan.cli.command.UserErrorException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A child process of a demo: a node, or the identity service. It ends when its standard input
+ * A process of the reference mesh: a node, or the identity service. It ends when its standard input
  * closes, and therefore also when this program is killed.
  */
-final class MeshProcess {
-  /** Long enough for the other nodes to notice, elect a leader and change their routes. */
-  static final Duration RESTART_DELAY = Duration.ofSeconds(12);
-
-  private static final int MAX_FAILED_STARTS = 3;
+final class MeshProcess extends DemoProcess {
   private static final String ENDPOINT = "ENDPOINT ";
   private static final String LINKS = "LINKS ";
   private static final String HIT = "HIT ";
 
-  private final String name;
   private final List<String> command;
   private final Path folder;
   private final Map<String, String> endpoints = new ConcurrentHashMap<>();
   private final Map<String, String> sent = new HashMap<>();
   private final Set<String> hits = ConcurrentHashMap.newKeySet();
   private final CountDownLatch up = new CountDownLatch(1);
-  private volatile Process process;
   private volatile NodeStatus status = NodeStatus.UNKNOWN;
-  private volatile boolean ready;
   private volatile List<String> neighbours = List.of();
-  private Optional<Process> pausing = Optional.empty();
-  private boolean isKilled;
-  private int failedStarts;
-  private OptionalLong endedAt = OptionalLong.empty();
 
   MeshProcess(String name, List<String> command, Path folder) {
-    this.name = name;
+    super(name);
     this.command = command;
     this.folder = folder;
   }
 
-  void start() {
+  @Override
+  Process launch() throws IOException {
     status = NodeStatus.UNKNOWN;
-    ready = false;
-    ProcessBuilder builder = new ProcessBuilder(command);
-    builder.redirectError(ProcessBuilder.Redirect.appendTo(folder.resolve("stderr.log").toFile()));
-    // Settings for a single tracer would apply to every node.
-    builder.environment().keySet().removeIf(key -> key.matches("(OTEL|MESHSPAN|JAEGER)_.*"));
-    try {
-      Process started = builder.start();
-      process = started;
-      Thread reader =
-          new Thread(
-              () -> ForegroundProcess.readLines(started, line -> handleOutput(started, line)),
-              "meshspan-" + name);
-      reader.setDaemon(true);
-      reader.start();
-    } catch (IOException e) {
-      throw new UserErrorException(
-          "cannot start " + name + " with " + command.get(0) + " (" + e.getMessage() + ")", e);
-    }
+    Process started = builder(command, folder.resolve("stderr.log")).start();
+    Daemon.start(
+        name(), () -> ForegroundProcess.readLines(started, line -> handleOutput(started, line)));
+    return started;
   }
 
   private void handleOutput(Process started, String line) {
     if (line.startsWith("READY")) {
-      ready = true;
-      failedStarts = 0;
+      markReady();
       resend(started);
       up.countDown();
     } else if (line.startsWith(ENDPOINT)) {
@@ -102,7 +72,7 @@ final class MeshProcess {
     long end = System.nanoTime() + timeout.toNanos();
     try {
       while (!up.await(100, TimeUnit.MILLISECONDS)) {
-        if (!process.isAlive() || System.nanoTime() > end) {
+        if (!isAlive() || System.nanoTime() > end) {
           throw doesNotStart();
         }
       }
@@ -112,9 +82,9 @@ final class MeshProcess {
     }
   }
 
-  private UserErrorException doesNotStart() {
-    return new UserErrorException(
-        name + " does not start: see " + folder.resolve("stderr.log") + " and the log next to it");
+  @Override
+  String logs() {
+    return folder.resolve("stderr.log") + " and the log next to it";
   }
 
   /** The address of the identity service for a node. */
@@ -122,83 +92,9 @@ final class MeshProcess {
     return endpoints.get(node);
   }
 
-  /** Restarts the process some time after its end. Returns the change since the last call. */
-  synchronized Change restartIfEnded() {
-    if (isKilled || process.isAlive()) {
-      return Change.NONE;
-    }
-    if (!ready && ++failedStarts >= MAX_FAILED_STARTS) {
-      throw doesNotStart();
-    }
-    if (ready && endedAt.isEmpty()) {
-      endedAt = OptionalLong.of(System.nanoTime());
-      return Change.ENDED;
-    }
-    if (ready && System.nanoTime() - endedAt.getAsLong() < RESTART_DELAY.toNanos()) {
-      return Change.NONE;
-    }
-    endedAt = OptionalLong.empty();
-    start();
-    return Change.RESTARTED;
-  }
-
-  enum Change {
-    NONE,
-    ENDED,
-    RESTARTED
-  }
-
   /** The nodes that this node has links to; empty before it is ready. */
   List<String> neighbours() {
     return neighbours;
-  }
-
-  /** Kills the process and prevents its restart until {@link #restartNow}. */
-  synchronized void kill() {
-    isKilled = true;
-    process.destroyForcibly();
-  }
-
-  /** Lets {@link #restartIfEnded} restart the process without delay. */
-  synchronized void restartNow() {
-    isKilled = false;
-    endedAt = OptionalLong.of(System.nanoTime() - RESTART_DELAY.toNanos());
-  }
-
-  /** Whether the system has SIGSTOP. Systems without SIGTERM do not. */
-  boolean supportsSignals() {
-    return process.supportsNormalTermination();
-  }
-
-  /** Pauses the process. It resumes after this time even if this program has been killed. */
-  synchronized void pause(Duration time) {
-    String script = "kill -STOP \"$1\" && sleep \"$2\" && kill -CONT \"$1\"";
-    String seconds = String.valueOf(time.toSeconds());
-    pausing = Optional.of(startShell(script, String.valueOf(pid()), seconds));
-  }
-
-  synchronized void resume() {
-    pausing.ifPresent(
-        shell -> {
-          shell.descendants().forEach(ProcessHandle::destroy); // the sleep would continue
-          shell.destroy();
-        });
-    pausing = Optional.empty();
-    startShell("kill -CONT \"$1\"", String.valueOf(pid()));
-  }
-
-  private Process startShell(String script, String... arguments) {
-    List<String> all = new ArrayList<>(List.of("sh", "-c", script, "sh"));
-    all.addAll(List.of(arguments));
-    try {
-      return new ProcessBuilder(all)
-          .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-          .redirectError(ProcessBuilder.Redirect.DISCARD)
-          .start();
-    } catch (IOException e) {
-      throw new UserErrorException(
-          "cannot pause " + name + ": no shell to send signals (" + e.getMessage() + ")", e);
-    }
   }
 
   /**
@@ -210,7 +106,7 @@ final class MeshProcess {
   void send(String subject, String command) {
     synchronized (sent) {
       sent.put(subject, command);
-      write(process, subject, command);
+      write(process(), subject, command);
     }
   }
 
@@ -230,55 +126,7 @@ final class MeshProcess {
     }
   }
 
-  String name() {
-    return name;
-  }
-
-  long pid() {
-    return process.pid();
-  }
-
-  boolean isReady() {
-    return ready && process.isAlive();
-  }
-
   NodeStatus status() {
-    return process.isAlive() ? status : NodeStatus.UNKNOWN;
-  }
-
-  /** The leader with the highest term; an old leader may not know that it was replaced. */
-  static Optional<MeshProcess> leaderOf(List<MeshProcess> nodes) {
-    return nodes.stream()
-        .filter(node -> node.status().isLeader())
-        .max(Comparator.comparingLong(node -> node.status().term()));
-  }
-
-  /** Asks the process to end. Does not wait. */
-  void stop() {
-    Process running = process;
-    if (running == null) {
-      return;
-    }
-    ForegroundProcess.closeInput(running);
-    // On Windows, destroy() would kill it.
-    if (running.supportsNormalTermination()) {
-      running.destroy();
-    }
-  }
-
-  /** Waits for the end of the process, and kills it after the timeout. */
-  void awaitEnd(Duration timeout) {
-    Process running = process;
-    if (running == null) {
-      return;
-    }
-    try {
-      if (!running.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-        running.destroyForcibly().waitFor();
-      }
-    } catch (InterruptedException e) {
-      running.destroyForcibly();
-      Thread.currentThread().interrupt();
-    }
+    return isAlive() ? status : NodeStatus.UNKNOWN;
   }
 }

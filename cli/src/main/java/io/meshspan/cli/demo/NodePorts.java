@@ -15,11 +15,12 @@ final class NodePorts {
   /** Throws {@link UserErrorException} if a port is in use. */
   static void checkFree(int nodes, int offset, boolean hasMetrics) {
     for (int node = 1; node <= nodes; node++) {
-      checkFree(17_100 + node + offset, "Raft", node);
-      checkFree(17_200 + node + offset, "gossip", node);
-      checkFree(17_300 + node + offset, "links", node);
+      String name = "node-" + node;
+      checkFree(17_100 + node + offset, "Raft", name);
+      checkFree(17_200 + node + offset, "gossip", name);
+      checkFree(17_300 + node + offset, "links", name);
       if (hasMetrics) {
-        checkFree(metrics(node, offset), "metrics", node);
+        checkFree(metrics(node, offset), "metrics", name);
       }
     }
   }
@@ -28,13 +29,14 @@ final class NodePorts {
     return METRICS + node + offset;
   }
 
-  private static void checkFree(int port, String purpose, int node) {
+  /** Throws {@link UserErrorException} if the port is in use. */
+  static void checkFree(int port, String purpose, String node) {
     try (ServerSocket socket = new ServerSocket()) {
       socket.setReuseAddress(true); // ignores connections that closed a moment ago
       socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     } catch (IOException e) {
       throw new UserErrorException(
-          "port %d (%s of node-%d) is in use: choose others with --port-offset N"
+          "port %d (%s of %s) is in use: choose others with --port-offset N"
               .formatted(port, purpose, node),
           e);
     }

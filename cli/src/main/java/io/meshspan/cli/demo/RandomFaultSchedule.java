@@ -9,9 +9,11 @@ import java.util.function.Function;
 /** Random faults of 8 to 15 s, with breaks of 10 to 30 s. */
 final class RandomFaultSchedule implements FaultSchedule {
   private final Random random;
+  private final List<FaultKind> kinds;
   private Duration nextStart = Duration.ofSeconds(15);
 
-  RandomFaultSchedule(Random random) {
+  RandomFaultSchedule(Random random, List<FaultKind> kinds) {
+    this.kinds = kinds;
     this.random = random;
   }
 
@@ -20,7 +22,6 @@ final class RandomFaultSchedule implements FaultSchedule {
     if (sinceReady.compareTo(nextStart) < 0) {
       return Optional.empty();
     }
-    List<FaultKind> kinds = List.of(FaultKind.values());
     FaultKind kind = kinds.get(random.nextInt(kinds.size()));
     List<String> targets = candidates.apply(kind);
     String target = targets.get(random.nextInt(targets.size()));

@@ -7,6 +7,8 @@ import io.meshspan.cli.MeshspanProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
@@ -27,21 +29,35 @@ final class CommandReferenceTest {
             """
             # Reference: faults
 
-            How to inject them: [Demo](../demo.md#faults). Anomalies and actions are events of [MAPE-K](mape_k.md) spans.
+            How to inject them: [Demo](../demo.md#faults).
 
-            | fault | target | what it does | what the traces show |
-            |---|---|---|---|
+            ## The mesh
+
+            Anomalies and actions are events of [MAPE-K](mape_k.md) spans.
+
             """);
-    for (FaultKind kind : FaultKind.values()) {
+    appendFaults(FaultKind.ALL, FaultKind::description, FaultKind::symptoms, page);
+    page.append("\n## Kafka\n\n");
+    KafkaFaults kafka = new KafkaFaults();
+    appendFaults(kafka.kinds(), kafka::description, kafka::symptoms, page);
+    assertUpToDate("faults.md", "FaultKind.java and KafkaFaults.java", page);
+  }
+
+  private static void appendFaults(
+      List<FaultKind> kinds,
+      Function<FaultKind, String> description,
+      Function<FaultKind, String> symptoms,
+      StringBuilder page) {
+    page.append("| fault | target | what it does | what the traces show |\n|---|---|---|---|\n");
+    for (FaultKind kind : kinds) {
       page.append(
           "| `%s` | %s | %s | %s |\n"
               .formatted(
                   kind.text(),
                   kind.target(),
-                  markCode(kind.description()),
-                  markCode(kind.symptoms())));
+                  markCode(description.apply(kind)),
+                  markCode(symptoms.apply(kind))));
     }
-    assertUpToDate("faults.md", "FaultKind.java", page);
   }
 
   private static void appendSubcommands(CommandLine parent, StringBuilder page) {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +23,9 @@ final class FaultScheduleFileTest {
   void aFileFromWindowsWithPastedValuesIsRead(String charset) throws IOException {
     String text = "\ufeff30.0s\u00a0delay node-1--node-2 by 300.0ms for \"10s\" # Köln\r\n";
     Path file = Files.write(folder.resolve("faults"), text.getBytes(charset));
-    assertThat(FaultScheduleFile.read(file).next(Duration.ofSeconds(30), kind -> List.of()))
+    assertThat(
+            FaultScheduleFile.read(file, FaultKind.ALL)
+                .next(Duration.ofSeconds(30), kind -> List.of()))
         .contains(
             new Fault(
                 FaultKind.of("delay"),
@@ -36,7 +39,16 @@ final class FaultScheduleFileTest {
   @CsvSource({"'', this file is empty", "30s pause node-1 # Köln, line 1 is not UTF-8 text"})
   void aRefusalNamesTheCause(String text, String cause) throws IOException {
     Path file = Files.writeString(folder.resolve("faults"), text, ISO_8859_1);
-    assertThatThrownBy(() -> FaultScheduleFile.read(file))
+    assertThatThrownBy(() -> FaultScheduleFile.read(file, FaultKind.ALL))
         .hasMessageContaining(file + ": " + cause);
+  }
+
+  @Test
+  void aFaultThatTheDemoLacksIsReportedWithThoseThatItHas() {
+    String text = "1s kill leader\n9s drop kafka-1--kafka-2";
+    assertThatThrownBy(() -> FaultScheduleFile.parse(Path.of("faults"), text, KafkaFaults.KINDS))
+        .hasMessage(
+            "faults line 2: This demo has no fault \"drop\"; there are kill, pause, delay, cut,"
+                + " partition.");
   }
 }

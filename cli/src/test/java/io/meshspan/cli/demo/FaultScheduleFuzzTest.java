@@ -20,7 +20,7 @@ final class FaultScheduleFuzzTest extends FuzzTarget {
 
   @Override
   protected boolean parse(byte[] input) throws Exception {
-    return FaultScheduleFile.parse(FILE, new String(input, UTF_8))
+    return FaultScheduleFile.parse(FILE, new String(input, UTF_8), FaultKind.ALL)
         .next(Duration.ofDays(100_000), kind -> List.of())
         .isPresent();
   }

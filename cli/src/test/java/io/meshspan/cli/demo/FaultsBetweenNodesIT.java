@@ -119,7 +119,7 @@ final class FaultsBetweenNodesIT {
     Fault fault = new Fault(kind, target, Duration.ofMinutes(10), by, Fault.DEFAULT_SHARE);
     Instant begin = Instant.now();
     assertThat(ControlSocket.request(offset, FaultProtocol.startRequest(fault)).lines())
-        .singleElement()
+        .first()
         .asString()
         .contains(kind.text() + " " + target);
     return begin;

@@ -1,0 +1,64 @@
+package io.meshspan.cli.demo;
+
+import io.meshspan.cli.kafka.Broker;
+import java.util.List;
+
+/** The faults of the Kafka demo: signals, and the states of links that its proxies apply. */
+final class KafkaFaults implements FaultEffects {
+  private static final List<Entry> ENTRIES =
+      List.of(
+          new Entry(
+              FaultKind.KILL,
+              "kills the broker's process, and restarts it when the fault ends",
+              "raft.leader_election if it was the active controller; about 10 s later,"
+                  + " replication.broker_change and replication.leader_change"),
+          new Entry(
+              FaultKind.PAUSE,
+              "stops the broker's process (SIGSTOP) until the fault ends",
+              "a slow replication.commit that waits for its fetch; mesh.node_pause when it resumes"),
+          new Entry(
+              FaultKind.DELAY,
+              "delays all traffic between two brokers, in both directions, by --by (200ms)",
+              "a slow replication.fetch below replication.commit"),
+          new Entry(
+              FaultKind.CUT,
+              "holds back all traffic between two brokers",
+              "mesh.link_change; replication.commit with outcome overdue"),
+          new Entry(
+              FaultKind.PARTITION,
+              "separates brokers, such as kafka-1, from the others; clients reach all",
+              "mesh.link_change; raft.leader_election if the active controller lost its majority"));
+
+  static final List<FaultKind> KINDS = ENTRIES.stream().map(Entry::kind).toList();
+
+  private volatile List<Fault> active = List.of();
+
+  private record Entry(FaultKind kind, String description, String symptoms) {}
+
+  @Override
+  public List<FaultKind> kinds() {
+    return KINDS;
+  }
+
+  @Override
+  public String description(FaultKind kind) {
+    return ENTRIES.get(KINDS.indexOf(kind)).description();
+  }
+
+  @Override
+  public String symptoms(FaultKind kind) {
+    return ENTRIES.get(KINDS.indexOf(kind)).symptoms();
+  }
+
+  @Override
+  public void apply(Fault fault, List<Fault> active) {
+    this.active = List.copyOf(active);
+  }
+
+  /** The state of the link between two brokers, by their ids. */
+  LinkState link(int one, int other) {
+    return active.isEmpty()
+        ? LinkState.HEALTHY
+        : LinkState.of(Fault.link(Broker.name(one), Broker.name(other)), active);
+  }
+}

@@ -1,0 +1,138 @@
+package io.meshspan.cli.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.meshspan.api.OneMeshAtATime;
+import io.meshspan.cli.CommandOutput;
+import io.meshspan.cli.MeshspanProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.jar.JarFile;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code meshspan demo kafka}, with Kafka from the user's cache or Maven Central. */
+final class KafkaDemoIT {
+  private static final Pattern KILLED = Pattern.compile("Fault 1: kill (kafka-\\d)");
+  private static final Pattern FOLDER = Pattern.compile("Broker logs +(.+)/kafka-1/server\\.log");
+
+  private final int offset = MeshspanProcess.freePortOffset();
+  private final DemoApi api = new DemoApi(offset);
+
+  @Test
+  void kafkaIsNotInTheCommandsJar() throws IOException {
+    try (JarFile jar = new JarFile("target/meshspan.jar")) {
+      assertThat(jar.stream().filter(entry -> entry.getName().startsWith("org/apache/kafka")))
+          .isEmpty();
+    }
+  }
+
+  @Test
+  @Tag("soak")
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot pause a process.")
+  @ExtendWith(OneMeshAtATime.class)
+  void namesAKilledAndAPausedBrokerAndLeavesNothingBehind() throws Exception {
+    try (MeshspanProcess demo =
+        MeshspanProcess.start("demo", "kafka", "--port-offset", "" + offset)) {
+      demo.awaitOut("meshspan-agent.jar=endpoint=http://127.0.0.1:" + (4_318 + offset));
+      demo.awaitOut("The producer sends to the topic orders (partitions: 6).");
+      eventually(() -> !api.spans("replication.commit").isEmpty() && !sends().isEmpty());
+      assertThat(DemoApi.tag(sends().get(0), "messaging.kafka.offset")).matches("[0-9]+");
+      assertThat(fault("list")).contains("partition").doesNotContain("out-of-gas");
+      for (String unsupported : List.of("drop", "slow-disk")) {
+        assertThat(fault("start", unsupported, "kafka-1"))
+            .contains("there are kill, pause, delay, cut, partition.");
+      }
+      // The diagnosis gives a node 15 s to settle, and each broker reports once a second.
+      eventually(() -> api.spans("replication.status").size() >= 3 * 16);
+      assertThat(findings()).isEmpty();
+
+      String killed = group(KILLED, fault("start", "kill", "leader", "--for", "60s"));
+      eventually(() -> findings().contains("kill " + killed));
+      assertThat(fault("stop")).contains("Fault 1 has ended");
+      demo.awaitOut(killed + " was restarted as pid");
+      eventually(() -> demo.out().split("was restarted", 2)[1].contains("3/3 brokers up"));
+
+      String paused = killed.equals("kafka-1") ? "kafka-2" : "kafka-1";
+      assertThat(fault("start", "pause", paused, "--for", "60s")).contains("Fault 2: pause");
+      eventually(() -> findings().contains("pause " + paused));
+      assertThat(findings())
+          .filteredOn(finding -> finding.matches("(kill|pause|cut|partition) .*"))
+          .containsOnly("kill " + killed, "pause " + paused);
+
+      List<ProcessHandle> children = demo.process().descendants().toList();
+      demo.terminate();
+      await().until(() -> children.stream().noneMatch(ProcessHandle::isAlive));
+      assertThat(Path.of(group(FOLDER, demo.out()))).doesNotExist();
+    }
+  }
+
+  @Test
+  @Tag("soak")
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows does not show a process's arguments.")
+  void noProcessSurvivesAKilledDemo(@TempDir Path folder) throws Exception {
+    try (MeshspanProcess demo =
+        MeshspanProcess.startIn(folder, Map.of(), "demo", "kafka", "--port-offset", "" + offset)) {
+      eventually(
+          () ->
+              demo.process()
+                      .children()
+                      .filter(
+                          child -> child.info().commandLine().orElse("").contains("kafka.Kafka "))
+                      .count()
+                  == 3);
+      List<ProcessHandle> children = demo.process().descendants().toList();
+      try {
+        demo.process().destroyForcibly();
+        eventually(() -> children.stream().allMatch(child -> child.info().command().isEmpty()));
+      } finally {
+        children.forEach(ProcessHandle::destroyForcibly);
+      }
+    }
+  }
+
+  private static void eventually(Callable<Boolean> condition) {
+    await().atMost(MeshspanProcess.PATIENCE).pollInterval(Duration.ofMillis(500)).until(condition);
+  }
+
+  private static String group(Pattern pattern, String text) {
+    Matcher found = pattern.matcher(text);
+    assertThat(found.find()).as(text).isTrue();
+    return found.group(1);
+  }
+
+  private List<JsonNode> sends() throws IOException, InterruptedException {
+    return api.traces("order-producer", "send%20orders").findValues("spans").stream()
+        .map(spans -> spans.get(0))
+        .toList();
+  }
+
+  /** Such as {@code kill kafka-2}. */
+  private List<String> findings() throws IOException, InterruptedException {
+    List<String> findings = new ArrayList<>();
+    for (JsonNode finding : api.get("/api/meshspan/findings").required("findings")) {
+      findings.add(finding.path("kind").asText() + " " + finding.path("subjects").path(0).asText());
+    }
+    return findings;
+  }
+
+  private String fault(String... arguments) {
+    List<String> command = new ArrayList<>(List.of("fault"));
+    command.addAll(List.of(arguments));
+    command.addAll(List.of("--port-offset", "" + offset));
+    return CommandOutput.of(command.toArray(String[]::new)).text();
+  }
+}
