@@ -23,6 +23,11 @@
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk</artifactId></dependency>
     <!-- OpenTelemetry's encoder, to compare with ours -->
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-otlp-common</artifactId></dependency>
+    <dependency>
+      <!-- the load for Kafka's brokers, which run as processes -->
+      <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka-demo.version}</version>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>

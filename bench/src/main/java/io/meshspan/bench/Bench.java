@@ -7,6 +7,7 @@ import io.meshspan.bench.diagnosis.DiagnosisBench;
 import io.meshspan.bench.diagnosis.DiagnosisCost;
 import io.meshspan.bench.diagnosis.DiagnosisMemory;
 import io.meshspan.bench.export.ExportBench;
+import io.meshspan.bench.kafka.KafkaBench;
 import io.meshspan.bench.requests.RequestBench;
 import io.meshspan.bench.sampling.SamplingBenchmarks;
 import io.meshspan.bench.spans.SpanBenchmarks;
@@ -43,6 +44,7 @@ import picocli.CommandLine.Parameters;
       DiagnosisCost.class,
       DiagnosisMemory.class,
       DiskBench.class,
+      KafkaBench.class,
       StoreBench.class
     })
 public final class Bench {

@@ -20,6 +20,7 @@ class BenchTest {
     "disk, FILE",
     "disk nowhere.jsonl, 'nowhere.jsonl is not a file'",
     "store --spans 5;6, 'is not a long'",
+    "kafka --rate 500, 'above the light load of 1000'",
     "pears, pears"
   })
   void reportsInvalidArguments(String arguments, String message) {

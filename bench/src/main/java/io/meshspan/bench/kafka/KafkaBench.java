@@ -1,0 +1,233 @@
+package io.meshspan.bench.kafka;
+
+import io.meshspan.backend.Backend;
+import io.meshspan.backend.BackendConfig;
+import io.meshspan.cli.demo.BundledJar;
+import io.meshspan.cli.kafka.Broker;
+import io.meshspan.cli.kafka.KafkaJars;
+import io.meshspan.cli.kafka.client.OrderProducer;
+import io.meshspan.cli.kafka.client.OrderTopic;
+import io.opentelemetry.api.trace.TracerProvider;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code bench/run kafka}. Two runs differ by more than the agent may cost, so it compares brokers
+ * of one cluster at the same time: all do the same work, and one has the agent.
+ */
+@Command(name = "kafka")
+public final class KafkaBench implements Callable<Integer> {
+  private static final int BROKERS = 3;
+  private static final int FEW_PARTITIONS = 6;
+  private static final int MANY_PARTITIONS = 1_000;
+  private static final int LIGHT_RATE = 1_000;
+
+  /** The share of a broker's processor time below which its JIT compilers have settled. */
+  private static final double SETTLED = 0.02;
+
+  private static final Duration STEP = Duration.ofSeconds(4);
+
+  /** The agent starts its SDK in the background, which may end after the broker serves. */
+  private static final Duration AFTER_START = Duration.ofSeconds(2);
+
+  @Spec private CommandSpec spec;
+
+  @Option(names = "--quick")
+  private boolean isQuick;
+
+  @Option(names = "--rate", defaultValue = "100000")
+  private int rate;
+
+  @Option(names = "--repository")
+  private Optional<String> repository;
+
+  private Schedule schedule;
+  private KafkaJars jars;
+  private Backend backend;
+  private List<String> agent;
+
+  KafkaBench() {}
+
+  @Override
+  public Integer call() throws IOException, InterruptedException, ExecutionException {
+    if (rate <= LIGHT_RATE) {
+      throw new ParameterException(
+          spec.commandLine(), "--rate: must be above the light load of 1000, not " + rate);
+    }
+    if (!Usage.isSupported()) {
+      throw new ParameterException(spec.commandLine(), "this benchmark needs Linux's /proc");
+    }
+    PrintWriter out = spec.commandLine().getOut();
+    schedule = isQuick ? Schedule.QUICK : Schedule.FULL;
+    jars = KafkaJars.fetch(repository, out);
+    Report report =
+        new Report(
+            rate, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    try (Backend started = Backend.start(BackendConfig.onFreePorts())) {
+      backend = started;
+      agent = List.of(Broker.agentOption(BundledJar.AGENT.find(), backend.otlpHttpPort()));
+      out.println("Kafka " + KafkaJars.version() + " with " + agent.get(0));
+      out.println("starts of a single broker");
+      measureStarts(report);
+      for (int traced = 1; traced <= schedule.rounds(); traced++) {
+        out.printf(
+            "round %d of %d: %s has the agent%n", traced, schedule.rounds(), Broker.name(traced));
+        runRound(traced, report);
+      }
+    }
+    out.println();
+    out.print(report.text());
+    out.flush();
+    return 0;
+  }
+
+  /** A cluster of one, since brokers that start together compete, and wait for each other. */
+  private void measureStarts(Report report) throws IOException, InterruptedException {
+    try (Cluster cluster = Cluster.create(1, jars)) {
+      long spans = backend.spansReceived();
+      var unused = startAndStop(cluster, agent); // fills the file cache and the metadata log
+      if (backend.spansReceived() == spans) {
+        throw cluster.failure(1, "sent no spans, so there is nothing to measure");
+      }
+      for (int i = 0; i < schedule.starts(); i++) {
+        report.plainStarts().add(startAndStop(cluster, List.of()));
+        report.tracedStarts().add(startAndStop(cluster, agent));
+      }
+    }
+  }
+
+  private static Report.Start startAndStop(Cluster cluster, List<String> options)
+      throws IOException, InterruptedException {
+    long start = System.nanoTime();
+    cluster.start(1, options);
+    cluster.awaitServing(1);
+    double wall = secondsSince(start);
+    sleep(AFTER_START);
+    double cpu = cluster.usage().get(0).cpuSeconds();
+    cluster.process(1).destroy(); // after a kill, the next start would wait for the old session
+    cluster.process(1).waitFor();
+    return new Report.Start(wall, cpu);
+  }
+
+  /** All brokers start anew, so that their compiled code is equally old. */
+  private void runRound(int traced, Report report)
+      throws IOException, InterruptedException, ExecutionException {
+    try (Cluster cluster = Cluster.create(BROKERS, jars)) {
+      for (int id = 1; id <= BROKERS; id++) {
+        cluster.start(id, id == traced ? agent : List.of());
+      }
+      for (int id = 1; id <= BROKERS; id++) {
+        cluster.awaitServing(id);
+      }
+      try (OrderTopic topic = OrderTopic.connect(cluster.bootstrapServers())) {
+        Report.Flow heavy;
+        try (OrderProducer producer = produce(cluster, topic.growTo(FEW_PARTITIONS), rate)) {
+          warmUp(cluster);
+          List<Usage> before = cluster.usage();
+          long start = System.nanoTime();
+          heavy = flow(producer, schedule.window());
+          List<Usage> plain = new ArrayList<>(since(before, cluster));
+          double seconds = secondsSince(start);
+          Usage withAgent = plain.remove(traced - 1);
+          report
+              .rounds()
+              .add(new Round(withAgent, plain, seconds, heavy.records(), topic.isBalanced()));
+        }
+        if (traced == schedule.rounds()) {
+          countSpans(cluster, topic, heavy, report);
+        }
+      }
+    }
+  }
+
+  private void countSpans(Cluster cluster, OrderTopic topic, Report.Flow heavy, Report report)
+      throws InterruptedException {
+    report
+        .volumes()
+        .add(new Report.Volume(FEW_PARTITIONS, flow(cluster, FEW_PARTITIONS, LIGHT_RATE), heavy));
+    int many = topic.growTo(MANY_PARTITIONS);
+    report
+        .volumes()
+        .add(new Report.Volume(many, flow(cluster, many, LIGHT_RATE), flow(cluster, many, rate)));
+  }
+
+  private void warmUp(Cluster cluster) throws IOException, InterruptedException {
+    long end = System.nanoTime() + schedule.maxWarmUp().toNanos();
+    boolean isSettled = false;
+    while (!isSettled && System.nanoTime() < end) {
+      List<Usage> before = cluster.usage();
+      sleep(STEP);
+      isSettled =
+          since(before, cluster).stream()
+              .allMatch(usage -> usage.compilerSeconds() < SETTLED * usage.cpuSeconds());
+    }
+  }
+
+  private static List<Usage> since(List<Usage> before, Cluster cluster) throws IOException {
+    List<Usage> now = cluster.usage();
+    return IntStream.range(0, now.size()).mapToObj(i -> now.get(i).since(before.get(i))).toList();
+  }
+
+  private static OrderProducer produce(Cluster cluster, int partitions, int recordsPerSecond) {
+    return OrderProducer.start(
+        cluster.bootstrapServers(), partitions, recordsPerSecond, TracerProvider.noop().get(""));
+  }
+
+  /** Starts a load, and measures once the brokers keep up with it or the warm-up is over. */
+  private Report.Flow flow(Cluster cluster, int partitions, int recordsPerSecond)
+      throws InterruptedException {
+    try (OrderProducer producer = produce(cluster, partitions, recordsPerSecond)) {
+      long end = System.nanoTime() + schedule.maxWarmUp().toNanos() / 3;
+      double reached;
+      do {
+        reached = flow(producer, STEP.dividedBy(2)).records() / recordsPerSecond;
+      } while (Math.abs(reached - 1) > 0.05 && System.nanoTime() < end);
+      return flow(producer, schedule.spanWindow());
+    }
+  }
+
+  /** Counts from one export to another, since spans arrive in batches. */
+  private Report.Flow flow(OrderProducer producer, Duration window) throws InterruptedException {
+    long spans = awaitExport();
+    long records = producer.acknowledged();
+    long start = System.nanoTime();
+    sleep(window);
+    long spansAtEnd = awaitExport();
+    double seconds = secondsSince(start);
+    return new Report.Flow(
+        (producer.acknowledged() - records) / seconds, (spansAtEnd - spans) / seconds);
+  }
+
+  private long awaitExport() throws InterruptedException {
+    long before = backend.spansReceived();
+    long start = System.nanoTime();
+    while (backend.spansReceived() == before) {
+      if (secondsSince(start) > 60) {
+        throw new IllegalStateException("the broker with the agent has sent no span for a minute");
+      }
+      sleep(Duration.ofMillis(10));
+    }
+    return backend.spansReceived();
+  }
+
+  private static double secondsSince(long nanoTime) {
+    return (System.nanoTime() - nanoTime) / 1e9;
+  }
+
+  private static void sleep(Duration time) throws InterruptedException {
+    TimeUnit.NANOSECONDS.sleep(time.toNanos());
+  }
+}

@@ -1,0 +1,177 @@
+package io.meshspan.bench.kafka;
+
+import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+
+/**
+ * The results, and whether they meet their targets.
+ *
+ * @param rate records a second that the heavy load tries to send
+ */
+record Report(
+    int rate,
+    List<Round> rounds,
+    List<Start> plainStarts,
+    List<Start> tracedStarts,
+    List<Volume> volumes) {
+  private static final double MAX_CPU_RATIO = 1.02;
+  private static final double MAX_MORE_MEGABYTES = 50;
+  private static final double MAX_MORE_START_SECONDS = 2;
+  private static final double MAX_SPANS_PER_SECOND = 100;
+  private static final double MAX_SPAN_GROWTH = 1.1; // probes and exports vary between windows
+  private static final double MIN_SHARE_OF_RATE = 0.98;
+
+  /** The start of a broker, in seconds. */
+  record Start(double wall, double cpu) {}
+
+  /** What a second brought: acknowledged records, and spans of the traced broker. */
+  record Flow(double records, double spans) {}
+
+  record Volume(int partitions, Flow light, Flow heavy) {}
+
+  /** Markdown. */
+  String text() {
+    List<String> lines = new ArrayList<>();
+    lines.add("| a broker's | without the agent | with it | ratio | target | |");
+    lines.add("|---|---|---|---|---|---|");
+    lines.add(processorTime());
+    lines.add(memory());
+    lines.add(start("start, wall time", Start::wall));
+    lines.add(start("start, processor time", Start::cpu));
+    lines.add("");
+    lines.add("| partitions | spans/s at light load | at heavy load | ratio | target | |");
+    lines.add("|---|---|---|---|---|---|");
+    volumes.forEach(volume -> lines.add(spans(volume)));
+    lines.add("");
+    lines.addAll(details());
+    return String.join("\n", lines) + "\n";
+  }
+
+  /** Each broker has the agent once, so the geometric mean cancels what differs between them. */
+  private double meanRatio(ToDoubleFunction<Usage> value) {
+    return Math.exp(over(round -> Math.log(round.ratio(value))).getAverage());
+  }
+
+  private String processorTime() {
+    double ratio = meanRatio(Usage::cpuSeconds);
+    boolean isRateReached = over(Round::rate).getMin() >= MIN_SHARE_OF_RATE * rate;
+    boolean isValid = isRateReached && rounds.stream().allMatch(Round::isBalanced);
+    return format(
+        "| processor time at %,.0f records/s | %.0f ms/s | %.0f ms/s | %.3fx | at most 1.02x at %,d"
+            + " | %s%s |",
+        over(Round::rate).getAverage(),
+        over(round -> 1e3 * round.withoutAgent(Usage::cpuSeconds) / round.seconds()).getAverage(),
+        over(round -> 1e3 * round.traced().cpuSeconds() / round.seconds()).getAverage(),
+        ratio,
+        rate,
+        isValid
+            ? verdict(ratio <= MAX_CPU_RATIO)
+            : "NOT MEASURED: " + (isRateReached ? "leaders or replicas moved" : "rate not reached"),
+        isValid && Math.abs(ratio - MAX_CPU_RATIO) < over(Round::noise).getAverage() - 1
+            ? ", by less than the noise"
+            : "");
+  }
+
+  private String memory() {
+    double without = over(round -> round.withoutAgent(Usage::residentBytes)).getAverage() / 1e6;
+    double with = over(round -> (double) round.traced().residentBytes()).getAverage() / 1e6;
+    return format(
+        "| resident memory | %.0f MB | %.0f MB (%+.0f) | %.2fx | at most +50 MB | %s |",
+        without,
+        with,
+        with - without,
+        with / without,
+        verdict(with - without <= MAX_MORE_MEGABYTES));
+  }
+
+  private String start(String title, ToDoubleFunction<Start> value) {
+    double without = median(plainStarts, value);
+    double with = median(tracedStarts, value);
+    return format(
+        "| %s | %.1f s | %.1f s (%+.1f) | %.2fx | at most +2 s | %s |",
+        title,
+        without,
+        with,
+        with - without,
+        with / without,
+        verdict(with - without <= MAX_MORE_START_SECONDS));
+  }
+
+  private static String spans(Volume volume) {
+    Flow light = volume.light();
+    Flow heavy = volume.heavy();
+    double growth = heavy.spans() / light.spans();
+    return format(
+        "| %,d | %.1f at %,.0f records/s | %.1f at %,.0f records/s | %.2fx | under 100, at most 1.1x"
+            + " | %s |",
+        volume.partitions(),
+        light.spans(),
+        light.records(),
+        heavy.spans(),
+        heavy.records(),
+        growth,
+        verdict(
+            Math.max(light.spans(), heavy.spans()) < MAX_SPANS_PER_SECOND
+                && growth <= MAX_SPAN_GROWTH));
+  }
+
+  private List<String> details() {
+    Map<String, Double> shares = new TreeMap<>();
+    for (Round round : rounds) {
+      double percentPerSecond = 100 / round.traced().cpuSeconds() / rounds.size();
+      round
+          .agentThreads()
+          .forEach((name, time) -> shares.merge(name, time * percentPerSecond, Double::sum));
+    }
+    return List.of(
+        "Processor time in each round: " + each("%.3fx", round -> round.ratio(Usage::cpuSeconds)),
+        "Noise, between the two brokers without the agent: " + each("%.3fx", Round::noise),
+        "Records a second: " + each("%.0f", Round::rate),
+        format(
+            "Without the JIT compilers: %.3fx. They took %s of the traced broker's time.",
+            meanRatio(usage -> usage.cpuSeconds() - usage.compilerSeconds()),
+            each(
+                "%.1f %%",
+                round -> 100 * round.traced().compilerSeconds() / round.traced().cpuSeconds())),
+        format(
+            "The agent's own threads: %.2f %% of the traced broker's time (%s)",
+            shares.values().stream().mapToDouble(Double::doubleValue).sum(),
+            shares.entrySet().stream()
+                .map(share -> format("%s %.2f %%", share.getKey(), share.getValue()))
+                .collect(Collectors.joining(", "))));
+  }
+
+  private DoubleSummaryStatistics over(ToDoubleFunction<Round> value) {
+    return rounds.stream().mapToDouble(value).summaryStatistics();
+  }
+
+  private String each(String pattern, ToDoubleFunction<Round> value) {
+    return rounds.stream()
+        .map(round -> String.format(Locale.ROOT, pattern, value.applyAsDouble(round)))
+        .collect(Collectors.joining(", "));
+  }
+
+  private static double median(List<Start> starts, ToDoubleFunction<Start> value) {
+    return starts.stream()
+        .mapToDouble(value)
+        .sorted()
+        .skip(starts.size() / 2)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static String verdict(boolean isMet) {
+    return isMet ? "met" : "MISSED";
+  }
+
+  @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
+  private static String format(String pattern, Object... values) {
+    return String.format(Locale.ROOT, pattern, values);
+  }
+}

@@ -1,0 +1,70 @@
+package io.meshspan.bench.kafka;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What a process has used, from Linux's {@code /proc}.
+ *
+ * @param cpuSeconds of the whole process, including threads that have ended
+ * @param threadSeconds by the first 15 characters of the threads' names, without numbers
+ */
+record Usage(double cpuSeconds, Map<String, Double> threadSeconds, long residentBytes) {
+  private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s+(\\d+) kB");
+
+  static boolean isSupported() {
+    return Files.isReadable(Path.of("/proc/self/schedstat"));
+  }
+
+  static Usage of(Process process) throws IOException {
+    Path folder = Path.of("/proc", String.valueOf(process.pid()));
+    Matcher resident = RESIDENT.matcher(Files.readString(folder.resolve("status")));
+    if (!resident.find()) {
+      throw new IOException("process " + process.pid() + " has ended");
+    }
+    Map<String, Double> threads = new HashMap<>();
+    try (Stream<Path> tasks = Files.list(folder.resolve("task"))) {
+      tasks.forEach(task -> addThread(task, threads));
+    }
+    return new Usage(
+        process.info().totalCpuDuration().orElseThrow().toNanos() / 1e9,
+        threads,
+        1_024 * Long.parseLong(resident.group(1)));
+  }
+
+  private static void addThread(Path task, Map<String, Double> threads) {
+    try {
+      String name = Files.readString(task.resolve("comm")).strip().replaceAll("[-# ]*[0-9]+", "");
+      String nanos = Files.readString(task.resolve("schedstat")).split(" ", 2)[0];
+      threads.merge(name, Long.parseLong(nanos) / 1e9, Double::sum);
+    } catch (IOException e) {
+      // The thread has ended.
+    }
+  }
+
+  /** The processor time since an earlier reading, and the memory now. */
+  Usage since(Usage earlier) {
+    Map<String, Double> threads = new HashMap<>(threadSeconds);
+    threads.replaceAll(
+        (name, seconds) -> Math.max(0, seconds - earlier.threadSeconds.getOrDefault(name, 0.0)));
+    return new Usage(cpuSeconds - earlier.cpuSeconds, threads, residentBytes);
+  }
+
+  double seconds(Predicate<String> threadName) {
+    return threadSeconds.entrySet().stream()
+        .filter(each -> threadName.test(each.getKey()))
+        .mapToDouble(Map.Entry::getValue)
+        .sum();
+  }
+
+  double compilerSeconds() {
+    return seconds(name -> name.contains("CompilerThre"));
+  }
+}
