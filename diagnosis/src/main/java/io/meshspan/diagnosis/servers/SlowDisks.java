@@ -51,6 +51,9 @@ public final class SlowDisks {
   /** A node records at most one pause a second. */
   private static final int PAUSES_KEPT = 16;
 
+  /** Peers' operations are accepted up to some seconds later. */
+  private static final long RECENT = 6 * SECOND;
+
   private enum Operation {
     APPEND(Sentence.AN_APPEND),
     READ(Sentence.A_READ),
@@ -230,7 +233,7 @@ public final class SlowDisks {
     long slowPeers =
         peers.stream()
             .map(each -> each.disks.get(operation))
-            .filter(disk -> disk != null && disk.wasSlowSince(now - 3 * SECOND))
+            .filter(disk -> disk != null && disk.wasSlowSince(now - RECENT))
             .count();
     return 2 * slowPeers > peers.size();
   }
