@@ -57,9 +57,12 @@ final class FindingText {
     int open = 0;
     int silenced = 0;
     for (List<JsonNode> incident : incidents.values()) {
+      Set<JsonNode> shownChanges = new HashSet<>();
       incident.stream()
-          .sorted(Comparator.comparing(each -> each.hasNonNull("cause")))
-          .forEach(each -> lines.add(of(each)));
+          .sorted(
+              Comparator.comparingLong((JsonNode each) -> rootOf(each, incident))
+                  .thenComparing(each -> each.hasNonNull("cause")))
+          .forEach(each -> lines.add(of(each, shownChanges)));
       lines.add("");
       List<JsonNode> lasting = incident.stream().filter(each -> !each.hasNonNull("until")).toList();
       open += lasting.isEmpty() ? 0 : 1;
@@ -76,6 +79,20 @@ final class FindingText {
     lines.add(result + " " + watched());
     lines.addAll(notWatched());
     return String.join(System.lineSeparator(), lines);
+  }
+
+  /** The id of a finding's first cause. An incident has several if its fault came back. */
+  private static long rootOf(JsonNode finding, List<JsonNode> incident) {
+    JsonNode root = finding;
+    for (int step = 0; step < incident.size() && root.hasNonNull("cause"); step++) {
+      long cause = root.path("cause").asLong();
+      root =
+          incident.stream()
+              .filter(each -> each.path("id").asLong() == cause)
+              .findFirst()
+              .orElse(root);
+    }
+    return root.path("id").asLong();
   }
 
   /** For example {@code Watched 5 nodes.} */
@@ -108,6 +125,11 @@ final class FindingText {
   }
 
   String of(JsonNode finding) {
+    return of(finding, new HashSet<>());
+  }
+
+  /** An incident shows each change once. */
+  private String of(JsonNode finding, Set<JsonNode> shownChanges) {
     List<String> lines = new ArrayList<>();
     lines.add(headline(finding));
     lines.add("  " + finding.path("sentence").asText());
@@ -116,8 +138,10 @@ final class FindingText {
       lines.add("  " + (isImpact ? "Impact: " : "") + note.path("sentence").asText());
     }
     for (JsonNode change : finding.path("changes")) {
-      String at = time(change.path("at"), clock);
-      lines.add("  Before, at " + at + ": " + change.path("sentence").asText());
+      if (shownChanges.add(change)) {
+        String at = time(change.path("at"), clock);
+        lines.add("  Before, at " + at + ": " + change.path("sentence").asText());
+      }
     }
     String prefix =
         page.map(url -> url.toString().replaceAll("/+$", "") + "/trace/").orElse("trace ");

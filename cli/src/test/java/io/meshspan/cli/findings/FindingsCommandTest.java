@@ -49,7 +49,7 @@ final class FindingsCommandTest {
         .contains(
             "silent (likely, open)",
             "etcd n2 sends no spans",
-            "Range on etcd n2, less than 1 ms: trace %032x".formatted(120),
+            "Range on etcd n2: trace %032x".formatted(120),
             "1 incident, 1 open.");
   }
 

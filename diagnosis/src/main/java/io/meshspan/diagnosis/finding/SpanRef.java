@@ -32,6 +32,8 @@ public record SpanRef(
 
   /** For example {@code raft.commit on node-2, 301 ms}; "" if only the trace is known. */
   public String text() {
-    return name.isEmpty() ? "" : name + " on " + node + ", " + Times.text(durationNanos);
+    String duration =
+        durationNanos == 0 ? "" : ", " + Times.text(durationNanos); // a report has none
+    return name.isEmpty() ? "" : name + " on " + node + duration;
   }
 }
