@@ -93,9 +93,9 @@ const UNSET = Object.freeze({code: 'UNSET'});
 
 /** Adds what the compact form leaves out. @param {any} span @param {any} source */
 function expanded(span, {name, kind, service, node, family, scope, resource}) {
-  const {spanId, parentSpanId, called, startUnixNano, durationNano, status = UNSET, traceState, attributes = NONE, events = NONE, links = NONE,
+  const {spanId, parentSpanId, called, follower, startUnixNano, durationNano, status = UNSET, traceState, attributes = NONE, events = NONE, links = NONE,
     linkedFrom = NONE, droppedAttributes, droppedEvents, droppedLinks} = span;
-  return {spanId, parentSpanId, name, kind, service, node, family, called, startUnixNano, durationNano, status, traceState,
+  return {spanId, parentSpanId, name, kind, service, node, family, called, follower, startUnixNano, durationNano, status, traceState,
     attributes, events, links, linkedFrom, droppedAttributes, droppedEvents, droppedLinks, scope, resource};
 }
 

@@ -216,7 +216,7 @@ class ProtocolPagesTest {
 
     person.sees("Spans 1 Replications 2");
     person.sees(
-        "80 % raft.log_replicate on bern 20 % submit on bern 1 replication beyond the quorum");
+        "80 % waiting for follower follower-1 20 % submit on bern 1 replication beyond the quorum");
   }
 
   @Test

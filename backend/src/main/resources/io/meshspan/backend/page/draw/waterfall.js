@@ -28,6 +28,7 @@ export function drawWaterfall(context, scene) {
   const shape = shapeFor(scene.view.width);
   drawGrid(context, scene.view, shape, scene.colours.line);
   for (const box of scene.boxes) drawBackground(context, box, scene);
+  scene.trace.pauses?.draw(context, scene);
   for (const hop of scene.hops) drawHop(context, hop, scene, shape);
   for (const box of scene.boxes) drawRow(context, box, scene, shape);
   return scene.boxes.length;

@@ -12,14 +12,17 @@ const MOST_ROUNDS = 50;
  * @param {import('./trace.js').Trace} trace @returns {Map<string, number>} nanoseconds by node
  */
 export function clockShifts(trace) {
-  const {place, parent, from} = trace;
+  const {place, parent, from, spans} = trace;
   const hops = [...place.keys()].filter(row => crosses(trace, row));
   /** @type {Map<string, number>} */
   const shifts = new Map();
   for (let round = 0; round < MOST_ROUNDS; round++) {
     let hasMoved = false;
     for (const row of hops) {
-      const needed = from[parent[row]] + (shifts.get(place[parent[row]]) ?? 0) - from[row];
+      // A follower can fetch a batch before the leader's append returns, which is when the span of the fetch starts.
+      const isFetched = spans[parent[row]].name === 'replication.fetch' && parent[parent[row]] >= 0;
+      const cause = isFetched ? parent[parent[row]] : parent[row];
+      const needed = from[cause] + (shifts.get(place[cause]) ?? 0) - from[row];
       if (needed <= (shifts.get(place[row]) ?? 0) + TOLERANCE) continue;
       shifts.set(place[row], needed);
       hasMoved = true;

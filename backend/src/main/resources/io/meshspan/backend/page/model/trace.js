@@ -21,7 +21,7 @@ import {arrange, subtreeEnds, sumBelow} from './span-tree.js';
  * @property {Int32Array} failedBelow errors among the descendants
  * @property {string[]} colour by its name in tokens.css
  * @property {string[]} place the process that a span ran in
- * @property {string[]} part what the process did in it: sends, receives, calls, serves, or ''
+ * @property {string[]} part what the process did in it: sends, receives, calls, serves, waits for a follower, or ''
  * @property {string[]} callee what a span called, where that sent no spans; else ''
  * @property {Map<string, number>} shadeOf the shade of each process
  * @property {Map<string, number>} rowOf span id to row
@@ -30,6 +30,8 @@ import {arrange, subtreeEnds, sumBelow} from './span-tree.js';
  * @property {any[]} resources
  * @property {Map<number, number[][]>} critical the start and end of the sections of each row on the critical path
  * @property {number[]} beyondQuorum rows of replications that were not waited for
+ * @property {number[]} outOfSync rows of fetches that were not waited for
+ * @property {import('../traces/pauses.js').Pauses} [pauses] added by the view
  */
 
 /**
@@ -52,11 +54,12 @@ export function readTrace(answer, registry = NO_REGISTRY) {
   const family = spans.map(span => shownFamily(span.family));
   const services = placesOf(spans.map(span => span.service));
   const rowOf = new Map(spans.map((span, row) => /** @type {[string, number]} */ ([span.spanId, row])).reverse());
+  const rowsOf = (/** @type {string[]} */ ids = []) => ids.map(id => rowOf.get(id) ?? 0);
   return {
     id: answer.traceId, spans, start, from, to, depth, parent, failed, place, waiting, rowOf,
     colour: spans.map((span, row) => colourOf(family[row], services.get(span.service) ?? 0)),
     callee: callees({spans, parent, place}, registry),
-    part: spans.map(span => PARTS[span.kind] ?? ''),
+    part: spans.map(span => PARTS[span.kind] ?? (span.follower ? `waits for ${span.follower}` : '')),
     length: to.reduce((most, at) => Math.max(most, at), 0),
     subtreeEnd: subtreeEnds(depth),
     failedBelow: sumBelow(failed, parent),
@@ -64,7 +67,8 @@ export function readTrace(answer, registry = NO_REGISTRY) {
     errors: [...failed.keys()].filter(row => failed[row]),
     resources: answer.resources,
     critical: sections(answer.criticalPath ?? [], rowOf, from),
-    beyondQuorum: (answer.beyondQuorum ?? []).map((/** @type {string} */ id) => rowOf.get(id)),
+    beyondQuorum: rowsOf(answer.beyondQuorum),
+    outOfSync: rowsOf(answer.outOfSync),
     titleRow: rowOf.get(answer.firstSpanId) ?? 0,
   };
 }

@@ -8,9 +8,13 @@ const MOST_ERRORS = 3;
 const MOST_CRITICAL = 3;
 const MOST_NODES = 24;
 
+/** @param {import('../model/trace.js').Trace} trace @param {number} row on the critical path */
+const blame = ({spans, place}, row) =>
+  spans[row].follower ? `waiting for follower ${spans[row].follower}` : `${spans[row].name} on ${place[row]}`;
+
 /**
- * What a trace is, and what is wrong with it. Sends `choose-row` with the row of a span, `next-error`, `next-orphan`,
- * `state-change` and `refresh`.
+ * What a trace is, and what is wrong with it. Sends `choose-row` with the row of a span, `next-error` and
+ * `state-change`. Its children are further notices.
  */
 class TraceHeader extends LitElement {
   static properties = {trace: {}, hops: {}, shifts: {}, state: {}};
@@ -122,7 +126,7 @@ class TraceHeader extends LitElement {
         </div>
         ${linked === 0
           ? ''
-          : html`<div title="Raft's replications that link to this trace; they are stored in others">
+          : html`<div title="Replications that link to this trace; they are stored in others">
               <dt>Replications</dt>
               <dd>${linked}</dd>
             </div>`}
@@ -153,10 +157,7 @@ class TraceHeader extends LitElement {
               </li>`,
           )}
       </ul>
-      ${trace.errors.length > 0 ? this.errors() : ''}${trace.waiting.length > 0 ? this.orphans() : ''}${this.shifts
-        .size > 0
-        ? this.clocks()
-        : ''}
+      ${trace.errors.length > 0 ? this.errors() : ''}<slot></slot>${this.shifts.size > 0 ? this.clocks() : ''}
       ${this.state.path === 'on' && trace.spans.length > 1 ? this.criticalPath() : ''}`;
   }
 
@@ -166,7 +167,12 @@ class TraceHeader extends LitElement {
     this.critical = this.critical?.trace === trace ? this.critical : {trace, rows: criticalRows(trace)};
     const {rows} = this.critical;
     const total = rows.reduce((sum, {nanos}) => sum + nanos, 0);
-    const late = trace.beyondQuorum.length;
+    const skipped = (/** @type {number[]} */ some, /** @type {string} */ what, /** @type {string} */ why) =>
+      some.length === 0
+        ? ''
+        : html`<button class="muted" @click=${() => send(this, 'choose-row', some[0])}>
+            ${some.length} ${what}${some.length === 1 ? '' : 's'} ${why}
+          </button>`;
     return rows.length === 0
       ? ''
       : html`<p class="path small">
@@ -176,15 +182,11 @@ class TraceHeader extends LitElement {
             .map(
               ({row, nanos}) =>
                 html` <button @click=${() => send(this, 'choose-row', row)}>
-                  <strong>${Math.round((100 * nanos) / total)} %</strong> ${trace.spans[row].name} on
-                  ${trace.place[row]}
+                  <strong>${Math.round((100 * nanos) / total)} %</strong> ${blame(trace, row)}
                 </button>`,
             )}
-          ${late === 0
-            ? ''
-            : html`<button class="muted" @click=${() => send(this, 'choose-row', trace.beyondQuorum[0])}>
-                ${late} ${late === 1 ? 'replication' : 'replications'} beyond the quorum
-              </button>`}
+          ${skipped(trace.beyondQuorum, 'replication', 'beyond the quorum')}
+          ${skipped(trace.outOfSync, 'follower', 'out of sync')}
         </p>`;
   }
 
@@ -222,32 +224,5 @@ class TraceHeader extends LitElement {
         : ''}
     </div>`;
   }
-
-  orphans() {
-    /** @type {import('../model/trace.js').Trace} */
-    const {waiting, place} = this.trace;
-    const rows = waiting.flatMap(group => group.rows);
-    const on = [...new Set(rows.map(row => place[row]))].slice(0, 5).join(', ');
-    const parents =
-      waiting.length === 1 ? `Parent span ${waiting[0].parentId} has` : `${waiting.length} parent spans have`;
-    return html`<p class="notice" role="status">
-      <strong>${parents} not been received.</strong>
-      ${rows.length === 1 ? 'Its child' : `${rows.length} children`} on ${on} ${rows.length === 1 ? 'is' : 'are'} shown
-      at the top level. ${reason(this.trace, rows)}
-      <button class="plain" @click=${() => send(this, 'next-orphan')}>Show</button>
-      <button class="plain" @click=${() => send(this, 'refresh')}>Refresh</button>
-    </p>`;
-  }
-}
-
-/** Why parents are likely to be missing. @param {import('../model/trace.js').Trace} trace @param {number[]} orphans */
-function reason({spans, start, length}, orphans) {
-  if (Date.now() - (Number(start) + length) / 1e6 < 60_000)
-    return 'A span is sent once it has ended, so it may still arrive.';
-  if (orphans.some(row => /ot=(.*;)?th:(?!0\b)/.test(spans[row].traceState ?? '')))
-    return 'This trace is sampled: another service may keep fewer traces.';
-  return orphans.every(row => ['SERVER', 'CONSUMER'].includes(spans[row].kind))
-    ? 'The caller may not export to this backend, or was killed before it could.'
-    : 'Its process may have been killed before it could export, or the span was never ended.';
 }
 customElements.define('trace-header', TraceHeader);

@@ -79,15 +79,27 @@ class TraceView extends LitElement {
       if (error.kind === 'missing') return null;
       throw error;
     });
-    signal.throwIfAborted(); // what follows changes the title and the URL
     if (!answers) return null;
     const [answer, registry] = answers;
     const trace = readTrace(answer, registry);
+    const [parents, pauses, sends] = await Promise.all([
+      trace.waiting.length > 0 ? import('./missing-parents.js') : null,
+      answer.pauses.length > 0 ? import('./pauses.js') : null,
+      answer.sends.length > 0 ? import('./sends.js') : null,
+    ]);
+    signal.throwIfAborted(); // what follows changes the title and the URL
     document.title = `${trace.spans[trace.titleRow].name} · Meshspan`;
     // The waterfall of a single span is of no use; its details are.
     if (trace.spans.length === 1 && !this.state.span) this.write({span: trace.spans[0].spanId});
     const shifts = clockShifts(trace);
-    return {trace, registry, shifts, hops: crossings(trace), corrected: shifts.size > 0 ? readTrace(shifted(answer, trace, shifts), registry) : null};
+    const corrected = shifts.size > 0 ? readTrace(shifted(answer, trace, shifts), registry) : null;
+    if (pauses) trace.pauses = new pauses.Pauses(answer.pauses, trace);
+    if (pauses && corrected) corrected.pauses = new pauses.Pauses(answer.pauses, corrected, shifts);
+    const notices = (/** @type {Trace} */ shown) => [
+      parents?.missingParents(shown, {show: rows => this.cycle(rows, 1), refresh: () => this.loader.run()}),
+      sends?.sendNotice(answer.sends, shown, this.state.span),
+    ];
+    return {trace, registry, shifts, hops: crossings(trace), corrected, notices};
   }
 
   /** @param {Record<string, string>} change @param {'push' | 'replace'} [how] */
@@ -127,14 +139,13 @@ class TraceView extends LitElement {
         <p><button @click=${() => this.loader.run()}>Refresh</button></p><p><a href="/traces">Back to traces</a></p></page-state>`));
   }
 
-  /** @param {{trace: Trace, registry: import('../model/registry.js').Registry, hops: number[], shifts: Map<string, number>}} found */
-  content({trace, registry, hops, shifts}) {
-    const orphans = trace.waiting.flatMap(group => group.rows).sort((a, b) => a - b);
+  /** @param {{trace: Trace, registry: import('../model/registry.js').Registry, hops: number[], shifts: Map<string, number>, notices: (trace: Trace) => unknown}} found */
+  content({trace, registry, hops, shifts, notices}) {
     return html`
       <header class="head">
         <trace-header .trace=${trace} .hops=${hops.length} .shifts=${shifts} .state=${this.state} @state-change=${detail(change => this.write(change))}
           @choose-row=${detail(row => this.choose(row, 'push'))}
-          @next-error=${() => this.cycle(trace.errors, 1)} @next-orphan=${() => this.cycle(orphans, 1)} @refresh=${() => this.loader.run()}></trace-header>
+          @next-error=${() => this.cycle(trace.errors, 1)}>${notices(trace)}</trace-header>
         ${this.tools(trace)}
       </header>
       <div class="split ${this.selected >= 0 ? 'chosen' : ''}">
@@ -150,7 +161,7 @@ class TraceView extends LitElement {
   spaceTime(trace) {
     const pathOf = (/** @type {number} */ row) => tracePath(this.traceId, {...this.state, span: trace.spans[row].spanId}, DEFAULTS);
     return html`<div class="lanes" @select-time=${detail(([from, to]) => this.write({zoom: `${Math.floor(from)}-${Math.ceil(to)}`}, 'push'))}>
-      ${this.lanes.render('Loading', module => module.spaceTime(trace, this.state.zoom, pathOf))}</div>`;
+      ${trace.pauses?.list()}${this.lanes.render('Loading', module => module.spaceTime(trace, this.state.zoom, pathOf))}</div>`;
   }
 
   /** @param {Trace} trace */

@@ -161,6 +161,7 @@ class TraceWaterfall extends LitElement {
     return html`
       <trace-minimap .trace=${this.trace} .zoom=${this.state.zoom} @state-change=${detail(change => send(this, 'state-change', change))}></trace-minimap>
       <canvas class="scale" aria-hidden="true" ?hidden=${!asBars}></canvas>
+      ${this.trace.pauses?.list(asBars ? this.view() : undefined)}
       <div class="scroll ${asBars ? 'asBars' : ''}" tabindex="0" role="treegrid" aria-label="Spans" aria-rowcount=${this.visible.length}
         aria-activedescendant=${this.boxes.some(box => box.row === this.selected) ? `row-${this.selected}` : nothing} @scroll=${() => { this.top = this.scrollBox.scrollTop; }}>
         <canvas class="bars" aria-hidden="true" ?hidden=${!asBars} @click=${this.press}
