@@ -34,6 +34,7 @@ public final class KafkaBench implements Callable<Integer> {
   private static final int FEW_PARTITIONS = 6;
   private static final int MANY_PARTITIONS = 1_000;
   private static final int LIGHT_RATE = 1_000;
+  private static final int MAX_CREATION_SECONDS = 120;
 
   /** The share of a broker's processor time below which its JIT compilers have settled. */
   private static final double SETTLED = 0.02;
@@ -190,6 +191,11 @@ public final class KafkaBench implements Callable<Integer> {
   private Report.Flow flow(Cluster cluster, int partitions, int recordsPerSecond)
       throws InterruptedException {
     try (OrderProducer producer = produce(cluster, partitions, recordsPerSecond)) {
+      long start = System.nanoTime();
+      // Brokers take a while to create the logs of new partitions.
+      while (producer.acknowledged() < partitions && secondsSince(start) < MAX_CREATION_SECONDS) {
+        sleep(Duration.ofMillis(100));
+      }
       long end = System.nanoTime() + schedule.maxWarmUp().toNanos() / 3;
       double reached;
       do {

@@ -26,6 +26,7 @@ record Report(
   private static final double MAX_SPANS_PER_SECOND = 100;
   private static final double MAX_SPAN_GROWTH = 1.1; // probes and exports vary between windows
   private static final double MIN_SHARE_OF_RATE = 0.98;
+  private static final double MIN_SHARE_OF_HEAVY_LOAD = 0.5; // enough to see spans grow
 
   /** The start of a broker, in seconds. */
   record Start(double wall, double cpu) {}
@@ -103,9 +104,10 @@ record Report(
         verdict(with - without <= MAX_MORE_START_SECONDS));
   }
 
-  private static String spans(Volume volume) {
+  private String spans(Volume volume) {
     Flow light = volume.light();
     Flow heavy = volume.heavy();
+    boolean isLoaded = light.records() > 0 && heavy.records() >= MIN_SHARE_OF_HEAVY_LOAD * rate;
     double growth = heavy.spans() / light.spans();
     return format(
         "| %,d | %.1f at %,.0f records/s | %.1f at %,.0f records/s | %.2fx | under 100, at most 1.1x"
@@ -116,9 +118,11 @@ record Report(
         heavy.spans(),
         heavy.records(),
         growth,
-        verdict(
-            Math.max(light.spans(), heavy.spans()) < MAX_SPANS_PER_SECOND
-                && growth <= MAX_SPAN_GROWTH));
+        isLoaded
+            ? verdict(
+                Math.max(light.spans(), heavy.spans()) < MAX_SPANS_PER_SECOND
+                    && growth <= MAX_SPAN_GROWTH)
+            : "NOT MEASURED: rate not reached");
   }
 
   private List<String> details() {

@@ -53,6 +53,12 @@ class ReportTest {
   }
 
   @Test
+  void fewSpansWithoutLoadDoNotMeetTheTarget() {
+    assertThat(report(1.0, 0, 20))
+        .contains("| 1.00x | under 100, at most 1.1x | NOT MEASURED: rate not reached |");
+  }
+
+  @Test
   void aLowerRateDoesNotMeetTheTarget() {
     assertThat(report(1.0, 70_000, 20))
         .contains("processor time at 70,000 records/s", "NOT MEASURED: rate not reached");
