@@ -124,7 +124,7 @@ final class KafkaDemoIT {
   private List<String> findings() throws IOException, InterruptedException {
     List<String> findings = new ArrayList<>();
     for (JsonNode finding : api.get("/api/meshspan/findings").required("findings")) {
-      findings.add(finding.path("kind").asText() + " " + finding.path("subjects").path(0).asText());
+      findings.add(finding.path("kind").asText() + " " + finding.at("/about/0/names/0").asText());
     }
     return findings;
   }
