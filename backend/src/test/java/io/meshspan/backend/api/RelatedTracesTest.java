@@ -260,6 +260,19 @@ final class RelatedTracesTest {
   }
 
   @Test
+  void theClustersIdOnASendOutweighsOffsets() {
+    traces.commit("kafka-MkU3OEVB", 3, 70, t - 9_000, t - 8_990);
+    traces.commit("kafka-bWVzaHNw", 3, 5_300, t, t + 10);
+    String record = RECORD.formatted(3, 5_300) + ",messaging.kafka.cluster.id=";
+
+    JsonNode named = read(traces.send(t, t + 20, record + "MkU3OEVBNTcwNTJENDM2Qk")).at("/sends/0");
+    assertThat(texts(named, "/commit/mesh", "/match", "/otherMeshes/0"))
+        .containsExactly("kafka-MkU3OEVB", "partition", "");
+    assertThat(texts(read(traces.send(t, t + 20, record + "other")), "/sends/0/commit/mesh"))
+        .containsExactly("kafka-bWVzaHNw");
+  }
+
+  @Test
   void aClusterWhoseOffsetsContradictTheSendIsNotChosen() {
     traces.commit("east", 3, 9_000, t - 10_000, t - 9_990);
     traces.commit("east", 4, 5_300, t, t + 10);

@@ -171,8 +171,14 @@ public final class SendReplications {
           (one, other) -> CommitCandidate.IN_CLUSTER.compare(one, other) <= 0 ? one : other);
     }
 
-    /** The most likely first. A batch with the record's offset outweighs all else. */
+    /**
+     * The most likely first. The cluster's ID decides, or else a batch with the record's offset.
+     */
     List<CommitCandidate> bestOfEachCluster() {
+      if (best.keySet().stream().anyMatch(send::isKnownToGoTo)) {
+        best.keySet().removeIf(mesh -> !send.isKnownToGoTo(mesh));
+        contradicting.clear();
+      }
       boolean hasRecord = best.values().stream().anyMatch(each -> each.match() == Match.RECORD);
       return best.values().stream()
           .filter(
