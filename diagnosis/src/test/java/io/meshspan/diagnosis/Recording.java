@@ -3,6 +3,7 @@ package io.meshspan.diagnosis;
 import static io.meshspan.diagnosis.support.Times.MILLI;
 
 import io.meshspan.store.Attribute;
+import io.meshspan.store.AttributeValue;
 import io.meshspan.store.Event;
 import io.meshspan.store.Link;
 import io.meshspan.store.Resource;
@@ -21,14 +22,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Spans of {@code meshspan demo} with five nodes, reduced to what the rules read.
+ * Spans of {@code meshspan demo} with five nodes, or of three Kafka or ZooKeeper servers with the
+ * agent, reduced to what the rules read.
  *
  * <p>A line is a span, whose id is the line's number. Its words are: start and duration in
  * milliseconds; {@code node/process}; name; kind (Internal, Server, Client, Producer, consuMer);
  * the number of its trace; its parent ({@code -} for none, {@code ?} if it is not recorded, {@code
- * ~id} for a link). Then follow {@code key=value}, {@code event:key=value} and {@code error}.
+ * ~id} for a link). Then follow {@code key=value}, {@code key=[a,b]}, {@code event:key=value} and
+ * {@code error}.
  */
 final class Recording {
   private static final String KINDS = "ISCPM";
@@ -85,6 +89,13 @@ final class Recording {
       String[] key = pair[0].split(":", 2);
       if (pair.length == 1) {
         span.status(new Status(Status.Code.ERROR, ""));
+      } else if (pair[1].startsWith("[")) {
+        String[] elements = pair[1].substring(1, pair[1].length() - 1).split(",", -1);
+        attributes.add(
+            new Attribute(
+                key[0],
+                new AttributeValue.Sequence(
+                    Stream.of(elements).<AttributeValue>map(AttributeValue.Text::new).toList())));
       } else if (key.length == 1) {
         attributes.add(Attribute.of(key[0], pair[1]));
       } else {
