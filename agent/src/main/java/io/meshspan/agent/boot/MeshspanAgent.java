@@ -40,6 +40,7 @@ public final class MeshspanAgent {
         setOn(session.start(argument, instrumentation));
       }
     } catch (Throwable e) {
+      setOn(isOn());
       warn("Meshspan's agent is off: its start failed with " + e + ".");
     }
   }
@@ -57,6 +58,7 @@ public final class MeshspanAgent {
       setOn(isDetach ? !current.detach() : current.attach(argument, instrumentation));
       System.setProperty(MESSAGE, current.message());
     } catch (Throwable e) {
+      setOn(isOn());
       System.setProperty(MESSAGE, "Meshspan's agent failed with " + e + ".");
     }
   }
@@ -65,7 +67,7 @@ public final class MeshspanAgent {
   public static void main(String[] arguments) throws Exception {
     String problem = javaProblem(System.getProperty("java.specification.version"));
     if (problem != null) {
-      System.err.println("meshspan: " + problem);
+      System.err.println("meshspan: the agent cannot run: " + problem);
       System.exit(1);
     }
     AgentLoader.ofRuntime()
@@ -113,6 +115,10 @@ public final class MeshspanAgent {
         .asSubclass(Session.class)
         .getConstructor()
         .newInstance();
+  }
+
+  private static boolean isOn() {
+    return ON.equals(System.getProperty(STATE));
   }
 
   private static void setOn(boolean isOn) {

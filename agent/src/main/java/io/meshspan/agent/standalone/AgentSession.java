@@ -191,7 +191,8 @@ public final class AgentSession implements Session, HookTransformer.Listener {
     try {
       transformer.catchUp();
     } catch (UnmodifiableClassException | RuntimeException | LinkageError e) {
-      AgentLogger.AGENT.log(Level.WARNING, "Some hooks are missing, and so may spans.", e);
+      AgentLogger.AGENT.log(
+          Level.WARNING, "Some classes run without hooks, so spans may be missing.", e);
     }
     for (Installation installation : transformer.installations()) {
       if (installation.id().equals(id)) {

@@ -16,7 +16,9 @@ final class HookTransformer implements ClassFileTransformer {
   private final Instrumentation instrumentation;
   private final Listener listener;
   private final List<Installation> installations = new CopyOnWriteArrayList<>();
+  private final ClassLoader platform = ClassLoader.getPlatformClassLoader();
   private volatile boolean mayHaveMissed;
+  private volatile boolean hasFailed;
 
   /** Is told of a class of the application before it is defined. */
   interface Listener {
@@ -40,7 +42,7 @@ final class HookTransformer implements ClassFileTransformer {
   @Override
   public byte[] transform(
       ClassLoader loader, String name, Class<?> redefined, ProtectionDomain domain, byte[] bytes) {
-    if (loader == null || name == null || loader instanceof AgentLoader) {
+    if (loader == null || loader == platform || loader instanceof AgentLoader || name == null) {
       return null;
     }
     String className = name.replace('/', '.');
@@ -53,8 +55,13 @@ final class HookTransformer implements ClassFileTransformer {
       }
       return result;
     } catch (RuntimeException | Error e) {
-      AgentLogger.AGENT.log(
-          Level.WARNING, className + " runs without hooks, so spans may be missing.", e);
+      if (!hasFailed) {
+        hasFailed = true;
+        AgentLogger.AGENT.log(
+            Level.WARNING,
+            className + " runs without hooks, so spans may be missing. This is logged once.",
+            e);
+      }
       return null;
     }
   }

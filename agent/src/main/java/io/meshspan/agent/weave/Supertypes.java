@@ -38,7 +38,7 @@ final class Supertypes {
     if (names == null) { // outside the map's lock, since a class loader has locks of its own
       try (InputStream file = loader.getResourceAsStream(className.replace('.', '/') + ".class")) {
         names = file == null ? List.of() : namesIn(new ClassReader(file));
-      } catch (IOException e) {
+      } catch (IOException | IllegalArgumentException e) { // such as of a newer JDK
         names = List.of();
       }
       direct.put(className, names);
