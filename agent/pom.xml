@@ -16,6 +16,8 @@
     <opentelemetry-agent-api.version>2.31.1-alpha</opentelemetry-agent-api.version>
     <opentelemetry-agent.oldest>2.25.0</opentelemetry-agent.oldest>
     <opentelemetry-agent.newest>2.34.0</opentelemetry-agent.newest>
+    <!-- The bill of materials lists what the jars contain. -->
+    <includeProvidedScope>false</includeProvidedScope>
     <!-- the newest Pekko is ${pekko.version} -->
     <pekko.oldest>1.0.1</pekko.oldest>
     <kafka.oldest>3.9.2</kafka.oldest>
@@ -32,13 +34,14 @@
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-pekko</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-kafka</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-zookeeper</artifactId><optional>true</optional></dependency>
-    <!-- those of OpenTelemetry's agent; the stand-alone agent has its own Byte Buddy -->
+    <!-- packaged in the stand-alone agent; the extension uses that of OpenTelemetry's agent -->
+    <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>${byte-buddy.version}</version><optional>true</optional></dependency>
+    <!-- those of OpenTelemetry's agent -->
     <dependency>
       <groupId>io.opentelemetry.javaagent</groupId><artifactId>opentelemetry-javaagent-extension-api</artifactId><version>${opentelemetry-agent-api.version}</version><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api-incubator</artifactId><version>${opentelemetry.version}-alpha</version><scope>provided</scope></dependency>
-    <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>${byte-buddy.version}</version><scope>provided</scope></dependency>
     <!-- only so that javac can read Byte Buddy's class files without a warning -->
     <dependency><groupId>com.github.spotbugs</groupId><artifactId>spotbugs-annotations</artifactId><version>${spotbugs.version}</version><scope>provided</scope></dependency>
     <!-- the application's -->

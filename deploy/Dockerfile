@@ -5,7 +5,7 @@
 FROM eclipse-temurin:17.0.17_10-jdk-jammy AS build
 WORKDIR /src
 COPY . .
-RUN --mount=type=cache,target=/root/.m2 ./mvnw --batch-mode --no-transfer-progress -pl cli,mesh -am package -DskipTests
+RUN --mount=type=cache,target=/root/.m2 ./mvnw --batch-mode --no-transfer-progress -pl agent,cli,mesh -am package -DskipTests
 
 FROM eclipse-temurin:17.0.17_10-jre-jammy AS runtime
 # The folders belong to the user, and so do volumes that are mounted there first.
@@ -22,6 +22,8 @@ CMD ["--help"]
 
 FROM runtime AS backend
 COPY --from=build /src/cli/target/meshspan.jar ./
+# For other images to copy: docs/agent.md.
+COPY --from=build /src/agent/target/meshspan-agent.jar ./
 # Page and Jaeger's API (over gRPC too), OTLP over gRPC and HTTP, Tempo's API, Jaeger's Thrift and sampling, Zipkin, metrics and health.
 EXPOSE 16686 16685 4317 4318 3200 14268 6831/udp 5778 9411 8888
 VOLUME /data

@@ -9,7 +9,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>meshspan-dist</artifactId>
-  <description>The archives that install the meshspan command, with and without the reference mesh.</description>
+  <description>The archives that install the meshspan command, with the agent, and with or without the reference mesh.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -20,8 +20,9 @@
   <dependencies>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-cli</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-mesh</artifactId></dependency>
+    <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>${byte-buddy.version}</version></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <!-- only so that it is deployed before the tests look for it -->
+    <!-- only so that the agent is built before the archives, and deployed before the tests look for it -->
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-agent-extension</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
@@ -57,7 +58,7 @@
               <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
               <stripVersion>true</stripVersion>
               <stripType>true</stripType>
-              <includes>**/LICENSE*,**/LICENCE*,**/NOTICE*,**/COPYING*,**/license/**</includes>
+              <includes>**/LICENSE*,**/LICENCE*,**/NOTICE*,**/COPYING*,**/license/**,META-INF/licenses/ASM</includes>
               <excludes>**/*.class</excludes>
               <outputDirectory>${project.build.directory}/licences</outputDirectory>
             </configuration>

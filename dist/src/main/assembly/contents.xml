@@ -9,6 +9,8 @@
     <file><source>../meshspan.flags</source><outputDirectory>lib</outputDirectory></file>
     <file><source>../cli/target/meshspan.jar</source><outputDirectory>lib</outputDirectory></file>
     <file><source>../cli/target/bom.json</source><outputDirectory>lib</outputDirectory><destName>meshspan.cdx.json</destName></file>
+    <file><source>../agent/target/meshspan-agent.jar</source><outputDirectory>lib</outputDirectory></file>
+    <file><source>../agent/target/bom.json</source><outputDirectory>lib</outputDirectory><destName>meshspan-agent.cdx.json</destName></file>
     <file><source>target/completion</source><outputDirectory>completion</outputDirectory><destName>meshspan</destName></file>
     <file><source>src/main/README.md</source><outputDirectory/></file>
     <file><source>../LICENSE</source><outputDirectory/></file>

@@ -72,6 +72,29 @@ final class ArchivesIT {
   }
 
   @Test
+  void attachAndDetachRunTheAgentThatWasTested() throws Exception {
+    try (Installation installed = Installation.commandAlone(folder)) {
+      assertThat(installed.home().resolve("lib/meshspan-agent.jar"))
+          .hasSameBinaryContentAs(
+              CommandResult.REPOSITORY.resolve("agent/target/meshspan-agent.jar"));
+      long backend = installed.up(FreePorts.offsetForMesh());
+      Map<String, String> refusals =
+          Map.of(
+              "attach %d --endpoint http://localhost:1", "this JVM runs no Kafka server",
+              "attach %d --endpoint localhost", "is not an http or https URL",
+              "attach %d --set OTEL_SERVCE_NAME=a,b", "write OTEL_SERVICE_NAME",
+              "detach %d", "is not attached to process " + backend);
+
+      for (Map.Entry<String, String> each : refusals.entrySet()) {
+        String line = "bin/meshspan " + each.getKey().formatted(backend);
+        CommandResult run = shell(installed.home(), System.getenv("PATH"), line);
+        assertThat(run.output()).as(line).contains(each.getValue());
+        assertThat(run.status()).isEqualTo(1);
+      }
+    }
+  }
+
+  @Test
   void withoutTheMeshADemoSaysWhichArchiveHasIt() throws Exception {
     try (Installation installed = Installation.commandAlone(folder)) {
       CommandResult demo = shell(installed.home(), System.getenv("PATH"), "bin/meshspan demo");
@@ -129,7 +152,7 @@ final class ArchivesIT {
     try (Installation installed = Installation.withMesh(folder)) {
       Path licences = installed.home().resolve("licences");
       List<String> without = new ArrayList<>();
-      for (String program : List.of("meshspan", "meshspan-mesh")) {
+      for (String program : List.of("meshspan", "meshspan-agent", "meshspan-mesh")) {
         Path bill = installed.home().resolve("lib").resolve(program + ".cdx.json");
         for (JsonNode part : new ObjectMapper().readTree(bill.toFile()).get("components")) {
           String name = part.get("name").asText();

@@ -55,13 +55,14 @@ final class Installation implements AutoCloseable {
     return home.resolve("bin").resolve("meshspan");
   }
 
-  /** Starts its backend, and waits for the page. */
-  void up(int portOffset) throws IOException {
+  /** Starts its backend, waits for the page, and returns the process ID. */
+  long up(int portOffset) throws IOException {
     List<String> command =
         List.of(program().toString(), "up", "--port-offset", String.valueOf(portOffset));
     backend =
         CommandResult.start(home, Map.of(), command, Files.createTempFile(home, "up", ".txt"));
     await().atMost(Duration.ofMinutes(1)).until(() -> answers(portOffset));
+    return backend.pid();
   }
 
   private static boolean answers(int portOffset) {

@@ -26,7 +26,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import net.bytebuddy.asm.Advice;
 
 /**
  * Writes {@code meshspan-agent.jar}. All but the entry classes go into the folders of {@link
@@ -69,7 +68,7 @@ public final class AgentJar {
 
   private AgentJar() {}
 
-  /** The arguments are the jar, and class paths with its contents other than Byte Buddy. */
+  /** The arguments are the jar, and class paths with its contents. */
   public static void main(String[] arguments) throws Exception {
     AgentJar jar = new AgentJar();
     for (String classPath : List.of(arguments).subList(1, arguments.length)) {
@@ -77,7 +76,6 @@ public final class AgentJar {
         ClassPathFiles.of(Path.of(entry)).forEach(jar::read);
       }
     }
-    ClassPathFiles.beside(Advice.class).forEach(jar::read);
     jar.addClasses();
     jar.addResources();
     jar.write(Path.of(arguments[0]));
