@@ -2,7 +2,9 @@ package io.meshspan.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.agent.build.Libraries;
 import io.meshspan.agent.fixture.Agents;
+import io.opentelemetry.javaagent.extension.instrumentation.InstrumentationModule;
 import io.opentelemetry.sdk.autoconfigure.spi.traces.ConfigurableSamplerProvider;
 import io.opentelemetry.sdk.autoconfigure.spi.traces.ConfigurableSpanExporterProvider;
 import java.io.IOException;
@@ -46,6 +48,20 @@ final class ExtensionJarIT {
     assertSameNames(ConfigurableSamplerProvider.class, ConfigurableSamplerProvider::getName);
     assertSameNames(
         ConfigurableSpanExporterProvider.class, ConfigurableSpanExporterProvider::getName);
+  }
+
+  @Test
+  void everyLibraryHasAModule() throws Exception {
+    List<String> modules =
+        ServiceLoader.load(InstrumentationModule.class).stream()
+            .map(provider -> provider.type().getSimpleName() + "Library")
+            .toList();
+
+    assertThat(Libraries.all())
+        .isNotEmpty()
+        .extracting(library -> library.getClass().getSimpleName())
+        .as("add a class to Modules and ModuleEntry, and list the latter as a service")
+        .isSubsetOf(modules);
   }
 
   private static <T> void assertSameNames(Class<T> service, Function<T, String> name) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the agent with the extension on real JVMs that are too old for the extension. */
+/** Runs both of Meshspan's agents on real JVMs that are too old for them. */
 @Timeout(180) // s
 final class OldJavaIT {
   private static final String PROGRAM =
@@ -48,6 +48,13 @@ final class OldJavaIT {
         .singleElement()
         .asString()
         .contains("Meshspan's extension is disabled", "needs Java 17", "this is Java 8");
+  }
+
+  @Test
+  void onJava8TheStandaloneAgentLogsOneLine() throws Exception {
+    assertThat(run(plainGreeter(8).standalone("")).log())
+        .isEqualTo(
+            "[meshspan] WARN Meshspan's agent is off: it needs Java 17 or newer, and this is Java 8.");
   }
 
   @Test
@@ -82,19 +89,20 @@ final class OldJavaIT {
   }
 
   private Application greeter(int javaVersion) throws IOException {
+    return plainGreeter(javaVersion)
+        .agent(Agents.newest(), "methods")
+        .jvmOptions(
+            "-XX:+BytecodeVerificationRemote", // the verifier loads classes too
+            "-Dotel.instrumentation.methods.include=Greeter[greet]");
+  }
+
+  private Application plainGreeter(int javaVersion) throws IOException {
     String variable = "JAVA_" + javaVersion + "_HOME";
     String home = System.getenv(variable);
     assumeTrue(home != null, "The agent is tested on an old JVM: set " + variable + " to one.");
     String source = Files.writeString(folder.resolve("Greeter.java"), PROGRAM).toString();
     ToolProvider javac = ToolProvider.findFirst("javac").orElseThrow();
     assertThat(javac.run(System.out, System.err, "--release", "8", "-proc:none", source)).isZero();
-    return testBed
-        .application("Greeter")
-        .javaHome(Path.of(home))
-        .classPath(List.of(folder))
-        .agent(Agents.newest(), "methods")
-        .jvmOptions(
-            "-XX:+BytecodeVerificationRemote", // the verifier loads classes too
-            "-Dotel.instrumentation.methods.include=Greeter[greet]");
+    return testBed.application("Greeter").javaHome(Path.of(home)).classPath(List.of(folder));
   }
 }

@@ -42,7 +42,8 @@ final class PekkoIT {
 
   enum Tracing {
     LIBRARY,
-    AGENT
+    AGENT,
+    STANDALONE
   }
 
   @AutoClose private final TestBed testBed = TestBed.start();
@@ -51,7 +52,7 @@ final class PekkoIT {
   private Path agent = Agents.newest();
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"LIBRARY", "AGENT"}) // the next test has all
   void isAddedToOneNodeAndRemovedAgainWithoutChangingTheApplication(Tracing tracing)
       throws Exception {
     addAndRemove(tracing, PekkoClassPaths.newest(PekkoClassPaths.DISTRIBUTED_DATA));
@@ -88,7 +89,7 @@ final class PekkoIT {
         .flatExtracting(ReceivedSpan::events)
         .extracting(event -> event.attributes().get("mesh.peer.id"))
         .containsOnly("shop@127.0.0.1:" + peerPort);
-    assertThat(testBed.spans("mesh.node_stop")).hasSize(tracing == Tracing.AGENT ? 1 : 0);
+    assertThat(testBed.spans("mesh.node_stop")).hasSize(tracing != Tracing.LIBRARY ? 1 : 0);
     assertThat(traced.log()).doesNotContain("Tracing of Pekko failed");
     assertThat(store(seedPort).resolve("cart"))
         .isNotEmptyFile()
@@ -98,7 +99,7 @@ final class PekkoIT {
     assertThat(removed.ask("read")).isEqualTo(CART);
     assertThat(differences(withTracing, describe(removed)))
         .containsExactlyInAnyOrderElementsOf(
-            tracing == Tracing.AGENT ? List.of() : SETTINGS_OF_THE_LIBRARY);
+            tracing != Tracing.LIBRARY ? List.of() : SETTINGS_OF_THE_LIBRARY);
   }
 
   @ParameterizedTest
@@ -124,7 +125,7 @@ final class PekkoIT {
     assertThat(node.ask("add apple")).isEqualTo("added");
     node.finish();
 
-    if (tracing == Tracing.AGENT) { // checked before the first hook
+    if (tracing != Tracing.LIBRARY) { // checked before the first hook
       assertThat(node.log())
           .containsOnlyOnce("Apache Pekko is not traced")
           .contains("this version lacks org.apache.pekko.cluster.ClusterEvent.");
@@ -149,7 +150,7 @@ final class PekkoIT {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"LIBRARY", "AGENT"}) // both agents have the same hook
   @Tag("soak")
   void aKilledMemberIsLostInAClusterWithoutDistributedData(Tracing tracing) throws Exception {
     List<Path> pekko = PekkoClassPaths.newest(PekkoClassPaths.CLUSTER);
@@ -181,9 +182,12 @@ final class PekkoIT {
   }
 
   private Application traced(Tracing tracing) {
-    return tracing == Tracing.AGENT
-        ? plain().agent(agent)
-        : testBed.application(CartNodeWithSdk.class).classPath(PekkoClassPaths.libraryAndSdk());
+    return switch (tracing) {
+      case LIBRARY ->
+          testBed.application(CartNodeWithSdk.class).classPath(PekkoClassPaths.libraryAndSdk());
+      case AGENT -> plain().agent(agent);
+      case STANDALONE -> plain().standalone("");
+    };
   }
 
   /** The verifier loads classes, so it notices those that are missing. */

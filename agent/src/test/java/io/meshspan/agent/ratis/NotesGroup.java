@@ -26,6 +26,8 @@ import java.util.stream.Stream;
 final class NotesGroup {
   private static final String API =
       "opentelemetry-(api|context|common)|slf4j-api|jakarta.annotation";
+  private static final String OPENTELEMETRY =
+      "opentelemetry-(?!javaagent|api-incubator)|okhttp|okio|kotlin";
 
   private final TestBed testBed;
   private final Setup setup;
@@ -63,17 +65,23 @@ final class NotesGroup {
 
   /** The program, traced in the way of the setup. */
   Application traced() {
-    return setup.way() == Setup.Way.AGENT
-        ? withAgent()
-        : plain().jvmOptions("-Dnotes.library=true").classPath(libraryAndSdk());
+    return switch (setup.way()) {
+      case LIBRARY -> plain().jvmOptions("-Dnotes.library=true").classPath(libraryAndSdk());
+      case AGENT -> withAgent();
+      // The program's requests are traced by an SDK of its own.
+      case STANDALONE ->
+          plain()
+              .standalone("")
+              .classPath(ClassPaths.libraries(OPENTELEMETRY))
+              .jvmOptions("-Dotel.java.global-autoconfigure.enabled=true");
+    };
   }
 
   static List<Path> libraryAndSdk() {
     return Stream.concat(
             Stream.of(Meshspan.class, RatisTracing.class, MeshspanSdk.class, Fsync.class)
                 .flatMap(type -> ClassPaths.containing(type).stream()),
-            ClassPaths.libraries("opentelemetry-(?!javaagent|api-incubator)|okhttp|okio|kotlin")
-                .stream())
+            ClassPaths.libraries(OPENTELEMETRY).stream())
         .toList();
   }
 

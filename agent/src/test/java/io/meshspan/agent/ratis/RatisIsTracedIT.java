@@ -43,6 +43,7 @@ final class RatisIsTracedIT {
     return Setup.allInSoak(
         Setup.VERSIONS,
         new Setup(Way.AGENT, Setup.OLDEST, GRPC),
+        new Setup(Way.STANDALONE, Setup.NEWEST, GRPC),
         new Setup(Way.LIBRARY, Setup.OLDEST, NETTY));
   }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.agent.fixture.Agents;
 import io.meshspan.agent.fixture.ApplicationProcess;
+import io.meshspan.agent.fixture.Attachment;
 import io.meshspan.agent.fixture.TestBed;
 import io.meshspan.agent.ratis.Setup.Way;
 import io.meshspan.api.propagation.TraceContext;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -54,7 +57,7 @@ final class RatisIsUnchangedIT {
     String observed = group.start(traced, "n0");
     assertThat(group.start(plain, "n1")).endsWith(UNCHANGED);
     group.start(plain, "n2");
-    if (setup.way() == Way.AGENT) { // the library returns wrappers to the code that asks for them
+    if (setup.way() != Way.LIBRARY) { // the library returns wrappers to the code that asks for them
       assertThat(observed).endsWith(UNCHANGED);
     }
     group.elect("n1");
@@ -116,7 +119,7 @@ final class RatisIsUnchangedIT {
         .singleElement()
         .asString()
         .contains("its version is 3.0.1, and Meshspan supports 3.1 to 3.3");
-    if (way == Way.AGENT) {
+    if (way != Way.LIBRARY) {
       assertThat(observed).endsWith(UNCHANGED);
       assertThat(testBed.spans()).noneMatch(span -> span.name().startsWith("raft."));
     }
@@ -143,6 +146,25 @@ final class RatisIsUnchangedIT {
     assertThat(traced.log())
         .contains(
             "requestingVote", "receiving", "applying", "flushing", "callIdCreated", "unwrapped");
+  }
+
+  @Test
+  @Tag("soak")
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere only JVMs with hsperfdata are found")
+  void aRunningServerNeitherGetsNorLosesTheStandaloneAgent() throws Exception {
+    NotesGroup group =
+        new NotesGroup(testBed, new Setup(Way.STANDALONE, Setup.NEWEST, NETTY), directory, 1);
+    ApplicationProcess plain = group.run(group.plain());
+    ApplicationProcess traced = group.run(group.traced());
+
+    group.start(plain, "n0");
+    Attachment.run(plain.pid()).assertRefused("Apache Ratis is traced only from its start");
+    group.stop("n0");
+
+    group.start(traced, "n0");
+    Attachment.run(traced.pid(), "detach").assertRefused("cannot leave Apache Ratis");
+    write(plain, "a");
+    testBed.awaitSpan("raft.commit");
   }
 
   private static String wrapped(String note, String traceId) {

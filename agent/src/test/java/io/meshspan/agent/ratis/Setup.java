@@ -16,21 +16,26 @@ record Setup(Way way, String version, SupportedRpcType transport) {
 
   enum Way {
     LIBRARY,
-    AGENT
+    AGENT,
+    STANDALONE
   }
 
-  /** In a soak run all combinations with these versions, otherwise the given ones. */
+  /**
+   * In a soak run all combinations with these versions, otherwise the given ones. The stand-alone
+   * agent has the hooks of the extension, so it gets only one combination.
+   */
   static Stream<Setup> allInSoak(List<String> versions, Setup... otherwise) {
     if (!Boolean.getBoolean("test.soak")) {
       return Stream.of(otherwise);
     }
     List<Setup> all = new ArrayList<>();
-    for (Way way : Way.values()) {
+    for (Way way : List.of(Way.LIBRARY, Way.AGENT)) {
       for (String version : versions) {
         all.add(new Setup(way, version, SupportedRpcType.GRPC));
         all.add(new Setup(way, version, SupportedRpcType.NETTY));
       }
     }
+    all.add(new Setup(Way.STANDALONE, OLDEST, SupportedRpcType.NETTY));
     return all.stream();
   }
 
@@ -43,6 +48,6 @@ record Setup(Way way, String version, SupportedRpcType transport) {
 
   /** The library cannot observe the requests of this version's gRPC. */
   boolean seesVotes() {
-    return way == Way.AGENT || !version.equals(OLDEST) || transport != SupportedRpcType.GRPC;
+    return way != Way.LIBRARY || !version.equals(OLDEST) || transport != SupportedRpcType.GRPC;
   }
 }

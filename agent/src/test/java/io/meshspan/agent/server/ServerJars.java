@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The servers' jars that the build copies. All versions share one set of other libraries. */
-final class ServerJars {
+public final class ServerJars {
   private static final Path DIRECTORY = Path.of("target", "servers").toAbsolutePath();
 
   static final List<String> KAFKA = List.of("3.9.2", "4.0.2", "4.1.2", "4.2.1", "4.3.1");
@@ -30,6 +30,10 @@ final class ServerJars {
     Stream<Path> client =
         version.startsWith("3.") ? jarsOf("zookeeper", ZOOKEEPER.get(0)) : Stream.empty();
     return withLibraries(Stream.concat(jarsOf("kafka", version), client));
+  }
+
+  public static List<Path> newestZooKeeper() {
+    return zooKeeper(newest(ZOOKEEPER));
   }
 
   static List<Path> zooKeeper(String version) {

@@ -1,0 +1,102 @@
+package io.meshspan.agent.standalone;
+
+import static io.meshspan.agent.standalone.SingleServer.linesOfAgent;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.meshspan.agent.fixture.Application;
+import io.meshspan.agent.fixture.ApplicationProcess;
+import io.meshspan.agent.fixture.Attachment;
+import io.meshspan.agent.fixture.TestBed;
+import io.meshspan.examples.Idle;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Attaches the stand-alone agent to processes that the test starts, and detaches it. */
+@Timeout(180) // s
+@EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere only JVMs with hsperfdata are found")
+final class AttachIT {
+  @AutoClose private final TestBed testBed = TestBed.start();
+
+  @Test
+  void aServerIsDetachedWithoutATraceAndAttachedAgain(@TempDir Path folder) throws Exception {
+    SingleServer single = new SingleServer(testBed, folder);
+    ApplicationProcess server = single.start(single.application().standalone(""));
+    testBed.awaitSpan("raft.status");
+    assertThat(server.ask("hooked-classes")).isNotEqualTo("0");
+    assertThat(server.ask("threads").split("\t", -1))
+        .filteredOn(name -> name.matches("(meshspan|Ok|ok).*"))
+        .isNotEmpty()
+        .as("threads that keep the JVM alive")
+        .noneMatch(name -> name.endsWith("!"));
+
+    assertThat(Attachment.run(server.pid(), "detach"))
+        .isEqualTo(new Attachment(0, "Meshspan's agent is detached."));
+    assertThat(testBed.spans("mesh.node_stop")).hasSize(1);
+    assertThat(server.ask("hooked-classes")).isEqualTo("0");
+    await().untilAsserted(() -> assertThat(server.ask("threads")).doesNotContain("meshspan"));
+
+    long detached = testBed.spans("mesh.node_stop").get(0).startEpochNanos();
+    Attachment attached = Attachment.run(server.pid(), "OTEL_SERVICE_NAME=east,west");
+    assertThat(attached.status()).as(attached.output()).isZero();
+    assertThat(attached.output())
+        .matches("Meshspan traces Apache ZooKeeper 3\\S+ as zookeeper-7; spans go to http://\\S+");
+    testBed.awaitSpan("raft.status", span -> span.startEpochNanos() > detached);
+    assertThat(Attachment.run(server.pid()).output()).contains("already attached");
+
+    server.terminate();
+    assertThat(testBed.spans("mesh.node_stop"))
+        .extracting(span -> span.resource().get("service.name"))
+        .containsExactly("Coordinator", "east,west");
+    assertThat(linesOfAgent(server)).hasSize(3).noneMatch(line -> line.contains("WARN"));
+  }
+
+  @Test
+  void aProcessThatIsNoJvmIsNotSignalled() throws Exception {
+    Process other = new ProcessBuilder("cat").start();
+    try {
+      Attachment.run(other.pid()).assertRefused("(cat) is not a JVM");
+      assertThat(other.isAlive()).isTrue();
+    } finally {
+      other.destroyForcibly().waitFor();
+    }
+    Attachment.run(other.pid()).assertRefused("there is no process " + other.pid());
+  }
+
+  @Test
+  @Tag("soak")
+  void aJvmWithoutAServerIsLeftAsItWas() throws Exception {
+    ApplicationProcess idle = start(testBed.application(Idle.class));
+
+    Attachment.run(idle.pid(), "detach").assertRefused("is not attached");
+    Attachment.run(idle.pid(), "endpont=http://127.0.0.1:1").assertRefused("write endpoint");
+    Attachment.run(idle.pid()).assertRefused("this JVM runs no Kafka server");
+    Attachment.run(idle.pid(), "detach").assertRefused("is not attached");
+    assertThat(Attachment.run(idle.pid(), "now").status()).isEqualTo(2);
+
+    assertThat(idle.ask("still there")).isEqualTo("still there");
+  }
+
+  @Test
+  @Tag("soak")
+  void aJvmThatForbidsAnAttachIsNotSignalled() throws Exception {
+    ApplicationProcess idle =
+        start(testBed.application(Idle.class).jvmOptions("-XX:+DisableAttachMechanism"));
+
+    Attachment.run(idle.pid()).assertRefused("runs with -XX:+DisableAttachMechanism");
+
+    assertThat(idle.ask("no thread dump")).isEqualTo("no thread dump");
+  }
+
+  private static ApplicationProcess start(Application application) throws Exception {
+    ApplicationProcess process = application.start();
+    assertThat(process.readLine()).isEqualTo("started");
+    return process;
+  }
+}

@@ -1,0 +1,115 @@
+package io.meshspan.agent.standalone;
+
+import static io.meshspan.agent.standalone.SingleServer.linesOfAgent;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.meshspan.agent.fixture.Agents;
+import io.meshspan.agent.fixture.ApplicationProcess;
+import io.meshspan.agent.fixture.ReceivedSpan;
+import io.meshspan.agent.fixture.TestBed;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The stand-alone agent on a real server: its identity, its exit, and other agents. */
+@Timeout(180) // s
+@Tag("soak")
+final class ServerIT {
+  @AutoClose private final TestBed testBed = TestBed.start();
+  private SingleServer single;
+
+  @BeforeEach
+  void createServer(@TempDir Path folder) {
+    single = new SingleServer(testBed, folder);
+  }
+
+  @Test
+  void anExitWithoutASignalIsNotAnnouncedAsAStop() throws Exception {
+    ApplicationProcess server =
+        single.start(
+            single.application().standalone("").environment("OTEL_BSP_SCHEDULE_DELAY", "600000"));
+    awaitLine(server);
+    assertThat(server.ask("loggers")).doesNotContain("meshspan", "opentelemetry", "okhttp");
+
+    server.writeLine("fail");
+
+    testBed.awaitSpan("mesh.node_start"); // sent only by the flush at the exit
+    server.terminate();
+    assertThat(testBed.spans("mesh.node_stop")).isEmpty();
+  }
+
+  @Test
+  void theNodeKeepsTheIdThatItsPeersUse() throws Exception {
+    ApplicationProcess server =
+        single.start(
+            single
+                .application()
+                .standalone("")
+                .environment("MESHSPAN_NODE_ID", "mine")
+                .environment("OTEL_RESOURCE_ATTRIBUTES", "mesh.node.id=other,zone=b"));
+    testBed.awaitSpan("raft.status");
+    server.terminate();
+
+    assertThat(testBed.query("/api/meshspan/nodes").path("nodes").findValuesAsText("name"))
+        .containsExactly("zookeeper-7");
+    assertThat(testBed.awaitSpan("mesh.node_stop").attributes())
+        .containsEntry("mesh.node.id", "zookeeper-7");
+    assertThat(linesOfAgent(server)).singleElement().asString().contains("not the id that is set");
+  }
+
+  @Test
+  void theArgumentOverridesTheEnvironmentAndASilentBackendDoesNotPreventTheExit() throws Exception {
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      String endpoint = "http://127.0.0.1:" + silent.getLocalPort();
+      ApplicationProcess server =
+          single.start(
+              single
+                  .application()
+                  .standalone("endpoint=" + endpoint)
+                  .environment("OTEL_EXPORTER_OTLP_TIMEOUT", "600000"));
+      awaitLine(server);
+
+      server.terminate();
+
+      assertThat(linesOfAgent(server).get(0)).endsWith("spans go to " + endpoint + ".");
+      assertThat(testBed.spans()).isEmpty();
+    }
+  }
+
+  @Test
+  void opentelemetrysAgentNeitherBreaksTheHooksNorTracesTheExports() throws Exception {
+    ApplicationProcess server =
+        single.start(
+            single.application().jvmOptions("-javaagent:" + Agents.newest()).standalone(""));
+    testBed.awaitSpan("raft.status", span -> "leader".equals(span.attributes().get("raft.role")));
+    server.terminate();
+
+    assertThat(testBed.spans())
+        .extracting(ReceivedSpan::name)
+        .contains("mesh.node_stop")
+        .allMatch(name -> name.matches("(raft|mesh)\\..*"));
+    assertThat(linesOfAgent(server)).singleElement().asString().contains("Meshspan traces");
+  }
+
+  @Test
+  void withTheExtensionOnlyThatTraces() throws Exception {
+    ApplicationProcess server =
+        single.start(single.application().standalone("").agent(Agents.newest()));
+    testBed.awaitSpan("raft.status");
+    server.terminate();
+
+    assertThat(testBed.spans("mesh.node_start")).hasSize(1);
+    assertThat(linesOfAgent(server)).singleElement().asString().contains("extension");
+  }
+
+  private static void awaitLine(ApplicationProcess server) {
+    await().atMost(TestBed.TIMEOUT).until(() -> !linesOfAgent(server).isEmpty());
+  }
+}

@@ -1,0 +1,101 @@
+package io.meshspan.agent.standalone;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.meshspan.agent.fixture.Agents;
+import io.meshspan.agent.fixture.Application;
+import io.meshspan.agent.fixture.ApplicationProcess;
+import io.meshspan.agent.fixture.TestBed;
+import io.meshspan.examples.Idle;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The packaged stand-alone agent, in programs that it has nothing to trace in. */
+@Timeout(120) // s
+final class StandaloneJarIT {
+  private static final int JAVA_8 = 52;
+  private static final int MAJOR_VERSION_OFFSET = 6;
+
+  @AutoClose private static final TestBed TEST_BED = TestBed.start();
+
+  @Test
+  void isAtMostEightMegabytes() throws IOException {
+    assertThat(Files.size(Agents.STANDALONE)).isLessThanOrEqualTo(8_000_000);
+  }
+
+  @Test
+  void showsTheApplicationOnlyItsEntryClassesWhichJava8CanLoad() throws IOException {
+    try (ZipFile jar = new ZipFile(Agents.STANDALONE.toFile())) {
+      List<String> visible =
+          jar.stream()
+              .map(ZipEntry::getName)
+              .filter(name -> !name.startsWith("meshspan/") || name.endsWith(".class"))
+              .filter(name -> !name.equals("META-INF/MANIFEST.MF"))
+              .toList();
+
+      assertThat(visible).isNotEmpty().allMatch(name -> name.startsWith("io/meshspan/agent/boot/"));
+      for (String name : visible) {
+        byte[] bytes = jar.getInputStream(jar.getEntry(name)).readAllBytes();
+        assertThat((int) ByteBuffer.wrap(bytes).getShort(MAJOR_VERSION_OFFSET))
+            .as(name)
+            .isEqualTo(JAVA_8);
+      }
+    }
+  }
+
+  @Test
+  void withoutALibraryItLoadsNeitherByteBuddyNorTheSdkAndSaysNothing(@TempDir Path folder)
+      throws Exception {
+    Path loaded = folder.resolve("classes.txt");
+
+    String log =
+        run(
+            idle()
+                .standalone("endpoint=http://127.0.0.1:1")
+                .jvmOptions("-Xlog:class+load:file=\"" + loaded + "\""));
+
+    assertThat(log).isEmpty();
+    assertThat(loaded)
+        .content()
+        .contains("io.meshspan.agent.standalone.HookTransformer")
+        .doesNotContain(
+            "bytebuddy",
+            "opentelemetry",
+            "meshspan.sdk",
+            "meshspan.instrumentation.kafka",
+            "LogManager");
+  }
+
+  @Test
+  void aTypoInTheArgumentIsOneLineAndTheApplicationRuns() throws Exception {
+    assertThat(run(idle().standalone("endpont=http://127.0.0.1:1")))
+        .isEqualTo(
+            "[meshspan] WARN Meshspan's agent is off: endpont in its argument is not a setting;"
+                + " write endpoint.");
+  }
+
+  @Test
+  void aSecondCopyIsIgnoredWithOneLine() throws Exception {
+    assertThat(run(idle().standalone("").standalone(""))).hasLineCount(1).contains("given twice");
+  }
+
+  private static Application idle() {
+    return TEST_BED.application(Idle.class);
+  }
+
+  private static String run(Application application) throws Exception {
+    ApplicationProcess process = application.start();
+    assertThat(process.readLine()).isEqualTo("started");
+    process.finish();
+    return process.log();
+  }
+}
