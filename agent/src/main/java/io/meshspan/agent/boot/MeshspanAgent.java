@@ -81,22 +81,16 @@ public final class MeshspanAgent {
    * class loader cannot see.
    *
    * @param installation identifies the hooks of a library in one class loader and session
-   * @param kind the kind of reference, as in {@link java.lang.invoke.MethodHandleInfo}
-   * @param owner the class that has the static method or field
+   * @param owner the class that has the static method
    */
   public static CallSite link(
-      MethodHandles.Lookup caller,
-      String name,
-      MethodType type,
-      String installation,
-      int kind,
-      String owner)
+      MethodHandles.Lookup caller, String name, MethodType type, String installation, String owner)
       throws ReflectiveOperationException {
     Session current = session;
     if (current == null) { // a call that began before a detach; the advice suppresses this
       throw new ClassNotFoundException(owner);
     }
-    return new ConstantCallSite(current.link(installation, kind, owner, name, type));
+    return new ConstantCallSite(current.link(installation, owner, name, type));
   }
 
   /** Says why a JVM with this {@code java.specification.version} is too old; null if it is not. */

@@ -19,6 +19,6 @@ public interface Session {
   String message();
 
   /** Finds the target of a call site; see {@link MeshspanAgent#link}. */
-  MethodHandle link(String installation, int kind, String owner, String name, MethodType type)
+  MethodHandle link(String installation, String owner, String name, MethodType type)
       throws ReflectiveOperationException;
 }

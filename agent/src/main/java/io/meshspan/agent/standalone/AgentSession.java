@@ -186,7 +186,7 @@ public final class AgentSession implements Session, HookTransformer.Listener {
 
   /** Runs once for each call site, on the first thread that reaches it. */
   @Override
-  public MethodHandle link(String id, int kind, String owner, String name, MethodType type)
+  public MethodHandle link(String id, String owner, String name, MethodType type)
       throws ReflectiveOperationException {
     try {
       transformer.catchUp();
@@ -197,7 +197,7 @@ public final class AgentSession implements Session, HookTransformer.Listener {
     for (Installation installation : transformer.installations()) {
       if (installation.id().equals(id)) {
         host().ifPresent(AgentHost::awaitLibrarySdk);
-        return installation.link(kind, owner, name, type);
+        return installation.link(owner, name, type);
       }
     }
     throw new ClassNotFoundException(owner); // of an earlier session

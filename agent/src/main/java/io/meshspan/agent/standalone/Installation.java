@@ -5,7 +5,6 @@ import io.meshspan.instrumentation.common.hooks.LibraryHooks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.ref.Reference;
@@ -146,18 +145,12 @@ final class Installation {
     return false;
   }
 
-  /** The static method or field that advice refers to. */
-  MethodHandle link(int kind, String owner, String name, MethodType type)
+  /** The static method that advice refers to. */
+  MethodHandle link(String owner, String name, MethodType type)
       throws ReflectiveOperationException {
     Class<?> target = Class.forName(owner, false, library.getClass().getClassLoader());
-    MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(target, MethodHandles.lookup());
-    return switch (kind) {
-      case MethodHandleInfo.REF_getStatic ->
-          lookup.findStaticGetter(target, name, type.returnType());
-      case MethodHandleInfo.REF_putStatic ->
-          lookup.findStaticSetter(target, name, type.parameterType(0));
-      default -> lookup.findStatic(target, name, type);
-    };
+    return MethodHandles.privateLookupIn(target, MethodHandles.lookup())
+        .findStatic(target, name, type);
   }
 
   private Weaver weaver() {

@@ -14,9 +14,9 @@ import net.bytebuddy.jar.asm.Type;
 import net.bytebuddy.utility.OpenedClassReader;
 
 /**
- * Rewrites advice, so that it reaches Meshspan's static methods and fields by {@code
- * invokedynamic}. The library's class loader then needs none of their classes. The call sites are
- * constant, so the JIT compiler inlines through them.
+ * Rewrites advice, so that it reaches Meshspan's static methods by {@code invokedynamic}. The
+ * library's class loader then needs none of their classes. The call sites are constant, so the JIT
+ * compiler inlines through them.
  */
 final class DynamicCalls extends MethodVisitor {
   private static final String OWN = "io/meshspan/";
@@ -31,7 +31,6 @@ final class DynamicCalls extends MethodVisitor {
                   String.class,
                   MethodType.class,
                   String.class,
-                  int.class,
                   String.class)
               .toMethodDescriptorString(),
           false);
@@ -71,7 +70,9 @@ final class DynamicCalls extends MethodVisitor {
   public void visitMethodInsn(
       int opcode, String owner, String name, String descriptor, boolean isInterface) {
     if (opcode == Opcodes.INVOKESTATIC && owner.startsWith(OWN)) {
-      link(Opcodes.H_INVOKESTATIC, owner, name, descriptor);
+      refuseOwn(descriptor);
+      super.visitInvokeDynamicInsn(
+          name, descriptor, BOOTSTRAP, installation, owner.replace('/', '.'));
     } else {
       refuseOwn(owner);
       super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
@@ -80,14 +81,8 @@ final class DynamicCalls extends MethodVisitor {
 
   @Override
   public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
-    if (opcode == Opcodes.GETSTATIC && owner.startsWith(OWN)) {
-      link(Opcodes.H_GETSTATIC, owner, name, "()" + descriptor);
-    } else if (opcode == Opcodes.PUTSTATIC && owner.startsWith(OWN)) {
-      link(Opcodes.H_PUTSTATIC, owner, name, "(" + descriptor + ")V");
-    } else {
-      refuseOwn(owner);
-      super.visitFieldInsn(opcode, owner, name, descriptor);
-    }
+    refuseOwn(owner);
+    super.visitFieldInsn(opcode, owner, name, descriptor);
   }
 
   @Override
@@ -96,16 +91,10 @@ final class DynamicCalls extends MethodVisitor {
     super.visitTypeInsn(opcode, type);
   }
 
-  private void link(int kind, String owner, String name, String descriptor) {
-    refuseOwn(descriptor);
-    super.visitInvokeDynamicInsn(
-        name, descriptor, BOOTSTRAP, installation, kind, owner.replace('/', '.'));
-  }
-
   private static void refuseOwn(String types) {
     if (types.contains(OWN)) {
       throw new IllegalArgumentException(
-          "advice may use only static members of Meshspan's classes, but has " + types);
+          "advice may use only static methods of Meshspan's classes, but has " + types);
     }
   }
 }

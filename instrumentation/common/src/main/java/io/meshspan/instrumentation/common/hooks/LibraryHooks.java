@@ -8,7 +8,7 @@ import java.util.Optional;
  * implementations whose name ends in {@code Library}.
  *
  * <p>Advice suppresses every {@code Throwable}. Of Meshspan's classes it uses only public static
- * methods and fields, and only with types of the JDK or the library.
+ * methods, and only with types of the JDK or the library.
  */
 public interface LibraryHooks {
   /** The library's name in the log, such as {@code Apache Kafka}. */
