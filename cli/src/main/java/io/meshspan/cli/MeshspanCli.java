@@ -1,6 +1,8 @@
 package io.meshspan.cli;
 
 import io.meshspan.api.catalog.NearestName;
+import io.meshspan.cli.attach.AttachCommand;
+import io.meshspan.cli.attach.DetachCommand;
 import io.meshspan.cli.check.CheckCommand;
 import io.meshspan.cli.command.Printable;
 import io.meshspan.cli.command.ProgramName;
@@ -36,6 +38,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
     subcommands = {
       DemoCommand.class,
       UpCommand.class,
+      AttachCommand.class,
+      DetachCommand.class,
       IdentityCommand.class,
       NodeCommand.class,
       FaultCommand.class,
@@ -81,8 +85,8 @@ public final class MeshspanCli implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "missing command: demo, up, identity, node, fault, findings, silence, forget, mcp,"
-            + " check, config, load, export, import or help");
+        "missing command: demo, up, attach, detach, identity, node, fault, findings, silence,"
+            + " forget, mcp, check, config, load, export, import or help");
   }
 
   private static int reportInvalid(ParameterException e, String[] arguments) {

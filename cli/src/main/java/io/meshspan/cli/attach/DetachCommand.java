@@ -1,0 +1,35 @@
+package io.meshspan.cli.attach;
+
+import io.meshspan.cli.command.VersionProvider;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code meshspan detach}: takes the agent out of a running JVM. */
+@Command(
+    name = "detach",
+    header = "Takes the agent out of a running Kafka or ZooKeeper server.",
+    description = {
+      "The server gets its original code back, and the backend is told that its silence is no"
+          + " fault. This also works for an agent that was started with -javaagent."
+    },
+    mixinStandardHelpOptions = true,
+    versionProvider = VersionProvider.class,
+    footerHeading = "%nExample:%n",
+    footer = {"  meshspan detach 4711"})
+public final class DetachCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Parameters(paramLabel = "PID", description = "The server's process; jcmd -l lists the JVMs.")
+  private int pid;
+
+  DetachCommand() {}
+
+  @Override
+  public Integer call() throws InterruptedException {
+    return AgentProcess.run(spec.commandLine(), pid, List.of("detach"));
+  }
+}
