@@ -189,10 +189,10 @@ final class FindingText {
         .map(
             each -> {
               String node = each.path("node").asText();
+              long nanos = each.path("durationNano").asLong();
               return each.path("span").asText()
                   + (node.isEmpty() ? "" : " on " + node)
-                  + ", "
-                  + Times.text(each.path("durationNano").asLong())
+                  + (nanos == 0 ? "" : ", " + Times.text(nanos))
                   + ": ";
             })
         .orElse("");
