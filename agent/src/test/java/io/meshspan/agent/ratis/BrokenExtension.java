@@ -3,6 +3,7 @@ package io.meshspan.agent.ratis;
 import static net.bytebuddy.matcher.ElementMatchers.isMethod;
 import static net.bytebuddy.matcher.ElementMatchers.isPublic;
 
+import io.meshspan.agent.fixture.ThrowingAdvice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,22 +29,11 @@ final class BrokenExtension {
       for (String hooks : List.of("RatisServerHooks", "RatisClientHooks", "RatisEnvelopeHooks")) {
         new ByteBuddy()
             .decorate(types.describe(PACKAGE + hooks).resolve(), classes)
-            .visit(Advice.to(Failure.class).on(isMethod().and(isPublic())))
+            .visit(Advice.to(ThrowingAdvice.class).on(isMethod().and(isPublic())))
             .make()
             .inject(copy.toFile());
       }
     }
     return copy;
-  }
-
-  static final class Failure {
-    private Failure() {}
-
-    @Advice.OnMethodEnter
-    @SuppressWarnings("DoNotCallSuggester") // it is inlined
-    static void onEnter(@Advice.Origin("#m") String hook) {
-      System.err.println(hook);
-      throw new AssertionError(hook);
-    }
   }
 }
