@@ -47,6 +47,8 @@ final class Link {
   /** What the election connection shows. */
   enum Election {
     ABSENT,
+    /** There is none, but this server may have closed it itself. */
+    UNKNOWN,
     IDLE,
     /** A vote has arrived since the last round. */
     ACTIVE
@@ -91,7 +93,7 @@ final class Link {
   /** A round without a quorum connection. */
   void disconnected(Need need, Election election, long elapsedNanos) {
     long elapsed = Math.min(elapsedNanos, MAX_ROUND);
-    wasReached |= election != Election.ABSENT;
+    wasReached |= election == Election.IDLE || election == Election.ACTIVE;
     sinceConnected = Math.min(WITNESS, sinceConnected + elapsed);
     roundsAbsent =
         election == Election.ABSENT ? Math.min(ROUNDS_WITHOUT_CONNECTION, roundsAbsent + 1) : 0;
@@ -109,6 +111,6 @@ final class Link {
       return wasReached && roundsAbsent == ROUNDS_WITHOUT_CONNECTION ? State.CLOSED : state;
     }
     // A proxy in front of a dead server accepts connections too.
-    return state == State.CLOSED && election == Election.IDLE ? state : State.UNUSED;
+    return state == State.CLOSED && election != Election.ACTIVE ? state : State.UNUSED;
   }
 }

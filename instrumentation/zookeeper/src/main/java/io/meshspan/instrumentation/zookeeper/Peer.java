@@ -59,13 +59,18 @@ final class Peer {
     return Fields.MASTER_ID.getLong(quorumPeer);
   }
 
+  /** An object that each reconfiguration replaces. */
+  Object membership() {
+    return Fields.MEMBERSHIP.get(quorumPeer);
+  }
+
   List<Long> voters() {
-    return idsOf(Fields.VOTERS.get(Fields.MEMBERSHIP.get(quorumPeer))).stream().sorted().toList();
+    return idsOf(Fields.VOTERS.get(membership())).stream().sorted().toList();
   }
 
   /** The voters and the observers. */
   Set<Long> members() {
-    return idsOf(Fields.MEMBERS.get(Fields.MEMBERSHIP.get(quorumPeer)));
+    return idsOf(Fields.MEMBERS.get(membership()));
   }
 
   /** The servers to which a connection between the election ports is open. */

@@ -20,6 +20,9 @@ final class QuorumLinks {
   /** How late the leader's ping may be. It sends two in a tick. */
   private static final long LATE_PING = 3 * Reporter.SECOND / 2;
 
+  /** A reconfiguration closes all election connections, and servers may change roles meanwhile. */
+  private static final long RECONFIGURATION = 10 * Reporter.SECOND;
+
   private final Peer peer;
   private final Map<Object, LearnerConnection> learners = new ConcurrentHashMap<>();
   private final Set<Long> recentVoters = ConcurrentHashMap.newKeySet();
@@ -28,9 +31,12 @@ final class QuorumLinks {
   private final Map<Long, Link> links = new HashMap<>();
   private final Interval repetition = new Interval(10 * Reporter.SECOND);
   private long lastRound = System.nanoTime();
+  private long reconfiguredAt = lastRound - RECONFIGURATION;
+  private Object membership;
 
   QuorumLinks(Peer peer) {
     this.peer = peer;
+    this.membership = peer.membership();
   }
 
   void onLeaderPacket() {
@@ -54,6 +60,10 @@ final class QuorumLinks {
   void report(NodeSpans spans, Phase phase) {
     long elapsed = spans.now() - lastRound;
     lastRound = spans.now();
+    if (membership != peer.membership()) {
+      membership = peer.membership();
+      reconfiguredAt = lastRound;
+    }
     Map<Long, Link.Quorum> connected = quorumConnections(phase);
     Set<Long> members = peer.members();
     List<Long> voters = peer.voters();
@@ -118,7 +128,12 @@ final class QuorumLinks {
     if (recentVoters.remove(id)) {
       return Link.Election.ACTIVE;
     }
-    return peer.electionConnections().contains(id) ? Link.Election.IDLE : Link.Election.ABSENT;
+    if (peer.electionConnections().contains(id)) {
+      return Link.Election.IDLE;
+    }
+    return lastRound - reconfiguredAt < RECONFIGURATION
+        ? Link.Election.UNKNOWN
+        : Link.Election.ABSENT;
   }
 
   private Link.Need needIn(Phase phase) {

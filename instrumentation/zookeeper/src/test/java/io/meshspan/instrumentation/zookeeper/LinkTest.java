@@ -74,6 +74,14 @@ class LinkTest {
   }
 
   @Test
+  void connectionsThatAReconfigurationEndsAreNoClosedLink() {
+    connected(1, ANSWERING);
+
+    assertThat(disconnected(10, Need.CONNECTION, Election.UNKNOWN)).containsOnly(State.UNUSED);
+    assertThat(disconnected(2, Need.CONNECTION, Election.ABSENT)).endsWith(State.CLOSED);
+  }
+
+  @Test
   void onlyAVoteShowsThatADeadServerIsBack() {
     connected(1, ANSWERING);
     disconnected(2, Need.VOTE, Election.ABSENT);
