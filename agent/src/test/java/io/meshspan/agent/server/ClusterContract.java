@@ -184,39 +184,47 @@ abstract class ClusterContract<C extends Cluster> {
       cluster.resume(follower);
     }
 
-    assertThat(incidentsAfterRecovery(earlier)).as("%s", spans.findings()).hasSize(1);
+    awaitHealthyLinks();
+    cluster.eventually(() -> assertThat(spans.findings()).noneMatch(Finding::isOpen));
+    assertNewIncidents(earlier, 1);
   }
 
   @Test
   @Tag("soak")
   @Order(FAULTS + 1)
-  void aKilledLeaderIsOneIncident() throws Exception {
-    awaitSpansFrom(heardAt.plus(SETTLING));
-    int leader = cluster.awaitLeader().id();
-    Set<String> earlier = incidents();
-
-    cluster.kill(leader);
-    awaitFinding("kill", leader);
-    theLeaderHasWonItsTermWithAMajority();
-    cluster.start(cluster.agent(), List.of(leader));
-
-    assertThat(incidentsAfterRecovery(earlier)).as("%s", spans.findings()).hasSize(1);
-  }
-
-  @Test
-  @Tag("soak")
-  @Order(FAULTS + 2)
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void aRollingRestartIsNoIncident() throws Exception {
     Set<String> earlier = incidents();
 
     for (int id : VOTERS) {
       cluster.stop(id);
+      Instant stoppedAt = Instant.now();
       cluster.start(cluster.agent(), List.of(id));
+      awaitSpansFrom(stoppedAt);
     }
-    awaitSpansFrom(Instant.now().plus(HOLD_BACK));
+    heardAt = Instant.now();
+    awaitSpansFrom(heardAt.plus(HOLD_BACK));
+    awaitHealthyLinks();
 
-    assertThat(incidentsAfterRecovery(earlier)).as("%s", spans.findings()).isEmpty();
+    assertNewIncidents(earlier, 0);
+  }
+
+  /** The leader stays down. */
+  @Test
+  @Tag("soak")
+  @Order(FAULTS + 2)
+  void aKilledLeaderIsOneIncident() throws Exception {
+    awaitSpansFrom(heardAt.plus(SETTLING));
+    int leader = cluster.awaitLeader().id();
+    Set<String> earlier = incidents();
+
+    cluster.kill(leader);
+    Instant killedAt = Instant.now();
+    awaitFinding("kill", leader);
+    theLeaderHasWonItsTermWithAMajority();
+    awaitSpansFrom(killedAt.plus(HOLD_BACK));
+
+    assertNewIncidents(earlier, 1);
   }
 
   /** The spans that belong to the latest one may still be on their way. */
@@ -227,7 +235,7 @@ abstract class ClusterContract<C extends Cluster> {
   }
 
   private void awaitSpansFrom(Instant time) {
-    for (String node : cluster.namesOf(VOTERS)) {
+    for (String node : cluster.namesOf(cluster.running())) {
       cluster.eventually(() -> assertThat(spans.of(node, "raft.status", time)).isNotEmpty());
     }
   }
@@ -261,11 +269,9 @@ abstract class ClusterContract<C extends Cluster> {
     return new HashSet<>(spans.findings().stream().map(Finding::incident).toList());
   }
 
-  private Set<String> incidentsAfterRecovery(Set<String> earlier) throws Exception {
-    awaitHealthyLinks();
-    cluster.eventually(() -> assertThat(spans.findings()).noneMatch(Finding::isOpen));
+  private void assertNewIncidents(Set<String> earlier, int count) throws Exception {
     Set<String> added = incidents();
     added.removeAll(earlier);
-    return added;
+    assertThat(added).as("%s", spans.findings()).hasSize(count);
   }
 }

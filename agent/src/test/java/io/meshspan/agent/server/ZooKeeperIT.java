@@ -78,7 +78,7 @@ class ZooKeeperIT extends ClusterContract<ZooKeeperCluster> {
   @Order(FAULTS + 3)
   void aServerWithoutAMajorityStaysACandidateAndReportsBothPeers() {
     int leader = cluster.awaitLeader().id();
-    int survivor = Cluster.votersExcept(leader).get(0);
+    int survivor = cluster.running().stream().filter(id -> id != leader).findFirst().orElseThrow();
     String node = cluster.nameOf(survivor);
 
     Cluster.votersExcept(survivor).forEach(cluster::kill);
