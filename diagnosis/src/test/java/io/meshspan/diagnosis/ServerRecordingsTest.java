@@ -29,7 +29,7 @@ final class ServerRecordingsTest {
     assertThat(names(causes)).containsExactlyInAnyOrderElementsOf(faults.keySet());
     for (Finding each : causes) {
       double injected = faults.get(names(List.of(each)).get(0));
-      assertThat(seconds(each.report().since())).isBetween(injected - 2, injected + 5);
+      assertThat(seconds(each.report().since())).isBetween(injected - 2, injected + 3);
     }
   }
 

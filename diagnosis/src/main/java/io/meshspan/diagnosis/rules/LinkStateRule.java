@@ -40,6 +40,9 @@ final class LinkStateRule implements Rule {
   /** The time that a link needs to recover after the fault of a node. */
   private static final long RECOVERY = 10 * SECOND;
 
+  /** A link that has timed out was down for at least this long before. */
+  private static final long MIN_TIMEOUT = 2 * SECOND;
+
   /** How long a report counts if a sampler may have dropped the next one. */
   private static final long SAMPLED_REPORT = 15 * SECOND;
 
@@ -178,7 +181,7 @@ final class LinkStateRule implements Rule {
           new Verdict(
               pair.topic(kind),
               confidence,
-              clock.spanTime(since),
+              clock.spanTime(since) - (ends.get(0).reason().equals("timed_out") ? MIN_TIMEOUT : 0),
               clock.spanTime(now),
               statement(pair, ends.get(0), link.hadBothEnds),
               ends.stream().map(End::span).toList()),
