@@ -41,6 +41,13 @@ processors:
           span:
             - span.name == "raft.leader_election"
             - span.name == "raft.pre_vote"
+            - span.name == "raft.status"
+            - span.name == "raft.session_expiry"
+            - span.name == "raft.log_flush"
+            - span.name == "replication.slow_io"
+            - span.name == "replication.broker_change"
+            - span.name == "replication.status"
+            - span.name == "replication.in_sync_change"
             - span.name == "mesh.link_change"
             - span.name == "mesh.node_stop"
             - span.name == "fl.aggregation"

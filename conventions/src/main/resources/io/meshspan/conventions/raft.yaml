@@ -560,6 +560,8 @@ groups:
       well have one.
     check: >-
       Check its connection to the leader, and read its log. Its clients get old data or no answer.
+    evidence:
+      - {span: raft.status}
     explains: [fenced-broker, expired-sessions]
     lag: 5
 
@@ -569,6 +571,8 @@ groups:
     title: Log does not commit
     brief: A leader has proposed entries, and has committed none of them for five seconds.
     check: Check the followers' disks and links, and take a thread dump of the leader.
+    evidence:
+      - {span: raft.status}
     explains: [no-leader, expired-sessions, fenced-broker]
 
   - id: finding.expired-sessions
@@ -581,6 +585,8 @@ groups:
     check: >-
       Their locks and ephemeral nodes are gone. Without a fault of the servers, check the clients'
       pauses and network.
+    evidence:
+      - {span: raft.session_expiry}
     lag: 30
 
   - id: finding.slow-disk
@@ -591,6 +597,9 @@ groups:
       A Kafka or ZooKeeper server's flushes, appends or reads have been slow for some seconds, or
       keep stalling.
     check: Check the latency of its disk, the file system's journal, and what else uses the disk.
+    evidence:
+      - {span: raft.log_flush}
+      - {span: replication.slow_io}
     explains:
       [unstable-leader, no-leader, cut, partition, lost-leader, stalled-log, expired-sessions,
        fenced-broker, out-of-sync, flapping-in-sync, stalled-partitions, offline-partitions]

@@ -478,6 +478,8 @@ groups:
     title: Broker fenced
     brief: The controller has missed a broker's heartbeats, and the broker has not announced a stop.
     check: Check that the broker runs, that it reaches the active controller, and its pauses.
+    evidence:
+      - {span: replication.broker_change}
     explains: [out-of-sync, flapping-in-sync, offline-partitions]
     lag: 15
 
@@ -489,6 +491,8 @@ groups:
       Records have waited five seconds for an in-sync follower, or too few replicas are in sync.
       Producers with acks=all wait or fail.
     check: Check the named broker's disk, network and request threads.
+    evidence:
+      - {span: replication.status}
     explains: [out-of-sync, fenced-broker]
     lag: 5
 
@@ -498,6 +502,8 @@ groups:
     title: Partitions offline
     brief: Partitions have had no leader for five seconds.
     check: Start a broker that was in their in-sync sets. An unclean election loses records.
+    evidence:
+      - {span: replication.status}
     lag: 15
 
   - id: finding.out-of-sync
@@ -509,6 +515,9 @@ groups:
       slow for its followers.
     check: >-
       Check the named broker's disk and network. Restart no other broker until it has caught up.
+    evidence:
+      - {span: replication.in_sync_change}
+      - {span: replication.status}
     explains: [flapping-in-sync]
     lag: 15
 
@@ -518,4 +527,6 @@ groups:
     title: In-sync sets flap
     brief: One broker has made in-sync sets shrink three times in ten minutes.
     check: Look for repeated pauses, an overloaded disk or a bad link on the named broker.
+    evidence:
+      - {span: replication.in_sync_change}
     lag: 15
