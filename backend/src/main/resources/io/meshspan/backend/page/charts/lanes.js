@@ -23,6 +23,9 @@ const MOST_LANES = 40;
 /** @type {Readonly<Record<string, string>>} */
 export const GLYPHS = Object.freeze({warning: '!', failure: '×'});
 
+/** A long name of a link would be cut before its ends differ, so it becomes "zookeeper-1--2". @param {string} lane */
+const labelOf = lane => (lane.length > 18 ? lane.replace(/^((.+-)[^-]+--)\2/, '$1') : lane);
+
 /** @param {Item} item */
 const rank = item => TONES.indexOf(item.tone) + (item.to === undefined ? TONES.length : 0);
 
@@ -74,7 +77,7 @@ function layout(all, frame, width) {
   );
   all.forEach(([name, items], row) => {
     const [top, middle] = [row * LANE, row * LANE + 22];
-    scene.texts.push({x: 0, y: middle, width: left - 8, text: name, colour: 'ink'});
+    scene.texts.push({x: 0, y: middle, width: left - 8, text: labelOf(name), colour: 'ink'});
     const captions = [];
     for (const finding of frame.findings.filter(each => names(each, name) || ofAll.includes(each))) {
       const area = band(finding, x, top, LANE);
@@ -130,7 +133,7 @@ function layout(all, frame, width) {
 function spaced(captions, right) {
   /** @type {T[]} */
   const kept = [];
-  const length = (/** @type {T} */ caption) => 6.4 * caption.text.length + 6;
+  const length = (/** @type {T} */ caption) => (caption.isBold ? 7.2 : 6.4) * caption.text.length + 6;
   for (const each of captions.map(caption => ({...caption, x: Math.min(caption.x, right - length(caption))}))) {
     const overlaps = (/** @type {T} */ other) => each.x < other.x + length(other) && other.x < each.x + length(each);
     const finding = kept.find(overlaps);

@@ -80,7 +80,7 @@ export function meshMap(nodes, links, open, route = []) {
     ${lines}${nodes.map((node, index) => {
       const {x, y} = /** @type {{x: number, y: number}} */ (places.get(node.name));
       const leads = node.leader && !node.fault && !node.stopped;
-      const role = node.fault || (node.stopped ? 'stopped' : leads ? 'leader' : '');
+      const role = node.fault.replace(/, .*/, ', …') || (node.stopped ? 'stopped' : leads ? 'leader' : '');
       const side = y < HEIGHT / 2 - 1 ? -1 : 1;
       return svg`<a href=${tracesOf(node.name)} class="${leads ? 'leader' : ''} ${node.fault ? 'failure' : ''} ${node.isGone || node.stopped ? 'gone' : ''}">
       <circle cx=${x} cy=${y} r="13"></circle><text class="sign" aria-hidden="true" x=${x} y=${y}>${node.isGone ? '×' : node.fault ? '!' : leads ? 'L' : ''}</text>

@@ -62,18 +62,13 @@ export function panels({clusters: [cluster]}, {topic, pathWith}) {
       title: 'Brokers',
       shows: ['fenced-broker', 'out-of-sync', 'stalled-partitions'],
       source: 'clusters',
-      draw: (frame, title) => lanes(title, states(cluster, frame), frame, {keepsOrder: true}),
+      draw: (frame, title) => lanes(title, states(cluster, frame), causes(frame), {keepsOrder: true}),
     },
     {
       title: `Partitions with a problem${kinds.length === 1 ? `: ${kinds[0][1]}` : ''}`,
       shows: ['offline-partitions'],
       source: 'clusters',
-      draw: (frame, title) => curves(title, troubled(cluster, kinds), frame),
-    },
-    {
-      title: `Partitions of each broker, and its commits${of}`,
-      source: 'commits',
-      draw: (_, title) => brokerTable(title, cluster),
+      draw: (frame, title) => curves(title, troubled(cluster, kinds), causes(frame)),
     },
     {
       title: `Time until a follower has a batch${of}, p99 of probes`,
@@ -81,22 +76,27 @@ export function panels({clusters: [cluster]}, {topic, pathWith}) {
       draw: (frame, title) => fetches(title, cluster, frame.colour),
     },
     {
+      title: `Partitions of each broker, and its commits${of}`,
+      source: 'commits',
+      draw: (_, title) => brokerTable(title, cluster),
+    },
+    {
       title: `Commit time${of} by leader, p99 of probes`,
       source: 'commits',
-      draw: (frame, title) => curves(title, commitTimes(cluster), frame, {format: duration}),
+      draw: (frame, title) => curves(title, commitTimes(cluster), causes(frame), {format: duration}),
     },
     {title: `Slowest commits${of}`, source: 'commits', draw: (_, title) => commitTable(title, cluster, pathWith)},
     {
       title: `Slow disk operations${of}`,
       shows: ['slow-disk'],
       source: 'clusters',
-      draw: (frame, title) => lanes(title, slowIo(cluster), frame),
+      draw: (frame, title) => lanes(title, slowIo(cluster), causes(frame)),
     },
     {
       title: `Changes of in-sync sets and leaders${of}`,
       shows: ['flapping-in-sync'],
       source: 'clusters',
-      draw: (frame, title) => lanes(title, changes(cluster), frame),
+      draw: (frame, title) => lanes(title, changes(cluster), causes(frame)),
     },
     {title: 'Topics, slowest first', source: 'commits', draw: (_, title) => topicTable(title, cluster, pathWith)},
     {
@@ -106,6 +106,12 @@ export function panels({clusters: [cluster]}, {topic, pathWith}) {
     },
   ];
 }
+
+/** The charts show the consequences themselves, so only their cause is shaded. @param {Frame} frame @returns {Frame} */
+const causes = frame => ({
+  ...frame,
+  findings: frame.findings.filter(({cause}) => !frame.findings.some(({id}) => id === cause)),
+});
 
 /** Brokers that were active all the time share a lane, if there are many. @param {Cluster} cluster @param {Frame} frame */
 function states({brokers}, {findings}) {
