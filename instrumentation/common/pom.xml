@@ -11,6 +11,10 @@
   <artifactId>meshspan-instrumentation-common</artifactId>
   <description>What the agent's hooks have in common. Internal.</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-testing</artifactId><scope>test</scope></dependency>

@@ -11,6 +11,10 @@
   <artifactId>meshspan-instrumentation-kafka</artifactId>
   <description>The agent's hooks for Apache Kafka's brokers and controllers. Internal.</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-common</artifactId></dependency>
     <!-- the agent's own -->

@@ -11,6 +11,10 @@
   <artifactId>meshspan-instrumentation-zookeeper</artifactId>
   <description>The agent's hooks for the servers of an Apache ZooKeeper ensemble. Internal.</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-common</artifactId></dependency>
     <!-- the agent's own -->

@@ -53,8 +53,10 @@ final class BomTest {
                       .map(PROJECT::resolve),
                   instrumentation.filter(Files::isDirectory))
               .toList()) {
-        libraries.add(
-            first("</parent>\\s*<artifactId>([^<]+)", Files.readString(module.resolve("pom.xml"))));
+        String pom = Files.readString(module.resolve("pom.xml"));
+        if (!pom.contains("<maven.deploy.skip>true")) { // the agent's hooks are only in its jars
+          libraries.add(first("</parent>\\s*<artifactId>([^<]+)", pom));
+        }
       }
     }
     assertThat(
