@@ -198,6 +198,7 @@ final class RelatedTracesTest {
           """
           messaging.destination.partition.id=3,messaging.kafka.message.offset=109 | record | -500
           messaging.destination.partition.id=3,messaging.kafka.offset=100         | record | -500
+          messaging.destination.partition.id=3,kafka.offset=100                   | record | -500
           messaging.kafka.destination.partition=3,messaging.kafka.offset=105      | record | -500
           messaging.destination.partition.id=3,messaging.kafka.offset=110         | partition | 0
           messaging.kafka.partition=3,messaging.kafka.message.offset=-1           | partition | 0

@@ -50,7 +50,7 @@ final class KafkaDemoIT {
       demo.awaitOut("meshspan-agent.jar=endpoint=http://127.0.0.1:" + (4_318 + offset));
       demo.awaitOut("The producer sends to the topic orders (partitions: 6).");
       eventually(() -> !api.spans("replication.commit").isEmpty() && !sends().isEmpty());
-      assertThat(DemoApi.tag(sends().get(0), "messaging.kafka.offset")).matches("[0-9]+");
+      assertThat(DemoApi.tag(sends().get(0), "kafka.offset")).matches("[0-9]+");
       assertThat(fault("list")).contains("partition").doesNotContain("out-of-gas");
       for (String unsupported : List.of("drop", "slow-disk")) {
         assertThat(fault("start", unsupported, "kafka-1"))

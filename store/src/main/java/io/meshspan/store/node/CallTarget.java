@@ -31,7 +31,7 @@ public record CallTarget(Type type, String name, String address) {
   private enum Field {
     DATABASE_SYSTEM("db.system.name", "db.system"),
     DATABASE("db.namespace", "db.name"),
-    MESSAGING_SYSTEM("messaging.system"),
+    MESSAGING_SYSTEM("messaging.system.name", "messaging.system"),
     DESTINATION(
         "messaging.destination.template", "messaging.destination.name", "messaging.destination"),
     TEMPORARY("messaging.destination.temporary", "messaging.destination.anonymous"),

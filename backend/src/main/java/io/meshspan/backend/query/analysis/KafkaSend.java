@@ -17,7 +17,9 @@ public record KafkaSend(Span span, String topic, Optional<Long> partition, Optio
   /** Knows the keys of each version of OpenTelemetry's conventions, newest first. */
   static Optional<KafkaSend> of(Span span) {
     if (span.kind() != SpanKind.PRODUCER
-        || !text(span, "messaging.system").orElse("").equalsIgnoreCase("kafka")) {
+        || !text(span, "messaging.system.name", "messaging.system")
+            .orElse("")
+            .equalsIgnoreCase("kafka")) {
       return Optional.empty();
     }
     Optional<Long> partition =
@@ -28,7 +30,7 @@ public record KafkaSend(Span span, String topic, Optional<Long> partition, Optio
                 "messaging.kafka.partition")
             .flatMap(SpanValues::natural);
     Optional<Long> offset =
-        text(span, "messaging.kafka.offset", "messaging.kafka.message.offset")
+        text(span, "kafka.offset", "messaging.kafka.offset", "messaging.kafka.message.offset")
             .flatMap(SpanValues::natural);
     return text(span, "messaging.destination.name", "messaging.destination")
         .map(topic -> new KafkaSend(span, topic, partition, partition.flatMap(any -> offset)));

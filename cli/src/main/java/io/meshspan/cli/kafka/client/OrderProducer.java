@@ -100,7 +100,7 @@ public final class OrderProducer implements AutoCloseable {
   }
 
   private static void describe(Span span, int partition, RecordMetadata result, Exception error) {
-    span.setAttribute("messaging.system", "kafka")
+    span.setAttribute("messaging.system.name", "kafka")
         .setAttribute("messaging.operation.name", "send")
         .setAttribute("messaging.operation.type", "send")
         .setAttribute("messaging.destination.name", OrderTopic.NAME)
@@ -109,7 +109,7 @@ public final class OrderProducer implements AutoCloseable {
       span.setAttribute("error.type", error.getClass().getName())
           .setStatus(StatusCode.ERROR, String.valueOf(error.getMessage()));
     } else if (result.hasOffset()) {
-      span.setAttribute("messaging.kafka.offset", result.offset());
+      span.setAttribute("kafka.offset", result.offset());
     }
   }
 
