@@ -49,7 +49,7 @@ public final class Settings {
           .withDefault("off");
   public static final Setting<Duration> PAUSE_THRESHOLD =
       Setting.of("meshspan.pause.threshold", SettingFormat.durationOrZero("off"))
-          .describedAs("shortest [pause of the JVM](pauses.md) that is recorded")
+          .describedAs("shortest pause of the JVM that is recorded")
           .withDefault(Duration.ofMillis(200));
   public static final Setting<Map<String, String>> RESOURCE_ATTRIBUTES =
       Setting.of(

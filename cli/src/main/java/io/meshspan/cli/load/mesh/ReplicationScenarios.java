@@ -76,7 +76,6 @@ final class ReplicationScenarios extends Scenarios {
         .slowIo(DiskOperation.APPEND)
         .topic(partition.topic())
         .partition(partition.id())
-        .role(ReplicaRole.FOLLOWER)
         .run(span -> context.take(follower, 200_000));
     for (InSyncChange change : List.of(InSyncChange.REMOVED, InSyncChange.ADDED)) {
       spans(partition.leader())
