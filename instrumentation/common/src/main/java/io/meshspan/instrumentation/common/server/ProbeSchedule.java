@@ -46,10 +46,11 @@ public final class ProbeSchedule {
     }
     boolean isTooEarly = nextMillis != Long.MIN_VALUE && nowNanos - earliestNanos < 0;
     lastMillis = timestampMillis;
-    nextMillis =
-        timestampMillis + periodMillis - Math.floorMod(timestampMillis + phaseMillis, periodMillis);
+    long untilNext = periodMillis - Math.floorMod(timestampMillis + phaseMillis, periodMillis);
+    nextMillis = timestampMillis + untilNext;
     if (!isTooEarly) {
-      earliestNanos = nowNanos + periodMillis * MILLISECOND / 2;
+      // The next period begins early if this probe was late, or the period has changed.
+      earliestNanos = nowNanos + Math.max(untilNext / 2, periodMillis / 16) * MILLISECOND;
       latestNanos = nowNanos + 3 * periodMillis * MILLISECOND;
     }
     return !isTooEarly;

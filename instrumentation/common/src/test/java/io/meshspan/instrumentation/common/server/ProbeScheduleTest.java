@@ -40,6 +40,17 @@ final class ProbeScheduleTest {
         .isSubsetOf(probes(i -> EPOCH + 10 * i, 1000, 0));
   }
 
+  @Test
+  void logsThatBeginTogetherAreProbedEvenlyAfterwards() {
+    long early =
+        LongStream.range(0, 1000)
+            .mapToObj(log -> new ProbeSchedule(64 * log))
+            .filter(schedule -> schedule.take(EPOCH, 0, 64_000))
+            .filter(schedule -> schedule.take(EPOCH + 16_000, 16 * Reporter.SECOND, 64_000))
+            .count();
+    assertThat(early).isBetween(249L, 251L);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"absent", "racing", "falling", "random", "extreme"})
   void wrongTimestampsNeitherEndTheProbesNorMultiplyThem(String timestamps) {
@@ -52,6 +63,6 @@ final class ProbeScheduleTest {
           case "random" -> i -> random.nextLong();
           default -> i -> i % 2 == 0 ? Long.MAX_VALUE : Long.MIN_VALUE;
         };
-    assertThat(probes(timestampOf, 1000, 0)).hasSizeBetween(30, 201);
+    assertThat(probes(timestampOf, 1000, 0)).hasSizeBetween(30, 500);
   }
 }
