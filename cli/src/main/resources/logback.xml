@@ -9,5 +9,7 @@
   <logger name="com.linecorp.armeria.server.HttpServerPipelineConfigurator" level="ERROR"/>
   <!-- Warns of a renewed certificate, whose gauge nobody here reads. -->
   <logger name="io.micrometer.core.instrument.MeterRegistry" level="ERROR"/>
+  <!-- The benchmark's producer warns of each new partition. -->
+  <logger name="org.apache.kafka" level="ERROR"/>
   <root level="WARN"><appender-ref ref="stderr"/></root>
 </configuration>
