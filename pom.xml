@@ -31,6 +31,7 @@
     <module>instrumentation/pekko</module>
     <module>instrumentation/java-spiffe</module>
     <module>store</module>
+    <module>query</module>
     <module>diagnosis</module>
     <module>backend</module>
     <module>agent</module>
@@ -131,6 +132,7 @@
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-zookeeper</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-pekko</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-java-spiffe</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-query</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-diagnosis</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

@@ -18,6 +18,7 @@
 
   <dependencies>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store</artifactId></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-query</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-diagnosis</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-conventions</artifactId></dependency>
     <dependency><groupId>com.linecorp.armeria</groupId><artifactId>armeria</artifactId></dependency>

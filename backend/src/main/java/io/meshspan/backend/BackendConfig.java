@@ -7,7 +7,7 @@ import io.meshspan.backend.alerting.AlertingConfig;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
 import io.meshspan.backend.sampling.SamplingStrategies;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.store.StoreLimits;
+import io.meshspan.store.memory.StoreLimits;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -2,10 +2,11 @@ package io.meshspan.backend;
 
 import io.meshspan.backend.metrics.StoreLimitMetrics;
 import io.meshspan.store.SpanStore;
-import io.meshspan.store.StoreLimits;
 import io.meshspan.store.disk.DiskStore;
 import io.meshspan.store.disk.DiskStoreOptions;
 import io.meshspan.store.disk.Retention;
+import io.meshspan.store.memory.MemoryStore;
+import io.meshspan.store.memory.StoreLimits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -41,8 +42,8 @@ record Stores(
     if (config.data().isEmpty()) {
       StoreLimits archived = new StoreLimits(ARCHIVED_IN_MEMORY, spansPerTrace, Long.MAX_VALUE);
       return new Stores(
-          SpanStore.inMemory(config.storeLimits()),
-          SpanStore.inMemory(archived),
+          new MemoryStore(config.storeLimits()),
+          new MemoryStore(archived),
           ARCHIVED_IN_MEMORY,
           Optional.empty(),
           Optional.empty(),

@@ -26,8 +26,6 @@ final class ArchitectureTest {
           .consideringOnlyDependenciesInLayers()
           .layer("api")
           .definedBy("..backend.api..")
-          .layer("query")
-          .definedBy("..backend.query..")
           .layer("receive")
           .definedBy("..backend.receive..")
           .layer("metrics")
@@ -37,9 +35,16 @@ final class ArchitectureTest {
           .whereLayer("metrics")
           .mayNotBeAccessedByAnyLayer()
           .whereLayer("receive")
-          .mayOnlyBeAccessedByLayers("metrics")
-          .whereLayer("query")
-          .mayOnlyBeAccessedByLayers("api", "metrics");
+          .mayOnlyBeAccessedByLayers("metrics");
+
+  @ArchTest
+  static final ArchRule receiversAskNothing =
+      noClasses()
+          .that()
+          .resideInAPackage("..backend.receive..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("io.meshspan.query..");
 
   @ArchTest
   static final ArchRule anApiAsksThroughQueries =

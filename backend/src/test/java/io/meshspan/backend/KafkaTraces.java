@@ -5,8 +5,8 @@ import static io.meshspan.backend.SentSpans.entry;
 import static io.meshspan.backend.SentSpans.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.store.Aliases;
-import io.meshspan.store.SpanId;
+import io.meshspan.store.model.Aliases;
+import io.meshspan.store.model.SpanId;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;

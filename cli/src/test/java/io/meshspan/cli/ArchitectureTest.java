@@ -34,7 +34,7 @@ final class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAnyPackage(
               "io.meshspan.backend.receive..",
-              "io.meshspan.backend.query..",
+              "io.meshspan.query..",
               "io.meshspan.backend.api..",
               "io.meshspan.store..");
 

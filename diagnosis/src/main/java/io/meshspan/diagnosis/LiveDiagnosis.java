@@ -9,7 +9,7 @@ import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.nio.file.Path;
 import java.time.Clock;

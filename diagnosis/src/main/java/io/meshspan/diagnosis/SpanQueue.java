@@ -1,6 +1,6 @@
 package io.meshspan.diagnosis;
 
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -3,9 +3,9 @@ package io.meshspan.diagnosis;
 import static io.meshspan.diagnosis.Scene.names;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.store.Aliases;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Aliases;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.TraceId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

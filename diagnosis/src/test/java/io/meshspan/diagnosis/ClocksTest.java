@@ -4,8 +4,8 @@ import static io.meshspan.diagnosis.Scene.names;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

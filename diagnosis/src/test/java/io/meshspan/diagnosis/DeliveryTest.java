@@ -8,7 +8,7 @@ import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
 import java.util.Collections;

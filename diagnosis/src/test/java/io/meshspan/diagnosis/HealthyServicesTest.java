@@ -2,8 +2,8 @@ package io.meshspan.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

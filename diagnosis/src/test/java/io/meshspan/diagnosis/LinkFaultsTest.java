@@ -5,8 +5,8 @@ import static io.meshspan.diagnosis.Scene.seconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

@@ -9,7 +9,7 @@ import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.store.SpanKind;
+import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.MeshId;
 import java.util.List;
 import java.util.Set;

@@ -2,17 +2,17 @@ package io.meshspan.diagnosis;
 
 import static io.meshspan.diagnosis.support.Times.MILLI;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.Event;
-import io.meshspan.store.Link;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanBuilder;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.Status;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanBuilder;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
+import io.meshspan.store.model.TraceId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -71,7 +71,7 @@ final class Recording {
     TraceId trace = new TraceId(1, firstId + Long.parseLong(words.get(5)));
     SpanBuilder span =
         Span.builder(trace, new SpanId(firstId + number), words.get(3))
-            .lasting(begin, begin + Long.parseLong(words.get(1)) * MILLI)
+            .times(begin, begin + Long.parseLong(words.get(1)) * MILLI)
             .kind(KIND_VALUES.get(KINDS.indexOf(words.get(4))))
             .resource(resources.computeIfAbsent(words.get(2), this::resource));
     String parent = words.get(6);
@@ -94,8 +94,10 @@ final class Recording {
         attributes.add(
             new Attribute(
                 key[0],
-                new AttributeValue.Sequence(
-                    Stream.of(elements).<AttributeValue>map(AttributeValue.Text::new).toList())));
+                new AttributeValue.ArrayValue(
+                    Stream.of(elements)
+                        .<AttributeValue>map(AttributeValue.StringValue::new)
+                        .toList())));
       } else if (key.length == 1) {
         attributes.add(Attribute.of(key[0], pair[1]));
       } else {

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.Report;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.store.SpanKind;
+import io.meshspan.store.model.SpanKind;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.Event;
-import io.meshspan.store.Link;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.Status;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
+import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -63,9 +63,9 @@ final class Scene {
       if (value instanceof List<?> list) {
         List<AttributeValue> texts =
             list.stream()
-                .<AttributeValue>map(each -> new AttributeValue.Text(each.toString()))
+                .<AttributeValue>map(each -> new AttributeValue.StringValue(each.toString()))
                 .toList();
-        attributes.add(new Attribute(key, new AttributeValue.Sequence(texts)));
+        attributes.add(new Attribute(key, new AttributeValue.ArrayValue(texts)));
       } else {
         attributes.add(
             value instanceof Integer number
@@ -124,7 +124,7 @@ final class Scene {
               .parent(parent.map(Span::spanId))
               .kind(kind)
               .status(status)
-              .lasting(nanos(start), nanos(start + seconds))
+              .times(nanos(start), nanos(start + seconds))
               .attributes(attributes)
               .events(events)
               .links(links)

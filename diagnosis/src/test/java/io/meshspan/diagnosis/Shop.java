@@ -2,8 +2,8 @@ package io.meshspan.diagnosis;
 
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.Note;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.meshspan.store;
 
 import static java.util.Objects.requireNonNull;
 
+import io.meshspan.store.model.Span;
 import java.util.List;
 
 /** The outcome of appending a batch. */
@@ -10,21 +11,25 @@ public sealed interface AppendOutcome {
    * The batch was accepted.
    *
    * @param added new spans
-   * @param alreadyHeld duplicates, which change nothing, and pieces that were merged into a span
+   * @param alreadyHeld duplicates, which change nothing, and fragments that were merged into a span
    * @param beyondTraceLimit spans that were rejected because their trace is full
-   * @param beyondPieceLimit pieces that were rejected because their span is full
-   * @param completed the spans whose pieces now have a start and an end, for the first time
+   * @param beyondFragmentLimit fragments that were rejected because their span is full
+   * @param completed the spans whose fragments now have a start and an end, for the first time
    */
   record Stored(
-      int added, int alreadyHeld, int beyondTraceLimit, int beyondPieceLimit, List<Span> completed)
+      int added,
+      int duplicates,
+      int beyondTraceLimit,
+      int beyondFragmentLimit,
+      List<Span> completed)
       implements AppendOutcome {
     public Stored {
       completed = List.copyOf(completed);
     }
 
-    /** The outcome of a batch without pieces. */
-    public Stored(int added, int alreadyHeld, int beyondTraceLimit) {
-      this(added, alreadyHeld, beyondTraceLimit, 0, List.of());
+    /** The outcome of a batch without fragments. */
+    public Stored(int added, int duplicates, int beyondTraceLimit) {
+      this(added, duplicates, beyondTraceLimit, 0, List.of());
     }
   }
 
@@ -38,6 +43,8 @@ public sealed interface AppendOutcome {
   enum Reason {
     /** The store cannot make room. */
     FULL,
+    /** The store cannot reach its database. */
+    UNAVAILABLE,
     CLOSED
   }
 }

@@ -3,6 +3,8 @@ package io.meshspan.store;
 import static java.util.Objects.requireNonNull;
 
 import io.meshspan.store.SpanPredicate.Place;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Span;
 import java.util.Collection;
 import java.util.List;
 

@@ -2,6 +2,10 @@ package io.meshspan.store;
 
 import static java.util.Objects.requireNonNull;
 
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import java.util.List;
 import java.util.Set;
 
@@ -32,7 +36,7 @@ public record IncomingLink(
     requireNonNull(nodeId, "nodeId");
   }
 
-  static IncomingLink of(Span span, Link link) {
+  public static IncomingLink of(Span span, Link link) {
     String nodeId =
         span.attributes().stream()
             .filter(attribute -> attribute.key().equals("mesh.node.id"))

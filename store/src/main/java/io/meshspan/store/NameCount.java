@@ -2,6 +2,7 @@ package io.meshspan.store;
 
 import static java.util.Objects.requireNonNull;
 
+import io.meshspan.store.model.Status;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

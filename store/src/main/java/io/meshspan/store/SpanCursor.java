@@ -1,5 +1,8 @@
 package io.meshspan.store;
 
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.TraceId;
 import java.util.List;
 import java.util.Optional;
 

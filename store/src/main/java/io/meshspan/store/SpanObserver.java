@@ -6,19 +6,19 @@ import java.util.function.BooleanSupplier;
 /** Receives the spans of a scan, on the thread that queries the store. */
 @FunctionalInterface
 public interface SpanObserver {
-  Next see(SpanCursor span);
+  Next accept(SpanCursor span);
 
   /** Called regularly while no span matches; can stop the scan. */
   default Next onIdle() {
-    return Next.GO_ON;
+    return Next.CONTINUE;
   }
 
   /** Stops a scan, even while no span matches, once a condition is false. */
   static SpanObserver asLongAs(BooleanSupplier shouldContinue, SpanObserver observer) {
     return new SpanObserver() {
       @Override
-      public Next see(SpanCursor span) {
-        return observer.see(span);
+      public Next accept(SpanCursor span) {
+        return observer.accept(span);
       }
 
       @Override

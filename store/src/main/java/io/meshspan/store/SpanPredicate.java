@@ -2,6 +2,13 @@ package io.meshspan.store;
 
 import static java.util.Objects.requireNonNull;
 
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Scope;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +21,7 @@ import java.util.function.Predicate;
  * thread-safe.
  */
 public sealed interface SpanPredicate {
-  boolean passes(Span span);
+  boolean test(Span span);
 
   static SpanPredicate anything() {
     return new All(List.of());
@@ -30,9 +37,9 @@ public sealed interface SpanPredicate {
     }
 
     @Override
-    public boolean passes(Span span) {
+    public boolean test(Span span) {
       for (SpanPredicate each : of) {
-        if (!each.passes(span)) {
+        if (!each.test(span)) {
           return false;
         }
       }
@@ -46,9 +53,9 @@ public sealed interface SpanPredicate {
     }
 
     @Override
-    public boolean passes(Span span) {
+    public boolean test(Span span) {
       for (SpanPredicate each : of) {
-        if (each.passes(span)) {
+        if (each.test(span)) {
           return true;
         }
       }
@@ -58,7 +65,7 @@ public sealed interface SpanPredicate {
 
   record OnName(Predicate<String> accepts) implements SpanPredicate {
     @Override
-    public boolean passes(Span span) {
+    public boolean test(Span span) {
       return accepts.test(span.name());
     }
   }
@@ -66,21 +73,21 @@ public sealed interface SpanPredicate {
   /** On the service of the resource, or {@link Resource#UNKNOWN_SERVICE}. */
   record OnService(Predicate<String> accepts) implements SpanPredicate {
     @Override
-    public boolean passes(Span span) {
+    public boolean test(Span span) {
       return accepts.test(span.service());
     }
   }
 
   record OnResource(Predicate<Resource> accepts) implements SpanPredicate {
     @Override
-    public boolean passes(Span span) {
+    public boolean test(Span span) {
       return accepts.test(span.resource());
     }
   }
 
   record OnScope(Predicate<Scope> accepts) implements SpanPredicate {
     @Override
-    public boolean passes(Span span) {
+    public boolean test(Span span) {
       return accepts.test(span.scope());
     }
   }
@@ -91,7 +98,7 @@ public sealed interface SpanPredicate {
     }
 
     @Override
-    public boolean passes(Span span) {
+    public boolean test(Span span) {
       return accepted.contains(span.kind());
     }
   }
@@ -102,7 +109,7 @@ public sealed interface SpanPredicate {
     }
 
     @Override
-    public boolean passes(Span span) {
+    public boolean test(Span span) {
       return accepted.contains(span.status().code());
     }
   }
@@ -115,7 +122,7 @@ public sealed interface SpanPredicate {
     }
 
     @Override
-    public boolean passes(Span span) {
+    public boolean test(Span span) {
       return accepts.test(span.durationNanos());
     }
   }
@@ -123,14 +130,14 @@ public sealed interface SpanPredicate {
   /** The field equals the text. An empty field is missing, and equals nothing. */
   record OnText(TextField field, String text) implements SpanPredicate {
     @Override
-    public boolean passes(Span span) {
+    public boolean test(Span span) {
       return field.has(span, text);
     }
   }
 
   record WithoutParent() implements SpanPredicate {
     @Override
-    public boolean passes(Span span) {
+    public boolean test(Span span) {
       return span.parent().isEmpty();
     }
   }
@@ -141,7 +148,7 @@ public sealed interface SpanPredicate {
     }
 
     @Override
-    public boolean passes(Span span) {
+    public boolean test(Span span) {
       return range.contains(span.startEpochNanos());
     }
   }
@@ -165,33 +172,38 @@ public sealed interface SpanPredicate {
       this(places, key, accepts, Optional.empty());
     }
 
+    /** Accepts values with this text, in any place. */
+    public static OnAttribute ofText(String key, String text) {
+      return ofText(EnumSet.allOf(Place.class), key, text);
+    }
+
     /** Accepts values with this text. */
     public static OnAttribute ofText(Set<Place> places, String key, String text) {
       return new OnAttribute(places, key, value -> value.text().equals(text), Optional.of(text));
     }
 
     @Override
-    public boolean passes(Span span) {
+    public boolean test(Span span) {
       for (Place place : places) {
-        if (passes(place, span)) {
+        if (test(place, span)) {
           return true;
         }
       }
       return false;
     }
 
-    private boolean passes(Place place, Span span) {
+    private boolean test(Place place, Span span) {
       return switch (place) {
-        case SPAN -> passes(span.attributes());
-        case RESOURCE -> passes(span.resource().attributes());
-        case SCOPE -> passes(span.scope().attributes());
-        case EVENT -> span.events().stream().anyMatch(event -> passes(event.attributes()));
-        case LINK -> span.links().stream().anyMatch(link -> passes(link.attributes()));
+        case SPAN -> test(span.attributes());
+        case RESOURCE -> test(span.resource().attributes());
+        case SCOPE -> test(span.scope().attributes());
+        case EVENT -> span.events().stream().anyMatch(event -> test(event.attributes()));
+        case LINK -> span.links().stream().anyMatch(link -> test(link.attributes()));
       };
     }
 
     /** Whether one of these attributes has the key and an accepted value. */
-    public boolean passes(List<Attribute> attributes) {
+    public boolean test(List<Attribute> attributes) {
       for (Attribute attribute : attributes) {
         if (attribute.key().equals(key) && accepts.test(attribute.value())) {
           return true;

@@ -2,6 +2,7 @@ package io.meshspan.store;
 
 import static java.util.Objects.requireNonNull;
 
+import io.meshspan.store.model.Span;
 import java.util.List;
 
 /**
@@ -10,10 +11,10 @@ import java.util.List;
  * @param range of their start
  * @param keys of span attributes, see {@link SpanCursor#attribute}
  */
-public record SpanProjection(TimeRange range, SpanPredicate test, List<String> keys) {
+public record SpanProjection(TimeRange range, SpanPredicate predicate, List<String> keys) {
   public SpanProjection {
     requireNonNull(range, "range");
-    requireNonNull(test, "test");
+    requireNonNull(predicate, "test");
     keys = List.copyOf(keys);
   }
 
@@ -23,6 +24,6 @@ public record SpanProjection(TimeRange range, SpanPredicate test, List<String> k
   }
 
   public boolean matches(Span span) {
-    return range.contains(span.startEpochNanos()) && test.passes(span);
+    return range.contains(span.startEpochNanos()) && predicate.test(span);
   }
 }

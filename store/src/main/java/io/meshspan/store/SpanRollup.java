@@ -2,6 +2,8 @@ package io.meshspan.store;
 
 import static java.util.Objects.requireNonNull;
 
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
 import java.util.List;
 
 /**

@@ -1,5 +1,8 @@
 package io.meshspan.store;
 
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

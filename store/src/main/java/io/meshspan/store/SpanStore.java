@@ -1,18 +1,23 @@
 package io.meshspan.store;
 
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanFragment;
+import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
  * Stores spans and finds them.
  *
  * <pre>{@code
- * try (SpanStore store = SpanStore.inMemory(StoreLimits.ofThisJvm())) {
+ * try (SpanStore store = new MemoryStore(StoreLimits.ofThisJvm())) {
  *   store.append(batch);
  *   FoundTraces found = store.search(TraceQuery.newest(20, TimeRange.ALWAYS).ofService("node-1"));
  * }
@@ -20,16 +25,9 @@ import java.util.function.Predicate;
  *
  * <p>Thread-safe. Readers see each trace as it was between two batches. Spans with the same trace
  * id, span id, kind and service are duplicates. So a client and a server that share a span id, as
- * in Zipkin, are two spans. Spans with a {@link Piece} are merged instead.
+ * in Zipkin, are two spans. Spans with a {@link SpanFragment} are merged instead.
  */
 public interface SpanStore extends AutoCloseable {
-  /**
-   * A store in memory. When it is full, it drops the traces that have been unchanged the longest.
-   */
-  static SpanStore inMemory(StoreLimits limits) {
-    return new MemoryStore(limits);
-  }
-
   /** Appends a batch; the list is not kept. */
   AppendOutcome append(List<Span> batch);
 
@@ -37,7 +35,7 @@ public interface SpanStore extends AutoCloseable {
   Optional<Trace> trace(TraceId id);
 
   /** Whether any span of this trace is stored. */
-  boolean holds(TraceId id);
+  boolean contains(TraceId id);
 
   /** The earliest start of a stored span, in nanoseconds since 1970. */
   OptionalLong earliestStart();
@@ -46,10 +44,10 @@ public interface SpanStore extends AutoCloseable {
   default FoundTraces search(TraceQuery query) {
     List<Trace> found = new ArrayList<>();
     scan(
-        new TraceFilter(query.range(), query.test()),
+        new TraceFilter(query.range(), query.predicate()),
         trace -> {
           found.add(trace);
-          return found.size() > query.limit() ? TraceVisitor.Next.STOP : TraceVisitor.Next.GO_ON;
+          return found.size() > query.limit() ? TraceVisitor.Next.STOP : TraceVisitor.Next.CONTINUE;
         });
     return found.size() > query.limit()
         ? new FoundTraces(found.subList(0, query.limit()), FoundTraces.Coverage.LIMITED)
@@ -65,15 +63,16 @@ public interface SpanStore extends AutoCloseable {
   /** Passes matching spans to an observer, each once, in any order. */
   default void observe(SpanProjection projection, SpanObserver observer) {
     scan(
-        new TraceFilter(projection.range(), projection.test()),
+        new TraceFilter(projection.range(), projection.predicate()),
         trace -> {
           for (Span span : trace.spans()) {
             if (projection.matches(span)
-                && observer.see(SpanCursor.of(span, projection.keys())) == TraceVisitor.Next.STOP) {
+                && observer.accept(SpanCursor.of(span, projection.keys()))
+                    == TraceVisitor.Next.STOP) {
               return TraceVisitor.Next.STOP;
             }
           }
-          return TraceVisitor.Next.GO_ON;
+          return TraceVisitor.Next.CONTINUE;
         });
   }
 
@@ -83,7 +82,7 @@ public interface SpanStore extends AutoCloseable {
    * in different segments.
    */
   default void calls(TimeRange range, CallObserver observer) {
-    scan(TraceFilter.of(range), trace -> new TraceCalls(trace).show(range, observer));
+    scan(TraceFilter.of(range), trace -> new TraceCalls(trace).report(range, observer));
   }
 
   /**
@@ -100,7 +99,7 @@ public interface SpanStore extends AutoCloseable {
               AttributeKey.addAllOf(span, keys);
             }
           }
-          return TraceVisitor.Next.GO_ON;
+          return TraceVisitor.Next.CONTINUE;
         });
     return keys;
   }
@@ -131,6 +130,16 @@ public interface SpanStore extends AutoCloseable {
   }
 
   StoreCounts counts();
+
+  /**
+   * A view of this store that says when an answer is partial or sampled. Local stores never do.
+   *
+   * @param listener called on the thread that queries the store, possibly with the same warning
+   *     several times
+   */
+  default SpanStore withWarnings(Consumer<StoreWarning> listener) {
+    return this;
+  }
 
   /** Rejects further batches. Idempotent. */
   @Override

@@ -1,5 +1,7 @@
 package io.meshspan.store;
 
+import io.meshspan.store.model.Span;
+
 /** Strings of a span that are not attributes. */
 public enum TextField {
   STATUS_MESSAGE,

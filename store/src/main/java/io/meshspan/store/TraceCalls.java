@@ -1,6 +1,9 @@
 package io.meshspan.store;
 
 import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.Trace;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -16,7 +19,7 @@ final class TraceCalls {
   }
 
   /** Passes on the calls whose callee started in the range. */
-  Next show(TimeRange range, CallObserver observer) {
+  Next report(TimeRange range, CallObserver observer) {
     Map<SpanId, Set<String>> callers = new HashMap<>();
     for (Span span : trace.spans()) {
       callers
@@ -27,12 +30,12 @@ final class TraceCalls {
       Optional<SpanId> parent = span.parent();
       if (parent.isPresent() && range.contains(span.startEpochNanos())) {
         for (String caller : callers.getOrDefault(parent.get(), Set.of())) {
-          if (observer.see(caller, observer.nameOf(span.resource())) == Next.STOP) {
+          if (observer.accept(caller, observer.nameOf(span.resource())) == Next.STOP) {
             return Next.STOP;
           }
         }
       }
     }
-    return Next.GO_ON;
+    return Next.CONTINUE;
   }
 }

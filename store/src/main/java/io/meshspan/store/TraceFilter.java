@@ -2,14 +2,17 @@ package io.meshspan.store;
 
 import static java.util.Objects.requireNonNull;
 
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.Trace;
+
 /**
  * Selects traces with a span that started in the range and passes the predicate. A store may pass
  * on other traces if that is cheaper than checking them.
  */
-public record TraceFilter(TimeRange range, SpanPredicate test) {
+public record TraceFilter(TimeRange range, SpanPredicate predicate) {
   public TraceFilter {
     requireNonNull(range, "range");
-    requireNonNull(test, "test");
+    requireNonNull(predicate, "test");
   }
 
   public static TraceFilter of(TimeRange range) {
@@ -17,12 +20,12 @@ public record TraceFilter(TimeRange range, SpanPredicate test) {
   }
 
   public TraceFilter having(SpanPredicate more) {
-    return new TraceFilter(range, test.and(more));
+    return new TraceFilter(range, predicate.and(more));
   }
 
   public boolean matches(Trace trace) {
     for (Span span : trace.spans()) {
-      if (range.contains(span.startEpochNanos()) && test.passes(span)) {
+      if (range.contains(span.startEpochNanos()) && predicate.test(span)) {
         return true;
       }
     }

@@ -1,5 +1,7 @@
 package io.meshspan.store;
 
+import io.meshspan.store.model.TraceId;
+
 /** Sorts traces by start, newest first, and then by id. */
 public record TracePosition(long startEpochNanos, TraceId id) implements Comparable<TracePosition> {
   @Override

@@ -2,19 +2,17 @@ package io.meshspan.store;
 
 import static java.util.Objects.requireNonNull;
 
+import io.meshspan.store.model.ServiceInstance;
+import io.meshspan.store.model.Span;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
  * A search for traces with a span that meets all conditions.
  *
  * @param service a service or one of its instances, see {@link ServiceInstance#isCalled}
- * @param tags by Jaeger's rules: the attributes of the span, its scope, resource, events and links
- *     are compared as text. {@code error} ({@code true}: status error, {@code false}: any other),
- *     {@code span.status}, {@code span.kind} and the other keys of {@link JaegerTag} refer to the
- *     span's fields; the prefix {@code resource.} selects resource attributes
+ * @param condition further conditions on the span
  * @param minDurationNanos inclusive
  * @param maxDurationNanos inclusive
  * @param range of the span's start
@@ -23,7 +21,7 @@ import java.util.Optional;
 public record TraceQuery(
     Optional<String> service,
     Optional<String> operation,
-    Map<String, String> tags,
+    SpanPredicate condition,
     long minDurationNanos,
     long maxDurationNanos,
     TimeRange range,
@@ -31,7 +29,7 @@ public record TraceQuery(
   public TraceQuery {
     requireNonNull(service, "service");
     requireNonNull(operation, "operation");
-    tags = Map.copyOf(tags);
+    requireNonNull(condition, "condition");
     requireNonNull(range, "range");
     if (limit < 1) {
       throw new IllegalArgumentException("the limit of a search must be above zero, not " + limit);
@@ -41,30 +39,36 @@ public record TraceQuery(
   /** The newest traces in a range. */
   public static TraceQuery newest(int limit, TimeRange range) {
     return new TraceQuery(
-        Optional.empty(), Optional.empty(), Map.of(), 0, Long.MAX_VALUE, range, limit);
+        Optional.empty(),
+        Optional.empty(),
+        SpanPredicate.anything(),
+        0,
+        Long.MAX_VALUE,
+        range,
+        limit);
   }
 
   public TraceQuery ofService(String name) {
     return new TraceQuery(
-        Optional.of(name), operation, tags, minDurationNanos, maxDurationNanos, range, limit);
+        Optional.of(name), operation, condition, minDurationNanos, maxDurationNanos, range, limit);
   }
 
   public TraceQuery named(String name) {
     return new TraceQuery(
-        service, Optional.of(name), tags, minDurationNanos, maxDurationNanos, range, limit);
+        service, Optional.of(name), condition, minDurationNanos, maxDurationNanos, range, limit);
   }
 
-  public TraceQuery tagged(Map<String, String> all) {
+  public TraceQuery having(SpanPredicate more) {
     return new TraceQuery(
-        service, operation, all, minDurationNanos, maxDurationNanos, range, limit);
+        service, operation, condition.and(more), minDurationNanos, maxDurationNanos, range, limit);
   }
 
-  public TraceQuery lasting(long minNanos, long maxNanos) {
-    return new TraceQuery(service, operation, tags, minNanos, maxNanos, range, limit);
+  public TraceQuery withDuration(long minNanos, long maxNanos) {
+    return new TraceQuery(service, operation, condition, minNanos, maxNanos, range, limit);
   }
 
   /** All conditions except the range. */
-  public SpanPredicate test() {
+  public SpanPredicate predicate() {
     List<SpanPredicate> all = new ArrayList<>();
     service.ifPresent(
         name ->
@@ -75,11 +79,11 @@ public record TraceQuery(
     if (minDurationNanos > 0 || maxDurationNanos < Long.MAX_VALUE) {
       all.add(SpanPredicate.OnDuration.between(minDurationNanos, maxDurationNanos));
     }
-    tags.forEach((key, value) -> all.add(JaegerTag.test(key, value)));
+    all.add(condition);
     return new SpanPredicate.All(all);
   }
 
   public boolean matches(Span span) {
-    return range.contains(span.startEpochNanos()) && test().passes(span);
+    return range.contains(span.startEpochNanos()) && predicate().test(span);
   }
 }

@@ -1,12 +1,13 @@
 package io.meshspan.store;
 
+import io.meshspan.store.model.Trace;
 import java.util.function.BooleanSupplier;
 
 /** Receives the traces of a scan, on the thread that queries the store. */
 public interface TraceVisitor {
   /** Whether a scan continues. */
   enum Next {
-    GO_ON,
+    CONTINUE,
     STOP
   }
 
@@ -14,7 +15,7 @@ public interface TraceVisitor {
 
   /** Called regularly while no trace matches; can stop the scan. */
   default Next onIdle() {
-    return Next.GO_ON;
+    return Next.CONTINUE;
   }
 
   /** Stops a scan, even while no trace matches, once a condition is false. */

@@ -1,7 +1,8 @@
 /**
- * The trace store. It finds traces by id, by search, and by the links that point to them.
+ * The query interface of all stores. A store finds traces by id, by search, and by the links that
+ * point to them. Start with {@link io.meshspan.store.SpanStore}.
  *
- * <p>Stored spans never change. Ids are longs here and hexadecimal text outside. Does not know
- * networks, wire formats or query languages. Start with {@link io.meshspan.store.SpanStore}.
+ * <p>Spans are in {@code model}; the implementations are {@code memory}, {@code disk} and {@code
+ * clickhouse}. No store knows wire formats or query languages.
  */
 package io.meshspan.store;

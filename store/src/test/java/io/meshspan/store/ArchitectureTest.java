@@ -29,6 +29,8 @@ final class ArchitectureTest {
               "java.util..",
               "io.meshspan.store",
               "io.meshspan.store.bytes",
+              "io.meshspan.store.memory",
+              "io.meshspan.store.model",
               "io.meshspan.store.node")
           .because("who sends spans and who asks for them is not the store's business");
 

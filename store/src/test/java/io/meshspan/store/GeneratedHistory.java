@@ -1,10 +1,18 @@
 package io.meshspan.store;
 
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
+import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 
 /** Batches and questions made from a seed, over so few ids and names that they collide often. */
 public final class GeneratedHistory {
@@ -45,7 +53,7 @@ public final class GeneratedHistory {
     SpanId parent = spanId();
     long start = TICK * (1L + random.nextInt(100));
     return Span.builder(traceId(), id, pick(NAMES))
-        .lasting(start, start + TICK * random.nextInt(20))
+        .times(start, start + TICK * random.nextInt(20))
         .parent(parent.equals(id) ? Optional.empty() : Optional.of(parent))
         .kind(pick(SpanKind.values()))
         .status(new Status(pick(Status.Code.values()), ""))
@@ -75,10 +83,11 @@ public final class GeneratedHistory {
     TraceQuery query = TraceQuery.newest(1 + random.nextInt(6), range());
     query = random.nextBoolean() ? query.ofService(pick(SERVICES)) : query;
     query = random.nextBoolean() ? query.named(pick(NAMES)) : query;
-    query = random.nextInt(3) == 0 ? query.lasting(TICK * random.nextInt(8), TICK * 12) : query;
+    query =
+        random.nextInt(3) == 0 ? query.withDuration(TICK * random.nextInt(8), TICK * 12) : query;
     return switch (random.nextInt(4)) {
-      case 0 -> query.tagged(Map.of("raft.term", "1"));
-      case 1 -> query.tagged(Map.of("error", "true"));
+      case 0 -> query.having(SpanPredicate.OnAttribute.ofText("raft.term", "1"));
+      case 1 -> query.having(new SpanPredicate.OnStatus(Set.of(Status.Code.ERROR)));
       default -> query;
     };
   }

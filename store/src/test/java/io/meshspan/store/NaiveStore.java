@@ -1,6 +1,10 @@
 package io.meshspan.store;
 
 import io.meshspan.store.FoundTraces.Coverage;
+import io.meshspan.store.memory.StoreLimits;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -71,7 +75,7 @@ public final class NaiveStore implements SpanStore {
   }
 
   @Override
-  public boolean holds(TraceId id) {
+  public boolean contains(TraceId id) {
     return traces.containsKey(id);
   }
 
@@ -120,7 +124,7 @@ public final class NaiveStore implements SpanStore {
                         trace,
                         span ->
                             filter.range().contains(span.startEpochNanos())
-                                && filter.test().passes(span)))
+                                && filter.predicate().test(span)))
             .sorted(NEWEST_FIRST)
             .toList();
     for (Trace trace : named) {
@@ -143,7 +147,7 @@ public final class NaiveStore implements SpanStore {
               .filter(span -> callee.parent().equals(Optional.of(span.spanId())))
               .map(span -> observer.nameOf(span.resource()))
               .distinct()
-              .forEach(caller -> observer.see(caller, observer.nameOf(callee.resource())));
+              .forEach(caller -> observer.accept(caller, observer.nameOf(callee.resource())));
         }
       }
     }

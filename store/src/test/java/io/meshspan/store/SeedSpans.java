@@ -1,5 +1,17 @@
 package io.meshspan.store;
 
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Dropped;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanBuilder;
+import io.meshspan.store.model.SpanFragment;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.Status;
+import io.meshspan.store.model.TraceId;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +27,7 @@ public final class SeedSpans {
   private SeedSpans() {}
 
   public static SpanBuilder span(long id) {
-    return Span.builder(TRACE, new SpanId(id), "n").lasting(id, id + (1L << (id % 7 * 5)));
+    return Span.builder(TRACE, new SpanId(id), "n").times(id, id + (1L << (id % 7 * 5)));
   }
 
   /** Two spans that have every field and every type of value. */
@@ -24,27 +36,29 @@ public final class SeedSpans {
         List.of(
             Attribute.of("k", "é✓"),
             Attribute.of("k", 7),
-            new Attribute("k", new AttributeValue.Real(0)),
-            new Attribute("k", new AttributeValue.Bool(true)),
-            new Attribute("k", new AttributeValue.Empty()));
+            new Attribute("k", new AttributeValue.DoubleValue(0)),
+            new Attribute("k", new AttributeValue.BoolValue(true)),
+            new Attribute("k", new AttributeValue.EmptyValue()));
     List<Attribute> nested =
         List.of(
             new Attribute(
                 "k",
-                new AttributeValue.Sequence(
-                    List.of(new AttributeValue.Group(scalars), new AttributeValue.Bytes("AA==")))));
+                new AttributeValue.ArrayValue(
+                    List.of(
+                        new AttributeValue.MapValue(scalars),
+                        new AttributeValue.BytesValue("AA==")))));
     return List.of(
         span(1)
             .parent(Optional.of(new SpanId(9)))
             .attributes(scalars)
             .status(new Status(Status.Code.ERROR, "m"))
             .traceState("a=b")
-            .piece(
+            .fragment(
                 Optional.of(
-                    new Piece(
-                        Piece.TimeSource.REPORTED,
-                        Piece.TimeSource.EVENTS,
-                        Piece.Shared.NO,
+                    new SpanFragment(
+                        SpanFragment.TimeSource.REPORTED,
+                        SpanFragment.TimeSource.EVENTS,
+                        SpanFragment.Shared.NO,
                         List.of(7L))))
             .dropped(new Dropped(1, 2, 3))
             .build(),
@@ -77,8 +91,8 @@ public final class SeedSpans {
   /** A value of this many levels: lists around an empty value. */
   public static AttributeValue nested(int levels) {
     return levels == 1
-        ? new AttributeValue.Empty()
-        : new AttributeValue.Sequence(List.of(nested(levels - 1)));
+        ? new AttributeValue.EmptyValue()
+        : new AttributeValue.ArrayValue(List.of(nested(levels - 1)));
   }
 
   public static Map<String, IntFunction<byte[]>> shapes(Function<List<Span>, byte[]> encoder) {

@@ -4,9 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.store.AppendOutcome.Refused;
 import io.meshspan.store.AppendOutcome.Stored;
-import io.meshspan.store.Piece.Shared;
-import io.meshspan.store.Piece.TimeSource;
 import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.memory.StoreLimits;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Dropped;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Scope;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanBuilder;
+import io.meshspan.store.model.SpanFragment;
+import io.meshspan.store.model.SpanFragment.Shared;
+import io.meshspan.store.model.SpanFragment.TimeSource;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
+import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -85,7 +101,7 @@ public abstract class SpanStoreContract {
         .containsExactlyInAnyOrderElementsOf(observed(model, filter));
     TraceId id = history.traceId();
     assertThat(store.trace(id)).isEqualTo(model.trace(id));
-    assertThat(store.holds(id)).isEqualTo(model.holds(id));
+    assertThat(store.contains(id)).isEqualTo(model.contains(id));
     assertThat(store.earliestStart()).isEqualTo(model.earliestStart());
     Set<TraceId> ids = new HashSet<>(List.of(id, history.traceId(), history.traceId()));
     assertThat(store.linksTo(ids)).containsExactlyInAnyOrderElementsOf(model.linksTo(ids));
@@ -131,7 +147,7 @@ public abstract class SpanStoreContract {
   private static List<List<Object>> observed(SpanStore store, TraceFilter filter) {
     List<List<Object>> observed = new ArrayList<>();
     store.observe(
-        new SpanProjection(filter.range(), filter.test(), List.of("raft.term", "unheard.of")),
+        new SpanProjection(filter.range(), filter.predicate(), List.of("raft.term", "unheard.of")),
         span -> {
           observed.add(
               List.of(
@@ -141,7 +157,7 @@ public abstract class SpanStoreContract {
                   span.traceId(),
                   span.attribute(0),
                   span.attribute(1)));
-          return Next.GO_ON;
+          return Next.CONTINUE;
         });
     return observed;
   }
@@ -152,15 +168,15 @@ public abstract class SpanStoreContract {
         range,
         (caller, callee) -> {
           calls.merge(caller + " -> " + callee, 1, Integer::sum);
-          return Next.GO_ON;
+          return Next.CONTINUE;
         });
     store.calls(
         range,
         new CallObserver() {
           @Override
-          public Next see(String caller, String callee) {
+          public Next accept(String caller, String callee) {
             calls.merge(caller + " -> " + callee, 1, Integer::sum);
-            return Next.GO_ON;
+            return Next.CONTINUE;
           }
 
           @Override
@@ -177,7 +193,7 @@ public abstract class SpanStoreContract {
         filter,
         trace -> {
           visited.add(trace);
-          return Next.GO_ON;
+          return Next.CONTINUE;
         });
     return visited;
   }
@@ -194,7 +210,7 @@ public abstract class SpanStoreContract {
         SpanId parent = new SpanId(1 + random.nextInt(200));
         Span span =
             Span.builder(new TraceId(0, 1 + random.nextInt(6)), spanId, "raft.commit")
-                .lasting(1_000 + random.nextInt(500), 2_000)
+                .times(1_000 + random.nextInt(500), 2_000)
                 .parent(Optional.of(parent).filter(any -> !any.equals(spanId)))
                 .resource(Resource.ofService("node-" + random.nextInt(4)))
                 .build();
@@ -222,7 +238,7 @@ public abstract class SpanStoreContract {
           TraceFilter.of(TimeRange.ALWAYS),
           trace -> {
             visited.add(trace);
-            return visited.size() == 2 ? Next.STOP : Next.GO_ON;
+            return visited.size() == 2 ? Next.STOP : Next.CONTINUE;
           });
       assertThat(visited).extracting(Trace::startEpochNanos).containsExactly(9L, 8L);
     }
@@ -241,7 +257,7 @@ public abstract class SpanStoreContract {
             // Some of them are in memory, some in segments.
             store.append(List.of(of(trace.id(), 2, 100)));
             shown.add(trace.id());
-            return Next.GO_ON;
+            return Next.CONTINUE;
           });
       assertThat(shown).hasSize(29).doesNotHaveDuplicates();
     }
@@ -250,21 +266,21 @@ public abstract class SpanStoreContract {
   @Test
   void keepsEveryFieldOfASpan() {
     AttributeValue nested =
-        new AttributeValue.Group(
+        new AttributeValue.MapValue(
             List.of(
-                new Attribute("yes", new AttributeValue.Bool(true)),
-                new Attribute("half", new AttributeValue.Real(0.5)),
-                new Attribute("raw", AttributeValue.Bytes.of(new byte[] {0, -1})),
+                new Attribute("yes", new AttributeValue.BoolValue(true)),
+                new Attribute("half", new AttributeValue.DoubleValue(0.5)),
+                new Attribute("raw", AttributeValue.BytesValue.of(new byte[] {0, -1})),
                 new Attribute(
                     "list",
-                    new AttributeValue.Sequence(
+                    new AttributeValue.ArrayValue(
                         List.of(
-                            new AttributeValue.Whole(Long.MIN_VALUE),
-                            new AttributeValue.Text("x"),
-                            new AttributeValue.Empty())))));
+                            new AttributeValue.LongValue(Long.MIN_VALUE),
+                            new AttributeValue.StringValue("x"),
+                            new AttributeValue.EmptyValue())))));
     Span span =
         Span.builder(TRACE, new SpanId(7), "raft.commit")
-            .lasting(1_700_000_000_000_000_001L, 1_700_000_000_000_000_999L)
+            .times(1_700_000_000_000_000_001L, 1_700_000_000_000_000_999L)
             .parent(Optional.of(new SpanId(6)))
             .kind(SpanKind.CLIENT)
             .status(new Status(Status.Code.ERROR, "lost the leader"))
@@ -296,9 +312,9 @@ public abstract class SpanStoreContract {
   @Test
   void clientAndServerThatShareASpanIdAreTwoSpans() {
     Span client =
-        Span.builder(TRACE, new SpanId(1), "call").lasting(1, 9).kind(SpanKind.CLIENT).build();
+        Span.builder(TRACE, new SpanId(1), "call").times(1, 9).kind(SpanKind.CLIENT).build();
     Span server =
-        Span.builder(TRACE, new SpanId(1), "call").lasting(2, 8).kind(SpanKind.SERVER).build();
+        Span.builder(TRACE, new SpanId(1), "call").times(2, 8).kind(SpanKind.SERVER).build();
     try (SpanStore store = open(WIDE)) {
       store.append(List.of(client, server));
       assertThat(store.trace(TRACE).orElseThrow().spans()).containsExactly(client, server);
@@ -319,7 +335,7 @@ public abstract class SpanStoreContract {
   }
 
   @Test
-  void findsSpansByTheTagsThatStandForTheirFields() {
+  void findsSpansByTheirFields() {
     try (SpanStore store = open(WIDE)) {
       for (int i = 1; i <= 3; i++) {
         store.append(
@@ -333,26 +349,24 @@ public abstract class SpanStoreContract {
                             new Event("e", 1, List.of(), 0), new Event("e" + i, 1, List.of(), 0)))
                     .build()));
       }
-      Map.of(
-              "error:false",
+      Map.<SpanPredicate, List<Long>>of(
+              new SpanPredicate.OnStatus(Set.of(Status.Code.OK, Status.Code.UNSET)),
               List.of(1L),
-              "otel.status_code:ERROR",
+              new SpanPredicate.OnStatus(Set.of(Status.Code.ERROR)),
               List.of(2L, 3L),
-              "otel.status_description:m3",
+              new SpanPredicate.OnText(TextField.STATUS_MESSAGE, "m3"),
               List.of(3L),
-              "otel.scope.name:lib2",
+              new SpanPredicate.OnScope(scope -> scope.name().equals("lib2")),
               List.of(2L),
-              "w3c.tracestate:s=2",
+              new SpanPredicate.OnText(TextField.TRACE_STATE, "s=2"),
               List.of(2L),
-              "event:e3",
+              new SpanPredicate.OnText(TextField.EVENT_NAME, "e3"),
               List.of(3L))
           .forEach(
-              (tag, ids) -> {
-                String[] pair = tag.split(":", 2);
-                TraceQuery query =
-                    TraceQuery.newest(9, TimeRange.ALWAYS).tagged(Map.of(pair[0], pair[1]));
+              (predicate, ids) -> {
+                TraceQuery query = TraceQuery.newest(9, TimeRange.ALWAYS).having(predicate);
                 assertThat(store.search(query).traces())
-                    .as(tag)
+                    .as("%s", predicate)
                     .extracting(trace -> trace.id().low())
                     .containsExactlyInAnyOrderElementsOf(ids);
               });
@@ -363,20 +377,31 @@ public abstract class SpanStoreContract {
   void oneSpanMustMeetAllConditions() {
     Span failed =
         Span.builder(TRACE, new SpanId(1), "raft.commit")
-            .lasting(1, 2)
+            .times(1, 2)
             .status(new Status(Status.Code.ERROR, ""))
             .build();
     Span tagged =
         Span.builder(TRACE, new SpanId(2), "raft.commit")
-            .lasting(1, 2)
+            .times(1, 2)
             .attributes(List.of(Attribute.of("raft.term", 7)))
             .build();
     try (SpanStore store = open(WIDE)) {
       store.append(List.of(failed, tagged));
       TraceQuery any = TraceQuery.newest(10, TimeRange.ALWAYS);
-      assertThat(store.search(any.tagged(Map.of("raft.term", "7"))).traces()).hasSize(1);
-      assertThat(store.search(any.tagged(Map.of("error", "true"))).traces()).hasSize(1);
-      assertThat(store.search(any.tagged(Map.of("error", "true", "raft.term", "7"))).traces())
+      assertThat(
+              store.search(any.having(SpanPredicate.OnAttribute.ofText("raft.term", "7"))).traces())
+          .hasSize(1);
+      assertThat(
+              store
+                  .search(any.having(new SpanPredicate.OnStatus(Set.of(Status.Code.ERROR))))
+                  .traces())
+          .hasSize(1);
+      assertThat(
+              store
+                  .search(
+                      any.having(new SpanPredicate.OnStatus(Set.of(Status.Code.ERROR)))
+                          .having(SpanPredicate.OnAttribute.ofText("raft.term", "7")))
+                  .traces())
           .isEmpty();
     }
   }
@@ -392,12 +417,12 @@ public abstract class SpanStoreContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"012", "021", "102", "120", "201", "210"})
-  void piecesMakeOneSpanInAnyOrder(String order) {
-    List<Span> pieces =
+  void fragmentsMakeOneSpanInAnyOrder(String order) {
+    List<Span> fragments =
         List.of(
-            piece("job", TimeSource.REPORTED, TimeSource.NONE).lasting(10, 10).build(),
-            piece("job", TimeSource.REPORTED, TimeSource.REPORTED)
-                .lasting(10, 60)
+            fragment("job", TimeSource.REPORTED, TimeSource.NONE).times(10, 10).build(),
+            fragment("job", TimeSource.REPORTED, TimeSource.REPORTED)
+                .times(10, 60)
                 .kind(SpanKind.CLIENT)
                 .resource(Resource.ofService("shop"))
                 .attributes(List.of(Attribute.of("done", "yes")))
@@ -405,18 +430,22 @@ public abstract class SpanStoreContract {
             tag("late", "yes"));
     try (SpanStore store = open(WIDE)) {
       List<Span> completed = new ArrayList<>();
-      for (int i = 0; i < 6; i++) { // each piece twice
+      for (int i = 0; i < 6; i++) { // each fragment twice
         completed.addAll(
-            ((Stored) store.append(List.of(pieces.get(order.charAt(i % 3) - '0')))).completed());
+            ((Stored) store.append(List.of(fragments.get(order.charAt(i % 3) - '0')))).completed());
       }
       assertThat(completed).extracting(Span::durationNanos).containsExactly(50L);
       TraceQuery query = TraceQuery.newest(9, new TimeRange(10, 10));
       assertThat(
               store
-                  .search(query.tagged(Map.of("done", "yes", "late", "yes")).lasting(50, 50))
+                  .search(
+                      query
+                          .having(SpanPredicate.OnAttribute.ofText("done", "yes"))
+                          .having(SpanPredicate.OnAttribute.ofText("late", "yes"))
+                          .withDuration(50, 50))
                   .traces())
           .hasSize(1);
-      assertThat(store.search(query.lasting(0, 1)).traces()).isEmpty();
+      assertThat(store.search(query.withDuration(0, 1)).traces()).isEmpty();
       assertThat(store.services()).containsExactly("shop");
       assertThat(store.operations("shop")).containsExactly(new Operation("job", SpanKind.CLIENT));
       assertThat(store.counts()).isEqualTo(new StoreCounts(1, 1, 0));
@@ -424,7 +453,7 @@ public abstract class SpanStoreContract {
   }
 
   @Test
-  void aLaterPieceChangesATagAndARetriedOneDoesNot() {
+  void aLaterFragmentChangesATagAndARetriedOneDoesNot() {
     try (SpanStore store = open(WIDE)) {
       store.append(List.of(tag("state", "running"), tag("state", "done")));
       store.append(List.of(tag("state", "running")));
@@ -435,8 +464,8 @@ public abstract class SpanStoreContract {
   }
 
   @Test
-  void piecesOfOtherSidesStaySeparate() {
-    SpanBuilder span = piece("get", TimeSource.REPORTED, TimeSource.NONE);
+  void fragmentsOfOtherSidesStaySeparate() {
+    SpanBuilder span = fragment("get", TimeSource.REPORTED, TimeSource.NONE);
     List<Span> sides =
         List.of(
             span.kind(SpanKind.CLIENT).resource(Resource.ofService("shop")).build(),
@@ -445,7 +474,8 @@ public abstract class SpanStoreContract {
                 .attributes(List.of(Attribute.of("network.local.address", "10.0.0.1")))
                 .build(),
             span.attributes(List.of(Attribute.of("network.local.address", "10.0.0.2"))).build(),
-            span.piece(Optional.of(new Piece(TimeSource.REPORTED, TimeSource.NONE, Shared.YES)))
+            span.fragment(
+                    Optional.of(new SpanFragment(TimeSource.REPORTED, TimeSource.NONE, Shared.YES)))
                 .build());
     try (SpanStore store = open(WIDE)) {
       store.append(sides);
@@ -455,7 +485,7 @@ public abstract class SpanStoreContract {
   }
 
   @Test
-  void aPieceDoesNotChangeAWholeSpan() {
+  void aFragmentDoesNotChangeAWholeSpan() {
     try (SpanStore store = open(WIDE)) {
       store.append(List.of(span(1, 1)));
       assertThat(store.append(List.of(tag("late", "yes")))).isEqualTo(new Stored(0, 1, 0));
@@ -464,7 +494,7 @@ public abstract class SpanStoreContract {
   }
 
   @Test
-  void aFullTraceAcceptsPiecesOfItsSpansUpToTheirLimits() {
+  void aFullTraceAcceptsFragmentsOfItsSpansUpToTheirLimits() {
     try (SpanStore store = open(new StoreLimits(100, 1, 1L << 30))) {
       Span first = tag("n", "first");
       assertThat(
@@ -479,14 +509,14 @@ public abstract class SpanStoreContract {
     }
   }
 
-  private static SpanBuilder piece(String name, TimeSource start, TimeSource end) {
+  private static SpanBuilder fragment(String name, TimeSource start, TimeSource end) {
     return Span.builder(TRACE, new SpanId(1), name)
-        .piece(Optional.of(new Piece(start, end, Shared.NO)));
+        .fragment(Optional.of(new SpanFragment(start, end, Shared.NO)));
   }
 
   private static Span tag(String key, String value) {
-    return piece("", TimeSource.NONE, TimeSource.NONE)
-        .lasting(900, 900)
+    return fragment("", TimeSource.NONE, TimeSource.NONE)
+        .times(900, 900)
         .attributes(List.of(Attribute.of(key, value)))
         .build();
   }
@@ -534,6 +564,6 @@ public abstract class SpanStoreContract {
   }
 
   private static Span of(TraceId trace, long id, long start) {
-    return Span.builder(trace, new SpanId(id), "raft.commit").lasting(start, start + 5).build();
+    return Span.builder(trace, new SpanId(id), "raft.commit").times(start, start + 5).build();
   }
 }

@@ -1,10 +1,11 @@
 package io.meshspan.backend.file;
 
-import io.meshspan.backend.query.QueryService;
+import io.meshspan.query.QueryService;
 import io.meshspan.store.AppendOutcome;
-import io.meshspan.store.Span;
 import io.meshspan.store.SpanStore;
-import io.meshspan.store.StoreLimits;
+import io.meshspan.store.memory.MemoryStore;
+import io.meshspan.store.memory.StoreLimits;
+import io.meshspan.store.model.Span;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ public record SpanFile(QueryService queries, List<String> problems) {
   }
 
   static SpanFile read(byte[] file, StoreLimits limits) throws IOException {
-    SpanStore store = SpanStore.inMemory(limits);
+    SpanStore store = new MemoryStore(limits);
     FileReport report = new FileReport();
     List<Span> batch = new ArrayList<>();
     try {

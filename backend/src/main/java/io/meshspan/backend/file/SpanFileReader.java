@@ -11,7 +11,7 @@ import io.meshspan.backend.receive.json.SpanSink;
 import io.meshspan.backend.receive.otlp.OtlpDecoder;
 import io.meshspan.diagnosis.Replay;
 import io.meshspan.log.text.NotTextException;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.resource.v1.Resource;
 import java.io.IOException;

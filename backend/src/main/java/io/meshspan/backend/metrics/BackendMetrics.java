@@ -2,14 +2,14 @@ package io.meshspan.backend.metrics;
 
 import com.linecorp.armeria.server.logging.AccessLogWriter;
 import io.meshspan.backend.alerting.DeliveryCounts;
-import io.meshspan.backend.query.BackendStatistics;
-import io.meshspan.backend.query.DiskStatistics;
 import io.meshspan.backend.receive.Protocol;
 import io.meshspan.backend.receive.ingest.ProtocolCounts;
 import io.meshspan.diagnosis.LiveDiagnosis;
 import io.meshspan.diagnosis.silence.Silences;
-import io.meshspan.store.Span;
+import io.meshspan.query.BackendStatistics;
+import io.meshspan.query.DiskStatistics;
 import io.meshspan.store.SpanStore;
+import io.meshspan.store.model.Span;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.instrumentation.jvm.JvmBufferPoolMetrics;
@@ -148,8 +148,8 @@ public final class BackendMetrics {
     graph.expire(clock.millis());
     MetricSnapshots.Builder all = MetricSnapshots.builder();
     registry.scrape().forEach(all::metricSnapshot);
-    spans.snapshots(store::holds).forEach(all::metricSnapshot);
-    edges.snapshots(store::holds).forEach(all::metricSnapshot);
+    spans.snapshots(store::contains).forEach(all::metricSnapshot);
+    edges.snapshots(store::contains).forEach(all::metricSnapshot);
     return all.build();
   }
 }

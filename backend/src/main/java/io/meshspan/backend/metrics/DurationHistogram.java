@@ -1,7 +1,7 @@
 package io.meshspan.backend.metrics;
 
-import io.meshspan.store.SpanId;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import java.util.Arrays;
 
 /** Counts span durations by bucket, and keeps the newest span of each as exemplar. Thread-safe. */

@@ -1,7 +1,7 @@
 package io.meshspan.backend.metrics;
 
 import io.meshspan.backend.metrics.DurationHistogram.Example;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.TraceId;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.Exemplar;
 import io.prometheus.metrics.model.snapshots.Exemplars;

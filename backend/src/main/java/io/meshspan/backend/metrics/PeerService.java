@@ -1,7 +1,7 @@
 package io.meshspan.backend.metrics;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Span;
 import java.util.List;
 import java.util.Optional;
 

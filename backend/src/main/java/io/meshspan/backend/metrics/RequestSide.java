@@ -1,7 +1,7 @@
 package io.meshspan.backend.metrics;
 
-import io.meshspan.store.Span;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.TraceId;
 
 /** The client or the server of a request. */
 record RequestSide(String service, long nanos, boolean failed, TraceId trace, long span) {

@@ -1,9 +1,9 @@
 package io.meshspan.backend.metrics;
 
 import io.meshspan.backend.metrics.ServiceGraphEdges.Edge;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.TraceId;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.meshspan.backend.metrics;
 
-import io.meshspan.store.Span;
 import io.meshspan.store.SpanRollups;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.TraceId;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;

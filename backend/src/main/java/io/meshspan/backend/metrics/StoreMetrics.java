@@ -1,6 +1,6 @@
 package io.meshspan.backend.metrics;
 
-import io.meshspan.backend.query.DiskStatistics;
+import io.meshspan.query.DiskStatistics;
 import io.meshspan.store.SpanStore;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;

@@ -9,18 +9,19 @@ import io.meshspan.backend.api.jaeger.JaegerApi;
 import io.meshspan.backend.api.jaeger.v3.JaegerV3Api;
 import io.meshspan.backend.api.meshspan.MeshspanApi;
 import io.meshspan.backend.api.tempo.TempoApi;
-import io.meshspan.backend.query.BackendStatistics;
-import io.meshspan.backend.query.QueryService;
+import io.meshspan.query.BackendStatistics;
+import io.meshspan.query.QueryService;
 import io.meshspan.store.CallObserver;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.SpanKind;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanStore;
-import io.meshspan.store.StoreLimits;
-import io.meshspan.store.TraceId;
 import io.meshspan.store.TraceVisitor;
+import io.meshspan.store.memory.MemoryStore;
+import io.meshspan.store.memory.StoreLimits;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.TraceId;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -65,7 +66,7 @@ final class CancelledQueriesTest {
   private static final int SLOW_STEPS = 100;
   private static final int FAST_STEPS = 500;
 
-  private final SpanStore store = SpanStore.inMemory(new StoreLimits(100_000, 100, 1L << 30));
+  private final SpanStore store = new MemoryStore(new StoreLimits(100_000, 100, 1L << 30));
   private final Semaphore gate = new Semaphore(0);
   private final AtomicInteger shown = new AtomicInteger();
   private final AtomicInteger ended = new AtomicInteger();
@@ -109,7 +110,7 @@ final class CancelledQueriesTest {
     return Span.builder(new TraceId(0, (i + 1) / 2), new SpanId(i), "raft.commit")
         .parent(i % 2 == 0 ? Optional.of(new SpanId(i - 1)) : Optional.empty())
         .kind(SpanKind.SERVER)
-        .lasting(end - i * 1_000, end)
+        .times(end - i * 1_000, end)
         .resource(Resource.ofService("node-1"))
         .build();
   }
@@ -150,7 +151,7 @@ final class CancelledQueriesTest {
           (caller, callee) -> {
             shown.incrementAndGet();
             gate.acquireUninterruptibly();
-            return observer.see(caller, callee);
+            return observer.accept(caller, callee);
           };
     }
     SpanObserver observer = (SpanObserver) shownTo;
@@ -158,7 +159,7 @@ final class CancelledQueriesTest {
         span -> {
           shown.incrementAndGet();
           gate.acquireUninterruptibly();
-          return observer.see(span);
+          return observer.accept(span);
         };
   }
 

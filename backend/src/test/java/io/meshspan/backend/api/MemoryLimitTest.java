@@ -14,16 +14,17 @@ import io.meshspan.backend.api.jaeger.JaegerApi;
 import io.meshspan.backend.api.jaeger.v3.JaegerV3Api;
 import io.meshspan.backend.api.tempo.diff.TraceDiffEndpoint;
 import io.meshspan.backend.http.PlainText;
-import io.meshspan.backend.query.MemoryLimiter;
-import io.meshspan.backend.query.QueryService;
 import io.meshspan.proto.jaeger.GetTraceRequest;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
+import io.meshspan.query.MemoryLimiter;
+import io.meshspan.query.QueryService;
 import io.meshspan.store.SpanStore;
-import io.meshspan.store.StoreLimits;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.memory.MemoryStore;
+import io.meshspan.store.memory.StoreLimits;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import io.opentelemetry.proto.trace.v1.TracesData;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,7 +54,7 @@ final class MemoryLimitTest {
   private static final long LARGE = 1;
   private static final long SMALL = 2;
 
-  private final SpanStore store = SpanStore.inMemory(new StoreLimits(100_000, 100_000, 1L << 30));
+  private final SpanStore store = new MemoryStore(new StoreLimits(100_000, 100_000, 1L << 30));
   // This server does not ignore upgrades to HTTP/2, unlike the backend.
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -74,7 +75,7 @@ final class MemoryLimitTest {
 
   private static Span span(long trace, long i) {
     return Span.builder(new TraceId(0, trace), new SpanId(i), "raft.commit")
-        .lasting(1_700_000_000_000_000_000L + i, 1_700_000_000_007_000_000L + i)
+        .times(1_700_000_000_000_000_000L + i, 1_700_000_000_007_000_000L + i)
         .attributes(List.of(Attribute.of("text", "x".repeat(200))))
         .resource(Resource.ofService("node-1"))
         .build();

@@ -7,7 +7,7 @@ import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Client;
 import io.meshspan.backend.SentSpans;
-import io.meshspan.store.StoreLimits;
+import io.meshspan.store.memory.StoreLimits;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.io.ByteArrayInputStream;

@@ -7,20 +7,21 @@ import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.meshspan.backend.GrpcClient;
 import io.meshspan.backend.api.tempo.TempoApi;
-import io.meshspan.backend.query.QueryService;
 import io.meshspan.proto.tempo.QueryRangeRequest;
 import io.meshspan.proto.tempo.QueryRangeResponse;
 import io.meshspan.proto.tempo.Sample;
 import io.meshspan.proto.tempo.TimeSeries;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
+import io.meshspan.query.QueryService;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanStore;
-import io.meshspan.store.StoreLimits;
-import io.meshspan.store.TraceId;
 import io.meshspan.store.TraceVisitor;
+import io.meshspan.store.memory.MemoryStore;
+import io.meshspan.store.memory.StoreLimits;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -51,7 +52,7 @@ final class StreamedMetricsTest {
   private static final int STEPS = 60;
   private static final int SPANS = 3_000;
 
-  private final SpanStore store = SpanStore.inMemory(new StoreLimits(10_000, 100, 1L << 28));
+  private final SpanStore store = new MemoryStore(new StoreLimits(10_000, 100, 1L << 28));
   private final Semaphore gate = new Semaphore(0);
   private Server server;
   private GrpcClient client;
@@ -71,7 +72,7 @@ final class StreamedMetricsTest {
     long trace = i / 3 * 2 + (i % 3 == 0 ? 1 : 2);
     long start = START + (i % 3 == 2 ? 30 : 1) * STEP + i / 3 * STEP / 40 + 1;
     return Span.builder(new TraceId(0, trace), new SpanId(i + 1), "raft.commit")
-        .lasting(start, start + 1_000 * (i % 7 + 1))
+        .times(start, start + 1_000 * (i % 7 + 1))
         .attributes(List.of(Attribute.of("peer", "node-" + i % 3)))
         .resource(Resource.ofService("node-" + i % 4))
         .build();
@@ -97,7 +98,7 @@ final class StreamedMetricsTest {
                     (SpanObserver)
                         span -> {
                           gate.acquireUninterruptibly();
-                          return observer.see(span);
+                          return observer.accept(span);
                         };
               }
               try {

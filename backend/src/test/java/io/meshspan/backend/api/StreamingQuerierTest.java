@@ -14,7 +14,6 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.meshspan.backend.GrpcClient;
 import io.meshspan.backend.api.tempo.TempoApi;
-import io.meshspan.backend.query.QueryService;
 import io.meshspan.proto.tempo.QueryInstantRequest;
 import io.meshspan.proto.tempo.QueryInstantResponse;
 import io.meshspan.proto.tempo.QueryRangeRequest;
@@ -30,14 +29,16 @@ import io.meshspan.proto.tempo.SearchTagsResponse;
 import io.meshspan.proto.tempo.SearchTagsV2Response;
 import io.meshspan.proto.tempo.TagValue;
 import io.meshspan.proto.tempo.TraceSearchMetadata;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
+import io.meshspan.query.QueryService;
 import io.meshspan.store.SpanStore;
-import io.meshspan.store.StoreLimits;
-import io.meshspan.store.TraceId;
 import io.meshspan.store.TraceVisitor;
+import io.meshspan.store.memory.MemoryStore;
+import io.meshspan.store.memory.StoreLimits;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -58,7 +59,7 @@ final class StreamingQuerierTest {
 
   private final AtomicInteger visited = new AtomicInteger();
   private final AtomicInteger scansEnded = new AtomicInteger();
-  private final SpanStore store = SpanStore.inMemory(new StoreLimits(10_000, 100, 1L << 28));
+  private final SpanStore store = new MemoryStore(new StoreLimits(10_000, 100, 1L << 28));
   private Server server;
   private GrpcClient client;
 
@@ -74,7 +75,7 @@ final class StreamingQuerierTest {
 
   private static Span span(long i) {
     return Span.builder(new TraceId(0, i), new SpanId(i), "raft.commit")
-        .lasting(1_700_000_000_000_000_000L + i, 1_700_000_000_007_000_000L + i)
+        .times(1_700_000_000_000_000_000L + i, 1_700_000_000_007_000_000L + i)
         .attributes(List.of(Attribute.of("raft.term", i), Attribute.of("peer", "node-" + i % 3)))
         .resource(Resource.ofService("node-1"))
         .build();

@@ -17,20 +17,21 @@ import io.meshspan.backend.api.jaeger.JaegerApi;
 import io.meshspan.backend.api.jaeger.v3.JaegerV3Api;
 import io.meshspan.backend.api.meshspan.MeshspanApi;
 import io.meshspan.backend.api.tempo.TempoApi;
-import io.meshspan.backend.query.BackendStatistics;
-import io.meshspan.backend.query.QueryService;
 import io.meshspan.proto.jaeger.DependenciesResponse;
 import io.meshspan.proto.jaeger.FindTraceSummariesRequest;
 import io.meshspan.proto.jaeger.FindTraceSummariesResponse;
 import io.meshspan.proto.jaeger.FindTracesRequest;
 import io.meshspan.proto.jaeger.GetDependenciesRequest;
 import io.meshspan.proto.jaeger.TraceQueryParameters;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
+import io.meshspan.query.BackendStatistics;
+import io.meshspan.query.QueryService;
 import io.meshspan.store.SpanStore;
-import io.meshspan.store.StoreLimits;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.memory.MemoryStore;
+import io.meshspan.store.memory.StoreLimits;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import io.opentelemetry.proto.trace.v1.TracesData;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -59,7 +60,7 @@ final class TimeLimitTest {
       "?query.startTimeMin=2026-01-31T00:00:00Z&query.startTimeMax=2026-02-01T00:00:00Z";
   private static final String SAID = "older traces were not searched";
 
-  private final SpanStore store = SpanStore.inMemory(new StoreLimits(100, 100, 1L << 28));
+  private final SpanStore store = new MemoryStore(new StoreLimits(100, 100, 1L << 28));
   private Server page;
   private Server tempo;
 
@@ -99,7 +100,7 @@ final class TimeLimitTest {
     // Each trace has two spans, a parent and its child.
     return Span.builder(new TraceId(0, (i + 1) / 2), new SpanId(i), "raft.commit")
         .parent(i % 2 == 0 ? Optional.of(new SpanId(i - 1)) : Optional.empty())
-        .lasting(end - i * 1_000, end)
+        .times(end - i * 1_000, end)
         .resource(Resource.ofService("node-1"))
         .build();
   }

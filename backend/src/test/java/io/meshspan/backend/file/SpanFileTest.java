@@ -3,7 +3,7 @@ package io.meshspan.backend.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.backend.Client;
-import io.meshspan.store.StoreLimits;
+import io.meshspan.store.memory.StoreLimits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;

@@ -2,9 +2,9 @@ package io.meshspan.backend.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

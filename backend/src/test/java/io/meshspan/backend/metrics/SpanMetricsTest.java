@@ -2,9 +2,9 @@ package io.meshspan.backend.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.TraceId;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBucket;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.meshspan.backend.metrics;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.Status;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
+import io.meshspan.store.model.TraceId;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +24,7 @@ final class TestSpans {
   static Span lasting(
       long nanos, String service, SpanKind kind, long id, long parent, Attribute... attributes) {
     return Span.builder(TRACE, new SpanId(id), "raft.commit")
-        .lasting(START, START + nanos)
+        .times(START, START + nanos)
         .kind(kind)
         .parent(parent == 0 ? Optional.empty() : Optional.of(new SpanId(parent)))
         .resource(Resource.ofService(service))
@@ -34,7 +34,7 @@ final class TestSpans {
 
   static Span failed(String service, SpanKind kind, long id, long parent) {
     return Span.builder(TRACE, new SpanId(id), "raft.commit")
-        .lasting(START, START + 1)
+        .times(START, START + 1)
         .kind(kind)
         .parent(Optional.of(new SpanId(parent)))
         .resource(Resource.ofService(service))

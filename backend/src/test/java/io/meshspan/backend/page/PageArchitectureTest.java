@@ -21,7 +21,7 @@ class PageArchitectureTest {
           .resideInAnyPackage(
               "io.meshspan.store..",
               "io.meshspan.backend.receive..",
-              "io.meshspan.backend.query..",
+              "io.meshspan.query..",
               "io.meshspan.backend.api..")
           .because(
               "the page's scripts ask the API over HTTP; its files are the same for everybody");

@@ -18,7 +18,8 @@ import io.meshspan.backend.GrpcClient;
 import io.meshspan.backend.SentSpans;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
 import io.meshspan.store.SpanStore;
-import io.meshspan.store.StoreLimits;
+import io.meshspan.store.memory.MemoryStore;
+import io.meshspan.store.memory.StoreLimits;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceResponse;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Tag;
@@ -93,7 +94,7 @@ final class OtlpGrpcTest {
 
   @Test
   void aBackendThatShutsDownIsUnavailableAndRetryable() {
-    SpanStore closed = SpanStore.inMemory(LIMITS);
+    SpanStore closed = new MemoryStore(LIMITS);
     closed.close();
     Receivers receiver = new Receivers(closed, ReceiveLimits.standard(), batch -> {});
     Server server =

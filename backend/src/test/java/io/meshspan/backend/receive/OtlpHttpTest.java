@@ -10,7 +10,7 @@ import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Client;
 import io.meshspan.backend.SentSpans;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
-import io.meshspan.store.StoreLimits;
+import io.meshspan.store.memory.StoreLimits;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceResponse;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.net.URI;

@@ -34,7 +34,8 @@ import io.meshspan.backend.receive.otlp.OtlpGrpcCodec;
 import io.meshspan.backend.receive.otlp.OtlpHttpCodec;
 import io.meshspan.backend.receive.zipkin.ZipkinJsonDecoder;
 import io.meshspan.store.SpanStore;
-import io.meshspan.store.StoreLimits;
+import io.meshspan.store.memory.MemoryStore;
+import io.meshspan.store.memory.StoreLimits;
 import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
 import io.opentelemetry.exporter.otlp.trace.OtlpGrpcSpanExporter;
 import io.opentelemetry.sdk.common.CompletableResultCode;
@@ -59,7 +60,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class OverloadTest {
   private static final ReceiveLimits LIMITS = new ReceiveLimits(1 << 20, 1 << 20, 1 << 20);
 
-  private final SpanStore store = SpanStore.inMemory(new StoreLimits(1_000, 100, 1L << 28));
+  private final SpanStore store = new MemoryStore(new StoreLimits(1_000, 100, 1L << 28));
   private final MessageBudget budget = new MessageBudget(LIMITS);
   private final Reservation other = budget.open();
   private final AtomicInteger answered = new AtomicInteger();

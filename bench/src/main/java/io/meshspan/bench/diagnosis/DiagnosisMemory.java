@@ -4,7 +4,7 @@ import io.meshspan.bench.spans.Heap;
 import io.meshspan.diagnosis.Diagnosis;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;

@@ -1,13 +1,13 @@
 package io.meshspan.bench.diagnosis;
 
 import io.meshspan.backend.api.otlp.OtlpTraces;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanBuilder;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanBuilder;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.TraceId;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -165,7 +165,7 @@ final class ServiceTraffic {
     return Span.builder(trace, new SpanId(random.nextLong() | 1), name)
         .kind(kind)
         .parent(parent)
-        .lasting(at, at + length);
+        .times(at, at + length);
   }
 
   private SpanId add(int service, SpanBuilder builder) {

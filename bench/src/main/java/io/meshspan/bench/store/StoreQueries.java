@@ -1,27 +1,29 @@
 package io.meshspan.bench.store;
 
-import io.meshspan.backend.query.QueryService;
-import io.meshspan.backend.query.series.SeriesLimits;
-import io.meshspan.backend.query.series.TimeGrid;
-import io.meshspan.backend.query.traceql.MetricsEvaluator;
-import io.meshspan.backend.query.traceql.MetricsQuery;
 import io.meshspan.cli.load.mesh.Histogram;
 import io.meshspan.cli.load.mesh.RareValues;
-import io.meshspan.store.AttributeValue;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.series.SeriesLimits;
+import io.meshspan.query.series.TimeGrid;
+import io.meshspan.query.traceql.MetricsEvaluator;
+import io.meshspan.query.traceql.MetricsQuery;
 import io.meshspan.store.SeriesKey;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanProjection;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.TraceId;
 import io.meshspan.store.TraceQuery;
 import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Status;
+import io.meshspan.store.model.TraceId;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Measures the queries that have a budget, one after the other. */
@@ -48,13 +50,19 @@ final class StoreQueries {
     measure("Q1 trace by id", 2_000, this::trace);
     measure("Q2 service, operation, duration", 100, this::searchService);
     TraceQuery all = TraceQuery.newest(LIMIT, TimeRange.ALWAYS);
-    TraceQuery frequent = all.tagged(Map.of("mesh.message.type", "sensor_reading"));
-    TraceQuery rare = all.tagged(Map.of("contract.call.outcome", RareValues.CALL_OUTCOME));
+    TraceQuery frequent =
+        all.having(SpanPredicate.OnAttribute.ofText("mesh.message.type", "sensor_reading"));
+    TraceQuery rare =
+        all.having(
+            SpanPredicate.OnAttribute.ofText("contract.call.outcome", RareValues.CALL_OUTCOME));
     measure("Q3a frequent value, any service", 100, () -> search(frequent));
     measure("Q3b rare value, any service", 50, () -> search(rare));
-    TraceQuery missing = all.tagged(Map.of("mesh.message.id", "m-none"));
+    TraceQuery missing = all.having(SpanPredicate.OnAttribute.ofText("mesh.message.id", "m-none"));
     measure("Q3c value that does not occur", 50, () -> search(missing));
-    measure("Q3d failed spans", 50, () -> search(all.tagged(Map.of("error", "true"))));
+    measure(
+        "Q3d failed spans",
+        50,
+        () -> search(all.having(new SpanPredicate.OnStatus(Set.of(Status.Code.ERROR)))));
     measure("Q4a rates and durations, an hour", 50, () -> tallies(lastHour));
     measure("Q4b rates and durations, all", 20, () -> tallies(TimeRange.ALWAYS));
     SpanPredicate slow = SpanPredicate.OnDuration.between(5_000_000, Long.MAX_VALUE);
@@ -108,7 +116,7 @@ final class StoreQueries {
         TraceQuery.newest(LIMIT, lastHour)
             .ofService("node-" + (1 + random.nextInt(5)))
             .named("raft.log_replicate")
-            .lasting(1_000_000, Long.MAX_VALUE));
+            .withDuration(1_000_000, Long.MAX_VALUE));
   }
 
   private void search(TraceQuery query) {
@@ -125,7 +133,7 @@ final class StoreQueries {
         SpanProjection.of(range, predicate),
         span -> {
           bySeries.computeIfAbsent(span.series(), any -> new long[1])[0]++;
-          return Next.GO_ON;
+          return Next.CONTINUE;
         });
     Map<String, Long> byService = new HashMap<>();
     bySeries.forEach(
@@ -140,7 +148,7 @@ final class StoreQueries {
         span -> {
           span.attribute(0)
               .ifPresent(value -> byValue.computeIfAbsent(value, any -> new long[1])[0]++);
-          return Next.GO_ON;
+          return Next.CONTINUE;
         });
     check(!byValue.isEmpty());
   }
@@ -160,7 +168,7 @@ final class StoreQueries {
         TimeRange.ALWAYS,
         (caller, callee) -> {
           byCaller.computeIfAbsent(caller, any -> new long[1])[0]++;
-          return Next.GO_ON;
+          return Next.CONTINUE;
         });
     check(!byCaller.isEmpty());
   }

@@ -2,9 +2,9 @@ package io.meshspan.diagnosis.contact;
 
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.TraceId;
 import java.util.Optional;
 
 /**

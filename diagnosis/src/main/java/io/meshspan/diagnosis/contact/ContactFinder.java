@@ -3,10 +3,10 @@ package io.meshspan.diagnosis.contact;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.store.Aliases;
-import io.meshspan.store.Link;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
+import io.meshspan.store.model.Aliases;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

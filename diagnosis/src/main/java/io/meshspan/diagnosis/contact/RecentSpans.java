@@ -4,10 +4,10 @@ import static io.meshspan.diagnosis.support.Times.MILLI;
 
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.store.Aliases;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Aliases;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.TraceId;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package io.meshspan.diagnosis.finding;
 
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.TraceId;
 
 /**
  * A change that may cause findings, such as a new process.

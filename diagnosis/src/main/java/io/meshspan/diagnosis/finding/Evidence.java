@@ -1,8 +1,8 @@
 package io.meshspan.diagnosis.finding;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;

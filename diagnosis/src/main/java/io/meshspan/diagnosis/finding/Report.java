@@ -1,7 +1,7 @@
 package io.meshspan.diagnosis.finding;
 
 import io.meshspan.diagnosis.support.Texts;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.TraceId;
 import io.meshspan.store.node.MeshId;
 import java.util.Collections;
 import java.util.LinkedHashMap;

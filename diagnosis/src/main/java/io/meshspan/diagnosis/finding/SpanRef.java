@@ -2,9 +2,9 @@ package io.meshspan.diagnosis.finding;
 
 import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.diagnosis.support.Times;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import java.util.Optional;
 
 /**

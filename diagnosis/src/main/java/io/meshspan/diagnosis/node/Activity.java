@@ -3,7 +3,7 @@ package io.meshspan.diagnosis.node;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import java.util.Optional;
 
 /** When a node's spans arrive, and how long it usually goes without. */

@@ -3,8 +3,8 @@ package io.meshspan.diagnosis.node;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

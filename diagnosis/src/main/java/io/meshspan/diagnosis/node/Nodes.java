@@ -7,7 +7,7 @@ import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.BlindSpots;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.NodeKey;
 import io.meshspan.store.node.ProcessIdentity;

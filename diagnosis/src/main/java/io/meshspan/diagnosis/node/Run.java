@@ -4,8 +4,8 @@ import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.ProcessIdentity;
 
 /** The work of one process as one node. */

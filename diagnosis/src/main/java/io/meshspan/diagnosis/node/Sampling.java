@@ -1,10 +1,10 @@
 package io.meshspan.diagnosis.node;
 
 import static io.meshspan.diagnosis.support.Times.SECOND;
-import static io.meshspan.store.SamplingThreshold.RANGE;
+import static io.meshspan.store.model.SamplingThreshold.RANGE;
 
-import io.meshspan.store.SamplingThreshold;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.SamplingThreshold;
+import io.meshspan.store.model.TraceId;
 
 /** What a node's sampler keeps, by the thresholds in its spans: {@code ot=th:c} keeps a quarter. */
 public final class Sampling {

@@ -2,8 +2,8 @@ package io.meshspan.diagnosis.node;
 
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.support.BoundedMap;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
 import io.meshspan.store.node.NodeKey;
 import io.meshspan.store.node.ProcessIdentity;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import io.meshspan.store.node.CallTarget;
 import java.util.ArrayDeque;
 import java.util.Deque;

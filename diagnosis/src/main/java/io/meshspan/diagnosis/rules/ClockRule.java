@@ -14,7 +14,7 @@ import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.verdict.Reporter;
 import io.meshspan.diagnosis.verdict.Sentence;
 import io.meshspan.diagnosis.verdict.Verdict;
-import io.meshspan.store.SpanKind;
+import io.meshspan.store.model.SpanKind;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

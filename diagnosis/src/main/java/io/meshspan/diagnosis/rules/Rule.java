@@ -4,7 +4,7 @@ import io.meshspan.diagnosis.contact.Child;
 import io.meshspan.diagnosis.contact.Contact;
 import io.meshspan.diagnosis.finding.Report;
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import java.util.function.Consumer;
 
 /** Finds one kind of fault, or a few related ones. */

@@ -16,9 +16,9 @@ import io.meshspan.diagnosis.requests.graph.ServiceGraph;
 import io.meshspan.diagnosis.requests.measure.SpanReducer;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.ProcessIdentity;
 import java.util.HashSet;
 import java.util.List;
@@ -156,7 +156,7 @@ public final class Rules {
     return Span.builder(span.traceId(), span.spanId(), span.name())
         .parent(span.parent())
         .kind(span.kind())
-        .lasting(span.startEpochNanos(), span.endEpochNanos())
+        .times(span.startEpochNanos(), span.endEpochNanos())
         .status(span.status())
         .traceState(span.traceState())
         .attributes(

@@ -10,7 +10,7 @@ import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.servers.Quorums;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

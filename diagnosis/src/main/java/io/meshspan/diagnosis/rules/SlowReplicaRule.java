@@ -8,7 +8,7 @@ import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.verdict.Reporter;
 import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;

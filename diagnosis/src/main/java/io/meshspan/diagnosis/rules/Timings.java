@@ -2,7 +2,7 @@ package io.meshspan.diagnosis.rules;
 
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -13,7 +13,7 @@ import io.meshspan.diagnosis.verdict.Reporter;
 import io.meshspan.diagnosis.verdict.Sentence;
 import io.meshspan.diagnosis.verdict.Statement;
 import io.meshspan.diagnosis.verdict.Verdict;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

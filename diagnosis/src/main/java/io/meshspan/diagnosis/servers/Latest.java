@@ -6,7 +6,7 @@ import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.Times;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import java.util.List;
 
 /**

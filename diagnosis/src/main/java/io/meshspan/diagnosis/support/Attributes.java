@@ -1,8 +1,8 @@
 package io.meshspan.diagnosis.support;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Span;
 import java.util.List;
 
 /** Reads attributes of any type. */
@@ -12,7 +12,7 @@ public final class Attributes {
   /** Returns "" if there is none. */
   public static String text(List<Attribute> attributes, String key) {
     AttributeValue value = find(attributes, key);
-    return value instanceof AttributeValue.Text text
+    return value instanceof AttributeValue.StringValue text
         ? text.value()
         : value == null ? "" : value.text();
   }
@@ -35,7 +35,7 @@ public final class Attributes {
 
   /** The first hundred elements of an array; empty if there is none. */
   public static List<String> texts(Span span, String key) {
-    return find(span.attributes(), key) instanceof AttributeValue.Sequence array
+    return find(span.attributes(), key) instanceof AttributeValue.ArrayValue array
         ? array.values().stream().limit(100).map(each -> Texts.shortened(each.text(), 200)).toList()
         : List.of();
   }
@@ -43,10 +43,10 @@ public final class Attributes {
   /** Returns NaN if there is none. Zipkin has numbers as text. */
   public static double number(Span span, String key) {
     AttributeValue value = find(span.attributes(), key);
-    if (value instanceof AttributeValue.Whole whole) {
+    if (value instanceof AttributeValue.LongValue whole) {
       return (double) whole.value();
     }
-    if (value instanceof AttributeValue.Real real) {
+    if (value instanceof AttributeValue.DoubleValue real) {
       return real.value();
     }
     String text = value == null ? "" : value.text();

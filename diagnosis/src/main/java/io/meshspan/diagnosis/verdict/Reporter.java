@@ -10,7 +10,7 @@ import io.meshspan.diagnosis.finding.Report;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.finding.Topic;
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.meshspan.diagnosis.cluster;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanBuilder;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanBuilder;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +61,7 @@ final class Pod {
     return Span.builder(trace, new SpanId(2), operation)
         .kind(kind)
         .resource(resource)
-        .lasting(nanos(start + clockError), nanos(start + length + clockError));
+        .times(nanos(start + clockError), nanos(start + length + clockError));
   }
 
   void record(SpanBuilder builder, SpanId id) {

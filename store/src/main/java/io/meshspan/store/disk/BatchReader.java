@@ -2,20 +2,20 @@ package io.meshspan.store.disk;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.Dropped;
-import io.meshspan.store.Event;
-import io.meshspan.store.Link;
-import io.meshspan.store.Piece;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Scope;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.Status;
-import io.meshspan.store.TraceId;
 import io.meshspan.store.bytes.ByteReader;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Dropped;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Scope;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanFragment;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
+import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.EnumCodes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ final class BatchReader extends ByteReader {
     return Span.builder(trace, id, name)
         .parent(parent)
         .kind(kind)
-        .lasting(start, end)
+        .times(start, end)
         .status(new Status(code, string()))
         .attributes(attributes())
         .events(list(this::event))
@@ -72,7 +72,7 @@ final class BatchReader extends ByteReader {
         .dropped(new Dropped(smallInt(), smallInt(), smallInt()))
         .scope(scope())
         .resource(resource())
-        .piece(Piece.ofCode((flags & 0xFF) >> 2, List.of()))
+        .fragment(SpanFragment.ofCode((flags & 0xFF) >> 2, List.of()))
         .build();
   }
 
@@ -157,15 +157,15 @@ final class BatchReader extends ByteReader {
     int type = int8();
     AttributeValue value =
         switch (type) {
-          case 0 -> new AttributeValue.Text(string());
-          case 1 -> new AttributeValue.Bool(false);
-          case 2 -> new AttributeValue.Bool(true);
-          case 3 -> new AttributeValue.Whole(zigzag());
-          case 4 -> new AttributeValue.Real(Double.longBitsToDouble(int64()));
-          case 5 -> new AttributeValue.Bytes(string());
-          case 6 -> new AttributeValue.Sequence(list(this::value));
-          case 7 -> new AttributeValue.Group(attributes());
-          case 8 -> new AttributeValue.Empty();
+          case 0 -> new AttributeValue.StringValue(string());
+          case 1 -> new AttributeValue.BoolValue(false);
+          case 2 -> new AttributeValue.BoolValue(true);
+          case 3 -> new AttributeValue.LongValue(zigzag());
+          case 4 -> new AttributeValue.DoubleValue(Double.longBitsToDouble(int64()));
+          case 5 -> new AttributeValue.BytesValue(string());
+          case 6 -> new AttributeValue.ArrayValue(list(this::value));
+          case 7 -> new AttributeValue.MapValue(attributes());
+          case 8 -> new AttributeValue.EmptyValue();
           default -> throw new IllegalArgumentException("unknown value type " + type);
         };
     level--;

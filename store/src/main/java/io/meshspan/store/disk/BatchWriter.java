@@ -1,15 +1,15 @@
 package io.meshspan.store.disk;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.Event;
-import io.meshspan.store.Link;
-import io.meshspan.store.Piece;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Scope;
-import io.meshspan.store.Span;
-import io.meshspan.store.TraceId;
 import io.meshspan.store.bytes.ByteWriter;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Scope;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanFragment;
+import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.EnumCodes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -62,7 +62,8 @@ final class BatchWriter extends ByteWriter {
   }
 
   private void span(Span span, boolean sameTrace) {
-    int8((sameTrace ? 1 : 0) | (span.parent().isPresent() ? 2 : 0) | Piece.codeOf(span) << 2);
+    int8(
+        (sameTrace ? 1 : 0) | (span.parent().isPresent() ? 2 : 0) | SpanFragment.codeOf(span) << 2);
     if (!sameTrace) {
       traceId(span.traceId());
     }
@@ -167,25 +168,25 @@ final class BatchWriter extends ByteWriter {
       throw new IllegalArgumentException(
           "a value has more than " + AttributeValue.MAX_LEVELS + " levels; flatten it");
     }
-    if (value instanceof AttributeValue.Text text) {
+    if (value instanceof AttributeValue.StringValue text) {
       int8(0);
       string(text.value());
-    } else if (value instanceof AttributeValue.Bool bool) {
+    } else if (value instanceof AttributeValue.BoolValue bool) {
       int8(bool.value() ? 2 : 1);
-    } else if (value instanceof AttributeValue.Whole whole) {
+    } else if (value instanceof AttributeValue.LongValue whole) {
       int8(3);
       zigzag(whole.value());
-    } else if (value instanceof AttributeValue.Real real) {
+    } else if (value instanceof AttributeValue.DoubleValue real) {
       int8(4);
       int64(Double.doubleToRawLongBits(real.value()));
-    } else if (value instanceof AttributeValue.Bytes raw) {
+    } else if (value instanceof AttributeValue.BytesValue raw) {
       int8(5);
       string(raw.base64());
-    } else if (value instanceof AttributeValue.Sequence list) {
+    } else if (value instanceof AttributeValue.ArrayValue list) {
       int8(6);
       varint(list.values().size());
       list.values().forEach(this::value);
-    } else if (value instanceof AttributeValue.Group group) {
+    } else if (value instanceof AttributeValue.MapValue group) {
       int8(7);
       attributes(group.entries());
     } else {

@@ -1,10 +1,10 @@
 package io.meshspan.store.disk;
 
 import io.meshspan.store.CallObserver;
-import io.meshspan.store.Resource;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.TraceId;
 import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.CalleeObserver;
 import io.meshspan.store.segment.TraceSource;
 import java.util.HashMap;
@@ -39,11 +39,11 @@ final class CallerLookup implements CalleeObserver {
       last = Optional.of(trace);
     }
     for (String caller : callers.getOrDefault(parent, Set.of())) {
-      if (observer.see(caller, observer.nameOf(callee)) == Next.STOP) {
+      if (observer.accept(caller, observer.nameOf(callee)) == Next.STOP) {
         return Next.STOP;
       }
     }
-    return Next.GO_ON;
+    return Next.CONTINUE;
   }
 
   private void add(SpanId span, Resource resource) {

@@ -3,7 +3,7 @@ package io.meshspan.store.disk;
 import io.meshspan.store.AppendOutcome;
 import io.meshspan.store.AppendOutcome.Reason;
 import io.meshspan.store.AppendOutcome.Refused;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.meshspan.store.disk;
 
 import io.meshspan.log.FrameReader;
 import io.meshspan.log.FrameReader.Frame;
-import io.meshspan.store.Span;
 import io.meshspan.store.disk.Recovery.Skipped;
+import io.meshspan.store.model.Span;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -7,19 +7,19 @@ import io.meshspan.store.AppendOutcome;
 import io.meshspan.store.AttributeKey;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.Operation;
-import io.meshspan.store.PieceMerger;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanHeapUsage;
-import io.meshspan.store.SpanId;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanProjection;
 import io.meshspan.store.SpanRollups;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
-import io.meshspan.store.TraceId;
 import io.meshspan.store.TracePosition;
 import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.model.FragmentMerger;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanHeapUsage;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.CalleeObserver;
 import io.meshspan.store.segment.Segment.ServiceOperation;
 import io.meshspan.store.segment.TracePart;
@@ -94,14 +94,14 @@ final class MemTable implements TraceSource {
         batch.stream().collect(groupingBy(Span::traceId, LinkedHashMap::new, toList()));
     List<Span> added = new ArrayList<>(batch.size());
     int rejected = 0;
-    PieceMerger merger = new PieceMerger();
+    FragmentMerger merger = new FragmentMerger();
     for (Map.Entry<TraceId, List<Span>> entry : byTrace.entrySet()) {
       MemTableTrace known = byId.get(entry.getKey());
       MemTableTrace trace = known == null ? begin(entry.getKey(), elsewhere) : known;
-      List<Span> pieces = new ArrayList<>(0);
+      List<Span> fragments = new ArrayList<>(0);
       for (Span span : entry.getValue()) {
-        if (span.piece().isPresent()) {
-          pieces.add(span);
+        if (span.fragment().isPresent()) {
+          fragments.add(span);
         } else if (trace.isNew(span)) {
           if (trace.knownSpans() < spansPerTrace) {
             trace.add(span);
@@ -112,10 +112,10 @@ final class MemTable implements TraceSource {
           }
         }
       }
-      if (pieces.isEmpty()) {
+      if (fragments.isEmpty()) {
         publish(trace);
       } else {
-        mergeAndPublish(trace, pieces, merger, elsewhere);
+        mergeAndPublish(trace, fragments, merger, elsewhere);
       }
     }
     rollups.add(added);
@@ -124,12 +124,13 @@ final class MemTable implements TraceSource {
 
   private void mergeAndPublish(
       MemTableTrace trace,
-      List<Span> pieces,
-      PieceMerger merger,
+      List<Span> fragments,
+      FragmentMerger merger,
       Collection<? extends TraceSource> elsewhere) {
     rollups.discard();
-    List<Span> stored = trace.withIdsOf(pieces, () -> TraceParts.join(elsewhere, trace.id()));
-    PieceMerger.Change change = merger.merge(stored, pieces, spansPerTrace - trace.knownSpans());
+    List<Span> stored = trace.withIdsOf(fragments, () -> TraceParts.join(elsewhere, trace.id()));
+    FragmentMerger.Change change =
+        merger.merge(stored, fragments, spansPerTrace - trace.knownSpans());
     trace.apply(change);
     change.written().forEach(this::weigh);
     if (!change.replaced().isEmpty()) {
@@ -310,7 +311,7 @@ final class MemTable implements TraceSource {
         return Next.STOP;
       }
     }
-    return Next.GO_ON;
+    return Next.CONTINUE;
   }
 
   Next calls(TimeRange range, CalleeObserver observer) {
@@ -319,7 +320,7 @@ final class MemTable implements TraceSource {
         return Next.STOP;
       }
     }
-    return Next.GO_ON;
+    return Next.CONTINUE;
   }
 
   void addKeys(TimeRange range, Set<AttributeKey> to) {

@@ -1,9 +1,9 @@
 package io.meshspan.store.disk;
 
-import io.meshspan.store.Span;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.SpanRollups;
 import io.meshspan.store.TimeRange;
+import io.meshspan.store.model.Span;
 import java.util.List;
 import java.util.Optional;
 

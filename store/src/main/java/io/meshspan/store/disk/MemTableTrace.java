@@ -1,19 +1,19 @@
 package io.meshspan.store.disk;
 
-import io.meshspan.store.PieceMerger;
-import io.meshspan.store.Span;
 import io.meshspan.store.SpanCursor;
-import io.meshspan.store.SpanId;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanProjection;
-import io.meshspan.store.SpanVersions;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.Trace;
 import io.meshspan.store.TraceFilter;
-import io.meshspan.store.TraceId;
 import io.meshspan.store.TracePosition;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.bytes.LongSet;
+import io.meshspan.store.model.FragmentMerger;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanVersions;
+import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.CalleeObserver;
 import io.meshspan.store.segment.TracePart;
 import java.util.ArrayList;
@@ -113,10 +113,10 @@ final class MemTableTrace {
     pending.add(span);
   }
 
-  /** The current spans with the ids of these pieces, here and in other sources. */
-  List<Span> withIdsOf(List<Span> pieces, Supplier<List<Span>> inOtherSources) {
+  /** The current spans with the ids of these fragments, here and in other sources. */
+  List<Span> withIdsOf(List<Span> fragments, Supplier<List<Span>> inOtherSources) {
     Set<SpanId> known =
-        pieces.stream()
+        fragments.stream()
             .map(Span::spanId)
             .filter(span -> ids.contains(span.bits()))
             .collect(Collectors.toSet());
@@ -134,7 +134,7 @@ final class MemTableTrace {
   }
 
   /** Applies a change, which readers see after {@link #publish}. */
-  void apply(PieceMerger.Change change) {
+  void apply(FragmentMerger.Change change) {
     hasPendingVersions |= !change.replaced().isEmpty();
     change.written().forEach(this::add);
     sameIds -= change.replaced().size();
@@ -221,7 +221,7 @@ final class MemTableTrace {
 
   boolean matches(TraceFilter filter) {
     for (Span span : visible()) {
-      if (filter.range().contains(span.startEpochNanos()) && filter.test().passes(span)) {
+      if (filter.range().contains(span.startEpochNanos()) && filter.predicate().test(span)) {
         return true;
       }
     }
@@ -237,17 +237,17 @@ final class MemTableTrace {
         return Next.STOP;
       }
     }
-    return Next.GO_ON;
+    return Next.CONTINUE;
   }
 
   Next observe(SpanProjection projection, SpanObserver observer) {
     for (Span span : visible()) {
       if (projection.matches(span)
-          && observer.see(SpanCursor.of(span, projection.keys())) == Next.STOP) {
+          && observer.accept(SpanCursor.of(span, projection.keys())) == Next.STOP) {
         return Next.STOP;
       }
     }
-    return Next.GO_ON;
+    return Next.CONTINUE;
   }
 
   /** In the order of their start. */

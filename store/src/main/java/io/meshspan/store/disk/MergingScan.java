@@ -1,11 +1,11 @@
 package io.meshspan.store.disk;
 
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanVersions;
-import io.meshspan.store.Trace;
 import io.meshspan.store.TraceFilter;
-import io.meshspan.store.TraceId;
 import io.meshspan.store.TraceVisitor;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanVersions;
+import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.TracePart;
 import io.meshspan.store.segment.TraceSource;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ final class MergingScan {
 
   static void run(Snapshot view, TraceFilter filter, TraceVisitor visitor) {
     MergingScan scan = new MergingScan(view.sources());
-    BooleanSupplier shouldContinue = () -> visitor.onIdle() == TraceVisitor.Next.GO_ON;
+    BooleanSupplier shouldContinue = () -> visitor.onIdle() == TraceVisitor.Next.CONTINUE;
     for (TraceSource source : scan.sources) {
       scan.nextOf(source.newestFirst(filter, shouldContinue), source);
     }
@@ -50,7 +50,7 @@ final class MergingScan {
   }
 
   private void run(TraceFilter filter, TraceVisitor visitor) {
-    while (!turns.isEmpty() && visitor.onIdle() == TraceVisitor.Next.GO_ON) {
+    while (!turns.isEmpty() && visitor.onIdle() == TraceVisitor.Next.CONTINUE) {
       Turn turn = turns.poll();
       if (turn.isComplete()) {
         if (show(turn.part.id(), turn.part.spans().get(), filter, visitor)) {

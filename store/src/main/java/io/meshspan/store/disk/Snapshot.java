@@ -1,8 +1,8 @@
 package io.meshspan.store.disk;
 
 import io.meshspan.store.AppendOutcome;
-import io.meshspan.store.Span;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.Segment;
 import io.meshspan.store.segment.TraceSource;
 import java.util.ArrayList;

@@ -4,17 +4,17 @@ import io.meshspan.store.AttributeKey;
 import io.meshspan.store.CallObserver;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.Operation;
-import io.meshspan.store.Span;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanProjection;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.SpanRollups;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.Trace;
 import io.meshspan.store.TraceFilter;
-import io.meshspan.store.TraceId;
 import io.meshspan.store.TraceVisitor;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.Segment;
 import io.meshspan.store.segment.Segment.ServiceOperation;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ abstract class SnapshotQueries implements SpanStore {
   }
 
   @Override
-  public boolean holds(TraceId id) {
+  public boolean contains(TraceId id) {
     return snapshot().sources().stream().anyMatch(source -> source.partsOf(id) > 0);
   }
 

@@ -1,9 +1,9 @@
 package io.meshspan.store.disk;
 
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanVersions;
-import io.meshspan.store.Trace;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanVersions;
+import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.TraceSource;
 import java.util.ArrayList;
 import java.util.BitSet;

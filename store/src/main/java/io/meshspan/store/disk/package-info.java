@@ -15,7 +15,7 @@
  *
  * Every span is in exactly one source of a {@code Snapshot}. Duplicates are dropped, both when a
  * client sends a batch again and when a log is replayed whose spans are in a segment already. When
- * a piece is merged into a span of an older source, the new version goes to the active memtable,
+ * a fragment is merged into a span of an older source, the new version goes to the active memtable,
  * and the old one is hidden until compaction drops it.
  *
  * <h2>Files</h2>
@@ -47,7 +47,7 @@
  *
  * <pre>
  * batch    := count:varint span*
- * span     := flags:int8 (1 same trace as the span before, 2 has a parent; from bit 2 on the code of a {@code Piece})
+ * span     := flags:int8 (1 same trace as the span before, 2 has a parent; from bit 2 on the code of a {@code SpanFragment})
  *             [traceHigh:int64 traceLow:int64]
  *             id:int64 [parent:int64] name:string kind:varint start:int64 (end-start):zigzag
  *             status:varint message:string attributes events links traceState:string flags:zigzag

@@ -1,8 +1,8 @@
 package io.meshspan.store.node;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.meshspan.store.node;
 
 import static java.util.Objects.requireNonNull;
 
-import io.meshspan.store.Resource;
+import io.meshspan.store.model.Resource;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

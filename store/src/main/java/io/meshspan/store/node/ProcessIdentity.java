@@ -1,7 +1,7 @@
 package io.meshspan.store.node;
 
-import io.meshspan.store.Resource;
-import io.meshspan.store.ServiceInstance;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.ServiceInstance;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

@@ -1,6 +1,6 @@
 package io.meshspan.store.node;
 
-import io.meshspan.store.Resource;
+import io.meshspan.store.model.Resource;
 
 /** Reads ids from a resource. */
 final class ResourceText {

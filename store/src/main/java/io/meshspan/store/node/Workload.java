@@ -1,6 +1,6 @@
 package io.meshspan.store.node;
 
-import io.meshspan.store.Resource;
+import io.meshspan.store.model.Resource;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 

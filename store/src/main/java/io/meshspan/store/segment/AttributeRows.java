@@ -1,7 +1,7 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.AttributeValue;
 import io.meshspan.store.SpanPredicate.Place;
+import io.meshspan.store.model.AttributeValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.Span;
 import io.meshspan.store.TimeRange;
+import io.meshspan.store.model.Span;
 
 /**
  * The bounds of a block's spans, to skip blocks without reading them.

@@ -1,7 +1,7 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.TraceId;
 import io.meshspan.store.bytes.ByteReader;
+import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.List;
 

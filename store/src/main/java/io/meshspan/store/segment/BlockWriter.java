@@ -1,13 +1,13 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.Dropped;
-import io.meshspan.store.Event;
-import io.meshspan.store.Link;
-import io.meshspan.store.Piece;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.TraceId;
 import io.meshspan.store.bytes.ByteWriter;
+import io.meshspan.store.model.Dropped;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanFragment;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -112,9 +112,9 @@ final class BlockWriter {
     if (!span.links().isEmpty()) {
       numbers[Section.LINK_COUNTS].add(span.links().size());
     }
-    if (Piece.isMerged(span)) {
-      List<Long> fingerprints = span.piece().orElseThrow().merged();
-      numbers[Section.PIECE_COUNTS].add(fingerprints.size());
+    if (SpanFragment.isMerged(span)) {
+      List<Long> fingerprints = span.fragment().orElseThrow().merged();
+      numbers[Section.FRAGMENT_COUNTS].add(fingerprints.size());
       fingerprints.forEach(numbers[Section.FINGERPRINTS]::add);
     }
   }

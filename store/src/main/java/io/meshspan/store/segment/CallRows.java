@@ -1,10 +1,10 @@
 package io.meshspan.store.segment;
 
 import io.meshspan.store.CallObserver;
-import io.meshspan.store.Resource;
-import io.meshspan.store.SpanId;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.SpanId;
 import java.util.BitSet;
 
 /** Finds the calls between services in the columns of a segment. */
@@ -18,7 +18,7 @@ final class CallRows {
         return Next.STOP;
       }
     }
-    return Next.GO_ON;
+    return Next.CONTINUE;
   }
 
   private static Next show(
@@ -51,12 +51,12 @@ final class CallRows {
       Next next =
           distance == 0
               ? unresolved.see(traces.id(traces.traceOf(row)), new SpanId(parent), callee)
-              : known.see(
+              : known.accept(
                   known.nameOf(block.shape(row - distance).resource()), known.nameOf(callee));
       if (next == Next.STOP) {
         return Next.STOP;
       }
     }
-    return Next.GO_ON;
+    return Next.CONTINUE;
   }
 }

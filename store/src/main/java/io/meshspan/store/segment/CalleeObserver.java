@@ -1,9 +1,9 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.Resource;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.TraceId;
 import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 
 /** Receives calls whose caller is not in the same part of the trace. */
 @FunctionalInterface

@@ -1,8 +1,8 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
 import io.meshspan.store.SpanPredicate.Place;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
 
 /** The attributes of one key and type. */
 record Column(Place place, String key, Type type) {
@@ -16,15 +16,15 @@ record Column(Place place, String key, Type type) {
     EMPTY;
 
     static Type of(AttributeValue value) {
-      if (value instanceof AttributeValue.Text) {
+      if (value instanceof AttributeValue.StringValue) {
         return TEXT;
-      } else if (value instanceof AttributeValue.Whole) {
+      } else if (value instanceof AttributeValue.LongValue) {
         return WHOLE;
-      } else if (value instanceof AttributeValue.Real) {
+      } else if (value instanceof AttributeValue.DoubleValue) {
         return REAL;
-      } else if (value instanceof AttributeValue.Bool) {
+      } else if (value instanceof AttributeValue.BoolValue) {
         return BOOL;
-      } else if (value instanceof AttributeValue.Empty) {
+      } else if (value instanceof AttributeValue.EmptyValue) {
         return EMPTY;
       }
       return NESTED;
@@ -41,28 +41,30 @@ record Column(Place place, String key, Type type) {
   }
 
   static String text(AttributeValue value) {
-    return value instanceof AttributeValue.Text text ? text.value() : NestedValue.write(value);
+    return value instanceof AttributeValue.StringValue text
+        ? text.value()
+        : NestedValue.write(value);
   }
 
   static long number(AttributeValue value) {
-    if (value instanceof AttributeValue.Whole whole) {
+    if (value instanceof AttributeValue.LongValue whole) {
       return whole.value();
-    } else if (value instanceof AttributeValue.Real real) {
+    } else if (value instanceof AttributeValue.DoubleValue real) {
       return Double.doubleToRawLongBits(real.value());
     }
-    return value instanceof AttributeValue.Bool bool && bool.value() ? 1 : 0;
+    return value instanceof AttributeValue.BoolValue bool && bool.value() ? 1 : 0;
   }
 
   AttributeValue value(String text) {
-    return type == Type.TEXT ? new AttributeValue.Text(text) : NestedValue.read(text);
+    return type == Type.TEXT ? new AttributeValue.StringValue(text) : NestedValue.read(text);
   }
 
   AttributeValue value(long number) {
     return switch (type) {
-      case WHOLE -> new AttributeValue.Whole(number);
-      case REAL -> new AttributeValue.Real(Double.longBitsToDouble(number));
-      case BOOL -> new AttributeValue.Bool(number != 0);
-      default -> new AttributeValue.Empty();
+      case WHOLE -> new AttributeValue.LongValue(number);
+      case REAL -> new AttributeValue.DoubleValue(Double.longBitsToDouble(number));
+      case BOOL -> new AttributeValue.BoolValue(number != 0);
+      default -> new AttributeValue.EmptyValue();
     };
   }
 }

@@ -1,8 +1,8 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.Attribute;
 import io.meshspan.store.SpanPredicate.Place;
 import io.meshspan.store.bytes.ByteWriter;
+import io.meshspan.store.model.Attribute;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.AttributeValue;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanPredicate.OnAttribute;
 import io.meshspan.store.SpanPredicate.Place;
+import io.meshspan.store.model.AttributeValue;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -82,10 +82,10 @@ interface CompiledPredicate {
   private static CompiledPredicate attribute(OnAttribute test, SegmentTables tables) {
     List<CompiledPredicate> parts = new ArrayList<>();
     if (test.places().contains(Place.RESOURCE)) {
-      parts.add(shapes(tables, shape -> test.passes(shape.resource().attributes())));
+      parts.add(shapes(tables, shape -> test.test(shape.resource().attributes())));
     }
     if (test.places().contains(Place.SCOPE)) {
-      parts.add(shapes(tables, shape -> test.passes(shape.scope().attributes())));
+      parts.add(shapes(tables, shape -> test.test(shape.scope().attributes())));
     }
     for (int number = 0; number < tables.columns().size(); number++) {
       Column column = tables.columns().get(number);

@@ -1,8 +1,8 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.SpanKind;
 import io.meshspan.store.SpanPredicate.Place;
-import io.meshspan.store.Status;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
 import java.util.List;
 
 /** Enums as stored numbers, their indexes in these lists. New constants must be appended. */

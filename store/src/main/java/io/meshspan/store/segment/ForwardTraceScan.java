@@ -1,6 +1,6 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;

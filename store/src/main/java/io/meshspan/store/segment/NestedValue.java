@@ -1,7 +1,7 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,20 +29,20 @@ final class NestedValue {
   }
 
   private static void append(AttributeValue value, StringBuilder out) {
-    if (value instanceof AttributeValue.Text text) {
+    if (value instanceof AttributeValue.StringValue text) {
       text(text.value(), out.append('t'));
-    } else if (value instanceof AttributeValue.Bytes bytes) {
+    } else if (value instanceof AttributeValue.BytesValue bytes) {
       text(bytes.base64(), out.append('b'));
-    } else if (value instanceof AttributeValue.Whole whole) {
+    } else if (value instanceof AttributeValue.LongValue whole) {
       out.append('i').append(whole.value()).append(';');
-    } else if (value instanceof AttributeValue.Real real) {
+    } else if (value instanceof AttributeValue.DoubleValue real) {
       out.append('d').append(Double.doubleToRawLongBits(real.value())).append(';');
-    } else if (value instanceof AttributeValue.Bool bool) {
+    } else if (value instanceof AttributeValue.BoolValue bool) {
       out.append(bool.value() ? 'y' : 'n');
-    } else if (value instanceof AttributeValue.Sequence list) {
+    } else if (value instanceof AttributeValue.ArrayValue list) {
       out.append('l').append(list.values().size()).append(';');
       list.values().forEach(each -> append(each, out));
-    } else if (value instanceof AttributeValue.Group group) {
+    } else if (value instanceof AttributeValue.MapValue group) {
       out.append('g').append(group.entries().size()).append(';');
       for (Attribute each : group.entries()) {
         text(each.key(), out);
@@ -73,15 +73,15 @@ final class NestedValue {
     }
     char type = from.charAt(at++);
     return switch (type) {
-      case 't' -> new AttributeValue.Text(text());
-      case 'b' -> new AttributeValue.Bytes(text());
-      case 'i' -> new AttributeValue.Whole(number());
-      case 'd' -> new AttributeValue.Real(Double.longBitsToDouble(number()));
-      case 'y' -> new AttributeValue.Bool(true);
-      case 'n' -> new AttributeValue.Bool(false);
+      case 't' -> new AttributeValue.StringValue(text());
+      case 'b' -> new AttributeValue.BytesValue(text());
+      case 'i' -> new AttributeValue.LongValue(number());
+      case 'd' -> new AttributeValue.DoubleValue(Double.longBitsToDouble(number()));
+      case 'y' -> new AttributeValue.BoolValue(true);
+      case 'n' -> new AttributeValue.BoolValue(false);
       case 'l' -> sequence(depth);
       case 'g' -> group(depth);
-      case 'e' -> new AttributeValue.Empty();
+      case 'e' -> new AttributeValue.EmptyValue();
       default -> throw new IllegalArgumentException("unknown value type " + type);
     };
   }
@@ -92,7 +92,7 @@ final class NestedValue {
     for (long i = 0; i < count; i++) {
       values.add(value(depth + 1));
     }
-    return new AttributeValue.Sequence(values);
+    return new AttributeValue.ArrayValue(values);
   }
 
   private AttributeValue group(int depth) {
@@ -101,7 +101,7 @@ final class NestedValue {
     for (long i = 0; i < count; i++) {
       entries.add(new Attribute(text(), value(depth + 1)));
     }
-    return new AttributeValue.Group(entries);
+    return new AttributeValue.MapValue(entries);
   }
 
   private String text() {

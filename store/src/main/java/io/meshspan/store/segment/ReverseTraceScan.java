@@ -21,7 +21,7 @@ final class ReverseTraceScan implements Iterator<TracePart> {
     this.segment = segment;
     this.shouldContinue = shouldContinue;
     this.tables = segment.tables();
-    this.filter = new RowFilter(segment, tables, filter.range(), filter.test());
+    this.filter = new RowFilter(segment, tables, filter.range(), filter.predicate());
     this.nextBlock = segment.index().entries().size() - 1;
   }
 

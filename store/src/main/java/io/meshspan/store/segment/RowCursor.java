@@ -1,9 +1,9 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.AttributeValue;
 import io.meshspan.store.SeriesKey;
 import io.meshspan.store.SpanCursor;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.TraceId;
 import java.util.List;
 import java.util.Optional;
 

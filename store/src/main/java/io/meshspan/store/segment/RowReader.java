@@ -1,14 +1,14 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Dropped;
-import io.meshspan.store.Event;
-import io.meshspan.store.Link;
-import io.meshspan.store.Piece;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.Status;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Dropped;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanFragment;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.Status;
+import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -33,7 +33,7 @@ final class RowReader {
   private int nextLink;
   private int nextForeignLink;
   private int nextLinkedId;
-  private int nextPieceCount;
+  private int nextFragmentCount;
   private int nextFingerprint;
 
   /**
@@ -61,7 +61,7 @@ final class RowReader {
     nextMessage += shape.has(SpanShape.HAS_STATUS_MESSAGE) ? 1 : 0;
     nextTraceState += shape.has(SpanShape.HAS_TRACE_STATE) ? 1 : 0;
     nextDropped += shape.has(SpanShape.HAS_DROPPED) ? 3 : 0;
-    nextFingerprint += pieceCount(shape);
+    nextFingerprint += fragmentCount(shape);
     if (shape.has(SpanShape.HAS_EVENTS)) {
       int last = nextEvent + (int) block.numbers(Section.EVENT_COUNTS)[nextEventCount++];
       while (nextEvent < last) {
@@ -120,12 +120,13 @@ final class RowReader {
         dropped,
         shape.scope(),
         shape.resource(),
-        Piece.ofCode(shape.traits() >> SpanShape.PIECE_SHIFT, fingerprints(pieceCount(shape))));
+        SpanFragment.ofCode(
+            shape.traits() >> SpanShape.FRAGMENT_SHIFT, fingerprints(fragmentCount(shape))));
   }
 
-  private int pieceCount(SpanShape shape) {
+  private int fragmentCount(SpanShape shape) {
     return shape.has(SpanShape.HAS_FINGERPRINTS)
-        ? (int) block.numbers(Section.PIECE_COUNTS)[nextPieceCount++]
+        ? (int) block.numbers(Section.FRAGMENT_COUNTS)[nextFragmentCount++]
         : 0;
   }
 

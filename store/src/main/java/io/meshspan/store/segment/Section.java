@@ -22,7 +22,7 @@ final class Section {
   static final int LINK_SPANS = 17;
   static final int LINK_FOREIGN_TRACES = 18;
   static final int LINK_ROWS = 19;
-  static final int PIECE_COUNTS = 20;
+  static final int FRAGMENT_COUNTS = 20;
   static final int FINGERPRINTS = 21;
 
   /** The id for column 0; the other columns follow. */

@@ -1,6 +1,6 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.TraceId;
 import java.util.List;
 
 /**

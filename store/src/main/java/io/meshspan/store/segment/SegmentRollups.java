@@ -1,10 +1,10 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.Span;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.SpanRollups;
 import io.meshspan.store.bytes.ByteReader;
 import io.meshspan.store.bytes.ByteWriter;
+import io.meshspan.store.model.Span;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -31,8 +31,8 @@ public final class SegmentSizes {
           "span ids of links",
           "trace ids of links",
           "spans of links",
-          "numbers of pieces",
-          "fingerprints of pieces");
+          "numbers of fragments",
+          "fingerprints of fragments");
 
   /** By their order in the footer. */
   private static final List<String> BEHIND_BLOCKS =

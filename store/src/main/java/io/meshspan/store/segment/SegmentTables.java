@@ -1,9 +1,9 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Scope;
 import io.meshspan.store.bytes.ByteReader;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Scope;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -94,8 +94,8 @@ record SegmentTables(
     return StringTable.read(in, in.upTo(weight / 16), deflation);
   }
 
-  private static AttributeValue.Group group(String text) {
-    if (NestedValue.read(text) instanceof AttributeValue.Group group) {
+  private static AttributeValue.MapValue group(String text) {
+    if (NestedValue.read(text) instanceof AttributeValue.MapValue group) {
       return group;
     }
     throw new IllegalArgumentException("attributes are not a map");

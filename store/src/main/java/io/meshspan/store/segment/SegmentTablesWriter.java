@@ -1,17 +1,17 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.Dropped;
-import io.meshspan.store.Event;
-import io.meshspan.store.Link;
-import io.meshspan.store.Piece;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Scope;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanHeapUsage;
 import io.meshspan.store.SpanPredicate.Place;
 import io.meshspan.store.bytes.ByteWriter;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Dropped;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Scope;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanFragment;
+import io.meshspan.store.model.SpanHeapUsage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -94,8 +94,8 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
         | (span.dropped().equals(Dropped.NOTHING) ? 0 : SpanShape.HAS_DROPPED)
         | (span.events().isEmpty() ? 0 : SpanShape.HAS_EVENTS)
         | (span.links().isEmpty() ? 0 : SpanShape.HAS_LINKS)
-        | (Piece.isMerged(span) ? SpanShape.HAS_FINGERPRINTS : 0)
-        | Piece.codeOf(span) << SpanShape.PIECE_SHIFT;
+        | (SpanFragment.isMerged(span) ? SpanShape.HAS_FINGERPRINTS : 0)
+        | SpanFragment.codeOf(span) << SpanShape.FRAGMENT_SHIFT;
   }
 
   @SuppressWarnings("ReferenceEquality") // The dictionary finds equal resources.
@@ -190,7 +190,7 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
   }
 
   private static String group(List<Attribute> attributes) {
-    return NestedValue.write(new AttributeValue.Group(attributes));
+    return NestedValue.write(new AttributeValue.MapValue(attributes));
   }
 
   private static void shapes(List<Numbers> all, ByteWriter out) {

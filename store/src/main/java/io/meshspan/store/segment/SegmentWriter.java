@@ -1,9 +1,9 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanHeapUsage;
-import io.meshspan.store.TraceId;
 import io.meshspan.store.bytes.ByteWriter;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanHeapUsage;
+import io.meshspan.store.model.TraceId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -11,7 +11,7 @@ final class SpanScan {
 
   static Next run(Segment segment, SpanProjection projection, SpanObserver observer) {
     SegmentTables tables = segment.tables();
-    RowFilter filter = new RowFilter(segment, tables, projection.range(), projection.test());
+    RowFilter filter = new RowFilter(segment, tables, projection.range(), projection.predicate());
     RowCursor cursor = new RowCursor(segment, tables, projection.keys());
     for (int number = 0; number < segment.index().entries().size(); number++) {
       if (filter.mayMatch(number)) {
@@ -24,17 +24,17 @@ final class SpanScan {
         }
       }
     }
-    return Next.GO_ON;
+    return Next.CONTINUE;
   }
 
   private static Next run(Block block, BitSet rows, RowCursor cursor, SpanObserver observer) {
     cursor.enter(block);
     for (int row = rows.nextSetBit(0); row >= 0; row = rows.nextSetBit(row + 1)) {
       cursor.goTo(row);
-      if (observer.see(cursor) == Next.STOP) {
+      if (observer.accept(cursor) == Next.STOP) {
         return Next.STOP;
       }
     }
-    return Next.GO_ON;
+    return Next.CONTINUE;
   }
 }

@@ -1,11 +1,11 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.Resource;
-import io.meshspan.store.Scope;
 import io.meshspan.store.SeriesKey;
-import io.meshspan.store.SpanKind;
 import io.meshspan.store.SpanRollups;
-import io.meshspan.store.Status;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Scope;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
 import java.util.List;
 
 /**
@@ -33,8 +33,8 @@ record SpanShape(
   static final int HAS_LINKS = 32;
   static final int HAS_FINGERPRINTS = 64;
 
-  /** The position of a piece's code in the traits. */
-  static final int PIECE_SHIFT = 7;
+  /** The position of a fragment's code in the traits. */
+  static final int FRAGMENT_SHIFT = 7;
 
   SpanShape {
     columns = List.copyOf(columns);

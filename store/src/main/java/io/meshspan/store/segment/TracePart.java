@@ -1,8 +1,8 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.Span;
-import io.meshspan.store.TraceId;
 import io.meshspan.store.TracePosition;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.TraceId;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -1,7 +1,7 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.TraceId;
 import io.meshspan.store.bytes.ByteWriter;
+import io.meshspan.store.model.TraceId;
 import java.util.Arrays;
 
 /** Numbers the parts of traces in a new segment and writes what {@link TracePartIndex} reads. */

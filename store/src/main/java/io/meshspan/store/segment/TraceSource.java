@@ -1,10 +1,10 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
 import io.meshspan.store.TraceFilter;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;

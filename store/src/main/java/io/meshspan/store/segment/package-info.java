@@ -53,8 +53,8 @@
  * 18 trace ids of links where 16 is 0            int64 twice each
  * 19 span of each link                           integers: its row in the trace of 16, from 1, if that trace begins in this
  *                                                block; 0 if 17 has its id
- * 20 number of pieces, of merged rows            integers
- * 21 fingerprint of each piece                   int64 each; {@code SpanVersions} has the hash function
+ * 20 number of fragments, of merged rows            integers
+ * 21 fingerprint of each fragment                   int64 each; {@code SpanVersions} has the hash function
  * 32 + c values of column c, in row order        integers or texts, by the column's type; nothing for EMPTY
  * </pre>
  *
@@ -101,7 +101,7 @@
  * shapes  := count:varint (size:varint (number:zigzag)[size])*
  *            numbers: name kind status resource scope flags traits column*
  *            traits: 1 parent, 2 status message, 4 trace state, 8 dropped counts, 16 events, 32 links, 64 merged;
- *            from bit 7 on the code of a {@code Piece}
+ *            from bit 7 on the code of a {@code SpanFragment}
  * partShapes := likewise: text (event's name, link's trace state) dropped column*
  * index   := spans:varint tracesBegun:varint level:varint replaced:varint (number:varint)*
  *            tablesWeight:varint blocks:varint entry* revisedTrace* (16 bytes each, to the end of the section)

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.meshspan.log.FrameFormat;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import io.meshspan.store.segment.DamagedSegmentException;
 import io.meshspan.store.segment.Segment;
 import io.meshspan.store.segment.SegmentHistory;

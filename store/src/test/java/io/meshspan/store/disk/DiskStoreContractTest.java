@@ -2,7 +2,7 @@ package io.meshspan.store.disk;
 
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.SpanStoreContract;
-import io.meshspan.store.StoreLimits;
+import io.meshspan.store.memory.StoreLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -6,14 +6,14 @@ import static org.awaitility.Awaitility.await;
 import io.meshspan.log.FileOutput;
 import io.meshspan.store.GeneratedHistory;
 import io.meshspan.store.NaiveStore;
-import io.meshspan.store.Span;
 import io.meshspan.store.SpanStoreContract;
 import io.meshspan.store.StoreCounts;
-import io.meshspan.store.StoreLimits;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.Trace;
 import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TraceVisitor;
+import io.meshspan.store.memory.StoreLimits;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.Trace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -107,7 +107,7 @@ final class HistoriesOnDiskTest {
         TraceFilter.of(TimeRange.ALWAYS),
         trace -> {
           held.add(trace);
-          return TraceVisitor.Next.GO_ON;
+          return TraceVisitor.Next.CONTINUE;
         });
     NaiveStore model = new NaiveStore(LIMITS);
     held.forEach(trace -> model.append(trace.spans()));

@@ -1,17 +1,17 @@
 package io.meshspan.store.disk;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.Dropped;
-import io.meshspan.store.Event;
-import io.meshspan.store.Link;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Scope;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.Status;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Dropped;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Scope;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
+import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +77,7 @@ final class HostileSpans {
     SpanId id = spanId();
     SpanId parent = spanId();
     return Span.builder(traceId(), id, text())
-        .lasting(Math.max(1, time()), time())
+        .times(Math.max(1, time()), time())
         .parent(parent.equals(id) ? Optional.empty() : Optional.of(parent))
         .kind(pick(SpanKind.values()))
         .status(new Status(pick(Status.Code.values()), random.nextInt(3) == 0 ? text() : ""))
@@ -137,15 +137,15 @@ final class HostileSpans {
 
   private AttributeValue value(int depth) {
     return switch (random.nextInt(depth == 0 ? 7 : 9)) {
-      case 0, 1 -> new AttributeValue.Text(text());
-      case 2 -> new AttributeValue.Whole(number());
-      case 3 -> new AttributeValue.Real(REALS[random.nextInt(REALS.length)]);
-      case 4 -> new AttributeValue.Bool(random.nextBoolean());
-      case 5 -> AttributeValue.Bytes.of(new byte[random.nextInt(5)]);
-      case 6 -> new AttributeValue.Empty();
-      case 7 -> new AttributeValue.Sequence(several(random.nextInt(3), () -> value(depth - 1)));
+      case 0, 1 -> new AttributeValue.StringValue(text());
+      case 2 -> new AttributeValue.LongValue(number());
+      case 3 -> new AttributeValue.DoubleValue(REALS[random.nextInt(REALS.length)]);
+      case 4 -> new AttributeValue.BoolValue(random.nextBoolean());
+      case 5 -> AttributeValue.BytesValue.of(new byte[random.nextInt(5)]);
+      case 6 -> new AttributeValue.EmptyValue();
+      case 7 -> new AttributeValue.ArrayValue(several(random.nextInt(3), () -> value(depth - 1)));
       default ->
-          new AttributeValue.Group(
+          new AttributeValue.MapValue(
               several(random.nextInt(3), () -> new Attribute(text(), value(depth - 1))));
     };
   }

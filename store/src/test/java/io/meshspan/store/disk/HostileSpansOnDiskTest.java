@@ -3,19 +3,19 @@ package io.meshspan.store.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
 import io.meshspan.store.NaiveStore;
-import io.meshspan.store.Span;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanPredicate.Place;
 import io.meshspan.store.SpanProjection;
 import io.meshspan.store.SpanStore;
-import io.meshspan.store.StoreLimits;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.Trace;
 import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.memory.StoreLimits;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.Trace;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -128,7 +128,7 @@ final class HostileSpansOnDiskTest {
 
   private static SpanPredicate of(Attribute attribute, EnumSet<Place> places) {
     AttributeValue value = attribute.value();
-    return value instanceof AttributeValue.Text text
+    return value instanceof AttributeValue.StringValue text
         ? SpanPredicate.OnAttribute.ofText(places, attribute.key(), text.value())
         : new SpanPredicate.OnAttribute(places, attribute.key(), value::equals);
   }
@@ -139,7 +139,7 @@ final class HostileSpansOnDiskTest {
         new TraceFilter(TimeRange.ALWAYS, test),
         trace -> {
           shown.add(trace);
-          return Next.GO_ON;
+          return Next.CONTINUE;
         });
     return shown;
   }
@@ -156,7 +156,7 @@ final class HostileSpansOnDiskTest {
             all.append(' ').append(span.attribute(key));
           }
           seen.add(all.toString());
-          return Next.GO_ON;
+          return Next.CONTINUE;
         });
     seen.sort(null);
     return seen;

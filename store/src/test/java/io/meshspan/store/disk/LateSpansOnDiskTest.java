@@ -3,13 +3,13 @@ package io.meshspan.store.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.Trace;
 import io.meshspan.store.TraceFilter;
-import io.meshspan.store.TraceId;
 import io.meshspan.store.TraceVisitor;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ final class LateSpansOnDiskTest {
           TraceFilter.of(TimeRange.ALWAYS),
           trace -> {
             found.add(trace);
-            return TraceVisitor.Next.GO_ON;
+            return TraceVisitor.Next.CONTINUE;
           });
       assertThat(found).hasSize(1);
       assertThat(found.get(0).spans()).hasSize(MANY + 1).doesNotHaveDuplicates().startsWith(root);
@@ -47,6 +47,6 @@ final class LateSpansOnDiskTest {
   }
 
   private static Span span(long id, long start) {
-    return Span.builder(TRACE, new SpanId(id), "crdt.merge").lasting(start, start + 5).build();
+    return Span.builder(TRACE, new SpanId(id), "crdt.merge").times(start, start + 5).build();
   }
 }

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.meshspan.log.fuzz.FuzzTarget;
 import io.meshspan.log.fuzz.Mutator;
-import io.meshspan.store.Attribute;
 import io.meshspan.store.SeedSpans;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Span;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;

@@ -2,11 +2,11 @@ package io.meshspan.store.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ final class MemTableRollupsTest {
       long start = time.getAsLong();
       spans.add(
           Span.builder(new TraceId(1, i / 4), new SpanId(i), "job " + i % names)
-              .lasting(start, start + 1)
+              .times(start, start + 1)
               .build());
     }
     try (DiskStore store = DiskStore.open(directory, DiskStoreOptions.standard())) {

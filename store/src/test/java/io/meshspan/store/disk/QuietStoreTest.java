@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.meshspan.log.FileOutput;
 import io.meshspan.store.AppendOutcome.Stored;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -64,7 +64,7 @@ final class QuietStoreTest {
 
   private static Span spanOfOneTrace(long number) {
     return Span.builder(new TraceId(1, 2), new SpanId(number + 1), "x".repeat(100))
-        .lasting(1 + number, 2 + number)
+        .times(1 + number, 2 + number)
         .build();
   }
 

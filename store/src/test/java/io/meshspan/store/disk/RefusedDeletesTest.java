@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.meshspan.log.FileOutput;
 import io.meshspan.store.AppendOutcome.Stored;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import io.meshspan.store.segment.Segment;
 import java.io.IOException;
 import java.lang.ref.WeakReference;

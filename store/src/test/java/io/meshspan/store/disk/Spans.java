@@ -1,12 +1,12 @@
 package io.meshspan.store.disk;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Event;
-import io.meshspan.store.Link;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import java.util.List;
 
 /** Spans for these tests: each is a function of its number. */
@@ -19,7 +19,7 @@ final class Spans {
 
   static Span of(long number) {
     return Span.builder(trace(number), new SpanId(number + 1), "raft.commit")
-        .lasting(1_000 + number, 1_200 + number)
+        .times(1_000 + number, 1_200 + number)
         .attributes(
             List.of(
                 Attribute.of("raft.term", number), Attribute.of("lone", "\ud800é€" + number % 3)))

@@ -2,11 +2,11 @@ package io.meshspan.store.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -73,7 +73,7 @@ final class CallTargetTest {
         List.of(
             Attribute.of("messaging.system", "rabbitmq"),
             Attribute.of("messaging.destination.name", "amq.gen-x7"),
-            new Attribute(key, new AttributeValue.Bool(true)));
+            new Attribute(key, new AttributeValue.BoolValue(true)));
 
     assertThat(of(attributes)).map(CallTarget::name).contains("RabbitMQ");
   }
@@ -125,10 +125,12 @@ final class CallTargetTest {
   @Test
   void anyUrlGivesAShortNameWithoutAUserOrNone() {
     Random random = new Random(Long.getLong("test.seed", 20_261_226L));
-    List<String> pieces = List.of("://", ":", "@", "/", "?", "#", "a", ":80", "x".repeat(150));
+    List<String> fragments = List.of("://", ":", "@", "/", "?", "#", "a", ":80", "x".repeat(150));
     for (int round = 0; round < 5_000; round++) {
       StringBuilder url = new StringBuilder();
-      random.ints(random.nextInt(9), 0, pieces.size()).forEach(i -> url.append(pieces.get(i)));
+      random
+          .ints(random.nextInt(9), 0, fragments.size())
+          .forEach(i -> url.append(fragments.get(i)));
 
       of("url.full=" + url)
           .ifPresent(

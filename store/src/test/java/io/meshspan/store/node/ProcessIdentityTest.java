@@ -2,8 +2,8 @@ package io.meshspan.store.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Resource;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Resource;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;

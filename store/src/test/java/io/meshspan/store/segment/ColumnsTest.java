@@ -2,10 +2,10 @@ package io.meshspan.store.segment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
 import io.meshspan.store.bytes.ByteReader;
 import io.meshspan.store.bytes.ByteWriter;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,15 +115,15 @@ final class ColumnsTest {
 
   private static AttributeValue value(Random random, int depth) {
     return switch (random.nextInt(depth == 0 ? 6 : 8)) {
-      case 0 -> new AttributeValue.Text(text(random.nextInt(6), random));
-      case 1 -> new AttributeValue.Whole(random.nextLong());
-      case 2 -> new AttributeValue.Real(Double.longBitsToDouble(random.nextLong()));
-      case 3 -> new AttributeValue.Bool(random.nextBoolean());
-      case 4 -> AttributeValue.Bytes.of(new byte[random.nextInt(5)]);
-      case 5 -> new AttributeValue.Empty();
-      case 6 -> new AttributeValue.Sequence(several(random, depth));
+      case 0 -> new AttributeValue.StringValue(text(random.nextInt(6), random));
+      case 1 -> new AttributeValue.LongValue(random.nextLong());
+      case 2 -> new AttributeValue.DoubleValue(Double.longBitsToDouble(random.nextLong()));
+      case 3 -> new AttributeValue.BoolValue(random.nextBoolean());
+      case 4 -> AttributeValue.BytesValue.of(new byte[random.nextInt(5)]);
+      case 5 -> new AttributeValue.EmptyValue();
+      case 6 -> new AttributeValue.ArrayValue(several(random, depth));
       default ->
-          new AttributeValue.Group(
+          new AttributeValue.MapValue(
               several(random, depth).stream()
                   .map(each -> new Attribute(text(random.nextInt(6), random), each))
                   .toList());

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.meshspan.log.fuzz.Mutator;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Resource;
 import io.meshspan.store.SeedSpans;
-import io.meshspan.store.Span;
 import io.meshspan.store.bytes.ByteReader;
 import io.meshspan.store.bytes.ByteWriter;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

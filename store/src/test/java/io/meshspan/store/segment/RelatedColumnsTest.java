@@ -2,12 +2,12 @@ package io.meshspan.store.segment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Link;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,7 +54,7 @@ final class RelatedColumnsTest {
             .mapToObj(
                 i ->
                     Span.builder(new TraceId(1, 1 + i), new SpanId(1 + i), "raft.commit")
-                        .lasting(1 + i, 2 + i)
+                        .times(1 + i, 2 + i)
                         .attributes(attributes.apply(i))
                         .resource(Resource.ofService("node-" + i % 3))
                         .build())
@@ -78,7 +78,7 @@ final class RelatedColumnsTest {
 
   private static Span linked(int number, SpanId id, SpanId to, int trace) {
     return Span.builder(new TraceId(1, 1 + number), id, "ledger.block.creation")
-        .lasting(1 + number, 2 + number)
+        .times(1 + number, 2 + number)
         .links(List.of(Link.to(new TraceId(1, 1 + trace), to)))
         .build();
   }

@@ -3,7 +3,6 @@ package io.meshspan.store.segment;
 import io.meshspan.log.fuzz.FuzzTarget;
 import io.meshspan.log.fuzz.Mutator;
 import io.meshspan.store.SeedSpans;
-import io.meshspan.store.Span;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanPredicate.Place;
@@ -12,8 +11,9 @@ import io.meshspan.store.SpanRollups;
 import io.meshspan.store.TextField;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
-import io.meshspan.store.TraceId;
 import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.TraceId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -60,7 +60,7 @@ final class SegmentFuzzTest extends FuzzTarget {
               segment.observe(
                   new SpanProjection(RANGE, PREDICATE, List.of("k")), SegmentFuzzTest::read),
           segment -> {
-            segment.calls(RANGE, (from, to) -> Next.GO_ON, (trace, parent, to) -> Next.GO_ON);
+            segment.calls(RANGE, (from, to) -> Next.CONTINUE, (trace, parent, to) -> Next.CONTINUE);
             segment.resourcesOf(SeedSpans.TRACE, (id, resource) -> {});
           },
           segment -> {
@@ -138,6 +138,6 @@ final class SegmentFuzzTest extends FuzzTarget {
     span.startEpochNanos();
     span.durationNanos();
     span.attribute(0);
-    return Next.GO_ON;
+    return Next.CONTINUE;
   }
 }

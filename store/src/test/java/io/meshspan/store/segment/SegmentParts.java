@@ -1,9 +1,9 @@
 package io.meshspan.store.segment;
 
 import io.meshspan.log.fuzz.Mutator;
-import io.meshspan.store.Span;
 import io.meshspan.store.bytes.ByteReader;
 import io.meshspan.store.bytes.ByteWriter;
+import io.meshspan.store.model.Span;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

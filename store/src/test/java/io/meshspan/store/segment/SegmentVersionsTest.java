@@ -3,10 +3,10 @@ package io.meshspan.store.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
 import io.meshspan.store.SpanRollup;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +24,7 @@ final class SegmentVersionsTest {
   private static final TraceId TRACE = new TraceId(1, 2);
   private static final Span SPAN =
       Span.builder(TRACE, new SpanId(3), "raft.commit")
-          .lasting(SpanRollup.MINUTE_NANOS, SpanRollup.MINUTE_NANOS + 5)
+          .times(SpanRollup.MINUTE_NANOS, SpanRollup.MINUTE_NANOS + 5)
           .build();
 
   @TempDir Path directory;

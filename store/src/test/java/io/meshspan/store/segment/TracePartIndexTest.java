@@ -2,7 +2,7 @@ package io.meshspan.store.segment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.TraceId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

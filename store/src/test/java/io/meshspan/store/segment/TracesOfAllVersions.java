@@ -1,13 +1,13 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Event;
-import io.meshspan.store.Link;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanBuilder;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanBuilder;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ final class TracesOfAllVersions {
     long start = 1_000_000L * (trace + 1) + 1_000L * row;
     SpanBuilder builder =
         Span.builder(id(trace), id(trace, row), "raft.commit")
-            .lasting(start, start + 500)
+            .times(start, start + 500)
             .attributes(
                 List.of(
                     Attribute.of("thread.id", 31L + (trace + row) % 4),

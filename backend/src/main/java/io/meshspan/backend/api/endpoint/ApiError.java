@@ -6,7 +6,7 @@ import com.linecorp.armeria.common.util.Exceptions;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.grpc.GrpcStatusCode;
-import io.meshspan.backend.query.MemoryLimitException;
+import io.meshspan.query.MemoryLimitException;
 import java.util.concurrent.CancellationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -4,8 +4,8 @@ import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.api.parameters.QueryParameters;
-import io.meshspan.backend.query.Cancellation;
-import io.meshspan.store.TraceId;
+import io.meshspan.query.Cancellation;
+import io.meshspan.store.model.TraceId;
 
 /**
  * A request to an {@link Endpoint}.

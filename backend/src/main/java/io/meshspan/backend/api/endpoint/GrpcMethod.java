@@ -13,7 +13,7 @@ import io.meshspan.backend.grpc.GrpcMessage;
 import io.meshspan.backend.grpc.GrpcResponse;
 import io.meshspan.backend.grpc.GrpcStatusCode;
 import io.meshspan.backend.grpc.GrpcStreamingResponse;
-import io.meshspan.backend.query.Cancellation;
+import io.meshspan.query.Cancellation;
 import java.io.IOException;
 
 /**

@@ -1,16 +1,16 @@
 package io.meshspan.backend.api.jaeger;
 
 import io.meshspan.backend.api.parameters.GoDuration;
-import io.meshspan.backend.query.SharedSpanIds;
-import io.meshspan.backend.query.traceql.evaluate.TraceTree;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.AttributeValue.Sequence;
-import io.meshspan.store.AttributeValue.Text;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.Trace;
+import io.meshspan.query.SharedSpanIds;
+import io.meshspan.query.traceql.evaluate.TraceTree;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.AttributeValue.ArrayValue;
+import io.meshspan.store.model.AttributeValue.StringValue;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.Trace;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -102,17 +102,17 @@ final class ClockWarnings {
         .filter(each -> each.key().equals(key))
         .flatMap(
             each ->
-                each.value() instanceof Sequence list
+                each.value() instanceof ArrayValue list
                     ? list.values().stream()
                     : Stream.of(each.value()));
   }
 
   private static Span with(Span span, String warning) {
     List<AttributeValue> warnings =
-        Stream.concat(of(span), Stream.of(new Text(warning))).distinct().toList();
+        Stream.concat(of(span), Stream.of(new StringValue(warning))).distinct().toList();
     List<Attribute> attributes = new ArrayList<>(span.attributes());
     attributes.removeIf(each -> each.key().equals(KEY));
-    attributes.add(new Attribute(KEY, new Sequence(warnings)));
+    attributes.add(new Attribute(KEY, new ArrayValue(warnings)));
     return new Span(
         span.traceId(),
         span.spanId(),
@@ -130,6 +130,6 @@ final class ClockWarnings {
         span.dropped(),
         span.scope(),
         span.resource(),
-        span.piece());
+        span.fragment());
   }
 }

@@ -7,7 +7,7 @@ import io.meshspan.backend.api.endpoint.ApiRequest;
 import io.meshspan.backend.api.endpoint.JsonResponse;
 import io.meshspan.backend.api.endpoint.JsonResponse.Layout;
 import io.meshspan.backend.api.endpoint.ResponseBody;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.TraceId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.meshspan.backend.api.jaeger;
 
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.api.parameters.QueryParameters;
-import io.meshspan.backend.query.calls.CallFilter;
-import io.meshspan.backend.query.calls.CallFilter.Grouping;
-import io.meshspan.backend.query.calls.ChartSteps;
-import io.meshspan.store.SpanKind;
+import io.meshspan.query.calls.CallFilter;
+import io.meshspan.query.calls.CallFilter.Grouping;
+import io.meshspan.query.calls.ChartSteps;
+import io.meshspan.store.model.SpanKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;

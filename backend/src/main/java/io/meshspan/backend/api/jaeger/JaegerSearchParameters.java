@@ -3,7 +3,7 @@ package io.meshspan.backend.api.jaeger;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.api.parameters.QueryParameters;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.TraceId;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HexFormat;

@@ -1,16 +1,16 @@
 package io.meshspan.backend.api.jaeger;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.AttributeValue.Bool;
-import io.meshspan.store.AttributeValue.Bytes;
-import io.meshspan.store.AttributeValue.Real;
-import io.meshspan.store.AttributeValue.Whole;
-import io.meshspan.store.Event;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.Status;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.AttributeValue.BoolValue;
+import io.meshspan.store.model.AttributeValue.BytesValue;
+import io.meshspan.store.model.AttributeValue.DoubleValue;
+import io.meshspan.store.model.AttributeValue.LongValue;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +55,7 @@ public final class JaegerTags {
       addText(tags, "otel.status_code", span.status().code().name());
     }
     if (span.failed()) {
-      tags.add(new Attribute("error", new Bool(true)));
+      tags.add(new Attribute("error", new BoolValue(true)));
     }
     addText(tags, "otel.status_description", span.status().message());
     addText(tags, "w3c.tracestate", span.traceState());
@@ -95,22 +95,22 @@ public final class JaegerTags {
   }
 
   private static void writeValue(AttributeValue value, JsonGenerator json) throws IOException {
-    if (value instanceof Bool bool) {
+    if (value instanceof BoolValue bool) {
       json.writeStringField("type", "bool");
       json.writeBooleanField("value", bool.value());
-    } else if (value instanceof Whole whole) {
+    } else if (value instanceof LongValue whole) {
       json.writeStringField("type", "int64");
       if (Math.abs(whole.value()) <= MAX_SAFE_INTEGER && whole.value() != Long.MIN_VALUE) {
         json.writeNumberField("value", whole.value());
       } else {
         json.writeStringField("value", Long.toString(whole.value()));
       }
-    } else if (value instanceof Real real) {
+    } else if (value instanceof DoubleValue real) {
       json.writeStringField("type", "float64");
       // The generator quotes NaN and the infinities, for which JSON has no number.
       json.writeNumberField("value", real.value());
     } else {
-      json.writeStringField("type", value instanceof Bytes ? "binary" : "string");
+      json.writeStringField("type", value instanceof BytesValue ? "binary" : "string");
       json.writeStringField("value", value.text());
     }
   }

@@ -1,16 +1,16 @@
 package io.meshspan.backend.api.jaeger;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.meshspan.backend.query.SharedSpanIds;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.Event;
-import io.meshspan.store.Link;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.Trace;
-import io.meshspan.store.TraceId;
+import io.meshspan.query.SharedSpanIds;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.meshspan.backend.api.mcp;
 
 import com.google.errorprone.annotations.FormatMethod;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.meshspan.backend.api.mcp;
 
 import io.meshspan.backend.api.endpoint.NotFoundException;
-import io.meshspan.backend.query.QueryService;
-import io.meshspan.backend.query.protocols.Meshes;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.protocols.Meshes;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.node.MeshId;
 import java.util.Collection;

@@ -1,12 +1,12 @@
 package io.meshspan.backend.api.mcp;
 
-import io.meshspan.backend.query.QueryService;
-import io.meshspan.backend.query.protocols.NodeRoles;
 import io.meshspan.diagnosis.LiveDiagnosis;
 import io.meshspan.diagnosis.Replay;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.silence.Silences;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.protocols.NodeRoles;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceVisitor;
@@ -80,7 +80,7 @@ final class MeshTools {
           trace.spans().stream()
               .filter(span -> range.contains(span.startEpochNanos()))
               .forEach(replay::add);
-          return replay.size() < MAX_REPLAYED ? TraceVisitor.Next.GO_ON : TraceVisitor.Next.STOP;
+          return replay.size() < MAX_REPLAYED ? TraceVisitor.Next.CONTINUE : TraceVisitor.Next.STOP;
         });
     answer.cutIf(
         replay.size() >= MAX_REPLAYED,

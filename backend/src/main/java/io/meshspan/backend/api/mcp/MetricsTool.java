@@ -1,15 +1,15 @@
 package io.meshspan.backend.api.mcp;
 
-import io.meshspan.backend.query.Deadline;
-import io.meshspan.backend.query.series.Arithmetic;
-import io.meshspan.backend.query.series.Series;
-import io.meshspan.backend.query.series.SeriesLimits;
-import io.meshspan.backend.query.series.SeriesResult;
-import io.meshspan.backend.query.series.TimeGrid;
-import io.meshspan.backend.query.traceql.MetricsEvaluator;
-import io.meshspan.backend.query.traceql.MetricsQuery;
-import io.meshspan.backend.query.traceql.ast.MetricsExpression;
-import io.meshspan.backend.query.traceql.parse.Parser;
+import io.meshspan.query.Deadline;
+import io.meshspan.query.series.Arithmetic;
+import io.meshspan.query.series.Series;
+import io.meshspan.query.series.SeriesLimits;
+import io.meshspan.query.series.SeriesResult;
+import io.meshspan.query.series.TimeGrid;
+import io.meshspan.query.traceql.MetricsEvaluator;
+import io.meshspan.query.traceql.MetricsQuery;
+import io.meshspan.query.traceql.ast.MetricsExpression;
+import io.meshspan.query.traceql.parse.Parser;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -1,8 +1,8 @@
 package io.meshspan.backend.api.mcp;
 
-import io.meshspan.backend.query.services.Component;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.query.services.Component;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

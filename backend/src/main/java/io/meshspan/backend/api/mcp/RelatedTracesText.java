@@ -2,12 +2,12 @@ package io.meshspan.backend.api.mcp;
 
 import static io.meshspan.backend.api.mcp.Answer.duration;
 
-import io.meshspan.backend.query.analysis.CommitCandidate;
-import io.meshspan.backend.query.analysis.PartitionCommit;
-import io.meshspan.backend.query.analysis.Pause;
-import io.meshspan.backend.query.analysis.SendReplications;
-import io.meshspan.backend.query.analysis.TracePauses;
-import io.meshspan.store.Trace;
+import io.meshspan.query.analysis.CommitCandidate;
+import io.meshspan.query.analysis.PartitionCommit;
+import io.meshspan.query.analysis.Pause;
+import io.meshspan.query.analysis.SendReplications;
+import io.meshspan.query.analysis.TracePauses;
+import io.meshspan.store.model.Trace;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -1,12 +1,12 @@
 package io.meshspan.backend.api.mcp;
 
-import io.meshspan.backend.query.replication.Broker;
-import io.meshspan.backend.query.replication.Cluster;
-import io.meshspan.backend.query.replication.FetchMatrix;
-import io.meshspan.backend.query.replication.Partitions;
-import io.meshspan.backend.query.replication.Problem;
-import io.meshspan.backend.query.replication.Replication;
-import io.meshspan.backend.query.replication.Timing;
+import io.meshspan.query.replication.Broker;
+import io.meshspan.query.replication.Cluster;
+import io.meshspan.query.replication.FetchMatrix;
+import io.meshspan.query.replication.Partitions;
+import io.meshspan.query.replication.Problem;
+import io.meshspan.query.replication.Replication;
+import io.meshspan.query.replication.Timing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.meshspan.backend.api.mcp;
 
-import io.meshspan.backend.query.services.Component;
-import io.meshspan.backend.query.services.Figures;
-import io.meshspan.backend.query.services.Precision;
-import io.meshspan.backend.query.services.ServiceDetails;
-import io.meshspan.backend.query.services.ServiceMap;
-import io.meshspan.backend.query.services.TimeBreakdown;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.query.services.Component;
+import io.meshspan.query.services.Figures;
+import io.meshspan.query.services.Precision;
+import io.meshspan.query.services.ServiceDetails;
+import io.meshspan.query.services.ServiceMap;
+import io.meshspan.query.services.TimeBreakdown;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Comparator;

@@ -2,11 +2,11 @@ package io.meshspan.backend.api.mcp;
 
 import io.meshspan.backend.api.endpoint.NotFoundException;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
-import io.meshspan.backend.query.QueryService;
-import io.meshspan.backend.query.services.ServiceDetails;
-import io.meshspan.backend.query.services.ServiceMap;
-import io.meshspan.backend.query.services.UnknownComponentException;
 import io.meshspan.diagnosis.LiveDiagnosis;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.services.ServiceDetails;
+import io.meshspan.query.services.ServiceMap;
+import io.meshspan.query.services.UnknownComponentException;
 import io.meshspan.store.TimeRange;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

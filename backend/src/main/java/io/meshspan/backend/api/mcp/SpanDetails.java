@@ -1,13 +1,13 @@
 package io.meshspan.backend.api.mcp;
 
 import io.meshspan.backend.api.endpoint.NotFoundException;
-import io.meshspan.backend.query.analysis.TraceLinks;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Dropped;
-import io.meshspan.store.Event;
+import io.meshspan.query.analysis.TraceLinks;
 import io.meshspan.store.IncomingLink;
-import io.meshspan.store.Link;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Dropped;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Span;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,12 +1,12 @@
 package io.meshspan.backend.api.meshspan;
 
-import io.meshspan.backend.query.QueryService;
-import io.meshspan.backend.query.analysis.TraceLinks;
-import io.meshspan.store.Link;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.Trace;
-import io.meshspan.store.TraceId;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.analysis.TraceLinks;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.meshspan.backend.api.meshspan;
 
 import io.meshspan.backend.api.endpoint.ApiRequest;
-import io.meshspan.backend.query.QueryService;
+import io.meshspan.query.QueryService;
 import io.meshspan.store.node.MeshId;
 
 /** The parameter {@code mesh}. A name without spans is no error, since a mesh may be idle. */

@@ -1,13 +1,13 @@
 package io.meshspan.backend.api.meshspan;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.meshspan.backend.query.QueryService;
-import io.meshspan.backend.query.ServerAddresses;
-import io.meshspan.backend.query.protocols.NodeNames;
-import io.meshspan.store.Resource;
-import io.meshspan.store.ServiceInstance;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.ServerAddresses;
+import io.meshspan.query.protocols.NodeNames;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.ServiceInstance;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.MeshId;
 import java.io.IOException;
 import java.util.Optional;

@@ -1,17 +1,17 @@
 package io.meshspan.backend.api.meshspan;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.meshspan.backend.query.protocols.Cell;
-import io.meshspan.backend.query.protocols.Meshes;
-import io.meshspan.backend.query.protocols.NodeNames;
-import io.meshspan.backend.query.protocols.NodeRoles;
-import io.meshspan.backend.query.protocols.Rates;
-import io.meshspan.backend.query.protocols.SpanSearch;
-import io.meshspan.backend.query.protocols.SpanSums;
-import io.meshspan.backend.query.protocols.SumsQuery;
-import io.meshspan.store.Event;
-import io.meshspan.store.Span;
+import io.meshspan.query.protocols.Cell;
+import io.meshspan.query.protocols.Meshes;
+import io.meshspan.query.protocols.NodeNames;
+import io.meshspan.query.protocols.NodeRoles;
+import io.meshspan.query.protocols.Rates;
+import io.meshspan.query.protocols.SpanSearch;
+import io.meshspan.query.protocols.SpanSums;
+import io.meshspan.query.protocols.SumsQuery;
 import io.meshspan.store.TimeRange;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.io.IOException;
 import java.util.Collection;

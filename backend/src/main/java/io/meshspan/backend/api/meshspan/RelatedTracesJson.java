@@ -4,11 +4,11 @@ import static io.meshspan.backend.api.meshspan.ProtocolJson.writeNanos;
 import static io.meshspan.backend.api.meshspan.ProtocolJson.writeTexts;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.meshspan.backend.query.analysis.CommitCandidate;
-import io.meshspan.backend.query.analysis.PartitionCommit;
-import io.meshspan.backend.query.analysis.Pause;
-import io.meshspan.backend.query.analysis.SendReplications;
-import io.meshspan.backend.query.analysis.TracePauses;
+import io.meshspan.query.analysis.CommitCandidate;
+import io.meshspan.query.analysis.PartitionCommit;
+import io.meshspan.query.analysis.Pause;
+import io.meshspan.query.analysis.SendReplications;
+import io.meshspan.query.analysis.TracePauses;
 import io.meshspan.store.node.MeshId;
 import java.io.IOException;
 import java.util.List;

@@ -8,10 +8,10 @@ import io.meshspan.backend.api.endpoint.NotFoundException;
 import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.http.PlainText;
-import io.meshspan.backend.query.QueryService;
-import io.meshspan.backend.query.services.ServiceDetails;
-import io.meshspan.backend.query.services.ServiceMap;
-import io.meshspan.backend.query.services.UnknownComponentException;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.services.ServiceDetails;
+import io.meshspan.query.services.ServiceMap;
+import io.meshspan.query.services.UnknownComponentException;
 import io.meshspan.store.TimeRange;
 import java.util.function.Function;
 

@@ -3,12 +3,12 @@ package io.meshspan.backend.api.meshspan;
 import static io.meshspan.backend.api.meshspan.ProtocolJson.writeNanos;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.meshspan.backend.query.services.Component;
-import io.meshspan.backend.query.services.Figures;
-import io.meshspan.backend.query.services.Precision;
-import io.meshspan.backend.query.services.ServiceDetails;
-import io.meshspan.backend.query.services.ServiceMap;
-import io.meshspan.backend.query.services.TimeBreakdown;
+import io.meshspan.query.services.Component;
+import io.meshspan.query.services.Figures;
+import io.meshspan.query.services.Precision;
+import io.meshspan.query.services.ServiceDetails;
+import io.meshspan.query.services.ServiceMap;
+import io.meshspan.query.services.TimeBreakdown;
 import io.meshspan.store.TimeRange;
 import java.io.IOException;
 import java.util.List;

@@ -1,18 +1,18 @@
 package io.meshspan.backend.api.meshspan;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.meshspan.backend.query.BackendStatistics;
-import io.meshspan.backend.query.Completeness;
-import io.meshspan.backend.query.DiskStatistics;
-import io.meshspan.backend.query.FamilyCount;
-import io.meshspan.backend.query.FamilyCounts;
-import io.meshspan.backend.query.InstanceCalls;
-import io.meshspan.backend.query.QueryService;
-import io.meshspan.backend.query.protocols.NodeNames;
+import io.meshspan.query.BackendStatistics;
+import io.meshspan.query.Completeness;
+import io.meshspan.query.DiskStatistics;
+import io.meshspan.query.FamilyCount;
+import io.meshspan.query.FamilyCounts;
+import io.meshspan.query.InstanceCalls;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.protocols.NodeNames;
 import io.meshspan.store.Operation;
-import io.meshspan.store.SpanKind;
 import io.meshspan.store.StoreCounts;
 import io.meshspan.store.TimeRange;
+import io.meshspan.store.model.SpanKind;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;

@@ -11,17 +11,17 @@ import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.api.parameters.QueryParameters;
 import io.meshspan.backend.file.SpanFile;
 import io.meshspan.backend.http.PlainText;
-import io.meshspan.backend.query.QueryService;
-import io.meshspan.backend.query.SpanFilter;
-import io.meshspan.backend.query.TraceLimit;
-import io.meshspan.backend.query.TraceReader;
-import io.meshspan.backend.query.analysis.LinkedReplications;
-import io.meshspan.backend.query.protocols.NodeSearch;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.SpanFilter;
+import io.meshspan.query.TraceLimit;
+import io.meshspan.query.TraceReader;
+import io.meshspan.query.analysis.LinkedReplications;
+import io.meshspan.query.protocols.NodeSearch;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
-import io.meshspan.store.TraceId;
 import io.meshspan.store.TraceQuery;
 import io.meshspan.store.TraceVisitor;
+import io.meshspan.store.model.TraceId;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -102,7 +102,7 @@ final class TraceApi {
         TraceFilter.of(new TimeRange(0, Long.MAX_VALUE)),
         trace -> {
           file.nodes().observe(trace.spans());
-          return TraceVisitor.Next.GO_ON;
+          return TraceVisitor.Next.CONTINUE;
         });
   }
 
@@ -133,7 +133,7 @@ final class TraceApi {
     return new TraceQuery(
         Optional.empty(),
         query.operation(),
-        query.tags(),
+        query.condition(),
         query.minDurationNanos(),
         query.maxDurationNanos(),
         query.range(),

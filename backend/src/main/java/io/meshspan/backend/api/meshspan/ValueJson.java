@@ -1,15 +1,15 @@
 package io.meshspan.backend.api.meshspan;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.AttributeValue.Bool;
-import io.meshspan.store.AttributeValue.Bytes;
-import io.meshspan.store.AttributeValue.Group;
-import io.meshspan.store.AttributeValue.Real;
-import io.meshspan.store.AttributeValue.Sequence;
-import io.meshspan.store.AttributeValue.Text;
-import io.meshspan.store.AttributeValue.Whole;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.AttributeValue.ArrayValue;
+import io.meshspan.store.model.AttributeValue.BoolValue;
+import io.meshspan.store.model.AttributeValue.BytesValue;
+import io.meshspan.store.model.AttributeValue.DoubleValue;
+import io.meshspan.store.model.AttributeValue.LongValue;
+import io.meshspan.store.model.AttributeValue.MapValue;
+import io.meshspan.store.model.AttributeValue.StringValue;
 import java.io.IOException;
 import java.util.List;
 
@@ -34,27 +34,27 @@ final class ValueJson {
   }
 
   private static void writeTyped(AttributeValue value, JsonGenerator json) throws IOException {
-    if (value instanceof Text text) {
+    if (value instanceof StringValue text) {
       json.writeStringField("type", "string");
       json.writeStringField("value", text.value());
-    } else if (value instanceof Bool bool) {
+    } else if (value instanceof BoolValue bool) {
       json.writeStringField("type", "bool");
       json.writeBooleanField("value", bool.value());
-    } else if (value instanceof Whole whole) {
+    } else if (value instanceof LongValue whole) {
       json.writeStringField("type", "long");
       json.writeStringField("value", Long.toString(whole.value()));
-    } else if (value instanceof Real real) {
+    } else if (value instanceof DoubleValue real) {
       json.writeStringField("type", "double");
       // The generator quotes NaN and the infinities, for which JSON has no number.
       json.writeNumberField("value", real.value());
-    } else if (value instanceof Bytes bytes) {
+    } else if (value instanceof BytesValue bytes) {
       json.writeStringField("type", "bytes");
       json.writeStringField("value", bytes.base64());
-    } else if (value instanceof Group group) {
+    } else if (value instanceof MapValue group) {
       json.writeStringField("type", "map");
       json.writeFieldName("value");
       writeEntries(group.entries(), json);
-    } else if (value instanceof Sequence list) {
+    } else if (value instanceof ArrayValue list) {
       json.writeStringField("type", "array");
       json.writeArrayFieldStart("value");
       for (AttributeValue each : list.values()) {

@@ -1,12 +1,12 @@
 package io.meshspan.backend.api.otlp;
 
 import com.google.protobuf.ByteString;
-import io.meshspan.store.Event;
-import io.meshspan.store.Link;
-import io.meshspan.store.Scope;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.Trace;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Scope;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.resource.v1.Resource;
 import io.opentelemetry.proto.trace.v1.ResourceSpans;
@@ -37,7 +37,7 @@ public final class OtlpTraces {
    */
   public static void split(Trace trace, int maxBytes, Predicate<TracesData> sink) {
     Part part = new Part();
-    for (io.meshspan.store.Span each : trace.spans()) {
+    for (io.meshspan.store.model.Span each : trace.spans()) {
       Span span = span(each);
       if (part.bytes > 0 && part.bytes + span.getSerializedSize() > maxBytes) {
         if (!sink.test(part.message())) {
@@ -51,11 +51,11 @@ public final class OtlpTraces {
   }
 
   private static final class Part {
-    private final Map<io.meshspan.store.Resource, Map<Scope, ScopeSpans.Builder>> grouped =
+    private final Map<io.meshspan.store.model.Resource, Map<Scope, ScopeSpans.Builder>> grouped =
         new LinkedHashMap<>();
     private long bytes;
 
-    void add(io.meshspan.store.Span from, Span span) {
+    void add(io.meshspan.store.model.Span from, Span span) {
       grouped
           .computeIfAbsent(from.resource(), any -> new LinkedHashMap<>())
           .computeIfAbsent(from.scope(), any -> ScopeSpans.newBuilder())
@@ -88,7 +88,7 @@ public final class OtlpTraces {
                   ScopeSpans.newBuilder().setScope(scope(ofScope.getKey())).build(),
                   "spans",
                   () -> {
-                    for (io.meshspan.store.Span each : ofScope.getValue()) {
+                    for (io.meshspan.store.model.Span each : ofScope.getValue()) {
                       json.write(span(each));
                     }
                   });
@@ -97,11 +97,11 @@ public final class OtlpTraces {
     }
   }
 
-  static Map<io.meshspan.store.Resource, Map<Scope, List<io.meshspan.store.Span>>> grouped(
-      Trace trace) {
-    Map<io.meshspan.store.Resource, Map<Scope, List<io.meshspan.store.Span>>> grouped =
+  static Map<io.meshspan.store.model.Resource, Map<Scope, List<io.meshspan.store.model.Span>>>
+      grouped(Trace trace) {
+    Map<io.meshspan.store.model.Resource, Map<Scope, List<io.meshspan.store.model.Span>>> grouped =
         new LinkedHashMap<>();
-    for (io.meshspan.store.Span span : trace.spans()) {
+    for (io.meshspan.store.model.Span span : trace.spans()) {
       grouped
           .computeIfAbsent(span.resource(), any -> new LinkedHashMap<>())
           .computeIfAbsent(span.scope(), any -> new ArrayList<>())
@@ -110,7 +110,7 @@ public final class OtlpTraces {
     return grouped;
   }
 
-  public static Resource resource(io.meshspan.store.Resource from) {
+  public static Resource resource(io.meshspan.store.model.Resource from) {
     return Resource.newBuilder().addAllAttributes(OtlpValues.attributes(from.attributes())).build();
   }
 
@@ -122,7 +122,7 @@ public final class OtlpTraces {
         .build();
   }
 
-  public static Span span(io.meshspan.store.Span from) {
+  public static Span span(io.meshspan.store.model.Span from) {
     Span.Builder to =
         Span.newBuilder()
             .setTraceId(bytes(from.traceId()))

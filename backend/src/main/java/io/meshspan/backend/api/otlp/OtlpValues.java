@@ -1,10 +1,10 @@
 package io.meshspan.backend.api.otlp;
 
 import com.google.protobuf.ByteString;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.Status;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.ArrayValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
@@ -24,21 +24,21 @@ public final class OtlpValues {
 
   private static AnyValue value(AttributeValue from) {
     AnyValue.Builder to = AnyValue.newBuilder();
-    if (from instanceof AttributeValue.Text text) {
+    if (from instanceof AttributeValue.StringValue text) {
       to.setStringValue(text.value());
-    } else if (from instanceof AttributeValue.Bool bool) {
+    } else if (from instanceof AttributeValue.BoolValue bool) {
       to.setBoolValue(bool.value());
-    } else if (from instanceof AttributeValue.Whole whole) {
+    } else if (from instanceof AttributeValue.LongValue whole) {
       to.setIntValue(whole.value());
-    } else if (from instanceof AttributeValue.Real real) {
+    } else if (from instanceof AttributeValue.DoubleValue real) {
       to.setDoubleValue(real.value());
-    } else if (from instanceof AttributeValue.Bytes bytes) {
+    } else if (from instanceof AttributeValue.BytesValue bytes) {
       to.setBytesValue(ByteString.copyFrom(Base64.getDecoder().decode(bytes.base64())));
-    } else if (from instanceof AttributeValue.Sequence sequence) {
+    } else if (from instanceof AttributeValue.ArrayValue sequence) {
       ArrayValue.Builder array = ArrayValue.newBuilder();
       sequence.values().forEach(each -> array.addValues(value(each)));
       to.setArrayValue(array);
-    } else if (from instanceof AttributeValue.Group group) {
+    } else if (from instanceof AttributeValue.MapValue group) {
       to.setKvlistValue(KeyValueList.newBuilder().addAllValues(attributes(group.entries())));
     }
     return to.build();

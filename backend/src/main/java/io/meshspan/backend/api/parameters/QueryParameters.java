@@ -96,7 +96,7 @@ public final class QueryParameters {
     return new TraceQuery(
         text("service"),
         text("operation"),
-        Tags.of(this),
+        JaegerTagRules.predicate(Tags.of(this)),
         minDuration(),
         maxDuration(),
         range,

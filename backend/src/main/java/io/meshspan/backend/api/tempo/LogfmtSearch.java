@@ -1,10 +1,10 @@
 package io.meshspan.backend.api.tempo;
 
 import io.meshspan.backend.api.parameters.QueryParameters;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.Span;
-import io.meshspan.store.Trace;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.Trace;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -92,7 +92,7 @@ final class LogfmtSearch {
   }
 
   private static boolean matches(AttributeValue value, Map.Entry<String, String> tag) {
-    if (value instanceof AttributeValue.Sequence sequence) {
+    if (value instanceof AttributeValue.ArrayValue sequence) {
       return sequence.values().stream().anyMatch(each -> matches(each, tag));
     }
     return MATCHED_BY_SUBSTRING.contains(tag.getKey())

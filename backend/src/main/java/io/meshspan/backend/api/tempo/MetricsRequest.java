@@ -1,14 +1,14 @@
 package io.meshspan.backend.api.tempo;
 
 import io.meshspan.backend.api.parameters.InvalidParameterException;
-import io.meshspan.backend.query.Deadline;
-import io.meshspan.backend.query.QueryService;
-import io.meshspan.backend.query.series.SeriesLimits;
-import io.meshspan.backend.query.series.SeriesResult;
-import io.meshspan.backend.query.series.TimeGrid;
-import io.meshspan.backend.query.traceql.MetricsEvaluator;
-import io.meshspan.backend.query.traceql.MetricsQuery;
-import io.meshspan.backend.query.traceql.parse.TraceQlException;
+import io.meshspan.query.Deadline;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.series.SeriesLimits;
+import io.meshspan.query.series.SeriesResult;
+import io.meshspan.query.series.TimeGrid;
+import io.meshspan.query.traceql.MetricsEvaluator;
+import io.meshspan.query.traceql.MetricsQuery;
+import io.meshspan.query.traceql.parse.TraceQlException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Optional;

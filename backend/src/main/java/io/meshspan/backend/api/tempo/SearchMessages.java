@@ -1,15 +1,15 @@
 package io.meshspan.backend.api.tempo;
 
 import io.meshspan.backend.api.otlp.OtlpValues;
-import io.meshspan.backend.query.ServiceCount;
-import io.meshspan.backend.query.traceql.MatchedTrace;
-import io.meshspan.backend.query.traceql.MatchedTrace.MatchedSpan;
-import io.meshspan.backend.query.traceql.MatchedTrace.Spanset;
 import io.meshspan.proto.tempo.ServiceStats;
 import io.meshspan.proto.tempo.SpanSet;
 import io.meshspan.proto.tempo.TraceSearchMetadata;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Span;
+import io.meshspan.query.ServiceCount;
+import io.meshspan.query.traceql.MatchedTrace;
+import io.meshspan.query.traceql.MatchedTrace.MatchedSpan;
+import io.meshspan.query.traceql.MatchedTrace.Spanset;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Span;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -3,8 +3,6 @@ package io.meshspan.backend.api.tempo;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.meshspan.backend.api.otlp.OtlpValues;
 import io.meshspan.backend.api.otlp.ProtobufJson;
-import io.meshspan.backend.query.series.Series;
-import io.meshspan.backend.query.series.SeriesResult;
 import io.meshspan.proto.tempo.Exemplar;
 import io.meshspan.proto.tempo.InstantSeries;
 import io.meshspan.proto.tempo.PartialStatus;
@@ -13,6 +11,8 @@ import io.meshspan.proto.tempo.QueryRangeResponse;
 import io.meshspan.proto.tempo.Sample;
 import io.meshspan.proto.tempo.SearchMetrics;
 import io.meshspan.proto.tempo.TimeSeries;
+import io.meshspan.query.series.Series;
+import io.meshspan.query.series.SeriesResult;
 import java.io.IOException;
 
 /** Converts the results of metrics queries. */

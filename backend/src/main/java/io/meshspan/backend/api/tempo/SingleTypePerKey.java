@@ -1,7 +1,7 @@
 package io.meshspan.backend.api.tempo;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

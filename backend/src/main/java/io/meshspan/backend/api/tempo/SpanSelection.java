@@ -1,10 +1,10 @@
 package io.meshspan.backend.api.tempo;
 
 import io.meshspan.backend.api.parameters.QueryParameters;
-import io.meshspan.backend.query.traceql.TraceQl;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.Trace;
+import io.meshspan.query.traceql.TraceQl;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.Trace;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

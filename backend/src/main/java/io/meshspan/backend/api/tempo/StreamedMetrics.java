@@ -1,10 +1,10 @@
 package io.meshspan.backend.api.tempo;
 
-import io.meshspan.backend.query.Deadline;
-import io.meshspan.backend.query.QueryService;
-import io.meshspan.backend.query.series.SeriesResult;
-import io.meshspan.backend.query.series.TimeGrid;
-import io.meshspan.backend.query.traceql.MetricsEvaluator;
+import io.meshspan.query.Deadline;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.series.SeriesResult;
+import io.meshspan.query.series.TimeGrid;
+import io.meshspan.query.traceql.MetricsEvaluator;
 import java.time.Duration;
 import java.util.List;
 

@@ -7,13 +7,13 @@ import io.meshspan.backend.api.endpoint.GrpcMethod;
 import io.meshspan.backend.api.endpoint.GrpcMethod.Responses;
 import io.meshspan.backend.api.parameters.QueryParameters;
 import io.meshspan.backend.grpc.GrpcResponse;
-import io.meshspan.backend.query.QueryService;
 import io.meshspan.proto.tempo.QueryInstantRequest;
 import io.meshspan.proto.tempo.QueryRangeRequest;
 import io.meshspan.proto.tempo.SearchRequest;
 import io.meshspan.proto.tempo.SearchResponse;
 import io.meshspan.proto.tempo.SearchTagValuesRequest;
 import io.meshspan.proto.tempo.SearchTagsRequest;
+import io.meshspan.query.QueryService;
 import java.io.IOException;
 import java.math.BigDecimal;
 

@@ -2,17 +2,17 @@ package io.meshspan.backend.api.tempo;
 
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.api.parameters.QueryParameters;
-import io.meshspan.backend.query.QueryService;
-import io.meshspan.backend.query.traceql.TagField;
-import io.meshspan.backend.query.traceql.TagValueSearch;
-import io.meshspan.backend.query.traceql.TraceQl;
-import io.meshspan.backend.query.traceql.parse.TraceQlException;
 import io.meshspan.proto.tempo.SearchTagValuesResponse;
 import io.meshspan.proto.tempo.SearchTagValuesV2Response;
 import io.meshspan.proto.tempo.SearchTagsResponse;
 import io.meshspan.proto.tempo.SearchTagsV2Response;
 import io.meshspan.proto.tempo.SearchTagsV2Scope;
 import io.meshspan.proto.tempo.TagValue;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.traceql.TagField;
+import io.meshspan.query.traceql.TagValueSearch;
+import io.meshspan.query.traceql.TraceQl;
+import io.meshspan.query.traceql.parse.TraceQlException;
 import io.meshspan.store.AttributeKey;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceVisitor.Next;
@@ -89,7 +89,7 @@ final class TagEndpoints {
           query.get().requiredPredicate(),
           trace -> {
             query.get().spans(trace).forEach(names::add);
-            return names.isFull() || !hasTime.getAsBoolean() ? Next.STOP : Next.GO_ON;
+            return names.isFull() || !hasTime.getAsBoolean() ? Next.STOP : Next.CONTINUE;
           });
     }
     Map<String, Collection<String>> byScope = names.byScope();

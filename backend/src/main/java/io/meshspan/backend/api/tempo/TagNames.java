@@ -1,8 +1,8 @@
 package io.meshspan.backend.api.tempo;
 
 import io.meshspan.store.AttributeKey;
-import io.meshspan.store.Span;
 import io.meshspan.store.SpanPredicate.Place;
+import io.meshspan.store.model.Span;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

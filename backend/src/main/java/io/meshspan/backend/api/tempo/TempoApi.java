@@ -11,7 +11,7 @@ import io.meshspan.backend.api.endpoint.JsonResponse;
 import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.api.tempo.diff.TraceDiffEndpoint;
 import io.meshspan.backend.http.PlainText;
-import io.meshspan.backend.query.QueryService;
+import io.meshspan.query.QueryService;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.meshspan.backend.api.tempo;
 
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.api.parameters.QueryParameters;
-import io.meshspan.backend.query.traceql.TraceQl;
-import io.meshspan.backend.query.traceql.parse.TraceQlException;
+import io.meshspan.query.traceql.TraceQl;
+import io.meshspan.query.traceql.parse.TraceQlException;
 import io.meshspan.store.TimeRange;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;

@@ -4,16 +4,16 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.meshspan.backend.api.otlp.ProtobufJson;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.api.parameters.QueryParameters;
-import io.meshspan.backend.query.Deadline;
-import io.meshspan.backend.query.QueryService;
-import io.meshspan.backend.query.traceql.MatchedTrace;
-import io.meshspan.backend.query.traceql.TraceQl;
 import io.meshspan.proto.tempo.SearchMetrics;
+import io.meshspan.query.Deadline;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.traceql.MatchedTrace;
+import io.meshspan.query.traceql.TraceQl;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.Trace;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.model.Trace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -106,7 +106,7 @@ final class TempoSearch {
       matches++;
       deadline.pauseDuring(() -> send(match.get(), consumer));
     }
-    return matches == limit || !hasTime(deadline) ? Next.STOP : Next.GO_ON;
+    return matches == limit || !hasTime(deadline) ? Next.STOP : Next.CONTINUE;
   }
 
   private boolean hasTime(Deadline deadline) {

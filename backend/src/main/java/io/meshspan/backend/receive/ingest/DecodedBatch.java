@@ -1,6 +1,6 @@
 package io.meshspan.backend.receive.ingest;
 
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.meshspan.backend.receive.ingest;
 
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -2,8 +2,8 @@ package io.meshspan.backend.receive.ingest;
 
 import io.meshspan.backend.receive.ingest.RejectedMessageException.Kind;
 import io.meshspan.store.AppendOutcome;
-import io.meshspan.store.Span;
 import io.meshspan.store.SpanStore;
+import io.meshspan.store.model.Span;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -51,13 +51,13 @@ public final class Ingest {
     }
     AppendOutcome.Stored stored = (AppendOutcome.Stored) outcome;
     batch.reject(RejectReason.TRACE_FULL, stored.beyondTraceLimit());
-    batch.reject(RejectReason.TOO_LARGE, stored.beyondPieceLimit());
-    counter.addMessage(stored.added() + (long) stored.alreadyHeld());
+    batch.reject(RejectReason.TOO_LARGE, stored.beyondFragmentLimit());
+    counter.addMessage(stored.added() + (long) stored.duplicates());
     batch.rejected().forEach(counter::addRejectedSpans);
     // Exporters send a batch again when they missed the response.
     if (!stored.completed().isEmpty()) {
       observer.accept(stored.completed());
-    } else if (stored.added() > 0 && batch.spans().get(0).piece().isEmpty()) {
+    } else if (stored.added() > 0 && batch.spans().get(0).fragment().isEmpty()) {
       observer.accept(batch.spans());
     }
     return batch;
@@ -68,6 +68,9 @@ public final class Ingest {
       case FULL ->
           new RejectedMessageException(
               Kind.NO_ROOM, "the store is full at the moment: send this batch again later");
+      case UNAVAILABLE ->
+          new RejectedMessageException(
+              Kind.NO_ROOM, "the store's database does not answer: send this batch again later");
       case CLOSED ->
           new RejectedMessageException(
               Kind.ENDING, "the backend is shutting down: send this batch again later");

@@ -1,9 +1,9 @@
 package io.meshspan.backend.receive.ingest;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.Scope;
-import io.meshspan.store.Status;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Scope;
+import io.meshspan.store.model.Status;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

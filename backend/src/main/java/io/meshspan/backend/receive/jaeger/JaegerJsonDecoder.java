@@ -5,12 +5,12 @@ import io.meshspan.backend.receive.ingest.JsonObject;
 import io.meshspan.backend.receive.ingest.JsonScalars;
 import io.meshspan.backend.receive.ingest.RejectedMessageException;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -119,23 +119,23 @@ public final class JaegerJsonDecoder {
 
   private AttributeValue value(JsonNode tag) {
     if (!tag.hasNonNull("value")) {
-      return new AttributeValue.Empty();
+      return new AttributeValue.EmptyValue();
     }
     JsonNode value = tag.get("value");
     String type =
         tag.hasNonNull("type") ? tag.get("type").asText().toLowerCase(Locale.ROOT) : typeOf(value);
     Optional<AttributeValue> typed =
         switch (type) {
-          case "bool" -> JsonScalars.bool(value).map(AttributeValue.Bool::new);
-          case "int64" -> JsonScalars.int64(value).map(AttributeValue.Whole::new);
-          case "float64" -> JsonScalars.real(value).map(AttributeValue.Real::new);
-          case "binary" -> JsonScalars.base64(value).map(AttributeValue.Bytes::of);
-          default -> Optional.of(new AttributeValue.Text(JsonScalars.text(value)));
+          case "bool" -> JsonScalars.bool(value).map(AttributeValue.BoolValue::new);
+          case "int64" -> JsonScalars.int64(value).map(AttributeValue.LongValue::new);
+          case "float64" -> JsonScalars.real(value).map(AttributeValue.DoubleValue::new);
+          case "binary" -> JsonScalars.base64(value).map(AttributeValue.BytesValue::of);
+          default -> Optional.of(new AttributeValue.StringValue(JsonScalars.text(value)));
         };
     if (typed.isEmpty()) {
       warnings.accept("a tag's value is not a valid " + type + " and was kept as text");
     }
-    return typed.orElseGet(() -> new AttributeValue.Text(JsonScalars.text(value)));
+    return typed.orElseGet(() -> new AttributeValue.StringValue(JsonScalars.text(value)));
   }
 
   private static String typeOf(JsonNode value) {

@@ -3,17 +3,17 @@ package io.meshspan.backend.receive.jaeger;
 import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
 import io.meshspan.backend.receive.ingest.SpanTags;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.Event;
-import io.meshspan.store.Link;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Scope;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.Status;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Scope;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
+import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -104,7 +104,7 @@ final class JaegerSpan {
     Scope scope = taken.takeScope();
     String traceState = taken.take("w3c.tracestate").orElse("");
     return Span.builder(new TraceId(traceIdHigh, traceIdLow), new SpanId(spanId), name)
-        .lasting(
+        .times(
             SpanTags.nanos(startMicros), SpanTags.nanos(startMicros + Math.max(0, durationMicros)))
         .parent(parent)
         .kind(kind)
@@ -168,7 +168,7 @@ final class JaegerSpan {
   }
 
   private static boolean isError(AttributeValue value) {
-    return !(value instanceof AttributeValue.Empty)
+    return !(value instanceof AttributeValue.EmptyValue)
         && !value.text().equalsIgnoreCase("false")
         && !value.text().equals("0");
   }
@@ -196,8 +196,11 @@ final class JaegerSpan {
     long size = 0;
     for (Attribute each : attributes) {
       size += each.key().length();
-      size += each.value() instanceof AttributeValue.Text text ? text.value().length() : Long.BYTES;
-      size += each.value() instanceof AttributeValue.Bytes bytes ? bytes.base64().length() : 0;
+      size +=
+          each.value() instanceof AttributeValue.StringValue text
+              ? text.value().length()
+              : Long.BYTES;
+      size += each.value() instanceof AttributeValue.BytesValue bytes ? bytes.base64().length() : 0;
     }
     return size;
   }

@@ -5,9 +5,9 @@ import io.meshspan.backend.receive.ingest.ReceiveLimits;
 import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.ingest.RejectedMessageException;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.Resource;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Resource;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -243,22 +243,24 @@ public final class JaegerThriftDecoder {
             switch (field.id * 100 + field.type) {
               case 100 + TType.STRING -> key[0] = in.readString();
               case 200 + TType.I32 -> type[0] = in.readI32();
-              case 300 + TType.STRING -> values[0] = new AttributeValue.Text(in.readString());
-              case 400 + TType.DOUBLE -> values[1] = new AttributeValue.Real(in.readDouble());
-              case 500 + TType.BOOL -> values[2] = new AttributeValue.Bool(in.readBool());
-              case 600 + TType.I64 -> values[3] = new AttributeValue.Whole(in.readI64());
+              case 300 + TType.STRING ->
+                  values[0] = new AttributeValue.StringValue(in.readString());
+              case 400 + TType.DOUBLE ->
+                  values[1] = new AttributeValue.DoubleValue(in.readDouble());
+              case 500 + TType.BOOL -> values[2] = new AttributeValue.BoolValue(in.readBool());
+              case 600 + TType.I64 -> values[3] = new AttributeValue.LongValue(in.readI64());
               case 700 + TType.STRING -> values[4] = bytes(in.readBinary());
               default -> skip(field);
             }
           });
       boolean hasValue = type[0] >= 0 && type[0] < values.length && values[type[0]] != null;
-      return new Attribute(key[0], hasValue ? values[type[0]] : new AttributeValue.Empty());
+      return new Attribute(key[0], hasValue ? values[type[0]] : new AttributeValue.EmptyValue());
     }
 
     private static AttributeValue bytes(ByteBuffer from) {
       byte[] bytes = new byte[from.remaining()];
       from.get(bytes);
-      return AttributeValue.Bytes.of(bytes);
+      return AttributeValue.BytesValue.of(bytes);
     }
 
     private void struct(FieldReader reader) throws TException {

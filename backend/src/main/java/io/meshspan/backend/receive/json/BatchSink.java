@@ -3,7 +3,7 @@ package io.meshspan.backend.receive.json;
 import io.meshspan.backend.receive.ingest.DecodedBatch;
 import io.meshspan.backend.receive.ingest.JsonInput.Place;
 import io.meshspan.backend.receive.ingest.RejectReason;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 
 /** Collects the spans of a request, and the problems for its response. */
 public record BatchSink(DecodedBatch batch) implements SpanSink {

@@ -3,9 +3,9 @@ package io.meshspan.backend.receive.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.backend.receive.ingest.RejectedMessageException;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Scope;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Scope;
+import io.meshspan.store.model.Span;
 
 /** Decodes the objects of OTLP/JSON. Either exception rejects only the spans of that object. */
 public interface OtlpObjects {

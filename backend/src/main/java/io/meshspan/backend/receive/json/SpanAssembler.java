@@ -10,9 +10,9 @@ import io.meshspan.backend.receive.ingest.RejectedMessageException;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
 import io.meshspan.backend.receive.jaeger.JaegerJsonDecoder;
 import io.meshspan.backend.receive.json.SpanRejection.Format;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Scope;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Scope;
+import io.meshspan.store.model.Span;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -196,7 +196,7 @@ final class SpanAssembler {
             span.dropped(),
             scope,
             resource,
-            span.piece()),
+            span.fragment()),
         place);
   }
 }

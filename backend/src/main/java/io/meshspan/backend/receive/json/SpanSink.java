@@ -1,7 +1,7 @@
 package io.meshspan.backend.receive.json;
 
 import io.meshspan.backend.receive.ingest.JsonInput.Place;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 
 /** Receives what {@link SpanJsonReader} finds. Every span is either accepted or rejected. */
 public interface SpanSink {

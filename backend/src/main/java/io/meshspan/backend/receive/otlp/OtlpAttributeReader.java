@@ -6,11 +6,11 @@ import static io.meshspan.backend.receive.protobuf.ProtobufReader.VARINT;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.meshspan.backend.receive.protobuf.ProtobufReader;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.AttributeValue.Empty;
-import io.meshspan.store.AttributeValue.Group;
-import io.meshspan.store.AttributeValue.Sequence;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.AttributeValue.ArrayValue;
+import io.meshspan.store.model.AttributeValue.EmptyValue;
+import io.meshspan.store.model.AttributeValue.MapValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,9 +28,9 @@ final class OtlpAttributeReader {
    */
   private static final int MAX_COPIED = 1 << 20;
 
-  private static final AttributeValue EMPTY = new Empty();
-  private static final AttributeValue.Bool TRUE = new AttributeValue.Bool(true);
-  private static final AttributeValue.Bool FALSE = new AttributeValue.Bool(false);
+  private static final AttributeValue EMPTY = new EmptyValue();
+  private static final AttributeValue.BoolValue TRUE = new AttributeValue.BoolValue(true);
+  private static final AttributeValue.BoolValue FALSE = new AttributeValue.BoolValue(false);
 
   private final ProtobufReader in;
   private final OtlpInternTables tables;
@@ -134,14 +134,14 @@ final class OtlpAttributeReader {
     int outer = in.enter();
     for (int tag = in.tag(); tag != 0; tag = in.tag()) {
       switch (tag) {
-        case 1 << 3 | BYTES -> value = new AttributeValue.Text(text());
+        case 1 << 3 | BYTES -> value = new AttributeValue.StringValue(text());
         case 2 << 3 | VARINT -> value = in.varint() == 0 ? FALSE : TRUE;
-        case 3 << 3 | VARINT -> value = new AttributeValue.Whole(in.varint());
+        case 3 << 3 | VARINT -> value = new AttributeValue.LongValue(in.varint());
         case 4 << 3 | FIXED64 ->
-            value = new AttributeValue.Real(Double.longBitsToDouble(in.fixed64()));
+            value = new AttributeValue.DoubleValue(Double.longBitsToDouble(in.fixed64()));
         case 5 << 3 | BYTES -> value = sequence(value, depth);
         case 6 << 3 | BYTES -> value = group(value, depth);
-        case 7 << 3 | BYTES -> value = AttributeValue.Bytes.of(in.copy());
+        case 7 << 3 | BYTES -> value = AttributeValue.BytesValue.of(in.copy());
         case 8 << 3 | VARINT -> { // an index into a string table, which traces do not have
           in.varint();
           value = EMPTY;
@@ -153,10 +153,10 @@ final class OtlpAttributeReader {
     return value;
   }
 
-  private Sequence sequence(AttributeValue previous, int depth)
+  private ArrayValue sequence(AttributeValue previous, int depth)
       throws InvalidProtocolBufferException {
     List<AttributeValue> values = new ArrayList<>();
-    if (previous instanceof Sequence sequence) {
+    if (previous instanceof ArrayValue sequence) {
       checkCopies(sequence.values().size());
       values.addAll(sequence.values());
     }
@@ -169,19 +169,19 @@ final class OtlpAttributeReader {
       }
     }
     in.leave(outer);
-    return new Sequence(values);
+    return new ArrayValue(values);
   }
 
-  private Group group(AttributeValue previous, int depth) throws InvalidProtocolBufferException {
+  private MapValue group(AttributeValue previous, int depth) throws InvalidProtocolBufferException {
     int base = size;
-    if (previous instanceof Group group) {
+    if (previous instanceof MapValue group) {
       checkCopies(group.entries().size());
       group.entries().forEach(this::push);
     }
     int outer = in.enter();
     in.readMessages(1, () -> push(entry(depth - 1)));
     in.leave(outer);
-    return new Group(popTo(base));
+    return new MapValue(popTo(base));
   }
 
   private void checkCopies(int count) throws InvalidProtocolBufferException {

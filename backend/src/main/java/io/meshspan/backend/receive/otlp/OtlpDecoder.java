@@ -12,8 +12,8 @@ import io.meshspan.backend.receive.ingest.RejectedSpanException;
 import io.meshspan.backend.receive.json.BatchSink;
 import io.meshspan.backend.receive.json.SpanJsonReader;
 import io.meshspan.backend.receive.protobuf.ProtobufReader;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Scope;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Scope;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.meshspan.backend.receive.otlp;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Scope;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Scope;
 import java.util.Optional;
 
 /** Caches for the repeated parts of OTLP messages. Thread-safe. */

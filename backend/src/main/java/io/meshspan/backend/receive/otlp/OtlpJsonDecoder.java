@@ -11,8 +11,8 @@ import io.meshspan.backend.receive.ingest.RejectedMessageException;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
 import io.meshspan.backend.receive.json.OtlpObjects;
 import io.meshspan.backend.receive.protobuf.ProtobufReader;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Scope;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Scope;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Status;
@@ -76,7 +76,7 @@ final class OtlpJsonDecoder implements OtlpObjects {
   }
 
   @Override
-  public io.meshspan.store.Span span(JsonNode json)
+  public io.meshspan.store.model.Span span(JsonNode json)
       throws RejectedMessageException, RejectedSpanException {
     Span message = message(JsonObject.named("span", json).withCamelCase());
     if (message.getSerializedSize() > maxSpanBytes) {

@@ -4,8 +4,8 @@ import static io.meshspan.backend.receive.protobuf.ProtobufReader.BYTES;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.meshspan.backend.receive.protobuf.ProtobufReader;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Scope;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Scope;
 import java.util.Optional;
 
 /** Reads resources and scopes; empty ones exceed the nesting limit. For use by one thread. */

@@ -10,16 +10,16 @@ import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
 import io.meshspan.backend.receive.protobuf.IdReader;
 import io.meshspan.backend.receive.protobuf.ProtobufReader;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Dropped;
-import io.meshspan.store.Event;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Scope;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.Status;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Dropped;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Scope;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
+import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -173,7 +173,7 @@ final class OtlpSpanReader {
       throw new RejectedSpanException(eventError.get());
     }
     return Span.builder(trace, id, name)
-        .lasting(start, end)
+        .times(start, end)
         .parent(parentId)
         .kind(spanKind())
         .status(spanStatus())

@@ -3,8 +3,8 @@ package io.meshspan.backend.receive.protobuf;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import java.util.Optional;
 
 /** Reads ids of any length without an object for each. For use by one thread. */

@@ -14,8 +14,8 @@ import io.meshspan.backend.receive.protobuf.IdReader;
 import io.meshspan.backend.receive.protobuf.ProtobufReader;
 import io.meshspan.backend.receive.zipkin.ZipkinSpan.Annotation;
 import io.meshspan.backend.receive.zipkin.ZipkinSpan.Endpoint;
-import io.meshspan.store.Piece.Shared;
-import io.meshspan.store.SpanKind;
+import io.meshspan.store.model.SpanFragment.Shared;
+import io.meshspan.store.model.SpanKind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 

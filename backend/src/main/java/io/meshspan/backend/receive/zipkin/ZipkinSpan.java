@@ -3,19 +3,19 @@ package io.meshspan.backend.receive.zipkin;
 import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
 import io.meshspan.backend.receive.ingest.SpanTags;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Event;
-import io.meshspan.store.Piece;
-import io.meshspan.store.Piece.Shared;
-import io.meshspan.store.Piece.TimeSource;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Scope;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanBuilder;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.Status;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Scope;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanBuilder;
+import io.meshspan.store.model.SpanFragment;
+import io.meshspan.store.model.SpanFragment.Shared;
+import io.meshspan.store.model.SpanFragment.TimeSource;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
+import io.meshspan.store.model.TraceId;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -176,8 +176,8 @@ final class ZipkinSpan {
       end = start + durationMicros;
       endSource = TimeSource.REPORTED;
     }
-    return span.lasting(SpanTags.nanos(start), SpanTags.nanos(end))
-        .piece(Optional.of(new Piece(startSource, endSource, shared)));
+    return span.times(SpanTags.nanos(start), SpanTags.nanos(end))
+        .fragment(Optional.of(new SpanFragment(startSource, endSource, shared)));
   }
 
   private List<Event> events() throws RejectedSpanException {

@@ -2,7 +2,7 @@ package io.meshspan.backend.api.mcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.store.Attribute;
+import io.meshspan.store.model.Attribute;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,12 +7,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Client;
-import io.meshspan.backend.query.QueryService;
 import io.meshspan.diagnosis.LiveDiagnosis;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.silence.Silences;
+import io.meshspan.query.QueryService;
 import io.meshspan.store.SpanStore;
-import io.meshspan.store.StoreLimits;
+import io.meshspan.store.memory.MemoryStore;
+import io.meshspan.store.memory.StoreLimits;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -153,7 +154,7 @@ final class McpMeshesTest {
   void nodesSaysWhenItReadOnlyAPart() throws IOException {
     DiagnosisSettings settings = DiagnosisSettings.DEFAULTS;
     Answer answer = new Answer(0);
-    try (SpanStore store = SpanStore.inMemory(new StoreLimits(1_000, 100, 1L << 28));
+    try (SpanStore store = new MemoryStore(new StoreLimits(1_000, 100, 1L << 28));
         LiveDiagnosis diagnosis =
             LiveDiagnosis.start(Clock.systemUTC(), Optional.empty(), settings)) {
       QueryService withoutTime = QueryService.of(store).withScanTime(Duration.ZERO);

@@ -2,12 +2,12 @@ package io.meshspan.backend.api.mcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.backend.query.services.Component;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.Report;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.query.services.Component;
 import io.meshspan.store.node.MeshId;
 import java.util.List;
 import java.util.OptionalLong;

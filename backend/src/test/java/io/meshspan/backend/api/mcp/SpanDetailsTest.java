@@ -4,17 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.meshspan.backend.api.endpoint.NotFoundException;
-import io.meshspan.backend.query.QueryService;
-import io.meshspan.backend.query.analysis.TraceLinks;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Event;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.analysis.TraceLinks;
 import io.meshspan.store.SpanStore;
-import io.meshspan.store.StoreLimits;
-import io.meshspan.store.Trace;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.memory.MemoryStore;
+import io.meshspan.store.memory.StoreLimits;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -41,7 +42,7 @@ final class SpanDetailsTest {
             Attribute.of("exception.type", "shop.NoCredit"),
             Attribute.of("exception.message", "limit of 500 reached"));
     return Span.builder(new TraceId(1, 2), new SpanId(3), "GET /cart")
-        .lasting(1, 2)
+        .times(1, 2)
         .attributes(attributes)
         .events(List.of(new Event("exception", 2, exception, 0)))
         .resource(
@@ -55,7 +56,7 @@ final class SpanDetailsTest {
   private static String answer(int offset, Consumer<SpanDetails> write) {
     Span span = span();
     Answer answer = new Answer(offset);
-    try (SpanStore store = SpanStore.inMemory(new StoreLimits(1_000, 100, 1L << 28))) {
+    try (SpanStore store = new MemoryStore(new StoreLimits(1_000, 100, 1L << 28))) {
       Trace trace = new Trace(span.traceId(), List.of(span));
       write.accept(new SpanDetails(span, TraceLinks.of(trace, QueryService.of(store)), answer));
     }

@@ -2,9 +2,9 @@ package io.meshspan.backend.receive.ingest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
 import java.time.Clock;
 import java.util.List;
 import java.util.Random;
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class ExporterReportsTest {
   private static final List<Span> BATCH =
-      List.of(Span.builder(new TraceId(1, 2), new SpanId(3), "a").lasting(1, 2).build());
+      List.of(Span.builder(new TraceId(1, 2), new SpanId(3), "a").times(1, 2).build());
 
   private final ExporterReports reports = new ExporterReports(Clock.systemUTC());
 

@@ -3,11 +3,11 @@ package io.meshspan.backend.receive.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.backend.receive.ingest.DecodedBatch;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.Status;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,15 +35,15 @@ final class JaegerJsonTest {
       quoteCharacter = '"',
       textBlock =
           """
-      'true','type':'bool'    | Bool[value=true]
-      200.0,'type':'int64'    | Whole[value=200]
-      '2e2','type':'int64'    | Whole[value=200]
-      'n/a','type':'int64'    | Text[value=n/a]
-      null,'type':'string'    | Empty[]
-      200,'type':'string'     | Text[value=200]
-      '+Inf','type':'float64' | Real[value=Infinity]
-      'AQI=','type':'binary'  | Bytes[base64=AQI=]
-      7                       | Whole[value=7]
+      'true','type':'bool'    | BoolValue[value=true]
+      200.0,'type':'int64'    | LongValue[value=200]
+      '2e2','type':'int64'    | LongValue[value=200]
+      'n/a','type':'int64'    | StringValue[value=n/a]
+      null,'type':'string'    | EmptyValue[]
+      200,'type':'string'     | StringValue[value=200]
+      '+Inf','type':'float64' | DoubleValue[value=Infinity]
+      'AQI=','type':'binary'  | BytesValue[base64=AQI=]
+      7                       | LongValue[value=7]
       """)
   void tagsHaveTheirDeclaredType(String json, String value) throws Exception {
     assertThat(tagged("k", json).attributes().get(0).value()).hasToString(value);

@@ -9,8 +9,8 @@ import io.meshspan.backend.receive.ingest.DecodedBatch;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
 import io.meshspan.backend.receive.ingest.RejectedMessageException;
 import io.meshspan.backend.receive.otlp.OtlpDecoder;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,23 +46,23 @@ final class OtlpJsonTest {
       quoteCharacter = '"',
       textBlock =
           """
-      {'intValue':'5.0'}                    | Whole[value=5]                    | true
-      {'intValue':'-1.5e3'}                 | Whole[value=-1500]                | true
-      {'intValue':9223372036854775807.0}    | Whole[value=9223372036854775807]  | true
-      {'int_value':0e999999999}             | Whole[value=0]                    | true
-      {'doubleValue':-0.0}                  | Real[value=-0.0]                  | true
-      {'doubleValue':NaN}                   | Real[value=NaN]                   | true
-      {'boolValue':'true'}                  | Bool[value=true]                  | true
-      {'stringValue':1.10}                  | Text[value=1.10]                  | true
-      {'stringValue':null}                  | Empty[]                           | true
-      {'other':1,'bytesValue':'-_8'}        | Bytes[base64=+/8=]                | true
-      {'bytesValue':'+/8='}                 | Bytes[base64=+/8=]                | true
-      {'intValue':'5.5'}                    | Text[value=5.5]                   | false
-      {'intValue':1e999999999}              | Text[value=1e999999999]           | false
-      {'intValue':'1e-999999999'}           | Text[value=1e-999999999]          | false
-      {'doubleValue':'1d'}                  | Text[value=1d]                    | false
-      {'arrayValue':[1]}                    | Text[value=[1]]                   | false
-      'plain'                               | Text[value=plain]                 | false
+      {'intValue':'5.0'}                    | LongValue[value=5]                   | true
+      {'intValue':'-1.5e3'}                 | LongValue[value=-1500]               | true
+      {'intValue':9223372036854775807.0}    | LongValue[value=9223372036854775807] | true
+      {'int_value':0e999999999}             | LongValue[value=0]                   | true
+      {'doubleValue':-0.0}                  | DoubleValue[value=-0.0]              | true
+      {'doubleValue':NaN}                   | DoubleValue[value=NaN]               | true
+      {'boolValue':'true'}                  | BoolValue[value=true]                | true
+      {'stringValue':1.10}                  | StringValue[value=1.10]              | true
+      {'stringValue':null}                  | EmptyValue[]                         | true
+      {'other':1,'bytesValue':'-_8'}        | BytesValue[base64=+/8=]              | true
+      {'bytesValue':'+/8='}                 | BytesValue[base64=+/8=]              | true
+      {'intValue':'5.5'}                    | StringValue[value=5.5]               | false
+      {'intValue':1e999999999}              | StringValue[value=1e999999999]       | false
+      {'intValue':'1e-999999999'}           | StringValue[value=1e-999999999]      | false
+      {'doubleValue':'1d'}                  | StringValue[value=1d]                | false
+      {'arrayValue':[1]}                    | StringValue[value=[1]]               | false
+      'plain'                               | StringValue[value=plain]             | false
       """)
   void valuesAreConvertedOrKeptAsTextWithAWarning(String json, String value, boolean isValid)
       throws Exception {

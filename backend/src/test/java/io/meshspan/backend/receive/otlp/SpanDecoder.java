@@ -3,17 +3,17 @@ package io.meshspan.backend.receive.otlp;
 import com.google.protobuf.ByteString;
 import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Dropped;
-import io.meshspan.store.Event;
-import io.meshspan.store.Link;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Scope;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.Status;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Dropped;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Scope;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
+import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ final class SpanDecoder {
     List<Link> links = links(from);
     int invalidLinks = from.getLinksCount() - links.size();
     return Span.builder(traceId, spanId, from.getName())
-        .lasting(start(from), time(from.getEndTimeUnixNano()))
+        .times(start(from), time(from.getEndTimeUnixNano()))
         .parent(parent(from.getParentSpanId(), spanId))
         .kind(kind(from.getKind()))
         .status(status(from.getStatus()))

@@ -2,8 +2,8 @@ package io.meshspan.backend.receive.otlp;
 
 import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.util.ArrayList;
@@ -33,21 +33,21 @@ final class ValueDecoder {
       throw new RejectedSpanException(RejectReason.TOO_DEEP);
     }
     return switch (from.getValueCase()) {
-      case STRING_VALUE -> new AttributeValue.Text(from.getStringValue());
-      case BOOL_VALUE -> new AttributeValue.Bool(from.getBoolValue());
-      case INT_VALUE -> new AttributeValue.Whole(from.getIntValue());
-      case DOUBLE_VALUE -> new AttributeValue.Real(from.getDoubleValue());
-      case BYTES_VALUE -> AttributeValue.Bytes.of(from.getBytesValue().toByteArray());
+      case STRING_VALUE -> new AttributeValue.StringValue(from.getStringValue());
+      case BOOL_VALUE -> new AttributeValue.BoolValue(from.getBoolValue());
+      case INT_VALUE -> new AttributeValue.LongValue(from.getIntValue());
+      case DOUBLE_VALUE -> new AttributeValue.DoubleValue(from.getDoubleValue());
+      case BYTES_VALUE -> AttributeValue.BytesValue.of(from.getBytesValue().toByteArray());
       case KVLIST_VALUE ->
-          new AttributeValue.Group(attributes(from.getKvlistValue().getValuesList(), depth - 1));
+          new AttributeValue.MapValue(attributes(from.getKvlistValue().getValuesList(), depth - 1));
       case ARRAY_VALUE -> {
         List<AttributeValue> values = new ArrayList<>();
         for (AnyValue each : from.getArrayValue().getValuesList()) {
           values.add(value(each, depth - 1));
         }
-        yield new AttributeValue.Sequence(values);
+        yield new AttributeValue.ArrayValue(values);
       }
-      default -> new AttributeValue.Empty();
+      default -> new AttributeValue.EmptyValue();
     };
   }
 }

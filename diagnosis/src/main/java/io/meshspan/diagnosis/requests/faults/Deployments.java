@@ -11,7 +11,7 @@ import io.meshspan.diagnosis.requests.graph.TracedService;
 import io.meshspan.diagnosis.verdict.Reporter;
 import io.meshspan.diagnosis.verdict.Sentence;
 import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.HashSet;
 import java.util.Set;

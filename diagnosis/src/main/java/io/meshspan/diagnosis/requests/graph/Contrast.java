@@ -4,9 +4,9 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.changepoint.Binomial;
 import io.meshspan.diagnosis.changepoint.Vote;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Span;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -92,9 +92,10 @@ public final class Contrast {
   /** Whether the value of a request's attribute is short enough to be compared. */
   public static boolean mayTell(Attribute attribute) {
     AttributeValue value = attribute.value();
-    return value instanceof AttributeValue.Whole
-        || value instanceof AttributeValue.Bool
-        || ((value instanceof AttributeValue.Text || value instanceof AttributeValue.Sequence)
+    return value instanceof AttributeValue.LongValue
+        || value instanceof AttributeValue.BoolValue
+        || ((value instanceof AttributeValue.StringValue
+                || value instanceof AttributeValue.ArrayValue)
             && value.text().length() <= MAX_VALUE);
   }
 

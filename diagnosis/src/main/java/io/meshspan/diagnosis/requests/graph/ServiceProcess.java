@@ -6,8 +6,8 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.support.Texts;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Resource;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Resource;
 import io.meshspan.store.node.ProcessIdentity;
 import java.util.List;
 import java.util.stream.Stream;

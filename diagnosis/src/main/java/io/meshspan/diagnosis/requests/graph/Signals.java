@@ -6,7 +6,7 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import io.meshspan.diagnosis.changepoint.ChangeTest;
 import io.meshspan.diagnosis.changepoint.Policy;
 import io.meshspan.diagnosis.changepoint.Vote;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.LinkedHashSet;

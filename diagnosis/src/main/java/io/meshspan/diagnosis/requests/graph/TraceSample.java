@@ -3,7 +3,7 @@ package io.meshspan.diagnosis.requests.graph;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.TraceId;
 
 /**
  * The traces of a service that are examined. The choice depends on the trace id alone, so that a

@@ -2,9 +2,9 @@ package io.meshspan.diagnosis.requests.measure;
 
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.Texts;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Event;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Span;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

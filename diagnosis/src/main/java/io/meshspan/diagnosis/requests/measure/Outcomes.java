@@ -2,7 +2,7 @@ package io.meshspan.diagnosis.requests.measure;
 
 import io.meshspan.diagnosis.requests.graph.Outcome;
 import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

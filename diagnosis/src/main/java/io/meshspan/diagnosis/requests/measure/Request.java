@@ -7,8 +7,8 @@ import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.requests.graph.ServiceProcess;
 import io.meshspan.diagnosis.requests.graph.TracedService;
 import io.meshspan.diagnosis.support.Times;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import java.util.List;
 import java.util.Optional;
 

@@ -12,7 +12,7 @@ import io.meshspan.diagnosis.requests.graph.Outcome;
 import io.meshspan.diagnosis.requests.graph.ServiceGraph;
 import io.meshspan.diagnosis.requests.graph.Signal;
 import io.meshspan.diagnosis.requests.graph.TracedService;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import io.meshspan.store.node.CallTarget;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.meshspan.diagnosis.requests.measure;
 
 import io.meshspan.diagnosis.requests.graph.Contrast;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Event;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Span;
 import io.meshspan.store.node.CallTarget;
 import java.util.HashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.meshspan.diagnosis.requests.measure;
 
 import io.meshspan.diagnosis.requests.graph.Outcome;
 import io.meshspan.diagnosis.requests.graph.ServiceProcess;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
 import io.meshspan.store.node.CallTarget;
 
 /** What is kept of a span below a request, until the request is measured. */

@@ -4,7 +4,7 @@ import static io.meshspan.diagnosis.support.Times.MILLI;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import java.util.regex.Pattern;
 
 /** Recognises requests that take long by design: long polls, streams and WebSockets. */

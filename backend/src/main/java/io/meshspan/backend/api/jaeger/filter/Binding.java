@@ -1,10 +1,10 @@
 package io.meshspan.backend.api.jaeger.filter;
 
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Event;
-import io.meshspan.store.Link;
-import io.meshspan.store.Span;
 import io.meshspan.store.SpanPredicate.Place;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Span;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -2,14 +2,14 @@ package io.meshspan.backend.api.jaeger.filter;
 
 import com.google.re2j.Pattern;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
-import io.meshspan.backend.query.SpanFilter;
-import io.meshspan.backend.query.traceql.parse.RegexCompiler;
 import io.meshspan.proto.jaeger.expression.Call;
 import io.meshspan.proto.jaeger.expression.Expression;
 import io.meshspan.proto.jaeger.expression.ScalarList;
-import io.meshspan.store.AttributeValue;
+import io.meshspan.query.SpanFilter;
+import io.meshspan.query.traceql.parse.RegexCompiler;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanPredicate.Place;
+import io.meshspan.store.model.AttributeValue;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.meshspan.backend.api.jaeger.filter;
 
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.AttributeValue.Bool;
-import io.meshspan.store.AttributeValue.Real;
-import io.meshspan.store.AttributeValue.Text;
-import io.meshspan.store.AttributeValue.Whole;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.AttributeValue.BoolValue;
+import io.meshspan.store.model.AttributeValue.DoubleValue;
+import io.meshspan.store.model.AttributeValue.LongValue;
+import io.meshspan.store.model.AttributeValue.StringValue;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -26,7 +26,7 @@ final class FilterValues {
     AttributeValue number = type.parse(text);
     Optional<AttributeValue> bool = bool(text);
     return value ->
-        value instanceof Bool
+        value instanceof BoolValue
             ? bool.equals(Optional.of(value))
             : holds(value, number, order -> order == 0) || value.text().equals(text);
   }
@@ -37,13 +37,13 @@ final class FilterValues {
     if (type == OperandType.ANY && isNumber(constant)) {
       // Zipkin's tags are all strings, and "9" must not exceed 500.
       return value ->
-          holds(value instanceof Text ? type.parse(value.text()) : value, constant, order);
+          holds(value instanceof StringValue ? type.parse(value.text()) : value, constant, order);
     }
     return value -> value.getClass() == constant.getClass() && holds(value, constant, order);
   }
 
   static boolean holds(AttributeValue left, AttributeValue right, IntPredicate order) {
-    if (left instanceof Whole a && right instanceof Whole b) {
+    if (left instanceof LongValue a && right instanceof LongValue b) {
       return order.test(Long.compare(a.value(), b.value()));
     }
     if (isNumber(left) && isNumber(right)) {
@@ -59,25 +59,27 @@ final class FilterValues {
       return Optional.empty();
     }
     try {
-      return Optional.of(new Whole(Long.parseLong(text)));
+      return Optional.of(new LongValue(Long.parseLong(text)));
     } catch (NumberFormatException notWhole) {
-      return Optional.of(new Real(Double.parseDouble(text)));
+      return Optional.of(new DoubleValue(Double.parseDouble(text)));
     }
   }
 
   static Optional<AttributeValue> bool(String text) {
     return switch (text.toLowerCase(Locale.ROOT)) {
-      case "true", "t", "1" -> Optional.of(new Bool(true));
-      case "false", "f", "0" -> Optional.of(new Bool(false));
+      case "true", "t", "1" -> Optional.of(new BoolValue(true));
+      case "false", "f", "0" -> Optional.of(new BoolValue(false));
       default -> Optional.empty();
     };
   }
 
   private static boolean isNumber(AttributeValue value) {
-    return value instanceof Whole || value instanceof Real;
+    return value instanceof LongValue || value instanceof DoubleValue;
   }
 
   private static double toDouble(AttributeValue number) {
-    return number instanceof Whole whole ? (double) whole.value() : ((Real) number).value();
+    return number instanceof LongValue whole
+        ? (double) whole.value()
+        : ((DoubleValue) number).value();
   }
 }

@@ -12,20 +12,20 @@ import static io.meshspan.backend.api.jaeger.filter.OperandType.TRACE_ID;
 import static io.meshspan.backend.api.jaeger.filter.OperandType.word;
 
 import io.meshspan.backend.api.jaeger.JaegerTags;
-import io.meshspan.backend.query.names.RenamedAttributes;
 import io.meshspan.proto.jaeger.expression.Expression;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.AttributeValue.Bool;
-import io.meshspan.store.AttributeValue.Text;
-import io.meshspan.store.AttributeValue.Whole;
-import io.meshspan.store.Event;
-import io.meshspan.store.Link;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanKind;
+import io.meshspan.query.names.RenamedAttributes;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanPredicate.Place;
-import io.meshspan.store.Status;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.AttributeValue.BoolValue;
+import io.meshspan.store.model.AttributeValue.LongValue;
+import io.meshspan.store.model.AttributeValue.StringValue;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -71,7 +71,8 @@ record Operand(
         ? new Operand(
             ANY,
             at ->
-                Stream.concat(reference.values.apply(at), Stream.of(new Bool(at.span().failed()))),
+                Stream.concat(
+                    reference.values.apply(at), Stream.of(new BoolValue(at.span().failed()))),
             accepts ->
                 new SpanPredicate.Any(
                     List.of(
@@ -79,7 +80,7 @@ record Operand(
                         new SpanPredicate.OnStatus(
                             those(
                                 Status.Code.values(),
-                                code -> accepts.test(new Bool(code == Status.Code.ERROR)))))))
+                                code -> accepts.test(new BoolValue(code == Status.Code.ERROR)))))))
         : reference;
   }
 
@@ -120,7 +121,8 @@ record Operand(
       case "span.traceID" -> text(TRACE_ID, span -> span.traceId().hex());
       case "span.spanID" -> text(SPAN_ID, span -> span.spanId().hex());
       case "span.parentSpanID" ->
-          new Operand(SPAN_ID, at -> at.span().parent().stream().map(id -> new Text(id.hex())));
+          new Operand(
+              SPAN_ID, at -> at.span().parent().stream().map(id -> new StringValue(id.hex())));
       case "span.traceState" -> text(STRING, Span::traceState);
       case "span.name" -> text(STRING, Span::name).pushedAs(SpanPredicate.OnName::new);
       case "span.kind" ->
@@ -137,22 +139,23 @@ record Operand(
                           those(Status.Code.values(), code -> accepts.test(word(code)))));
       case "span.statusMessage" -> text(STRING, span -> span.status().message());
       case "span.startTime" ->
-          new Operand(TIME, at -> Stream.of(new Whole(at.span().startEpochNanos())));
+          new Operand(TIME, at -> Stream.of(new LongValue(at.span().startEpochNanos())));
       case "span.endTime" ->
-          new Operand(TIME, at -> Stream.of(new Whole(at.span().endEpochNanos())));
+          new Operand(TIME, at -> Stream.of(new LongValue(at.span().endEpochNanos())));
       case "span.duration" ->
           new Operand(
               DURATION,
-              at -> Stream.of(new Whole(at.span().durationNanos())),
-              accepts -> new SpanPredicate.OnDuration(nanos -> accepts.test(new Whole(nanos))));
+              at -> Stream.of(new LongValue(at.span().durationNanos())),
+              accepts -> new SpanPredicate.OnDuration(nanos -> accepts.test(new LongValue(nanos))));
       case "resource.service" -> text(STRING, Span::service).pushedAs(SpanPredicate.OnService::new);
       case "scope.name" -> text(STRING, span -> span.scope().name());
       case "scope.version" -> text(STRING, span -> span.scope().version());
-      case "event.name" -> ofEvents(STRING, (span, event) -> new Text(event.name()));
-      case "event.time" -> ofEvents(TIME, (span, event) -> new Whole(event.epochNanos()));
+      case "event.name" -> ofEvents(STRING, (span, event) -> new StringValue(event.name()));
+      case "event.time" -> ofEvents(TIME, (span, event) -> new LongValue(event.epochNanos()));
       case "event.timeSinceStart" ->
           ofEvents(
-              DURATION, (span, event) -> new Whole(event.epochNanos() - span.startEpochNanos()));
+              DURATION,
+              (span, event) -> new LongValue(event.epochNanos() - span.startEpochNanos()));
       case "link.traceID" -> ofLinks(TRACE_ID, link -> link.traceId().hex());
       case "link.spanID" -> ofLinks(SPAN_ID, link -> link.spanId().hex());
       case "link.traceState" -> ofLinks(STRING, Link::traceState);
@@ -162,7 +165,7 @@ record Operand(
   }
 
   private static Operand text(OperandType type, Function<Span, String> value) {
-    return new Operand(type, at -> Stream.of(new Text(value.apply(at.span()))));
+    return new Operand(type, at -> Stream.of(new StringValue(value.apply(at.span()))));
   }
 
   private static Operand ofEvents(OperandType type, BiFunction<Span, Event, AttributeValue> value) {
@@ -171,12 +174,12 @@ record Operand(
   }
 
   private static Operand ofLinks(OperandType type, Function<Link, String> value) {
-    return new Operand(type, at -> at.links().stream().map(value).map(Text::new));
+    return new Operand(type, at -> at.links().stream().map(value).map(StringValue::new));
   }
 
   private Operand pushedAs(Function<Predicate<String>, SpanPredicate> predicate) {
     return new Operand(
-        type, values, accepts -> predicate.apply(text -> accepts.test(new Text(text))));
+        type, values, accepts -> predicate.apply(text -> accepts.test(new StringValue(text))));
   }
 
   private static <T> Set<T> those(T[] all, Predicate<T> accepts) {

@@ -3,14 +3,14 @@ package io.meshspan.backend.api.jaeger.filter;
 import static io.meshspan.backend.api.jaeger.filter.FilterCompiler.invalid;
 
 import io.meshspan.backend.api.parameters.GoDuration;
-import io.meshspan.store.AttributeValue;
-import io.meshspan.store.AttributeValue.Real;
-import io.meshspan.store.AttributeValue.Text;
-import io.meshspan.store.AttributeValue.Whole;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.Status;
-import io.meshspan.store.TraceId;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.AttributeValue.DoubleValue;
+import io.meshspan.store.model.AttributeValue.LongValue;
+import io.meshspan.store.model.AttributeValue.StringValue;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
+import io.meshspan.store.model.TraceId;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -75,26 +75,26 @@ enum OperandType {
   AttributeValue parse(String text) {
     try {
       return switch (this) {
-        case ANY -> FilterValues.number(text).orElse(new Text(text));
-        case STRING -> new Text(text);
-        case INT -> new Whole(Long.parseLong(text));
-        case DOUBLE -> new Real(new BigDecimal(text).doubleValue());
+        case ANY -> FilterValues.number(text).orElse(new StringValue(text));
+        case STRING -> new StringValue(text);
+        case INT -> new LongValue(Long.parseLong(text));
+        case DOUBLE -> new DoubleValue(new BigDecimal(text).doubleValue());
         case BOOL ->
             FilterValues.bool(text)
                 .orElseThrow(() -> invalid("\"" + text + "\" is neither true nor false"));
         case DURATION ->
-            new Whole(
+            new LongValue(
                 text.startsWith("-")
                     ? -GoDuration.nanos("filter", text.substring(1))
                     : GoDuration.nanos("filter", text));
         case TIME ->
-            new Whole(
+            new LongValue(
                 TimeUnit.NANOSECONDS.convert(
                     Duration.between(Instant.EPOCH, OffsetDateTime.parse(text))));
-        case TRACE_ID -> new Text(TraceId.ofHex(text).map(TraceId::hex).orElse(text));
-        case SPAN_ID -> new Text(SpanId.ofHex(text).map(SpanId::hex).orElse(text));
-        case KIND -> new Text(word(named(text, List.of(SpanKind.values()))));
-        case STATUS -> new Text(word(named(text, List.of(Status.Code.values()))));
+        case TRACE_ID -> new StringValue(TraceId.ofHex(text).map(TraceId::hex).orElse(text));
+        case SPAN_ID -> new StringValue(SpanId.ofHex(text).map(SpanId::hex).orElse(text));
+        case KIND -> new StringValue(word(named(text, List.of(SpanKind.values()))));
+        case STATUS -> new StringValue(word(named(text, List.of(Status.Code.values()))));
       };
     } catch (NumberFormatException e) {
       throw invalid("\"" + text + "\" is not of type " + word(this));

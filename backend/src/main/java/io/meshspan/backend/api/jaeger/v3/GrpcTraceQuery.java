@@ -3,6 +3,7 @@ package io.meshspan.backend.api.jaeger.v3;
 import com.google.protobuf.Duration;
 import com.google.protobuf.Timestamp;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
+import io.meshspan.backend.api.parameters.JaegerTagRules;
 import io.meshspan.backend.api.parameters.QueryParameters;
 import io.meshspan.proto.jaeger.TraceQueryParameters;
 import io.meshspan.store.TimeRange;
@@ -39,7 +40,7 @@ final class GrpcTraceQuery {
     return new TraceQuery(
         Optional.of(parameters.getServiceName()).filter(name -> !name.isEmpty()),
         Optional.of(parameters.getOperationName()).filter(name -> !name.isEmpty()),
-        parameters.getAttributesMap(),
+        JaegerTagRules.predicate(parameters.getAttributesMap()),
         min,
         max,
         range(parameters.getStartTimeMin(), parameters.getStartTimeMax()),

@@ -8,9 +8,6 @@ import io.meshspan.backend.api.jaeger.JaegerSearchParameters;
 import io.meshspan.backend.api.otlp.OtlpTraces;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.grpc.GrpcResponse;
-import io.meshspan.backend.query.Completeness;
-import io.meshspan.backend.query.Dependencies;
-import io.meshspan.backend.query.QueryService;
 import io.meshspan.proto.jaeger.DependenciesResponse;
 import io.meshspan.proto.jaeger.Dependency;
 import io.meshspan.proto.jaeger.FindTraceSummariesRequest;
@@ -21,8 +18,11 @@ import io.meshspan.proto.jaeger.GetOperationsRequest;
 import io.meshspan.proto.jaeger.GetServicesRequest;
 import io.meshspan.proto.jaeger.GetServicesResponse;
 import io.meshspan.proto.jaeger.GetTraceRequest;
-import io.meshspan.store.Trace;
-import io.meshspan.store.TraceId;
+import io.meshspan.query.Completeness;
+import io.meshspan.query.Dependencies;
+import io.meshspan.query.QueryService;
+import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
 import java.io.IOException;
 
 /** {@code jaeger.api_v3.QueryService}. Without results a stream ends without a message. */
@@ -113,7 +113,7 @@ final class JaegerV3GrpcService {
             .dependencies(GrpcTraceQuery.range(request.getStartTime(), request.getEndTime()));
     checkComplete(dependencies.completeness());
     DependenciesResponse.Builder response = DependenciesResponse.newBuilder();
-    for (io.meshspan.backend.query.Dependency each : dependencies.sorted()) {
+    for (io.meshspan.query.Dependency each : dependencies.sorted()) {
       response.addDependencies(
           Dependency.newBuilder()
               .setParent(each.parent())

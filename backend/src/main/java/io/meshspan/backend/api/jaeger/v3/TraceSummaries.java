@@ -1,11 +1,11 @@
 package io.meshspan.backend.api.jaeger.v3;
 
-import io.meshspan.backend.query.ServiceCount;
 import io.meshspan.proto.jaeger.ServiceSummary;
 import io.meshspan.proto.jaeger.TraceSummary;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.Trace;
+import io.meshspan.query.ServiceCount;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.Trace;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -2,12 +2,12 @@ package io.meshspan.backend.api.jaeger.v3;
 
 import io.meshspan.backend.api.jaeger.filter.FilterCompiler;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
-import io.meshspan.backend.query.Completeness;
-import io.meshspan.backend.query.QueryService;
-import io.meshspan.backend.query.SpanFilter;
-import io.meshspan.backend.query.TraceLimit;
-import io.meshspan.backend.query.TraceReader;
 import io.meshspan.proto.jaeger.expression.Call;
+import io.meshspan.query.Completeness;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.SpanFilter;
+import io.meshspan.query.TraceLimit;
+import io.meshspan.query.TraceReader;
 import io.meshspan.store.TraceQuery;
 import java.io.IOException;
 import java.util.Optional;

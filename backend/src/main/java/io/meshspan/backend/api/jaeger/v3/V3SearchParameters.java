@@ -3,6 +3,7 @@ package io.meshspan.backend.api.jaeger.v3;
 import io.meshspan.backend.api.jaeger.filter.FilterJson;
 import io.meshspan.backend.api.parameters.GoDuration;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
+import io.meshspan.backend.api.parameters.JaegerTagRules;
 import io.meshspan.backend.api.parameters.QueryParameters;
 import io.meshspan.backend.api.parameters.Tags;
 import io.meshspan.store.TimeRange;
@@ -75,7 +76,7 @@ final class V3SearchParameters {
     return new TraceQuery(
         text(parameters, "query.serviceName"),
         text(parameters, "query.operationName"),
-        tags,
+        JaegerTagRules.predicate(tags),
         min,
         max,
         new TimeRange(start, end),

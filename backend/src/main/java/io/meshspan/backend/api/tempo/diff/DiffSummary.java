@@ -6,7 +6,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.backend.api.tempo.diff.ServiceChanges.Rollup;
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import java.util.Comparator;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.meshspan.backend.api.tempo.diff;
 
-import io.meshspan.store.Span;
+import io.meshspan.store.model.Span;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package io.meshspan.backend.api.tempo.diff;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.AttributeValue;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -93,18 +93,18 @@ record SpanChange(String op, Target target, Object before, Object after) {
   }
 
   private static Object json(AttributeValue value) {
-    if (value instanceof AttributeValue.Whole whole) {
+    if (value instanceof AttributeValue.LongValue whole) {
       return whole.value();
-    } else if (value instanceof AttributeValue.Real real) {
+    } else if (value instanceof AttributeValue.DoubleValue real) {
       return json(real.value());
-    } else if (value instanceof AttributeValue.Bool bool) {
+    } else if (value instanceof AttributeValue.BoolValue bool) {
       return bool.value();
-    } else if (value instanceof AttributeValue.Sequence list) {
+    } else if (value instanceof AttributeValue.ArrayValue list) {
       return list.values().stream().map(SpanChange::json).toList();
-    } else if (value instanceof AttributeValue.Group group) {
+    } else if (value instanceof AttributeValue.MapValue group) {
       return json(group.entries());
     }
-    return value instanceof AttributeValue.Empty ? null : value.text();
+    return value instanceof AttributeValue.EmptyValue ? null : value.text();
   }
 
   private static Object json(double number) {

@@ -1,10 +1,10 @@
 package io.meshspan.backend.api.tempo.diff;
 
-import io.meshspan.backend.query.SharedSpanIds;
-import io.meshspan.backend.query.traceql.evaluate.TraceTree;
-import io.meshspan.store.AttributeValue.Text;
-import io.meshspan.store.Span;
-import io.meshspan.store.Trace;
+import io.meshspan.query.SharedSpanIds;
+import io.meshspan.query.traceql.evaluate.TraceTree;
+import io.meshspan.store.model.AttributeValue.StringValue;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.Trace;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -35,7 +35,8 @@ final class SpanNode {
   private SpanNode(Span span, Optional<SpanNode> parent, int index) {
     String service =
         span.attributes().stream()
-            .filter(each -> each.key().equals("service.name") && each.value() instanceof Text)
+            .filter(
+                each -> each.key().equals("service.name") && each.value() instanceof StringValue)
             .map(each -> each.value().text())
             .filter(name -> !name.isEmpty())
             .findFirst()

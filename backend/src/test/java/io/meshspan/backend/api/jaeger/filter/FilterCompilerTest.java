@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.meshspan.backend.Client;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
-import io.meshspan.backend.query.SpanFilter;
-import io.meshspan.store.Attribute;
-import io.meshspan.store.Event;
-import io.meshspan.store.Link;
-import io.meshspan.store.Resource;
-import io.meshspan.store.Span;
-import io.meshspan.store.SpanId;
-import io.meshspan.store.SpanKind;
-import io.meshspan.store.TraceId;
+import io.meshspan.query.SpanFilter;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Event;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.TraceId;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class FilterCompilerTest {
   private static final Span SPAN =
       Span.builder(new TraceId(0, 0xab), new SpanId(1), "checkout")
-          .lasting(1_000, 3_000)
+          .times(1_000, 3_000)
           .kind(SpanKind.SERVER)
           .resource(
               new Resource(
@@ -71,7 +71,7 @@ final class FilterCompilerTest {
       })
   void matchesAndLetsTheStoreFindTheSpan(String filter) {
     assertThat(compile(filter).matches()).accepts(SPAN);
-    assertThat(compile(filter).required().passes(SPAN)).isTrue();
+    assertThat(compile(filter).required().test(SPAN)).isTrue();
   }
 
   @ParameterizedTest

@@ -1,4 +1,0 @@
-package io.meshspan.backend.query;
-
-/** The number of calls from one service to another, or to itself. */
-public record Dependency(String parent, String child, long calls) {}

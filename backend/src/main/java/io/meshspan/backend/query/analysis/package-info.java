@@ -1,2 +1,0 @@
-/** What single traces say: their critical path, and how two differ. */
-package io.meshspan.backend.query.analysis;

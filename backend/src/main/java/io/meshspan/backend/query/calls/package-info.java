@@ -1,5 +1,0 @@
-/**
- * Rate, errors and duration of calls over time, computed from stored spans. Each span counts at its
- * start.
- */
-package io.meshspan.backend.query.calls;

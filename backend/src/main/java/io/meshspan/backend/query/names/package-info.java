@@ -1,2 +1,0 @@
-/** The convention registry, and renamed attributes in it. */
-package io.meshspan.backend.query.names;

@@ -1,6 +1,0 @@
-/**
- * The state of clusters with replicated partitions, from the family {@code replication}. Results
- * grow with brokers and steps of time, never with partitions or spans. Start at {@link
- * io.meshspan.backend.query.replication.Replication}.
- */
-package io.meshspan.backend.query.replication;

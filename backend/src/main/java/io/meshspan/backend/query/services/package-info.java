@@ -1,9 +1,0 @@
-/**
- * The service map, and the details of one service or dependency.
- *
- * <p>{@code SampledScan} chooses the traces to read. {@code TraceAnalysis} turns each into requests
- * and calls, which {@code Traffic} holds. {@code CalleeResolver} and {@code ProducerResolver} then
- * name the ends that their traces leave open. Time and memory depend on the size of the sample, not
- * on the number of services or operations.
- */
-package io.meshspan.backend.query.services;

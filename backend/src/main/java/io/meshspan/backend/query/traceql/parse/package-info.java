@@ -1,2 +1,0 @@
-/** Lexer, parsers and type checker of TraceQL. */
-package io.meshspan.backend.query.traceql.parse;

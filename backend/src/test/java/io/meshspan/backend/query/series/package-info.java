@@ -1,2 +1,0 @@
-/** Tests series without spans or queries. */
-package io.meshspan.backend.query.series;

@@ -1,2 +1,0 @@
-/** Evaluates queries on small traces. */
-package io.meshspan.backend.query.traceql;

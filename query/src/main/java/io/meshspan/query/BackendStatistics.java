@@ -1,0 +1,46 @@
+package io.meshspan.query;
+
+import static java.util.Objects.requireNonNull;
+
+import io.meshspan.store.model.Resource;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Counters of a backend since its start.
+ *
+ * @param spansRefused by reason
+ * @param disk empty if spans are kept in memory
+ * @param limitBytes on disk, or in memory
+ */
+public record BackendStatistics(
+    String version,
+    long startedEpochNanos,
+    int otlpGrpcPort,
+    int otlpHttpPort,
+    long spansReceived,
+    Map<String, Long> spansRefused,
+    Optional<DiskStatistics> disk,
+    long limitBytes,
+    Optional<Duration> retention,
+    List<Intake> protocols,
+    List<QueryTime> queries,
+    List<Exporter> exporters) {
+  /** What has arrived over a protocol, and the numbers of refused messages by reason. */
+  public record Intake(
+      String protocol, long spans, long bytes, Map<String, Long> messagesRefused) {}
+
+  /** The queries of a route with one outcome. */
+  public record QueryTime(String path, String outcome, long count, long meanNanos) {}
+
+  /** What an application has last reported: the spans that wait, and those lost by reason. */
+  public record Exporter(
+      Resource sender, long atEpochNanos, long pending, Map<String, Long> lost) {}
+
+  public BackendStatistics {
+    spansRefused = Map.copyOf(spansRefused);
+    requireNonNull(disk, "disk");
+  }
+}

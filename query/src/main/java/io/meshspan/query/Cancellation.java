@@ -1,0 +1,10 @@
+package io.meshspan.query;
+
+/** Tells whether the client still waits for the response. */
+public interface Cancellation {
+  /**
+   * Returns false once the client has disconnected. Called between the steps of a long query, on
+   * its thread.
+   */
+  boolean isActive();
+}

@@ -1,0 +1,78 @@
+package io.meshspan.query;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.meshspan.query.names.ConventionRegistry;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Span;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The component family of a span: by the prefix of its name for families of the registry, else by
+ * attributes of OpenTelemetry's conventions.
+ */
+public final class FamilyClassifier {
+  /** Spans without a family. */
+  public static final String OTHER = "other";
+
+  // In order of precedence: a message to Amazon SQS is also an RPC, and most RPCs use HTTP.
+  private static final List<String> BY_ATTRIBUTES = List.of("messaging", "db", "rpc", "http");
+  private static final Set<String> BY_NAME = Set.copyOf(registered());
+
+  private FamilyClassifier() {}
+
+  /** Returns the family, or {@link #OTHER}. */
+  public static String of(Span span) {
+    return ofName(span.name()).orElseGet(() -> ofAttributes(span));
+  }
+
+  /** Returns the registry's family for a span name. */
+  public static Optional<String> ofName(String spanName) {
+    int dot = spanName.indexOf('.');
+    String prefix = dot < 0 ? spanName : spanName.substring(0, dot);
+    return BY_NAME.contains(prefix) ? Optional.of(prefix) : Optional.empty();
+  }
+
+  private static String ofAttributes(Span span) {
+    int first = BY_ATTRIBUTES.size();
+    for (Attribute attribute : span.attributes()) {
+      int rank = rank(attribute.key());
+      first = rank < 0 ? first : Math.min(first, rank);
+    }
+    return first < BY_ATTRIBUTES.size() ? BY_ATTRIBUTES.get(first) : OTHER;
+  }
+
+  /** Selects the keys that determine a family, in order of precedence. */
+  static List<String> familyKeys(Set<String> keys) {
+    List<String> familyKeys = new ArrayList<>();
+    for (int rank = 0; rank < BY_ATTRIBUTES.size(); rank++) {
+      for (String key : keys) {
+        if (rank(key) == rank) {
+          familyKeys.add(key);
+        }
+      }
+    }
+    return familyKeys;
+  }
+
+  /** Returns the family for a key returned by {@link #familyKeys}. */
+  static String ofKey(String key) {
+    return BY_ATTRIBUTES.get(rank(key));
+  }
+
+  private static int rank(String key) {
+    int dot = key.indexOf('.');
+    return dot < 0 ? -1 : BY_ATTRIBUTES.indexOf(key.substring(0, dot));
+  }
+
+  private static Set<String> registered() {
+    Set<String> ids = new HashSet<>();
+    for (JsonNode family : ConventionRegistry.read().path("families")) {
+      ids.add(family.path("id").asText());
+    }
+    return ids;
+  }
+}

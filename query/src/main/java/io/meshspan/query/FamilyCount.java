@@ -1,0 +1,13 @@
+package io.meshspan.query;
+
+/** The number of spans and errors of a family. */
+public record FamilyCount(String name, long spans, long errors) {
+  FamilyCount plus(FamilyCount more) {
+    return new FamilyCount(name, spans + more.spans, errors + more.errors);
+  }
+
+  /** The error rate, from 0 to 1. */
+  public double errorShare() {
+    return spans == 0 ? 0 : (double) errors / spans;
+  }
+}

@@ -1,0 +1,121 @@
+package io.meshspan.query;
+
+import io.meshspan.store.AttributeKey;
+import io.meshspan.store.NameCount;
+import io.meshspan.store.SpanCursor;
+import io.meshspan.store.SpanObserver;
+import io.meshspan.store.SpanPredicate;
+import io.meshspan.store.SpanPredicate.OnAttribute;
+import io.meshspan.store.SpanPredicate.Place;
+import io.meshspan.store.SpanProjection;
+import io.meshspan.store.SpanStore;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.model.Status;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * Counts spans by family. Families of the registry are counted from the store's sums by span name,
+ * the others from the attributes of single spans.
+ */
+final class FamilyCounter {
+  private static final int SPANS_BETWEEN_CHECKS = 256;
+
+  private final Map<String, FamilyCount> sums = new TreeMap<>();
+  private final BooleanSupplier isOutOfTime;
+  private FamilyCount counted = new FamilyCount(FamilyClassifier.OTHER, 0, 0);
+  private boolean isIncomplete;
+
+  private FamilyCounter(BooleanSupplier isOutOfTime) {
+    this.isOutOfTime = isOutOfTime;
+  }
+
+  /**
+   * Counts the spans of each family in a time range. Spans that are not inspected in time count as
+   * {@link FamilyClassifier#OTHER}.
+   *
+   * @param checking wraps the observer of single spans
+   */
+  static FamilyCounts count(
+      SpanStore store,
+      TimeRange range,
+      UnaryOperator<SpanObserver> checking,
+      BooleanSupplier isOutOfTime) {
+    FamilyCounter counter = new FamilyCounter(isOutOfTime);
+    FamilyCount unnamed = new FamilyCount(FamilyClassifier.OTHER, 0, 0);
+    for (NameCount each : store.countByName(range)) {
+      FamilyCount count =
+          new FamilyCount(
+              FamilyClassifier.ofName(each.name()).orElse(FamilyClassifier.OTHER),
+              each.spans(),
+              each.errors());
+      if (count.name().equals(FamilyClassifier.OTHER)) {
+        unnamed = unnamed.plus(count);
+      } else {
+        counter.add(count);
+      }
+    }
+    if (unnamed.spans() > 0) {
+      counter.countByAttributes(store, range, checking);
+      // New spans may have been stored between the two reads.
+      long spans = Math.max(0, unnamed.spans() - counter.counted.spans());
+      if (spans > 0) {
+        long errors = Math.min(spans, Math.max(0, unnamed.errors() - counter.counted.errors()));
+        counter.add(new FamilyCount(FamilyClassifier.OTHER, spans, errors));
+      }
+    }
+    return new FamilyCounts(
+        List.copyOf(counter.sums.values()),
+        counter.isIncomplete ? Completeness.OUT_OF_TIME : Completeness.COMPLETE);
+  }
+
+  private void countByAttributes(
+      SpanStore store, TimeRange range, UnaryOperator<SpanObserver> checking) {
+    Set<String> keys =
+        store.keys(range).stream()
+            .filter(key -> key.place() == Place.SPAN)
+            .map(AttributeKey::key)
+            .collect(Collectors.toSet());
+    List<String> familyKeys = FamilyClassifier.familyKeys(keys);
+    SpanPredicate hasKey =
+        new SpanPredicate.Any(
+            familyKeys.stream()
+                .<SpanPredicate>map(
+                    key -> new OnAttribute(EnumSet.of(Place.SPAN), key, any -> true))
+                .toList());
+    SpanPredicate isUnnamed =
+        new SpanPredicate.OnName(name -> FamilyClassifier.ofName(name).isEmpty());
+    store.observe(
+        new SpanProjection(range, isUnnamed.and(hasKey), familyKeys),
+        checking.apply(span -> see(span, familyKeys)));
+  }
+
+  private Next see(SpanCursor span, List<String> familyKeys) {
+    long errors = span.series().status() == Status.Code.ERROR ? 1 : 0;
+    FamilyCount one = new FamilyCount(familyOf(span, familyKeys), 1, errors);
+    add(one);
+    counted = counted.plus(one);
+    isIncomplete = counted.spans() % SPANS_BETWEEN_CHECKS == 0 && isOutOfTime.getAsBoolean();
+    return isIncomplete ? Next.STOP : Next.CONTINUE;
+  }
+
+  private static String familyOf(SpanCursor span, List<String> familyKeys) {
+    for (int i = 0; i < familyKeys.size(); i++) {
+      if (span.attribute(i).isPresent()) {
+        return FamilyClassifier.ofKey(familyKeys.get(i));
+      }
+    }
+    return FamilyClassifier.OTHER;
+  }
+
+  private void add(FamilyCount count) {
+    sums.merge(count.name(), count, FamilyCount::plus);
+  }
+}

@@ -1,0 +1,65 @@
+package io.meshspan.query;
+
+import io.meshspan.query.nodes.NodeDirectory;
+import io.meshspan.store.CallObserver;
+import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.node.MeshId;
+import io.meshspan.store.node.NodeKey;
+import io.meshspan.store.node.ProcessIdentity;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Counts calls between instances within a time limit. An instance is a service on a node. */
+final class InstanceCallCounter implements CallObserver {
+  private final DependencyCounter count;
+  private final NodeDirectory directory;
+  private final IdentityHashMap<Resource, String> names = new IdentityHashMap<>();
+  private final Map<String, Resource> instances = new HashMap<>();
+
+  InstanceCallCounter(Deadline deadline, NodeDirectory directory) {
+    this.count = new DependencyCounter(deadline);
+    this.directory = directory;
+  }
+
+  @Override
+  public String nameOf(Resource resource) {
+    return names.computeIfAbsent(resource, this::register);
+  }
+
+  private String register(Resource resource) {
+    ProcessIdentity process = directory.processOf(resource);
+    NodeKey node = directory.keyOf(process, "");
+    String name = process.service() + "\n" + node;
+    instances.put(name, resource);
+    return name;
+  }
+
+  @Override
+  public Next accept(String caller, String callee) {
+    return count.accept(caller, callee);
+  }
+
+  /** Without calls within an instance. With a mesh, only calls that begin or end in it. */
+  InstanceCalls result(Optional<MeshId> mesh) {
+    Dependencies all = count.result();
+    return new InstanceCalls(
+        all.sorted().stream()
+            .filter(each -> !each.parent().equals(each.child()))
+            .sorted(Comparator.comparingLong(Dependency::calls).reversed())
+            .map(
+                each ->
+                    new InstanceCalls.Edge(
+                        instances.get(each.parent()), instances.get(each.child()), each.calls()))
+            .filter(edge -> mesh.map(each -> touches(edge, each)).orElse(true))
+            .toList(),
+        all.completeness());
+  }
+
+  private static boolean touches(InstanceCalls.Edge edge, MeshId mesh) {
+    return MeshId.of(edge.caller()).equals(mesh) || MeshId.of(edge.callee()).equals(mesh);
+  }
+}

@@ -1,0 +1,13 @@
+package io.meshspan.query;
+
+/** Too many large responses are in progress, and none ended in time. */
+public final class MemoryLimitException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  MemoryLimitException(int permits) {
+    super(
+        "the backend has memory for only "
+            + permits
+            + " large responses at a time: try again later, or give it a larger heap");
+  }
+}

@@ -1,0 +1,113 @@
+package io.meshspan.query;
+
+import io.meshspan.store.CallObserver;
+import io.meshspan.store.SpanObserver;
+import io.meshspan.store.TraceVisitor;
+import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.model.Resource;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.function.Supplier;
+
+/**
+ * State of the queries for one client, on one thread: stops them when the client disconnects, and
+ * holds one memory permit however deep they nest.
+ */
+final class QueryContext {
+  private static final int STEPS_BETWEEN_CHECKS = 0xFFF;
+
+  private final Cancellation client;
+  private final MemoryLimiter limiter;
+  private int depth;
+  private int steps;
+
+  QueryContext(Cancellation client, MemoryLimiter limiter) {
+    this.client = client;
+    this.limiter = limiter;
+  }
+
+  /** Acquires the memory permit. Each call needs a {@link #leave}. */
+  void enter() {
+    if (depth == 0) {
+      limiter.enter(client);
+    }
+    depth++;
+  }
+
+  /** Acquires the permit if that is possible without waiting. */
+  boolean tryEnter() {
+    if (depth == 0 && !limiter.tryEnter()) {
+      return false;
+    }
+    depth++;
+    return true;
+  }
+
+  <T> Optional<T> readSmall(Supplier<Optional<T>> reading) {
+    return limiter.readSmall(client, reading);
+  }
+
+  void leave() {
+    depth--;
+    if (depth == 0) {
+      limiter.leave();
+    }
+  }
+
+  /**
+   * Called between the steps of a query.
+   *
+   * @throws CancellationException when the client has disconnected
+   */
+  void checkClient() {
+    if (!client.isActive()) {
+      throw new CancellationException("the client no longer waits for the response");
+    }
+  }
+
+  TraceVisitor checkingTraces(TraceVisitor visitor) {
+    return TraceVisitor.asLongAs(
+        () -> isActive() && visitor.onIdle() == Next.CONTINUE,
+        trace -> {
+          checkClient();
+          return visitor.visit(trace);
+        });
+  }
+
+  /** Checks the connection only now and then, since the steps are small. */
+  SpanObserver checkingSpans(SpanObserver observer) {
+    return SpanObserver.asLongAs(
+        () -> isActive() && observer.onIdle() == Next.CONTINUE,
+        span -> {
+          countStep();
+          return observer.accept(span);
+        });
+  }
+
+  private boolean isActive() {
+    checkClient();
+    return true;
+  }
+
+  CallObserver checkingCalls(CallObserver observer) {
+    return new CallObserver() {
+      @Override
+      public Next accept(String caller, String callee) {
+        countStep();
+        return observer.accept(caller, callee);
+      }
+
+      @Override
+      public String nameOf(Resource resource) {
+        return observer.nameOf(resource);
+      }
+    };
+  }
+
+  private void countStep() {
+    steps++;
+    if ((steps & STEPS_BETWEEN_CHECKS) == 0) {
+      checkClient();
+    }
+  }
+}

@@ -1,0 +1,451 @@
+package io.meshspan.query;
+
+import io.meshspan.query.calls.CallCollector;
+import io.meshspan.query.calls.CallFilter;
+import io.meshspan.query.calls.CallSeries;
+import io.meshspan.query.calls.ChartSteps;
+import io.meshspan.query.names.RenamedAttributes;
+import io.meshspan.query.nodes.NodeDirectory;
+import io.meshspan.query.nodes.ResourcePredicates;
+import io.meshspan.query.traceql.plan.SpanAccess;
+import io.meshspan.store.AttributeKey;
+import io.meshspan.store.IncomingLink;
+import io.meshspan.store.Operation;
+import io.meshspan.store.SeriesKey;
+import io.meshspan.store.SpanObserver;
+import io.meshspan.store.SpanPredicate;
+import io.meshspan.store.SpanProjection;
+import io.meshspan.store.SpanRollup;
+import io.meshspan.store.SpanRollups;
+import io.meshspan.store.SpanStore;
+import io.meshspan.store.StoreCounts;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.TraceFilter;
+import io.meshspan.store.TraceQuery;
+import io.meshspan.store.TraceVisitor;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
+import io.meshspan.store.node.MeshId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/** Entry point for queries. Thread-safe, except for instances returned by {@link #askedBy}. */
+public final class QueryService implements SpanAccess {
+  private static final long MARGIN_NANOS = Duration.ofMinutes(10).toNanos();
+  private static final Duration SCAN_TIME = Duration.ofSeconds(20);
+
+  /** Smaller traces are read without a memory permit. */
+  private static final int SMALL_TRACE_SPANS = 2_000;
+
+  private final SpanStore store;
+  private final Optional<TraceArchive> archive;
+  private final MemoryLimiter limiter;
+  private final Duration scanTime;
+  private final Optional<QueryContext> context;
+  private final ServerAddresses addresses;
+  private final NodeDirectory nodes;
+  private final Optional<MeshId> mesh;
+
+  private QueryService(
+      SpanStore store,
+      Optional<TraceArchive> archive,
+      MemoryLimiter limiter,
+      Duration scanTime,
+      Optional<QueryContext> context,
+      ServerAddresses addresses,
+      NodeDirectory nodes,
+      Optional<MeshId> mesh) {
+    this.store = store;
+    this.archive = archive;
+    this.limiter = limiter;
+    this.scanTime = scanTime;
+    this.context = context;
+    this.addresses = addresses;
+    this.nodes = nodes;
+    this.mesh = mesh;
+  }
+
+  /** Creates a service for a store, which the caller closes. */
+  public static QueryService of(SpanStore store) {
+    return new QueryService(
+        store,
+        Optional.empty(),
+        MemoryLimiter.unlimited(),
+        SCAN_TIME,
+        Optional.empty(),
+        new ServerAddresses(0),
+        new NodeDirectory(),
+        Optional.empty());
+  }
+
+  /** Also finds traces in this archive if the store no longer has them. */
+  public QueryService withArchive(TraceArchive other) {
+    return new QueryService(
+        store, Optional.of(other), limiter, scanTime, context, addresses, nodes, mesh);
+  }
+
+  /** Limits the number of concurrent queries that read whole traces. */
+  public QueryService withLimiter(MemoryLimiter other) {
+    return new QueryService(store, archive, other, scanTime, context, addresses, nodes, mesh);
+  }
+
+  /** Uses these addresses to name called processes. */
+  public QueryService withAddresses(ServerAddresses others) {
+    return new QueryService(store, archive, limiter, scanTime, context, others, nodes, mesh);
+  }
+
+  /** Uses this directory to name nodes. */
+  public QueryService withNodes(NodeDirectory others) {
+    return new QueryService(store, archive, limiter, scanTime, context, addresses, others, mesh);
+  }
+
+  /**
+   * Restricts searches, scans, rollups and calls between instances to one mesh. A trace that has a
+   * matching span in the mesh is read whole. Rollups then read each span.
+   */
+  public QueryService inMesh(MeshId only) {
+    return new QueryService(
+        store, archive, limiter, scanTime, context, addresses, nodes, Optional.of(only));
+  }
+
+  /** Undoes {@link #inMesh}. */
+  public QueryService inAllMeshes() {
+    return new QueryService(
+        store, archive, limiter, scanTime, context, addresses, nodes, Optional.empty());
+  }
+
+  /** The mesh of {@link #inMesh}; empty for all. */
+  public Optional<MeshId> mesh() {
+    return mesh;
+  }
+
+  /** Restricts a condition to the spans of {@link #mesh}. */
+  public SpanPredicate withinMesh(SpanPredicate test) {
+    return mesh.map(
+            only -> test.and(ResourcePredicates.cached(each -> MeshId.of(each).equals(only))))
+        .orElse(test);
+  }
+
+  public NodeDirectory nodes() {
+    return nodes;
+  }
+
+  /** Sets the time limit of scans, 20 s by default. */
+  public QueryService withScanTime(Duration limit) {
+    return new QueryService(store, archive, limiter, limit, context, addresses, nodes, mesh);
+  }
+
+  /**
+   * Returns a service for one client and one thread. Its queries throw {@link
+   * java.util.concurrent.CancellationException} when the client has disconnected, and {@link
+   * MemoryLimitException} when too many others are running.
+   */
+  public QueryService askedBy(Cancellation client) {
+    return new QueryService(
+        store,
+        archive,
+        limiter,
+        scanTime,
+        Optional.of(new QueryContext(client, limiter)),
+        addresses,
+        nodes,
+        mesh);
+  }
+
+  /** The time limit of a scan. */
+  public Duration scanTime() {
+    return scanTime;
+  }
+
+  private QueryContext context() {
+    return context.orElseGet(() -> new QueryContext(() -> true, limiter));
+  }
+
+  /**
+   * Passes the traces with a matching span to the reader, newest first, up to the limit of the
+   * query and within the time limit. The reader's time does not count.
+   */
+  public Completeness search(TraceQuery query, TraceReader reader) throws IOException {
+    return search(query, TraceLimit.newest(query.limit()), reader);
+  }
+
+  /** Uses another limit than that of the query. */
+  public Completeness search(TraceQuery query, TraceLimit limit, TraceReader reader)
+      throws IOException {
+    return search(query, SpanFilter.NONE, limit, reader);
+  }
+
+  /** Passes only the traces that also have a span in the time range that matches the filter. */
+  public Completeness search(
+      TraceQuery query, SpanFilter filter, TraceLimit limit, TraceReader reader)
+      throws IOException {
+    Deadline deadline = new Deadline(scanTime);
+    Completeness[] completeness = {Completeness.COMPLETE};
+    BooleanSupplier hasTime =
+        () -> {
+          completeness[0] = deadline.isExpired() ? Completeness.OUT_OF_TIME : completeness[0];
+          return completeness[0] != Completeness.OUT_OF_TIME;
+        };
+    try {
+      scan(
+          new TraceFilter(
+              query.range(),
+              RenamedAttributes.byEveryName(query.predicate().and(filter.required()))),
+          TraceVisitor.asLongAs(
+              hasTime,
+              trace -> {
+                if (!filter.matchesSpanOf(trace, query.range())) {
+                  return hasTime.getAsBoolean()
+                      ? TraceVisitor.Next.CONTINUE
+                      : TraceVisitor.Next.STOP;
+                }
+                TraceLimit.Choice choice = limit.next(trace);
+                if (choice == TraceLimit.Choice.SHOW) {
+                  deadline.pauseDuring(() -> read(trace, reader));
+                  return TraceVisitor.Next.CONTINUE;
+                }
+                completeness[0] = Completeness.LIMITED;
+                return choice == TraceLimit.Choice.STOP
+                    ? TraceVisitor.Next.STOP
+                    : TraceVisitor.Next.CONTINUE;
+              }));
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+    return completeness[0];
+  }
+
+  private static void read(Trace trace, TraceReader reader) {
+    try {
+      reader.read(trace);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Passes all matching traces to the visitor, newest start first. */
+  public void scan(TraceFilter filter, TraceVisitor visitor) {
+    QueryContext current = context();
+    current.enter();
+    try {
+      store.scan(
+          new TraceFilter(filter.range(), withinMesh(filter.predicate())),
+          current.checkingTraces(visitor));
+    } finally {
+      current.leave();
+    }
+  }
+
+  /**
+   * Passes the traces that have a span in the time range and a span that matches the predicate.
+   * They can include others, which the visitor must filter. Traces whose matching spans are all
+   * more than ten minutes outside the range are not found.
+   */
+  @Override
+  public void scan(TimeRange range, SpanPredicate required, TraceVisitor visitor) {
+    TraceFilter inRange = TraceFilter.of(range);
+    if (required.equals(SpanPredicate.anything())) {
+      scan(inRange, visitor);
+    } else {
+      scanWithMargin(range, required, inRange::matches, visitor);
+    }
+  }
+
+  /**
+   * Passes the traces that overlap the time range and have a span that matches the predicate.
+   * Traces whose matching spans all start more than ten minutes outside the range are not found.
+   */
+  public void scanOverlapping(TimeRange range, SpanPredicate required, TraceVisitor visitor) {
+    scanWithMargin(
+        range,
+        required,
+        trace -> range.overlaps(new TimeRange(trace.startEpochNanos(), trace.endEpochNanos())),
+        visitor);
+  }
+
+  private void scanWithMargin(
+      TimeRange range, SpanPredicate required, Predicate<Trace> isMatch, TraceVisitor visitor) {
+    scan(
+        new TraceFilter(range.widenedBy(MARGIN_NANOS), required),
+        TraceVisitor.asLongAs(
+            () -> visitor.onIdle() == TraceVisitor.Next.CONTINUE,
+            trace -> isMatch.test(trace) ? visitor.visit(trace) : TraceVisitor.Next.CONTINUE));
+  }
+
+  /** Passes single spans to the observer, in any order. */
+  @Override
+  public void observe(SpanProjection projection, SpanObserver observer) {
+    store.observe(
+        new SpanProjection(
+            projection.range(), withinMesh(projection.predicate()), projection.keys()),
+        context().checkingSpans(observer));
+  }
+
+  @Override
+  public List<SpanRollup> rollups(TimeRange range) {
+    return mesh.isEmpty() ? store.rollups(range) : sumSpans(range, name -> true);
+  }
+
+  /** The sums of the spans with some names, without their services and kinds. */
+  public List<SpanRollup> rollupsByName(TimeRange range, Predicate<String> names) {
+    return mesh.isEmpty() ? store.rollupsByName(range, names) : sumSpans(range, names);
+  }
+
+  /** The store's sums do not tell meshes apart. */
+  private List<SpanRollup> sumSpans(TimeRange range, Predicate<String> names) {
+    SpanRollups sums = new SpanRollups();
+    observe(
+        SpanProjection.of(range, new SpanPredicate.OnName(names)),
+        span -> {
+          SeriesKey series = span.series();
+          sums.add(
+              new SpanRollups.Key(
+                  series.resource().service(), series.name(), series.kind(), series.status()),
+              span.startEpochNanos(),
+              span.durationNanos());
+          return TraceVisitor.Next.CONTINUE;
+        });
+    return sums.toList();
+  }
+
+  /** The earliest start of a stored span, in nanoseconds since 1970. */
+  public OptionalLong earliestStart() {
+    return store.earliestStart();
+  }
+
+  @Override
+  public Set<AttributeKey> keys(TimeRange range) {
+    return store.keys(range);
+  }
+
+  /**
+   * Reads a trace, also from the archive.
+   *
+   * @return false if it does not exist
+   */
+  public boolean trace(TraceId id, TraceReader reader) throws IOException {
+    QueryContext current = context();
+    current.checkClient();
+    if (!current.tryEnter()) {
+      // Small traces, which most are, do not wait for a permit.
+      Optional<Trace> small = current.readSmall(() -> find(id).filter(QueryService::isSmall));
+      if (small.isPresent()) {
+        reader.read(small.get());
+        return true;
+      }
+      current.enter();
+    }
+    return read(id, reader, current);
+  }
+
+  /**
+   * The service for a {@link TraceReader} that reads one more trace. The reader of a large trace
+   * has a permit, which covers two traces, and must not wait for another.
+   */
+  public QueryService whileReading(Trace trace) {
+    return isSmall(trace) ? this : withLimiter(MemoryLimiter.unlimited());
+  }
+
+  /** Reads a trace with a permit, which is released early if the trace is small. */
+  private boolean read(TraceId id, TraceReader reader, QueryContext current) throws IOException {
+    boolean hasPermit = true;
+    try {
+      Optional<Trace> found = find(id);
+      if (found.isEmpty()) {
+        return false;
+      }
+      if (isSmall(found.get())) {
+        current.leave();
+        hasPermit = false;
+      }
+      reader.read(found.get());
+      return true;
+    } finally {
+      if (hasPermit) {
+        current.leave();
+      }
+    }
+  }
+
+  private static boolean isSmall(Trace trace) {
+    return trace.spans().size() < SMALL_TRACE_SPANS;
+  }
+
+  private Optional<Trace> find(TraceId id) {
+    return store.trace(id).or(() -> archive.flatMap(each -> each.trace(id)));
+  }
+
+  /** Copies a trace to the archive. Returns empty if the trace or the archive does not exist. */
+  public Optional<TraceArchive.Outcome> archive(TraceId id) {
+    QueryContext current = context();
+    current.enter();
+    try {
+      return archive.flatMap(each -> find(id).map(each::keep));
+    } finally {
+      current.leave();
+    }
+  }
+
+  /** Returns the links that point to spans of a trace. */
+  public List<IncomingLink> linksTo(Set<TraceId> ids) {
+    return store.linksTo(ids);
+  }
+
+  /** Returns the names of all services, sorted. */
+  public List<String> services() {
+    return store.services();
+  }
+
+  /** Returns the operations of a service, sorted by name. */
+  public List<Operation> operations(String service) {
+    return store.operations(service);
+  }
+
+  /** Counts spans and errors by family, within the time limit. */
+  public FamilyCounts families(TimeRange range) {
+    return FamilyCounter.count(
+        store, range, context()::checkingSpans, new Deadline(scanTime)::isExpired);
+  }
+
+  /**
+   * Counts calls between services, and within them, by the start of the called span. Stops at the
+   * time limit.
+   */
+  public Dependencies dependencies(TimeRange range) {
+    DependencyCounter count = new DependencyCounter(new Deadline(scanTime));
+    store.calls(range, context().checkingCalls(count));
+    return count.result();
+  }
+
+  /** Counts calls between processes, within the time limit. */
+  public InstanceCalls callsBetweenInstances(TimeRange range) {
+    InstanceCallCounter count = new InstanceCallCounter(new Deadline(scanTime), nodes);
+    store.calls(range, context().checkingCalls(count));
+    return count.result(mesh);
+  }
+
+  /**
+   * Returns the rate, errors and durations of calls over time, sorted by service and operation.
+   * Returns empty if there are too many calls.
+   */
+  public Optional<List<CallSeries>> calls(CallFilter filter, ChartSteps times) {
+    return CallCollector.collect(this::observe, filter, times, new Deadline(scanTime)::isExpired);
+  }
+
+  /** Returns the process that a client span called, if its address is known. */
+  public Optional<ServerAddresses.Server> calledBy(Span client) {
+    return addresses.calledBy(client);
+  }
+
+  public StoreCounts counts() {
+    return store.counts();
+  }
+}

@@ -1,0 +1,22 @@
+package io.meshspan.query;
+
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.Trace;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The number of spans and errors of a service in a trace. */
+public record ServiceCount(String name, int spans, int errors) {
+  /** Counts by service, sorted by name. */
+  public static List<ServiceCount> of(Trace trace) {
+    Map<String, ServiceCount> counts = new TreeMap<>();
+    for (Span span : trace.spans()) {
+      counts.merge(
+          span.service(),
+          new ServiceCount(span.service(), 1, span.failed() ? 1 : 0),
+          (a, b) -> new ServiceCount(a.name, a.spans + b.spans, a.errors + b.errors));
+    }
+    return List.copyOf(counts.values());
+  }
+}

@@ -1,0 +1,39 @@
+package io.meshspan.query;
+
+import io.meshspan.query.traceql.TraceQl;
+import io.meshspan.store.SpanPredicate;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.Trace;
+import java.util.function.Predicate;
+
+/**
+ * A condition on a span that the store cannot evaluate by itself.
+ *
+ * @param required what every matching span passes, so that the store can skip traces
+ */
+public record SpanFilter(
+    SpanPredicate required, Predicate<Span> matches, Predicate<Trace> matchesTrace) {
+  public static final SpanFilter NONE = new SpanFilter(SpanPredicate.anything(), span -> true);
+
+  public SpanFilter(SpanPredicate required, Predicate<Span> matches) {
+    this(required, matches, trace -> true);
+  }
+
+  /** The traces that match a query. */
+  public static SpanFilter of(TraceQl query) {
+    return new SpanFilter(
+        query.requiredPredicate(), span -> true, trace -> query.match(trace).isPresent());
+  }
+
+  /** With a further condition that the store evaluates. */
+  public SpanFilter requiring(SpanPredicate other) {
+    return new SpanFilter(required.and(other), matches, matchesTrace);
+  }
+
+  boolean matchesSpanOf(Trace trace, TimeRange range) {
+    return matchesTrace.test(trace)
+        && trace.spans().stream()
+            .anyMatch(span -> range.contains(span.startEpochNanos()) && matches.test(span));
+  }
+}

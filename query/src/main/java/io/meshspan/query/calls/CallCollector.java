@@ -1,0 +1,80 @@
+package io.meshspan.query.calls;
+
+import io.meshspan.query.calls.CallSeries.Call;
+import io.meshspan.store.SeriesKey;
+import io.meshspan.store.SpanCursor;
+import io.meshspan.store.SpanObserver;
+import io.meshspan.store.SpanPredicate;
+import io.meshspan.store.SpanProjection;
+import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.model.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+
+/** Collects calls from single spans, up to a limit. */
+public final class CallCollector implements SpanObserver {
+  private static final int MAX_CALLS = 1_000_000;
+  private static final int CALLS_BETWEEN_CHECKS = 4_096;
+
+  private final CallFilter filter;
+  private final ChartSteps steps;
+  private final Map<String, Map<String, List<Call>>> calls = new TreeMap<>();
+  private final BooleanSupplier isOutOfTime;
+  private int count;
+  private boolean isIncomplete;
+
+  private CallCollector(CallFilter filter, ChartSteps steps, BooleanSupplier isOutOfTime) {
+    this.filter = filter;
+    this.steps = steps;
+    this.isOutOfTime = isOutOfTime;
+  }
+
+  /** A source of spans. */
+  @FunctionalInterface
+  public interface Source {
+    void observe(SpanProjection projection, SpanObserver observer);
+  }
+
+  /**
+   * Returns a series for each service or operation, sorted. Returns empty if there are more than a
+   * million calls, or more than can be read in time.
+   */
+  public static Optional<List<CallSeries>> collect(
+      Source source, CallFilter filter, ChartSteps steps, BooleanSupplier isOutOfTime) {
+    CallCollector collector = new CallCollector(filter, steps, isOutOfTime);
+    SpanPredicate isCall =
+        new SpanPredicate.OnService(filter.services()::contains)
+            .and(new SpanPredicate.OnKind(filter.kinds()));
+    source.observe(SpanProjection.of(steps.range(), isCall), collector);
+    return collector.isIncomplete ? Optional.empty() : Optional.of(collector.series());
+  }
+
+  @Override
+  public Next accept(SpanCursor span) {
+    SeriesKey key = span.series();
+    String operation = filter.grouping() == CallFilter.Grouping.OPERATION ? key.name() : "";
+    calls
+        .computeIfAbsent(key.resource().service(), any -> new TreeMap<>())
+        .computeIfAbsent(operation, any -> new ArrayList<>())
+        .add(
+            new Call(
+                span.startEpochNanos(), span.durationNanos(), key.status() == Status.Code.ERROR));
+    count++;
+    boolean isTimeToCheck = count % CALLS_BETWEEN_CHECKS == 1;
+    isIncomplete = count > MAX_CALLS || (isTimeToCheck && isOutOfTime.getAsBoolean());
+    return isIncomplete ? Next.STOP : Next.CONTINUE;
+  }
+
+  private List<CallSeries> series() {
+    List<CallSeries> series = new ArrayList<>();
+    calls.forEach(
+        (service, byOperation) ->
+            byOperation.forEach(
+                (operation, all) -> series.add(new CallSeries(service, operation, steps, all))));
+    return series;
+  }
+}

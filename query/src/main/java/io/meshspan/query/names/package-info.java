@@ -1,0 +1,2 @@
+/** The convention registry, and renamed attributes in it. */
+package io.meshspan.query.names;

@@ -1,0 +1,88 @@
+package io.meshspan.query.protocols;
+
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.node.NodeKey;
+import io.meshspan.store.node.ProcessIdentity;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * The spans of one process that say the same about its node.
+ *
+ * @param first the start of the oldest
+ * @param last the start of the newest
+ * @param number the block height, the round or the partitions led of the newest
+ */
+record Activity(
+    NodeKey node,
+    ProcessIdentity process,
+    Type type,
+    long first,
+    long last,
+    long count,
+    OptionalLong number) {
+  static final String START = "mesh.node_start";
+  static final String STOP = "mesh.node_stop";
+  static final String ELECTION = "raft.leader_election";
+  static final String PRE_VOTE = "raft.pre_vote";
+  static final String COMMIT = "raft.commit";
+  static final String REPLICATION = "raft.log_replicate";
+  static final String STATUS = "raft.status";
+
+  /** The state of commits that a restarted server repeats. They say nothing about the present. */
+  static final String REPLAYED = "replayed";
+
+  static final long NO_TERM = -1;
+
+  private static final Set<String> FAILED = Set.of("timed_out", "unanswered");
+
+  /**
+   * What the spans have in common. Only Raft's have a group, a protocol and a term.
+   *
+   * @param state a role, an outcome or a broker's state; "" for none
+   */
+  record Type(String name, SpanKind kind, String group, String protocol, String state, long term) {}
+
+  boolean is(String name) {
+    return type.name().equals(name);
+  }
+
+  long term() {
+    return type.term();
+  }
+
+  /** Whether only a Raft server sends such spans. */
+  boolean isOfRaftServer() {
+    return type.name().startsWith("raft.") && !is("raft.write");
+  }
+
+  /** Of a status: whether the server has no leader, and asks for votes. */
+  boolean isCandidate() {
+    return type.state().equals("candidate");
+  }
+
+  boolean claimsToLead() {
+    return type.state().equals("leader")
+        || type.state().equals("won")
+        || (is(REPLICATION) && type.kind() == SpanKind.CLIENT);
+  }
+
+  boolean follows() {
+    return type.state().equals("follower") || (is(REPLICATION) && type.kind() == SpanKind.SERVER);
+  }
+
+  /** An election or pre-vote that did not make the node a leader. */
+  boolean isCandidacy() {
+    return (is(ELECTION) || is(PRE_VOTE)) && !claimsToLead();
+  }
+
+  /** A rejected pre-vote is none: the server that refused it usually has a leader. */
+  boolean isFailedCandidacy() {
+    return isCandidacy() && FAILED.contains(type.state());
+  }
+
+  /** The mean time between two spans; 0 for a single one. */
+  long intervalNanos() {
+    return (last - first) / Math.max(1, count - 1);
+  }
+}

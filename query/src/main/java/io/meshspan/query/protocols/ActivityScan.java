@@ -1,0 +1,231 @@
+package io.meshspan.query.protocols;
+
+import io.meshspan.query.Deadline;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.nodes.ResourcePredicates;
+import io.meshspan.store.SpanCursor;
+import io.meshspan.store.SpanObserver;
+import io.meshspan.store.SpanPredicate;
+import io.meshspan.store.SpanProjection;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.node.NodeKey;
+import io.meshspan.store.node.ProcessIdentity;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Reads what each node did last. It reads the newest spans, and then goes back in growing windows
+ * for processes and roles that these lack. A busy service therefore hides no quiet node.
+ */
+final class ActivityScan {
+  private static final int NEWEST_SPANS = 20_000;
+  private static final int MAX_ACTIVITIES = 100_000;
+  private static final int MAX_TEXT = 200;
+  private static final long FIRST_WINDOW = Duration.ofMinutes(2).toNanos();
+  private static final Duration MAX_TIME_FOR_OLDER = Duration.ofSeconds(2);
+
+  /** Rare, and each may end a leader's claim, so all are read. */
+  private static final Set<String> EVENTS =
+      Set.of(Activity.START, Activity.STOP, Activity.ELECTION, Activity.PRE_VOTE);
+
+  /** Read until each process has one. */
+  private static final Set<String> ROLES =
+      Set.of(
+          Activity.COMMIT,
+          Activity.REPLICATION,
+          Activity.STATUS,
+          NodeRoles.BROKER,
+          NodeRoles.AGGREGATION,
+          NodeRoles.TRAINING,
+          NodeRoles.BLOCK,
+          NodeRoles.VOTE);
+
+  private static final List<String> KEYS =
+      List.of(
+          ProcessIdentity.NODE_ID,
+          "raft.group.id",
+          "raft.term",
+          "raft.role",
+          "raft.election.outcome",
+          "raft.pre_vote.outcome",
+          "raft.entries.replayed",
+          "ledger.block.height",
+          "fl.round",
+          "raft.protocol",
+          "replication.broker.state",
+          "replication.partitions.leading");
+  private static final int NODE = 0;
+  private static final int GROUP = 1;
+  private static final int TERM = 2;
+  private static final int ROLE = 3;
+  private static final int ELECTION_OUTCOME = 4;
+  private static final int PRE_VOTE_OUTCOME = 5;
+  private static final int REPLAYED = 6;
+  private static final int HEIGHT = 7;
+  private static final int ROUND = 8;
+  private static final int PROTOCOL = 9;
+  private static final int BROKER_STATE = 10;
+  private static final int LEADING = 11;
+
+  private record Key(NodeNames.Sender sender, Activity.Type type) {}
+
+  private static final class Sum {
+    long first = Long.MAX_VALUE;
+    long last = Long.MIN_VALUE;
+    long count;
+    OptionalLong number = OptionalLong.empty();
+  }
+
+  /**
+   * What was read.
+   *
+   * @param readFrom later than the start of the range if a limit was reached
+   */
+  record Result(List<Activity> activities, Map<NodeKey, String> names, long readFrom) {}
+
+  private final QueryService queries;
+  private final NodeNames names;
+  private final Map<Key, Sum> sums = new HashMap<>();
+
+  private ActivityScan(QueryService queries) {
+    this.queries = queries;
+    this.names = NodeNames.of(queries, List.of());
+  }
+
+  static Result of(QueryService queries, TimeRange range) {
+    ActivityScan scan = new ActivityScan(queries);
+    return scan.result(scan.read(range));
+  }
+
+  /** Returns the time from which nothing is missing. */
+  private long read(TimeRange range) {
+    long start = range.startEpochNanos();
+    long from = ScanBudget.readFrom(queries, range, name -> true, NEWEST_SPANS);
+    TimeRange newest = new TimeRange(from, range.endEpochNanos());
+    if (!read(newest, SpanPredicate.anything(), new Deadline(queries.scanTime()))) {
+      return range.endEpochNanos();
+    }
+    Deadline deadline =
+        new Deadline(Collections.min(List.of(MAX_TIME_FOR_OLDER, queries.scanTime())));
+    for (long width = FIRST_WINDOW; from > start; width = Math.min(width, Long.MAX_VALUE / 4) * 4) {
+      long earlier = from - Math.min(width, from - start);
+      if (!read(new TimeRange(earlier, from - 1), missing(), deadline)) {
+        break;
+      }
+      from = earlier;
+    }
+    return from;
+  }
+
+  /** Returns whether all spans were read. */
+  private boolean read(TimeRange range, SpanPredicate wanted, Deadline deadline) {
+    queries.observe(
+        new SpanProjection(range, wanted, KEYS),
+        SpanObserver.asLongAs(() -> !deadline.isExpired(), this::add));
+    return sums.size() < MAX_ACTIVITIES && !deadline.isExpired();
+  }
+
+  /** The spans of processes that were not seen, and of the others those names that they lack. */
+  private SpanPredicate missing() {
+    Map<ProcessIdentity, Set<String>> lacking = new HashMap<>();
+    for (Key key : sums.keySet()) {
+      lacking
+          .computeIfAbsent(key.sender().process(), any -> new HashSet<>(ROLES))
+          .remove(key.type().name());
+    }
+    lacking.values().forEach(lack -> lack.addAll(EVENTS));
+    Function<Resource, Set<String>> lackOf = each -> lacking.get(queries.nodes().processOf(each));
+    List<SpanPredicate> wanted = new ArrayList<>();
+    wanted.add(ResourcePredicates.cached(each -> lackOf.apply(each) == null));
+    for (Set<String> lack : Set.copyOf(lacking.values())) {
+      wanted.add(
+          new SpanPredicate.OnName(lack::contains)
+              .and(ResourcePredicates.cached(each -> lack.equals(lackOf.apply(each)))));
+    }
+    return new SpanPredicate.Any(wanted);
+  }
+
+  private Next add(SpanCursor span) {
+    long start = span.startEpochNanos();
+    NodeNames.Sender sender = names.add(span.series().resource(), text(span, NODE), start);
+    Sum sum = sums.computeIfAbsent(new Key(sender, typeOf(span)), any -> new Sum());
+    if (start >= sum.last && ROLES.contains(span.series().name())) {
+      sum.number =
+          number(
+              span,
+              switch (span.series().name()) {
+                case NodeRoles.BLOCK -> HEIGHT;
+                case NodeRoles.BROKER -> LEADING;
+                default -> ROUND;
+              });
+    }
+    sum.first = Math.min(sum.first, start);
+    sum.last = Math.max(sum.last, start);
+    sum.count++;
+    return sums.size() < MAX_ACTIVITIES ? Next.CONTINUE : Next.STOP;
+  }
+
+  private static Activity.Type typeOf(SpanCursor span) {
+    String name = span.series().name();
+    if (!name.startsWith("raft.")) {
+      String state = name.equals(NodeRoles.BROKER) ? text(span, BROKER_STATE) : "";
+      return new Activity.Type(name, span.series().kind(), "", "", state, Activity.NO_TERM);
+    }
+    String state =
+        switch (name) {
+          case Activity.ELECTION -> text(span, ELECTION_OUTCOME);
+          case Activity.PRE_VOTE -> text(span, PRE_VOTE_OUTCOME);
+          default -> text(span, ROLE);
+        };
+    boolean isReplay = !state.equals("leader") && span.attribute(REPLAYED).isPresent();
+    return new Activity.Type(
+        name,
+        span.series().kind(),
+        text(span, GROUP),
+        text(span, PROTOCOL),
+        isReplay ? Activity.REPLAYED : state,
+        number(span, TERM).orElse(Activity.NO_TERM));
+  }
+
+  private static String text(SpanCursor span, int key) {
+    String text = span.attribute(key).map(AttributeValue::text).orElse("");
+    return text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) : text;
+  }
+
+  private static OptionalLong number(SpanCursor span, int key) {
+    double number = span.attribute(key).map(Cell::number).orElse(Double.NaN);
+    return Double.isFinite(number) ? OptionalLong.of((long) number) : OptionalLong.empty();
+  }
+
+  private Result result(long readFrom) {
+    List<Activity> activities = new ArrayList<>();
+    sums.forEach(
+        (key, sum) ->
+            activities.add(
+                new Activity(
+                    names.key(key.sender()),
+                    key.sender().process(),
+                    key.type(),
+                    sum.first,
+                    sum.last,
+                    sum.count,
+                    sum.number)));
+    Map<NodeKey, String> byKey =
+        sums.keySet().stream()
+            .map(Key::sender)
+            .collect(Collectors.toMap(names::key, names::name, (one, same) -> one));
+    return new Result(activities, byKey, readFrom);
+  }
+}

@@ -1,0 +1,45 @@
+package io.meshspan.query.protocols;
+
+import io.meshspan.query.Deadline;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.nodes.ResourcePredicates;
+import io.meshspan.store.SpanObserver;
+import io.meshspan.store.SpanProjection;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.node.MeshId;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The meshes that have spans in a time range.
+ *
+ * @param isPartial whether the limit of time or of meshes was reached
+ */
+public record Meshes(List<MeshId> sorted, boolean isPartial) {
+  private static final int MAX_MESHES = 1_000;
+
+  /** After this many spans a scan starts again, so that the store skips the meshes found so far. */
+  private static final int SPANS_PER_SCAN = 500;
+
+  public static Meshes of(QueryService queries, TimeRange range) {
+    Deadline deadline = new Deadline(queries.scanTime());
+    Set<MeshId> found = new TreeSet<>();
+    int[] spans = {SPANS_PER_SCAN};
+    while (spans[0] == SPANS_PER_SCAN && found.size() < MAX_MESHES && !deadline.isExpired()) {
+      Set<MeshId> known = Set.copyOf(found);
+      spans[0] = 0;
+      queries.observe(
+          SpanProjection.of(
+              range, ResourcePredicates.cached(resource -> !known.contains(MeshId.of(resource)))),
+          SpanObserver.asLongAs(
+              () -> !deadline.isExpired(),
+              span -> {
+                found.add(MeshId.of(span.series().resource()));
+                return ++spans[0] < SPANS_PER_SCAN ? Next.CONTINUE : Next.STOP;
+              }));
+    }
+    return new Meshes(List.copyOf(found), spans[0] == SPANS_PER_SCAN || deadline.isExpired());
+  }
+}

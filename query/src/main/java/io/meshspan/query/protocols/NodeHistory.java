@@ -1,0 +1,129 @@
+package io.meshspan.query.protocols;
+
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.node.ProcessIdentity;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What one node did in a time range, and whether its process lasted. Not thread-safe. */
+final class NodeHistory {
+  /** Spans still begin while a node shuts down. */
+  private static final long STOPPING = Duration.ofSeconds(10).toNanos();
+
+  /** Longer than exporters wait with a batch, and than clocks usually differ. */
+  private static final long MIN_SILENCE = Duration.ofSeconds(15).toNanos();
+
+  /** So many spans make an operation regular, and so many missing ones make a silence. */
+  private static final int REGULAR = 10;
+
+  private record Operation(String name, SpanKind kind, String group) {
+    static Operation of(Activity activity) {
+      return new Operation(activity.type().name(), activity.type().kind(), activity.type().group());
+    }
+  }
+
+  private final List<Activity> oldestFirst;
+  private final List<Activity> lifecycle;
+  private final Map<ProcessIdentity, LongSummaryStatistics> runs = new HashMap<>();
+  private final Map<Operation, Activity> regular = new HashMap<>();
+  private final Map<NodeHistory, Boolean> silentBeside = new HashMap<>();
+
+  NodeHistory(List<Activity> activities) {
+    oldestFirst = activities.stream().sorted(Comparator.comparingLong(Activity::last)).toList();
+    lifecycle =
+        oldestFirst.stream()
+            .filter(each -> each.is(Activity.START) || each.is(Activity.STOP))
+            .toList();
+    for (Activity each : oldestFirst) {
+      LongSummaryStatistics run =
+          runs.computeIfAbsent(each.process(), any -> new LongSummaryStatistics());
+      run.accept(each.first());
+      run.accept(each.last());
+      if (each.count() >= REGULAR && !each.isCandidacy()) {
+        regular.put(Operation.of(each), each);
+      }
+    }
+  }
+
+  /** By their newest spans. */
+  List<Activity> oldestFirst() {
+    return oldestFirst;
+  }
+
+  long lastHeard() {
+    return newest().last();
+  }
+
+  private Activity newest() {
+    return oldestFirst.get(oldestFirst.size() - 1);
+  }
+
+  Optional<Activity> newest(String name) {
+    return oldestFirst.stream().filter(each -> each.is(name)).reduce((older, newer) -> newer);
+  }
+
+  /** Whether the node announced a stop, and has not run since. */
+  boolean hasStopped() {
+    return hasStoppedAfter(newest());
+  }
+
+  private boolean hasStoppedAfter(Activity activity) {
+    return events(Activity.STOP, activity)
+        .anyMatch(
+            stop ->
+                stop.last() >= activity.last()
+                    || (stop.process().equals(activity.process())
+                        && stop.last() > activity.last() - STOPPING
+                        && !hasStartedAfter(stop.last(), activity)));
+  }
+
+  /** Whether the program that sent this activity announced a start after a time. */
+  boolean hasStartedAfter(long time, Activity activity) {
+    return events(Activity.START, activity).anyMatch(start -> start.last() > time);
+  }
+
+  /** A node may run several services, each with its own starts and stops. */
+  private Stream<Activity> events(String name, Activity activity) {
+    return lifecycle.stream()
+        .filter(each -> each.is(name) && isSameService(each.process(), activity));
+  }
+
+  private static boolean isSameService(ProcessIdentity process, Activity activity) {
+    return process.service().equals(activity.process().service());
+  }
+
+  /** Whether the process of this activity has stopped, or has a successor. */
+  boolean hasEndedAfter(Activity activity) {
+    long end = runs.get(activity.process()).getMax();
+    return hasStoppedAfter(activity)
+        || hasStartedAfter(activity.last(), activity)
+        || runs.entrySet().stream()
+            .anyMatch(
+                run -> isSameService(run.getKey(), activity) && run.getValue().getMin() > end);
+  }
+
+  /** Whether a peer went on with work that both did regularly, long after this node's last span. */
+  boolean isSilentBeside(NodeHistory peer) {
+    return peer.lastHeard() - lastHeard() > MIN_SILENCE
+        && silentBeside.computeIfAbsent(
+            peer, any -> peer.regular.values().stream().anyMatch(this::misses));
+  }
+
+  private boolean misses(Activity ofPeer) {
+    Activity own = regular.get(Operation.of(ofPeer));
+    return own != null
+        && isSilentUntil(ofPeer.last(), Math.max(own.intervalNanos(), ofPeer.intervalNanos()));
+  }
+
+  /** Whether the node's last span is long before a time, for work with this usual interval. */
+  boolean isSilentUntil(long time, long intervalNanos) {
+    long silence = time - lastHeard();
+    return silence > MIN_SILENCE && silence / REGULAR > intervalNanos;
+  }
+}

@@ -1,0 +1,180 @@
+package io.meshspan.query.protocols;
+
+import static java.util.stream.Collectors.collectingAndThen;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toCollection;
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toMap;
+
+import io.meshspan.query.FamilyClassifier;
+import io.meshspan.query.QueryService;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.node.MeshId;
+import io.meshspan.store.node.NodeKey;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+
+/**
+ * A node and its roles at the end of a time range.
+ *
+ * @param name see {@link NodeNames}
+ * @param lastHeard the start of the node's newest span
+ * @param hasStopped whether it announced a stop, and no later start
+ * @param isLeader whether it leads a Raft group; see {@link RaftGroup}
+ * @param roles such as {@code Raft leader, term 7}
+ */
+public record NodeRoles(
+    String name,
+    MeshId mesh,
+    long lastHeard,
+    boolean hasStopped,
+    boolean isLeader,
+    List<String> roles,
+    Set<String> families) {
+  static final String AGGREGATION = "fl.aggregation";
+  static final String TRAINING = "fl.local_training";
+  static final String BLOCK = "ledger.block_create";
+  static final String VOTE = "dao.vote_cast";
+  static final String BROKER = "replication.status";
+
+  private static final Map<String, String> PROTOCOLS = Map.of("kraft", "KRaft", "zab", "Zab");
+
+  /**
+   * The nodes that have spans in a time range.
+   *
+   * @param nodes sorted by name
+   * @param readFrom nodes and roles whose last spans are older may be missing
+   * @param isPartial whether a limit was reached, so that {@code readFrom} is within the range
+   */
+  public record Result(List<NodeRoles> nodes, long readFrom, boolean isPartial) {}
+
+  public static Result of(QueryService queries, TimeRange range) {
+    ActivityScan.Result scan = ActivityScan.of(queries, range);
+    Map<NodeKey, NodeHistory> histories =
+        scan.activities().stream()
+            .collect(groupingBy(Activity::node, collectingAndThen(toList(), NodeHistory::new)));
+    Map<NodeKey, List<String>> leaders = leaders(RaftGroup.of(histories), scan.readFrom());
+    Map<MeshId, Activity> aggregations =
+        scan.activities().stream()
+            .filter(each -> each.is(AGGREGATION))
+            .collect(
+                toMap(
+                    each -> each.node().mesh(),
+                    each -> each,
+                    BinaryOperator.maxBy(Comparator.comparingLong(Activity::last))));
+    List<NodeRoles> nodes = new ArrayList<>();
+    histories.forEach(
+        (key, history) -> {
+          List<String> roles = new ArrayList<>(leaders.getOrDefault(key, raftRole(history)));
+          Optional.ofNullable(aggregations.get(key.mesh()))
+              .filter(each -> each.node().equals(key))
+              .ifPresent(each -> roles.add("aggregator" + numbered(", round", each)));
+          roles.addAll(otherRoles(history));
+          nodes.add(
+              new NodeRoles(
+                  scan.names().get(key),
+                  key.mesh(),
+                  history.lastHeard(),
+                  history.hasStopped(),
+                  leaders.containsKey(key),
+                  roles,
+                  families(history)));
+        });
+    nodes.sort(Comparator.comparing(NodeRoles::name));
+    return new Result(nodes, scan.readFrom(), scan.readFrom() > range.startEpochNanos());
+  }
+
+  /** What has ended a claim from before {@code readFrom} may not have been read. */
+  private static Map<NodeKey, List<String>> leaders(List<RaftGroup> groups, long readFrom) {
+    Map<MeshId, Long> counts =
+        groups.stream()
+            .filter(group -> !group.name().isEmpty())
+            .collect(groupingBy(RaftGroup::mesh, counting()));
+    Map<NodeKey, List<String>> roles = new HashMap<>();
+    for (RaftGroup group : groups) {
+      boolean namesGroup = !group.name().isEmpty() && counts.get(group.mesh()) > 1;
+      group
+          .leader()
+          .filter(claim -> claim.last() >= readFrom)
+          .ifPresent(
+              claim ->
+                  roles
+                      .computeIfAbsent(claim.node(), any -> new ArrayList<>())
+                      .add(
+                          protocol(claim)
+                              + " leader"
+                              + (namesGroup ? " of " + group.name() : "")
+                              + (claim.term() == Activity.NO_TERM
+                                  ? ""
+                                  : ", " + termName(claim) + " " + claim.term())));
+    }
+    return roles;
+  }
+
+  /** Of a node that leads no group. After a claim has ended, its role is unknown. */
+  private static List<String> raftRole(NodeHistory history) {
+    Optional<Activity> status = history.newest(Activity.STATUS);
+    if (status.isPresent()) {
+      Activity newest = status.get();
+      return List.of(
+          protocol(newest) + " " + (newest.claimsToLead() ? "server" : newest.type().state()));
+    }
+    return history.oldestFirst().stream()
+        .filter(Activity::isOfRaftServer)
+        .reduce((older, newer) -> newer)
+        .map(
+            newest ->
+                newest.claimsToLead()
+                    ? "Raft server"
+                    : newest.isFailedCandidacy() ? "Raft candidate" : "Raft follower")
+        .stream()
+        .toList();
+  }
+
+  private static String protocol(Activity activity) {
+    return PROTOCOLS.getOrDefault(activity.type().protocol(), "Raft");
+  }
+
+  private static String termName(Activity activity) {
+    return activity.type().protocol().equals("zab") ? "epoch" : "term";
+  }
+
+  /** As the broker itself reports it. */
+  private static String brokerRole(Activity status) {
+    String state = status.type().state();
+    if (!state.isEmpty() && !state.equals("active")) {
+      return "broker, " + state.replace('_', ' ');
+    }
+    long leading = status.number().orElse(0);
+    return "broker, leads " + leading + (leading == 1 ? " partition" : " partitions");
+  }
+
+  private static List<String> otherRoles(NodeHistory history) {
+    List<String> roles = new ArrayList<>();
+    history.newest(BROKER).ifPresent(each -> roles.add(brokerRole(each)));
+    history
+        .newest(TRAINING)
+        .ifPresent(each -> roles.add("learning client" + numbered(", round", each)));
+    history.newest(BLOCK).ifPresent(each -> roles.add("ledger" + numbered(" at block", each)));
+    history.newest(VOTE).ifPresent(each -> roles.add("voter"));
+    return roles;
+  }
+
+  private static Set<String> families(NodeHistory history) {
+    return history.oldestFirst().stream()
+        .flatMap(each -> FamilyClassifier.ofName(each.type().name()).stream())
+        .collect(toCollection(TreeSet::new));
+  }
+
+  private static String numbered(String label, Activity activity) {
+    return activity.number().isPresent() ? label + " " + activity.number().getAsLong() : "";
+  }
+}

@@ -1,0 +1,82 @@
+package io.meshspan.query.protocols;
+
+import static io.meshspan.store.SpanRollup.MINUTE_NANOS;
+
+import io.meshspan.query.QueryService;
+import io.meshspan.store.SpanRollup;
+import io.meshspan.store.TimeRange;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** How far back a query can read within its budget of spans, by the store's sums. */
+public final class ScanBudget {
+  /** Spans of other names are in the same blocks, so rare spans are not free either. */
+  public static final long MAX_PASSED = 1_000_000;
+
+  private ScanBudget() {}
+
+  private record Minute(long wanted, long all) {
+    Minute plus(Minute other) {
+      return new Minute(wanted + other.wanted, all + other.all);
+    }
+  }
+
+  static long readFrom(QueryService queries, TimeRange range, Predicate<String> names, long spans) {
+    return readFrom(queries, range, names, spans, MAX_PASSED);
+  }
+
+  /**
+   * Counts back in growing windows, until the budget is spent or the range ends. Spans of all
+   * meshes count, since the store's sums do not tell them apart.
+   *
+   * @param spans the budget of spans with these names
+   * @param passed the budget of spans with any name
+   */
+  public static long readFrom(
+      QueryService queries, TimeRange range, Predicate<String> names, long spans, long passed) {
+    long start = range.startEpochNanos();
+    long end = range.endEpochNanos();
+    Minute spent = new Minute(0, 0);
+    for (long width = 4 * MINUTE_NANOS;
+        end >= start;
+        width = Math.min(width, Long.MAX_VALUE / 4) * 4) {
+      long from =
+          Math.max(start, SpanRollup.minuteOf(end - Math.min(width, end)) * MINUTE_NANOS + 1);
+      for (Map.Entry<Long, Minute> each :
+          newestFirst(queries.inAllMeshes(), names, new TimeRange(from, end)).entrySet()) {
+        Minute minute = each.getValue();
+        double share =
+            Math.min(
+                (double) (spans - spent.wanted()) / (double) minute.wanted(),
+                (double) (passed - spent.all()) / (double) minute.all());
+        if (share < 1) {
+          long first = Math.max(start, each.getKey() * MINUTE_NANOS);
+          long last = first + Math.min(end - first, MINUTE_NANOS - first % MINUTE_NANOS);
+          // If its spans came in a burst, a part of the only minute might have none.
+          return spent.wanted() == 0 && share >= 0.25
+              ? first
+              : last - (long) ((double) (last - first) * share);
+        }
+        spent = spent.plus(minute);
+      }
+      end = from - 1;
+    }
+    return start;
+  }
+
+  /** The minutes that have wanted spans. */
+  private static Map<Long, Minute> newestFirst(
+      QueryService queries, Predicate<String> names, TimeRange range) {
+    Map<Long, Minute> minutes = new TreeMap<>(Comparator.reverseOrder());
+    for (SpanRollup each : queries.rollupsByName(range, name -> true)) {
+      minutes.merge(
+          each.epochMinute(),
+          new Minute(names.test(each.name()) ? each.spans() : 0, each.spans()),
+          Minute::plus);
+    }
+    minutes.values().removeIf(minute -> minute.wanted() == 0);
+    return minutes;
+  }
+}

@@ -1,0 +1,60 @@
+package io.meshspan.query.replication;
+
+import io.meshspan.store.model.TraceId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A broker that reports, or that others name.
+ *
+ * @param state the last one: a value of {@code replication.broker.state}, {@code silent} if it is
+ *     active but has stopped reporting, or "" if it is unknown
+ * @param report its newest status, unless it is silent or out of service
+ * @param commits of the probes that it led
+ * @param commitsByStep the same over time
+ * @param slowCommits how many were slow, probes or not
+ * @param periods its states, and the times in which it caused problems
+ * @param events oldest first
+ */
+public record Broker(
+    String name,
+    String state,
+    Optional<Report> report,
+    Optional<Timing> commits,
+    Map<Integer, Timing> commitsByStep,
+    long slowCommits,
+    List<Period> periods,
+    List<Event> events) {
+
+  /**
+   * A time in one state. Interruptions shorter than half a step are bridged.
+   *
+   * @param state as above, or {@code stalling} or {@code out_of_sync}, which overlap the others
+   */
+  public record Period(String state, long from, long to, TraceId trace) {}
+
+  /**
+   * The sum of equal events in one step.
+   *
+   * @param kind a value of {@code replication.in_sync.change}; {@code leader} if it took over
+   *     partitions; or {@code slow_} and a value of {@code replication.disk.operation}
+   * @param at the time of the first
+   * @param count of partitions, or of slow operations
+   * @param maxNanos the duration of the longest
+   * @param trace of the longest
+   */
+  public record Event(String kind, long at, long count, long maxNanos, TraceId trace) {
+    static final String SLOW = "slow_";
+
+    public boolean isSlowIo() {
+      return kind.startsWith(SLOW);
+    }
+
+    Event plus(Event other) {
+      Event longer = other.maxNanos > maxNanos ? other : this;
+      return new Event(
+          kind, Math.min(at, other.at), count + other.count, longer.maxNanos, longer.trace);
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package io.meshspan.query.replication;
+
+import io.meshspan.query.replication.Broker.Event;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** What a scan has found about one broker. Not thread-safe. */
+final class BrokerSpans {
+  final List<Report> reports = new ArrayList<>();
+  final List<BrokerStates.Claim> changes = new ArrayList<>();
+  final Timing.Collector commits = new Timing.Collector();
+  final Map<Integer, Timing.Collector> commitsByStep = new HashMap<>();
+  final Map<String, Timing.Collector> fetchesByFollower = new TreeMap<>(BrokerNames.ORDER);
+
+  /** From the times of its starts and announced stops. */
+  final NavigableMap<Long, Boolean> isRunning = new TreeMap<>();
+
+  long slowCommits;
+
+  /** The partitions that the newest report in trouble names, and its time. */
+  Map<Problem.Kind, List<String>> troubled = Map.of();
+
+  long troubledAt = Long.MIN_VALUE;
+
+  private final Map<EventKey, Event> events = new HashMap<>();
+
+  private record EventKey(String kind, int step) {}
+
+  /** Returns whether it is the first of its kind in this step. */
+  boolean add(Event event, int step) {
+    int before = events.size();
+    events.merge(new EventKey(event.kind(), step), event, Event::plus);
+    return events.size() > before;
+  }
+
+  Broker toBroker(String name, ClusterHistory history) {
+    Map<Integer, Timing> byStep = new TreeMap<>();
+    commitsByStep.forEach((step, durations) -> byStep.put(step, durations.timing().orElseThrow()));
+    return new Broker(
+        name,
+        history.state(name),
+        history.report(name),
+        commits.timing(),
+        byStep,
+        slowCommits,
+        history.periods(name),
+        events.values().stream().sorted(Comparator.comparingLong(Event::at)).toList());
+  }
+}

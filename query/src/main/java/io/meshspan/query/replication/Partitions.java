@@ -1,0 +1,65 @@
+package io.meshspan.query.replication;
+
+import io.meshspan.store.model.TraceId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The worst topics, partitions and commits of a cluster. The counts include those that are not
+ * listed. A partition is known only if a span names it.
+ *
+ * @param topics the highest 99th percentile first
+ * @param worst those with a problem first, then by their longest commit
+ * @param slowest the longest first
+ */
+public record Partitions(
+    List<Topic> topics,
+    int topicCount,
+    List<Partition> worst,
+    int partitionCount,
+    List<Commit> slowest,
+    long slowCount) {
+
+  /**
+   * A topic.
+   *
+   * @param commits of probes
+   * @param slowCommits probes or not
+   */
+  public record Topic(String name, int partitions, Optional<Timing> commits, long slowCommits) {}
+
+  /**
+   * A partition.
+   *
+   * @param leader of its newest commit; "" if it has none
+   * @param problem the worst that a current report names it for
+   * @param longest of its commits, probes or not
+   */
+  public record Partition(
+      String name,
+      String leader,
+      Optional<Problem.Kind> problem,
+      Optional<Timing> commits,
+      long slowCommits,
+      Optional<Commit> longest) {}
+
+  /**
+   * A batch.
+   *
+   * @param outcome a value of {@code replication.outcome}, or ""
+   * @param waitedFor the in-sync follower that took most of its time; "" for none. Set only among
+   *     the slowest
+   */
+  public record Commit(
+      String partition,
+      String leader,
+      long at,
+      long nanos,
+      String outcome,
+      String waitedFor,
+      TraceId trace) {
+    Commit waitingFor(String follower) {
+      return new Commit(partition, leader, at, nanos, outcome, follower, trace);
+    }
+  }
+}

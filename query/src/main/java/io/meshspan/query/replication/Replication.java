@@ -1,0 +1,30 @@
+package io.meshspan.query.replication;
+
+import io.meshspan.query.QueryService;
+import io.meshspan.store.TimeRange;
+import java.util.List;
+
+/**
+ * The clusters that have spans of the family {@code replication} in a time range. Times are epoch
+ * nanoseconds.
+ *
+ * @param readFrom later than the start of the range if it has more reports and changes than a query
+ *     reads
+ * @param commitsFrom the same for commits and fetches, which are far more frequent
+ * @param clusters one for each mesh, sorted
+ * @param isPartial whether there were too many clusters, brokers, partitions or events, so that
+ *     some are missing
+ */
+public record Replication(
+    TimeSteps steps, long readFrom, long commitsFrom, List<Cluster> clusters, boolean isPartial) {
+
+  /**
+   * Reads the newest spans of a range.
+   *
+   * @param topic a topic, or a partition such as {@code orders-3}; "" for all. It narrows commits,
+   *     fetches and events, but not the states of brokers or the problems
+   */
+  public static Replication of(QueryService queries, TimeRange range, String topic) {
+    return new ReplicationScan(queries, range, new TopicFilter(topic)).run();
+  }
+}

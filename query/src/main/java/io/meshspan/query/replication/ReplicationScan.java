@@ -1,0 +1,130 @@
+package io.meshspan.query.replication;
+
+import io.meshspan.query.QueryService;
+import io.meshspan.query.protocols.NodeNames;
+import io.meshspan.query.protocols.ScanBudget;
+import io.meshspan.store.SpanCursor;
+import io.meshspan.store.SpanPredicate;
+import io.meshspan.store.SpanProjection;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.node.MeshId;
+import io.meshspan.store.node.ProcessIdentity;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Reads the spans of the family from columns, and passes each to its cluster. Used once. */
+final class ReplicationScan {
+  private static final String STATUS = "replication.status";
+  private static final String BROKER_CHANGE = "replication.broker_change";
+  private static final String IN_SYNC_CHANGE = "replication.in_sync_change";
+  private static final String LEADER_CHANGE = "replication.leader_change";
+  private static final String SLOW_IO = "replication.slow_io";
+  private static final String COMMIT = "replication.commit";
+  private static final String FETCH = "replication.fetch";
+  private static final String START = "mesh.node_start";
+  private static final String STOP = "mesh.node_stop";
+
+  private static final Set<String> STATES =
+      Set.of(STATUS, BROKER_CHANGE, IN_SYNC_CHANGE, LEADER_CHANGE, SLOW_IO, START, STOP);
+
+  private static final long MAX_STATES = 250_000;
+  private static final long MAX_PASSED_FOR_STATES = 15_000_000;
+  private static final long MAX_COMMITS = 100_000;
+  private static final int MAX_CLUSTERS = 20;
+
+  private record Sender(ProcessIdentity process, String name) {}
+
+  /** Of any node, so it makes its mesh no cluster. */
+  private record ProcessChange(MeshId mesh, String node, long at, boolean isStart) {}
+
+  private final QueryService queries;
+  private final TimeRange range;
+  private final TopicFilter filter;
+  private final TimeSteps steps;
+  private final Map<MeshId, ClusterSpans> clusters = new TreeMap<>();
+  private final Map<MeshId, NodeNames> names = new HashMap<>();
+  private final IdentityHashMap<Resource, Sender> senders = new IdentityHashMap<>();
+  private final List<ProcessChange> processChanges = new ArrayList<>();
+  private boolean isFull;
+
+  ReplicationScan(QueryService queries, TimeRange range, TopicFilter filter) {
+    this.queries = queries;
+    this.range = range;
+    this.filter = filter;
+    this.steps = TimeSteps.of(range);
+  }
+
+  Replication run() {
+    long readFrom =
+        ScanBudget.readFrom(queries, range, STATES::contains, MAX_STATES, MAX_PASSED_FOR_STATES);
+    long commitsFrom =
+        ScanBudget.readFrom(queries, range, COMMIT::equals, MAX_COMMITS, ScanBudget.MAX_PASSED);
+    read(STATES, readFrom);
+    read(Set.of(COMMIT), commitsFrom);
+    read(Set.of(FETCH), commitsFrom);
+    for (ProcessChange each : processChanges) {
+      if (clusters.containsKey(each.mesh())) {
+        clusters.get(each.mesh()).addProcessChange(each.node(), each.at(), each.isStart());
+      }
+    }
+    List<Cluster> found = new ArrayList<>();
+    clusters.forEach((mesh, spans) -> found.add(spans.toCluster(mesh)));
+    boolean isPartial = isFull || clusters.values().stream().anyMatch(ClusterSpans::isFull);
+    return new Replication(steps, readFrom, commitsFrom, found, isPartial);
+  }
+
+  private void read(Set<String> spanNames, long from) {
+    queries.observe(
+        new SpanProjection(
+            new TimeRange(from, range.endEpochNanos()),
+            new SpanPredicate.OnName(spanNames::contains),
+            Field.KEYS),
+        this::add);
+  }
+
+  private Next add(SpanCursor span) {
+    Sender sender = senders.computeIfAbsent(span.series().resource(), this::senderOf);
+    MeshId mesh = sender.process().mesh();
+    String own = Field.NODE.text(span);
+    String node = sender.process().namesOtherNode(own) ? own.strip() : sender.name();
+    String name = span.series().name();
+    if (name.equals(START) || name.equals(STOP)) {
+      processChanges.add(new ProcessChange(mesh, node, span.startEpochNanos(), name.equals(START)));
+    } else if (clusters.size() < MAX_CLUSTERS || clusters.containsKey(mesh)) {
+      add(clusters.computeIfAbsent(mesh, any -> new ClusterSpans(steps, filter)), node, span);
+    } else {
+      isFull = true;
+    }
+    return Next.CONTINUE;
+  }
+
+  private static void add(ClusterSpans cluster, String node, SpanCursor span) {
+    switch (span.series().name()) {
+      case STATUS -> cluster.addStatus(node, span);
+      case BROKER_CHANGE -> cluster.addBrokerChange(node, span);
+      case IN_SYNC_CHANGE -> cluster.addInSyncChange(span);
+      case LEADER_CHANGE -> cluster.addLeaderChange(span);
+      case SLOW_IO -> cluster.addSlowIo(node, span);
+      case COMMIT -> cluster.addCommit(node, span);
+      default -> cluster.addFetch(node, span);
+    }
+  }
+
+  /** Names are without their mesh, as brokers write them in attributes. */
+  private Sender senderOf(Resource resource) {
+    ProcessIdentity process = queries.nodes().processOf(resource);
+    MeshId mesh = process.mesh();
+    String name =
+        process.nodeId().isEmpty()
+            ? names.computeIfAbsent(mesh, any -> NodeNames.of(queries, List.of())).name(resource)
+            : process.nodeId();
+    return new Sender(process, name);
+  }
+}

@@ -1,0 +1,26 @@
+package io.meshspan.query.replication;
+
+import io.meshspan.store.TimeRange;
+import java.time.Duration;
+
+/**
+ * Divides a time range into about 120 steps, or fewer that are two seconds long.
+ *
+ * @param start of the first step; a multiple of the step, so that a live view does not jitter
+ */
+public record TimeSteps(long start, long nanos) {
+  private static final int COUNT = 120;
+
+  /** Each step then has a report of every broker. */
+  private static final long SHORTEST = Duration.ofSeconds(2).toNanos();
+
+  static TimeSteps of(TimeRange range) {
+    long nanos =
+        Math.max(SHORTEST, range.endEpochNanos() / COUNT - range.startEpochNanos() / COUNT);
+    return new TimeSteps(range.startEpochNanos() - range.startEpochNanos() % nanos, nanos);
+  }
+
+  int indexOf(long time) {
+    return (int) ((time - start) / nanos);
+  }
+}

@@ -1,0 +1,183 @@
+package io.meshspan.query.series;
+
+import io.meshspan.query.series.Series.Exemplar;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Counts the values of each attribute within a selection of spans and outside of it, to find what
+ * the selection has in common.
+ *
+ * <p>Not thread-safe. Threads fill one each, which are merged.
+ */
+public final class AttributeComparison {
+  private static final String TYPE = "__meta_type";
+
+  private final int top;
+  private final TimeGrid grid;
+  private final ExemplarSlots slots;
+  private final Map<Side, Map<String, Tally>> sides = new TreeMap<>();
+  private int rows;
+  private boolean isPartial;
+
+  /**
+   * Creates an empty comparison.
+   *
+   * @param top number of values to return for each attribute, most frequent first
+   */
+  public AttributeComparison(int top, TimeGrid grid, SeriesLimits limits) {
+    this.top = top;
+    this.grid = grid;
+    this.slots = new ExemplarSlots(grid, limits.exemplars());
+    for (Side side : Side.values()) {
+      sides.put(side, new TreeMap<>());
+    }
+  }
+
+  public enum Side {
+    /** Spans outside of the selection. */
+    BASELINE("baseline"),
+    SELECTION("selection");
+
+    private final String text;
+
+    Side(String text) {
+      this.text = text;
+    }
+  }
+
+  /** The counts of an attribute. */
+  private record Tally(
+      IntervalValues all, Map<AttributeValue, IntervalValues> byValue, List<Exemplar> exemplars) {}
+
+  /** Adds the attributes of a span. Ignores times outside of the grid. */
+  public void observe(Side side, long epochNanos, List<Attribute> attributes) {
+    int interval = grid.intervalOf(epochNanos);
+    if (interval == TimeGrid.NONE) {
+      return;
+    }
+    Set<String> counted = new HashSet<>();
+    for (Attribute each : attributes) {
+      if (counted.add(each.key()) && hasSpaceFor(sides.get(side), each.key())) {
+        Tally tally = tally(side, each.key());
+        tally.all().add(interval, 1);
+        if (hasSpaceFor(tally.byValue(), each.value())) {
+          tally.byValue().computeIfAbsent(each.value(), any -> cells()).add(interval, 1);
+        }
+      }
+    }
+  }
+
+  private Tally tally(Side side, String name) {
+    return sides
+        .get(side)
+        .computeIfAbsent(name, any -> new Tally(cells(), new HashMap<>(), new ArrayList<>()));
+  }
+
+  private IntervalValues cells() {
+    rows++;
+    return new IntervalValues(Aggregation.Function.COUNT_OVER_TIME, grid.intervals());
+  }
+
+  private boolean hasSpaceFor(Map<?, ?> in, Object key) {
+    boolean hasSpace = in.containsKey(key) || (long) rows * grid.intervals() < SeriesLimits.cells();
+    isPartial |= !hasSpace;
+    return hasSpace;
+  }
+
+  /** Whether an exemplar at this time would be accepted. */
+  public boolean wantsExemplarAt(long epochNanos) {
+    return slots.isFree(epochNanos);
+  }
+
+  /** Adds an exemplar with the attributes of its span, if there is space. */
+  public void addExemplar(
+      Side side, long epochNanos, List<Attribute> labels, List<Attribute> attributes) {
+    for (Attribute each : attributes) {
+      Tally tally = sides.get(side).get(each.key());
+      if (tally != null && slots.take(epochNanos)) {
+        tally
+            .exemplars()
+            .add(new Exemplar(labels, Double.NaN, TimeUnit.NANOSECONDS.toMillis(epochNanos)));
+      }
+    }
+  }
+
+  /** Adds the counts of another comparison on the same grid. */
+  public void merge(AttributeComparison other) {
+    other.sides.forEach(
+        (side, tallies) ->
+            tallies.forEach(
+                (name, from) -> {
+                  if (hasSpaceFor(sides.get(side), name)) {
+                    merge(tally(side, name), from);
+                  }
+                }));
+    isPartial |= other.isPartial;
+  }
+
+  private void merge(Tally to, Tally from) {
+    to.all().merge(from.all());
+    from.byValue()
+        .forEach(
+            (value, cells) -> {
+              if (hasSpaceFor(to.byValue(), value)) {
+                to.byValue().computeIfAbsent(value, any -> cells()).merge(cells);
+              }
+            });
+    for (Exemplar each : from.exemplars()) {
+      if (slots.take(TimeUnit.MILLISECONDS.toNanos(each.epochMillis()))) {
+        to.exemplars().add(each);
+      }
+    }
+  }
+
+  /** Returns the current series. More spans can be added afterwards. */
+  public SeriesSet series() {
+    List<PendingSeries> lines = new ArrayList<>();
+    sides.forEach(
+        (side, tallies) ->
+            tallies.forEach(
+                (name, tally) -> {
+                  lines.add(
+                      line(
+                          side.text + "_total",
+                          Attribute.of(name, "nil"),
+                          tally.all(),
+                          tally.exemplars()));
+                  mostFrequent(tally)
+                      .forEach(
+                          (value, cells) ->
+                              lines.add(
+                                  line(side.text, new Attribute(name, value), cells, List.of())));
+                }));
+    return new SeriesSet(lines, grid, isPartial);
+  }
+
+  private static PendingSeries line(
+      String type, Attribute attribute, IntervalValues cells, List<Exemplar> exemplars) {
+    return new PendingSeries(
+        List.of(Attribute.of(TYPE, type), attribute), cells.times(1), exemplars);
+  }
+
+  private Map<AttributeValue, IntervalValues> mostFrequent(Tally tally) {
+    Map<AttributeValue, IntervalValues> frequent = new HashMap<>();
+    tally.byValue().entrySet().stream()
+        .sorted(
+            Comparator.<Map.Entry<AttributeValue, IntervalValues>>comparingDouble(
+                    each -> -each.getValue().sum())
+                .thenComparing(each -> each.getKey().text()))
+        .limit(top)
+        .forEach(each -> frequent.put(each.getKey(), each.getValue()));
+    return frequent;
+  }
+}

@@ -1,0 +1,44 @@
+package io.meshspan.query.services;
+
+import io.meshspan.store.node.CallTarget;
+import io.meshspan.store.node.MeshId;
+import java.util.Locale;
+
+/**
+ * A service or a dependency.
+ *
+ * @param mesh for a dependency, that of its callers
+ * @param name as in findings
+ */
+public record Component(Type type, MeshId mesh, String name) {
+  public enum Type {
+    SERVICE,
+    DATABASE,
+    QUEUE,
+    /** An address that sends no spans. */
+    SERVER;
+
+    public String text() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  static Component of(CallTarget target, MeshId mesh) {
+    Type type =
+        switch (target.type()) {
+          case DATABASE -> Type.DATABASE;
+          case QUEUE -> Type.QUEUE;
+          case SERVER -> Type.SERVER;
+        };
+    return new Component(type, mesh, target.name());
+  }
+
+  /** The callee of client spans that do not say what they call. */
+  static Component unknown(MeshId mesh) {
+    return new Component(Type.SERVER, mesh, "unknown server");
+  }
+
+  public boolean isService() {
+    return type == Type.SERVICE;
+  }
+}

@@ -1,0 +1,73 @@
+package io.meshspan.query.services;
+
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.model.TraceId;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Rate, errors and duration of requests or calls. Counts are adjusted for sampling, and quantiles
+ * are by the nearest rank.
+ *
+ * @param rate per second
+ * @param p50Nanos 0 without spans, like {@code p95Nanos}
+ * @param slowTrace has the span at the 95th percentile
+ * @param failedTrace has the newest failed span
+ */
+public record Figures(
+    double count,
+    double rate,
+    double errors,
+    long p50Nanos,
+    long p95Nanos,
+    Optional<TraceId> slowTrace,
+    Optional<TraceId> failedTrace) {
+
+  /** Sums of weights are rounded, and must not miss a rank by that. */
+  private static final double ROUNDING = 1 - 1e-9;
+
+  static Figures of(Stream<Measurement> measurements, TimeRange range, double scale) {
+    Measurement[] sorted = measurements.toArray(Measurement[]::new);
+    if (sorted.length == 0) {
+      return new Figures(0, 0, 0, 0, 0, Optional.empty(), Optional.empty());
+    }
+    Arrays.sort(sorted, Comparator.comparingLong(Measurement::durationNanos));
+    double count = 0;
+    double errors = 0;
+    Measurement failed = null;
+    for (Measurement each : sorted) {
+      count += each.weight();
+      if (each.failed()) {
+        errors += each.weight();
+        failed =
+            failed == null || each.startEpochNanos() > failed.startEpochNanos() ? each : failed;
+      }
+    }
+    double seconds = (double) Math.max(1, range.endEpochNanos() - range.startEpochNanos()) / 1e9;
+    Measurement slow = atRank(sorted, 0.95 * count);
+    return new Figures(
+        count * scale,
+        count * scale / seconds,
+        errors * scale,
+        atRank(sorted, 0.5 * count).durationNanos(),
+        slow.durationNanos(),
+        Optional.of(slow.trace()),
+        Optional.ofNullable(failed).map(Measurement::trace));
+  }
+
+  private static Measurement atRank(Measurement[] sorted, double rank) {
+    int index = 0;
+    double below = sorted[0].weight();
+    while (below < rank * ROUNDING && index < sorted.length - 1) {
+      below += sorted[++index].weight();
+    }
+    return sorted[index];
+  }
+
+  /** From 0 to 1; 0 without spans. */
+  public double errorShare() {
+    return count == 0 ? 0 : errors / count;
+  }
+}

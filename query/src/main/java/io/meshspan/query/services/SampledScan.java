@@ -1,0 +1,213 @@
+package io.meshspan.query.services;
+
+import io.meshspan.query.Deadline;
+import io.meshspan.query.QueryService;
+import io.meshspan.store.SpanPredicate;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.TraceFilter;
+import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Predicate;
+
+/**
+ * Reads the traces with a matching span in a range: all of them if they fit a budget, else a
+ * stratified sample.
+ *
+ * <p>The sample has runs of consecutive traces, since a store reads those fastest. Each step of the
+ * range has at least one run, which begins at a random span. A run's weight makes its matching
+ * spans add up to their exact count. Steps are read in random order, so those that were read when
+ * time runs out stand for all.
+ */
+final class SampledScan {
+  /** The runs of all steps together, if each has as many spans. */
+  private static final int RUNS = 60;
+
+  /** Runs consist of whole traces, so large traces exceed the budget; at most by this factor. */
+  private static final int MAX_OVERRUN = 3;
+
+  private final QueryService queries;
+  private final Steps steps;
+  private final SpanPredicate test;
+  private final SpanPredicate testInMesh;
+  private final Predicate<Trace> isWanted;
+  private final int budget;
+  private final Deadline deadline;
+  private long spansRead;
+  private long matchesRead;
+
+  /**
+   * Those in the step that was read. A long trace is read in many steps, but kept only in parts.
+   */
+  private long spansKept;
+
+  /**
+   * What was read.
+   *
+   * @param share of the matching spans, from 0 to 1
+   * @param scale the factor for sums over the range; above 1 if some steps were not read
+   */
+  record Result(Traffic traffic, double share, double scale) {}
+
+  /**
+   * Prepares one reading.
+   *
+   * @param isWanted other traces are read but left out
+   * @param budget in spans; a sample has about half as many
+   */
+  SampledScan(
+      QueryService queries,
+      TimeRange range,
+      SpanPredicate test,
+      Predicate<Trace> isWanted,
+      int budget,
+      Deadline deadline) {
+    this.queries = queries;
+    this.steps = new Steps(range);
+    this.test = test;
+    this.testInMesh = queries.withinMesh(test);
+    this.isWanted = isWanted;
+    this.budget = budget;
+    this.deadline = deadline;
+  }
+
+  Result read() {
+    SpanCensus census = census(steps.range());
+    if (census.isComplete() && census.total() <= budget) {
+      Traffic all = new Traffic();
+      if (census.total() == 0 || readAll(census.total(), all)) {
+        return new Result(all, 1, 1);
+      }
+    }
+    spansRead = 0;
+    matchesRead = 0;
+    spansKept = 0;
+    return readSample(census);
+  }
+
+  private SpanCensus census(TimeRange part) {
+    return SpanCensus.of(queries, steps, part, test, new Deadline(queries.scanTime().dividedBy(4)));
+  }
+
+  /** Gives up once the traces, with their spans that do not match, promise to exceed the budget. */
+  private boolean readAll(long matches, Traffic traffic) {
+    Deadline ownTime = new Deadline(queries.scanTime().dividedBy(4));
+    boolean[] fits = {true};
+    queries.scan(
+        new TraceFilter(steps.range(), test),
+        trace -> {
+          count(trace, steps.range());
+          double expected = (double) spansRead * (double) matches / (double) matchesRead;
+          fits[0] =
+              !ownTime.isExpired()
+                  && (spansRead < budget / 10
+                      || Math.max((double) spansRead, expected) <= 1.5 * budget);
+          if (fits[0] && isWanted.test(trace)) {
+            TraceAnalysis.add(trace, steps.range(), 1, traffic);
+          }
+          return fits[0] ? Next.CONTINUE : Next.STOP;
+        });
+    return fits[0];
+  }
+
+  private Result readSample(SpanCensus whole) {
+    List<Integer> order = new ArrayList<>();
+    int allRuns = 0;
+    for (int step = 0; step < steps.count(); step++) {
+      if (!whole.isComplete() || whole.count(step) > 0) {
+        order.add(step);
+        allRuns += runs(whole, step);
+      }
+    }
+    Collections.shuffle(order, new Random(1));
+    int quota = Math.max(1, budget / 2 / allRuns);
+    Traffic traffic = new Traffic();
+    int done = 0;
+    long matches = 0;
+    boolean isCounted = true;
+    while (done < order.size() && (done == 0 || !isExhausted())) {
+      int step = order.get(done++);
+      SpanCensus census = whole.isComplete() ? whole : census(steps.at(step));
+      isCounted &= census.isComplete();
+      matches += census.count(step);
+      if (census.count(step) > 0) {
+        readStep(step, census.randomStarts(step, runs(whole, step)), census, quota, traffic);
+      }
+    }
+    double scale =
+        whole.isComplete()
+            ? (double) whole.total() / (double) matches
+            : (double) order.size() / done;
+    double share =
+        (matches == 0 ? 1 : Math.min(1, (double) matchesRead / (double) matches)) / scale;
+    // Runs of one step may overlap, so reading as many spans as there are does not prove all read.
+    boolean isExact = isCounted && allRuns == order.size();
+    return new Result(traffic, isExact ? share : Math.min(share, 0.99), scale);
+  }
+
+  private static int runs(SpanCensus whole, int step) {
+    return whole.isComplete()
+        ? (int) Math.max(1, Math.round((double) RUNS * whole.count(step) / whole.total()))
+        : 1;
+  }
+
+  private boolean isExhausted() {
+    return deadline.isExpired() || spansKept > (long) MAX_OVERRUN * budget;
+  }
+
+  private void readStep(int step, long[] starts, SpanCensus census, int quota, Traffic traffic) {
+    TimeRange range = steps.at(step);
+    for (int i = 0; i < starts.length; i++) {
+      long before = matchesRead;
+      Map<TraceId, Trace> run = readRun(range, starts[i], quota);
+      // The last run stands for those that are left out.
+      boolean isLast = isExhausted();
+      double share = (isLast ? starts.length - i : 1.0) / starts.length;
+      double weight = share * (double) census.count(step) / (double) (matchesRead - before);
+      for (Trace trace : run.values()) {
+        if (isWanted.test(trace)) {
+          TraceAnalysis.add(trace, range, weight, traffic);
+        }
+      }
+      if (isLast) {
+        return;
+      }
+    }
+  }
+
+  /** Reads backwards from a time. At the start of the step it continues from its end. */
+  private Map<TraceId, Trace> readRun(TimeRange step, long from, int quota) {
+    Map<TraceId, Trace> run = new LinkedHashMap<>();
+    long limit = spansRead + quota;
+    for (long end : new long[] {from, step.endEpochNanos()}) {
+      if (spansRead < limit) {
+        queries.scan(
+            new TraceFilter(new TimeRange(step.startEpochNanos(), end), test),
+            trace -> {
+              if (run.putIfAbsent(trace.id(), trace) == null) {
+                count(trace, step);
+              }
+              return spansRead < limit ? Next.CONTINUE : Next.STOP;
+            });
+      }
+    }
+    return run;
+  }
+
+  private void count(Trace trace, TimeRange range) {
+    spansRead += trace.spans().size();
+    for (Span span : trace.spans()) {
+      if (range.contains(span.startEpochNanos())) {
+        spansKept++;
+        matchesRead += testInMesh.test(span) ? 1 : 0;
+      }
+    }
+  }
+}

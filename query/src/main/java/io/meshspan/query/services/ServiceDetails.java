@@ -1,0 +1,75 @@
+package io.meshspan.query.services;
+
+import io.meshspan.query.QueryService;
+import io.meshspan.store.TimeRange;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/**
+ * One service with the figures of its requests, or one dependency with those of the calls to it.
+ *
+ * @param name as on the map
+ * @param dividingTime where "before" ends and "now" begins, in nanoseconds since 1970
+ * @param operations the 50 with the most total time, in that order
+ * @param moreOperations how many were left out
+ * @param callers the busiest first, like {@code callees}
+ * @param versions the oldest first; empty for a dependency
+ */
+public record ServiceDetails(
+    String name,
+    Component component,
+    TimeRange range,
+    long dividingTime,
+    long stepNanos,
+    Summary total,
+    List<Operation> operations,
+    int moreOperations,
+    List<Neighbour> callers,
+    List<Neighbour> callees,
+    List<Version> versions,
+    Precision precision) {
+
+  /**
+   * Some requests or calls.
+   *
+   * @param series without empty steps
+   * @param now the figures from the dividing time on, and {@code before} those up to it
+   * @param time empty for a dependency
+   */
+  public record Summary(
+      Figures figures, List<Step> series, Figures now, Figures before, Optional<Times> time) {}
+
+  /** The step of a series that starts at a time. */
+  public record Step(long startEpochNanos, Figures figures) {}
+
+  /** Where the time goes from the dividing time on, and where it went up to it. */
+  public record Times(TimeBreakdown now, TimeBreakdown before) {}
+
+  /** The requests or calls with one span name. */
+  public record Operation(String name, Summary summary) {}
+
+  /** The calls from a caller, or to a callee. */
+  public record Neighbour(String name, Component.Type type, Figures figures) {}
+
+  /** The requests that one version served, with the starts of the first and the last. */
+  public record Version(
+      String version, int replicas, long firstSeen, long lastSeen, Figures figures) {}
+
+  /**
+   * Describes a service or dependency.
+   *
+   * @param dividingTime for the component that the name stands for; a time outside of the range is
+   *     moved to its nearer end
+   * @throws UnknownComponentException with similar names
+   */
+  public static ServiceDetails of(
+      QueryService queries, String name, TimeRange range, ToLongFunction<Component> dividingTime) {
+    return ServiceDetailsQuery.run(queries, name, range, dividingTime, TrafficReader.BUDGET);
+  }
+
+  /** The default dividing time. */
+  public static long middleOf(TimeRange range) {
+    return range.startEpochNanos() + (range.endEpochNanos() - range.startEpochNanos()) / 2;
+  }
+}

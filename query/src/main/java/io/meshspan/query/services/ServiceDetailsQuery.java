@@ -1,0 +1,217 @@
+package io.meshspan.query.services;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.partitioningBy;
+import static java.util.stream.Collectors.toList;
+
+import io.meshspan.query.QueryService;
+import io.meshspan.query.services.ServiceDetails.Neighbour;
+import io.meshspan.query.services.ServiceDetails.Operation;
+import io.meshspan.query.services.ServiceDetails.Step;
+import io.meshspan.query.services.ServiceDetails.Summary;
+import io.meshspan.query.services.ServiceDetails.Times;
+import io.meshspan.query.services.ServiceDetails.Version;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.node.MeshId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/** Sums traffic up to {@link ServiceDetails}. */
+final class ServiceDetailsQuery {
+  private static final int MAX_OPERATIONS = 50;
+
+  /** For callers, callees and versions. */
+  private static final int MAX_LISTED = 1_000;
+
+  private final TimeRange range;
+  private final Steps steps;
+  private final TimeRange before;
+  private final TimeRange now;
+  private final double scale;
+  private final ComponentNames names;
+  private boolean isCut;
+  private int moreOperations;
+
+  private ServiceDetailsQuery(TimeRange range, long dividing, double scale, ComponentNames names) {
+    this.range = range;
+    this.steps = new Steps(range);
+    this.before = new TimeRange(range.startEpochNanos(), dividing);
+    this.now = new TimeRange(dividing, range.endEpochNanos());
+    this.scale = scale;
+    this.names = names;
+  }
+
+  static ServiceDetails run(
+      QueryService queries,
+      String name,
+      TimeRange range,
+      ToLongFunction<Component> dividingTime,
+      int budget) {
+    // The map of one mesh names neighbours in others, such as stock@eu.
+    QueryService asked = name.contains("@") ? queries.inAllMeshes() : queries;
+    TrafficReader reader = new TrafficReader(asked, range, budget);
+    Traffic traffic =
+        ComponentLookup.service(name, reader.services())
+            .map(reader::readService)
+            .orElseGet(() -> reader.readDependency(name));
+    Component subject =
+        ComponentLookup.find(name, queries.mesh(), traffic.components(), reader.services());
+    traffic.requests.removeIf(each -> !each.service().equals(subject));
+    traffic.calls.removeIf(
+        each -> !each.caller().equals(subject) && !each.callee().equals(subject));
+    Set<Component> all = new LinkedHashSet<>(traffic.components());
+    traffic.requests.forEach(each -> each.waits().forEach(wait -> all.add(wait.call().callee())));
+    boolean isQualified = name.endsWith("@" + subject.mesh().name());
+    Optional<MeshId> home = isQualified ? queries.mesh() : ComponentNames.home(queries.mesh(), all);
+    ComponentNames names = new ComponentNames(all, home, reader.services());
+    long dividing =
+        Math.max(
+            range.startEpochNanos(),
+            Math.min(range.endEpochNanos(), dividingTime.applyAsLong(subject)));
+    return new ServiceDetailsQuery(range, dividing, reader.scale(), names)
+        .describe(name, subject, traffic, reader.precision());
+  }
+
+  private ServiceDetails describe(
+      String name, Component subject, Traffic traffic, Precision precision) {
+    List<ServiceCall> incoming =
+        traffic.calls.stream().filter(each -> each.callee().equals(subject)).toList();
+    List<ServiceCall> outgoing =
+        traffic.calls.stream().filter(each -> each.caller().equals(subject)).toList();
+    List<ServiceRequest> requests = traffic.requests;
+    List<Operation> operations =
+        subject.isService()
+            ? operations(
+                requests, ServiceRequest::operation, ServiceRequest::measurement, this::ofRequests)
+            : operations(incoming, ServiceCall::operation, ServiceCall::measurement, this::ofCalls);
+    List<Neighbour> callers = neighbours(incoming, ServiceCall::caller);
+    List<Neighbour> callees = neighbours(outgoing, ServiceCall::callee);
+    List<Version> versions = versions(requests);
+    return new ServiceDetails(
+        name,
+        subject,
+        range,
+        now.startEpochNanos(),
+        steps.nanos(),
+        subject.isService() ? ofRequests(requests) : ofCalls(incoming),
+        operations,
+        moreOperations,
+        callers,
+        callees,
+        versions,
+        precision.cutIf(isCut));
+  }
+
+  private <T> List<Operation> operations(
+      List<T> all,
+      Function<T, String> operation,
+      Function<T, Measurement> measurement,
+      Function<List<T>, Summary> summary) {
+    Map<String, List<T>> byName = all.stream().collect(groupingBy(operation));
+    moreOperations = Math.max(0, byName.size() - MAX_OPERATIONS);
+    return byName.entrySet().stream()
+        .map(
+            each ->
+                Map.entry(
+                    each.getKey(),
+                    each.getValue().stream()
+                        .map(measurement)
+                        .mapToDouble(one -> one.weight() * (double) one.durationNanos())
+                        .sum()))
+        .sorted(
+            Map.Entry.<String, Double>comparingByValue()
+                .reversed()
+                .thenComparing(Map.Entry::getKey))
+        .limit(MAX_OPERATIONS)
+        .map(each -> new Operation(each.getKey(), summary.apply(byName.get(each.getKey()))))
+        .toList();
+  }
+
+  private Summary ofCalls(List<ServiceCall> calls) {
+    return summary(calls.stream().map(ServiceCall::measurement).toList(), Optional.empty());
+  }
+
+  private Summary ofRequests(List<ServiceRequest> requests) {
+    Map<Boolean, List<ServiceRequest>> byIsNow =
+        requests.stream().collect(partitioningBy(each -> isNow(each.measurement())));
+    Times times =
+        new Times(
+            TimeBreakdown.of(byIsNow.get(true), now, scale, names),
+            TimeBreakdown.of(byIsNow.get(false), before, scale, names));
+    return summary(requests.stream().map(ServiceRequest::measurement).toList(), Optional.of(times));
+  }
+
+  private boolean isNow(Measurement measurement) {
+    return now.contains(measurement.startEpochNanos());
+  }
+
+  private Summary summary(List<Measurement> all, Optional<Times> times) {
+    List<Step> series = new ArrayList<>();
+    all.stream()
+        .collect(groupingBy(each -> steps.indexOf(each.startEpochNanos()), TreeMap::new, toList()))
+        .forEach(
+            (index, ofStep) -> {
+              long start = steps.at(index).startEpochNanos();
+              long length = Math.min(steps.nanos(), range.endEpochNanos() - start);
+              TimeRange step = new TimeRange(start, start + length);
+              series.add(new Step(start, Figures.of(ofStep.stream(), step, 1)));
+            });
+    return new Summary(
+        Figures.of(all.stream(), range, scale),
+        series,
+        Figures.of(all.stream().filter(this::isNow), now, scale),
+        Figures.of(all.stream().filter(each -> !isNow(each)), before, scale),
+        times);
+  }
+
+  private List<Neighbour> neighbours(
+      List<ServiceCall> calls, Function<ServiceCall, Component> end) {
+    List<Neighbour> all = new ArrayList<>();
+    calls.stream()
+        .collect(groupingBy(end))
+        .forEach(
+            (other, its) ->
+                all.add(
+                    new Neighbour(
+                        names.of(other),
+                        other.type(),
+                        Figures.of(its.stream().map(ServiceCall::measurement), range, scale))));
+    all.sort(
+        Comparator.comparingDouble((Neighbour each) -> -each.figures().count())
+            .thenComparing(Neighbour::name));
+    isCut |= all.size() > MAX_LISTED;
+    return all.stream().limit(MAX_LISTED).toList();
+  }
+
+  private List<Version> versions(List<ServiceRequest> requests) {
+    List<Version> all = new ArrayList<>();
+    requests.stream()
+        .collect(groupingBy(each -> each.replica().version()))
+        .forEach(
+            (version, its) -> {
+              LongSummaryStatistics starts =
+                  its.stream()
+                      .mapToLong(each -> each.measurement().startEpochNanos())
+                      .summaryStatistics();
+              all.add(
+                  new Version(
+                      version,
+                      ServiceRequest.countReplicas(its),
+                      starts.getMin(),
+                      starts.getMax(),
+                      Figures.of(its.stream().map(ServiceRequest::measurement), range, scale)));
+            });
+    all.sort(Comparator.comparingLong(Version::firstSeen).thenComparing(Version::version));
+    isCut |= all.size() > MAX_LISTED;
+    return all.stream().skip(Math.max(0, all.size() - MAX_LISTED)).toList();
+  }
+}

@@ -1,0 +1,140 @@
+package io.meshspan.query.services;
+
+import static java.util.stream.Collectors.groupingBy;
+
+import io.meshspan.query.QueryService;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.node.MeshId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Services, their dependencies, and the calls between them.
+ *
+ * @param nodes services first, then the busiest first
+ * @param edges the busiest first
+ */
+public record ServiceMap(TimeRange range, List<Node> nodes, List<Edge> edges, Precision precision) {
+  private static final int MAX_NODES = 2_000;
+  private static final int MAX_EDGES = 10_000;
+
+  /** Every service gets such requests from outside, so they make none an entry point. */
+  private static final Pattern PROBE =
+      Pattern.compile(
+          "(?i)[/.](?:actuator|health|healthz|healthcheck|livez|readyz|ready|metrics|ping)\\b");
+
+  /**
+   * A service with the figures of its requests, or a dependency with those of the calls to it.
+   *
+   * @param name unique in the map
+   * @param isEntry whether nothing else calls the service, or most of its requests have no caller
+   */
+  public record Node(
+      String name, Component component, boolean isEntry, int replicas, Figures figures) {}
+
+  /** The calls from one node to another, by their names. */
+  public record Edge(String from, String to, Figures figures) {}
+
+  private record Ends(Component from, Component to) {}
+
+  /** With a mesh, the map also has the direct callers and callees in other meshes. */
+  public static ServiceMap of(QueryService queries, TimeRange range) {
+    return of(queries, range, TrafficReader.BUDGET);
+  }
+
+  static ServiceMap of(QueryService queries, TimeRange range, int budget) {
+    TrafficReader reader = new TrafficReader(queries, range, budget);
+    Traffic traffic = reader.readAll();
+    Optional<MeshId> mesh = queries.mesh();
+    traffic.calls.removeIf(call -> !isIn(mesh, call.caller()) && !isIn(mesh, call.callee()));
+    Map<Ends, List<ServiceCall>> calls =
+        traffic.calls.stream().collect(groupingBy(call -> new Ends(call.caller(), call.callee())));
+    Set<Component> linked = new HashSet<>();
+    calls.keySet().forEach(ends -> linked.addAll(List.of(ends.from(), ends.to())));
+    Set<Component> all = traffic.components();
+    all.removeIf(each -> !isIn(mesh, each) && !linked.contains(each));
+    ComponentNames names =
+        new ComponentNames(all, ComponentNames.home(mesh, all), reader.services());
+
+    List<Node> nodes = nodes(traffic, all, names, range, reader.scale());
+    List<Node> shown = nodes.stream().limit(MAX_NODES).toList();
+    Set<Component> ends = new HashSet<>();
+    shown.forEach(node -> ends.add(node.component()));
+    List<Edge> edges =
+        calls.entrySet().stream()
+            .filter(
+                each -> ends.contains(each.getKey().from()) && ends.contains(each.getKey().to()))
+            .map(
+                each ->
+                    new Edge(
+                        names.of(each.getKey().from()),
+                        names.of(each.getKey().to()),
+                        Figures.of(
+                            each.getValue().stream().map(ServiceCall::measurement),
+                            range,
+                            reader.scale())))
+            .sorted(
+                Comparator.comparingDouble((Edge edge) -> -edge.figures().count())
+                    .thenComparing(Edge::from)
+                    .thenComparing(Edge::to))
+            .limit(MAX_EDGES)
+            .toList();
+    boolean isCut = shown.size() < nodes.size() || edges.size() < calls.size();
+    return new ServiceMap(range, shown, edges, reader.precision().cutIf(isCut));
+  }
+
+  private static boolean isIn(Optional<MeshId> mesh, Component component) {
+    return mesh.isEmpty() || mesh.get().equals(component.mesh());
+  }
+
+  private static List<Node> nodes(
+      Traffic traffic, Set<Component> all, ComponentNames names, TimeRange range, double scale) {
+    Map<Component, List<ServiceRequest>> requests =
+        traffic.requests.stream().collect(groupingBy(ServiceRequest::service));
+    Map<Component, List<ServiceCall>> incoming =
+        traffic.calls.stream().collect(groupingBy(ServiceCall::callee));
+    List<Node> nodes = new ArrayList<>();
+    for (Component each : all) {
+      List<ServiceRequest> served = requests.getOrDefault(each, List.of());
+      List<ServiceCall> calls = incoming.getOrDefault(each, List.of());
+      boolean isCalled = calls.stream().anyMatch(call -> !call.caller().equals(each));
+      nodes.add(
+          new Node(
+              names.of(each),
+              each,
+              each.isService() && (!isCalled || mostHaveNoCaller(served)),
+              ServiceRequest.countReplicas(served),
+              Figures.of(
+                  each.isService()
+                      ? served.stream().map(ServiceRequest::measurement)
+                      : calls.stream().map(ServiceCall::measurement),
+                  range,
+                  scale)));
+    }
+    nodes.sort(
+        Comparator.comparing((Node node) -> !node.component().isService())
+            .thenComparingDouble(node -> -node.figures().count())
+            .thenComparing(Node::name));
+    return nodes;
+  }
+
+  private static boolean mostHaveNoCaller(List<ServiceRequest> requests) {
+    Map<String, Boolean> isProbe = new HashMap<>();
+    double balance = 0;
+    for (ServiceRequest each : requests) {
+      if (each.hasCaller()) {
+        balance -= each.measurement().weight();
+      } else if (!isProbe.computeIfAbsent(each.operation(), name -> PROBE.matcher(name).find())) {
+        balance += each.measurement().weight();
+      }
+    }
+    return !requests.isEmpty() && balance >= 0;
+  }
+}

@@ -1,0 +1,101 @@
+package io.meshspan.query.services;
+
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.SamplingThreshold;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.node.CallTarget;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** What a single span says about its request or call. */
+final class SpanFacts {
+  /** Attributes by which typed client spans name the node that they call. */
+  static final List<String> PEER_KEYS =
+      List.of("raft.follower.id", "ledger.sync.peer", "spiffe.server.id");
+
+  /** Micrometer's key is the last. */
+  private static final List<String> HTTP_STATUS_KEYS =
+      List.of("http.response.status_code", "http.status_code", "status");
+
+  private static final List<String> MESSAGING_OPERATION_KEYS =
+      List.of("messaging.operation.type", "messaging.operation");
+  private static final Set<String> CONSUMING = Set.of("receive", "process", "settle");
+
+  /** What a server records about itself, whether or not it has clients. */
+  private static final Set<String> REPORTS =
+      Set.of(
+          "raft.status",
+          "raft.log_flush",
+          "mesh.node_pause",
+          "mesh.link_change",
+          "replication.status",
+          "replication.append",
+          "replication.slow_io",
+          "replication.in_sync_change",
+          "replication.leader_change",
+          "replication.broker_change");
+
+  private SpanFacts() {}
+
+  /** Whether it is neither a request nor a call. Of KRaft and Zab, only commits are requests. */
+  static boolean isReport(Span span) {
+    String name = span.name();
+    return REPORTS.contains(name)
+        || (name.startsWith("raft.")
+            && !name.equals("raft.commit")
+            && !first(span, List.of("raft.protocol")).isEmpty());
+  }
+
+  /** An HTTP status of 4xx is no failure, and 5xx is one, whatever the span's status. */
+  static boolean failed(Span span) {
+    String status = first(span, HTTP_STATUS_KEYS);
+    boolean isHttp =
+        status.length() == 3
+            && Character.isDigit(status.charAt(1))
+            && (span.kind() == SpanKind.SERVER || span.kind() == SpanKind.CLIENT);
+    return (isHttp && status.charAt(0) >= '4' && status.charAt(0) <= '5')
+        ? status.charAt(0) == '5'
+        : span.failed();
+  }
+
+  /** The inverse of the sampling probability in the trace state: 4 for {@code ot=th:c}. */
+  static double adjustedCount(Span span) {
+    return SamplingThreshold.adjustedCount(SamplingThreshold.of(span.traceState()));
+  }
+
+  /** Like {@link CallTarget#of}, but also reads typed spans. */
+  static Optional<CallTarget> target(Span span) {
+    Optional<CallTarget> target = CallTarget.of(span);
+    if (target.isPresent() || span.kind() != SpanKind.CLIENT) {
+      return target;
+    }
+    String peer = first(span, PEER_KEYS);
+    return peer.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new CallTarget(CallTarget.Type.SERVER, peerName(peer), ""));
+  }
+
+  /** The last segment of a SPIFFE ID; other ids are unchanged. */
+  static String peerName(String id) {
+    return id.substring(id.lastIndexOf('/') + 1);
+  }
+
+  /** Whether it sends a request or a message. A client span that polls a queue does not. */
+  static boolean isOutgoing(Span span) {
+    return span.kind() == SpanKind.PRODUCER
+        || (span.kind() == SpanKind.CLIENT
+            && !isReport(span)
+            && !CONSUMING.contains(first(span, MESSAGING_OPERATION_KEYS)));
+  }
+
+  private static String first(Span span, List<String> keys) {
+    for (Attribute attribute : span.attributes()) {
+      if (keys.contains(attribute.key())) {
+        return attribute.value().text();
+      }
+    }
+    return "";
+  }
+}

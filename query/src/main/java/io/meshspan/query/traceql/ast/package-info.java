@@ -1,0 +1,2 @@
+/** The syntax tree of TraceQL. Immutable. */
+package io.meshspan.query.traceql.ast;

@@ -1,0 +1,71 @@
+package io.meshspan.query.protocols;
+
+import io.meshspan.query.QueryService;
+import io.meshspan.store.SpanStore;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.memory.MemoryStore;
+import io.meshspan.store.memory.StoreLimits;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.TraceId;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A store that tests fill. Times are seconds; attributes are {@code key=value key=value}. */
+final class StoredSpans implements AutoCloseable {
+  private static final long START = 1_800_000_000_000_000_000L;
+
+  private final SpanStore store = new MemoryStore(new StoreLimits(100_000, 100_000, 1 << 28));
+  private final QueryService queries = QueryService.of(store);
+  private long spans;
+
+  QueryService queries() {
+    return queries;
+  }
+
+  static TimeRange until(double second) {
+    return new TimeRange(START, nanos(second));
+  }
+
+  private static long nanos(double second) {
+    return START + (long) (second * 1e9);
+  }
+
+  static Resource resource(String attributes) {
+    return new Resource(attributes(attributes));
+  }
+
+  private static List<Attribute> attributes(String text) {
+    return Stream.of(text.split(" "))
+        .filter(pair -> !pair.isEmpty())
+        .map(pair -> pair.split("=", 2))
+        .map(pair -> new Attribute(pair[0], new AttributeValue.StringValue(pair[1])))
+        .toList();
+  }
+
+  Span add(double second, Resource resource, String name, String attributes) {
+    return add(second, resource, name, SpanKind.INTERNAL, attributes);
+  }
+
+  Span add(double second, Resource resource, String name, SpanKind kind, String attributes) {
+    Span span =
+        Span.builder(new TraceId(0, ++spans), new SpanId(1), name)
+            .times(nanos(second), nanos(second) + 1_000_000)
+            .kind(kind)
+            .resource(resource)
+            .attributes(attributes(attributes))
+            .build();
+    store.append(List.of(span));
+    queries.nodes().observe(List.of(span));
+    return span;
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}

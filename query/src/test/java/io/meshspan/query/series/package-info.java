@@ -1,0 +1,2 @@
+/** Tests series without spans or queries. */
+package io.meshspan.query.series;

@@ -1,0 +1,2 @@
+/** Evaluates queries on small traces. */
+package io.meshspan.query.traceql;

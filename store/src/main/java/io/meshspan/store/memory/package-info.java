@@ -1,0 +1,2 @@
+/** The store in memory. */
+package io.meshspan.store.memory;
