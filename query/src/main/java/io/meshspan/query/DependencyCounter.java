@@ -23,8 +23,14 @@ final class DependencyCounter implements CallObserver {
 
   @Override
   public Next accept(String caller, String callee) {
+    return accept(caller, callee, 1);
+  }
+
+  @Override
+  public Next accept(String caller, String callee, long count) {
     calls.computeIfAbsent(caller, any -> new HashMap<>())
-        .computeIfAbsent(callee, any -> new long[1])[0]++;
+            .computeIfAbsent(callee, any -> new long[1])[0] +=
+        count;
     counted++;
     isOutOfTime = counted % CALLS_BETWEEN_CHECKS == 1 && deadline.isExpired();
     return isOutOfTime ? Next.STOP : Next.CONTINUE;

@@ -3,6 +3,7 @@ package io.meshspan.query;
 import io.meshspan.store.AttributeKey;
 import io.meshspan.store.NameCount;
 import io.meshspan.store.SpanCursor;
+import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanPredicate.OnAttribute;
@@ -31,6 +32,7 @@ final class FamilyCounter {
   private final Map<String, FamilyCount> sums = new TreeMap<>();
   private final BooleanSupplier isOutOfTime;
   private FamilyCount counted = new FamilyCount(FamilyClassifier.OTHER, 0, 0);
+  private long calls;
   private boolean isIncomplete;
 
   private FamilyCounter(BooleanSupplier isOutOfTime) {
@@ -92,17 +94,18 @@ final class FamilyCounter {
                 .toList());
     SpanPredicate isUnnamed =
         new SpanPredicate.OnName(name -> FamilyClassifier.ofName(name).isEmpty());
-    store.observe(
+    store.sum(
         new SpanProjection(range, isUnnamed.and(hasKey), familyKeys),
-        checking.apply(span -> see(span, familyKeys)));
+        SpanGrouping.WHOLE_RANGE,
+        checking.apply(span -> add(span, familyKeys)));
   }
 
-  private Next see(SpanCursor span, List<String> familyKeys) {
-    long errors = span.series().status() == Status.Code.ERROR ? 1 : 0;
-    FamilyCount one = new FamilyCount(familyOf(span, familyKeys), 1, errors);
+  private Next add(SpanCursor span, List<String> familyKeys) {
+    long errors = span.series().status() == Status.Code.ERROR ? span.count() : 0;
+    FamilyCount one = new FamilyCount(familyOf(span, familyKeys), span.count(), errors);
     add(one);
     counted = counted.plus(one);
-    isIncomplete = counted.spans() % SPANS_BETWEEN_CHECKS == 0 && isOutOfTime.getAsBoolean();
+    isIncomplete = ++calls % SPANS_BETWEEN_CHECKS == 0 && isOutOfTime.getAsBoolean();
     return isIncomplete ? Next.STOP : Next.CONTINUE;
   }
 

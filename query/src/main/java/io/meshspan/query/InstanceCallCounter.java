@@ -43,6 +43,11 @@ final class InstanceCallCounter implements CallObserver {
     return count.accept(caller, callee);
   }
 
+  @Override
+  public Next accept(String caller, String callee, long calls) {
+    return count.accept(caller, callee, calls);
+  }
+
   /** Without calls within an instance. With a mesh, only calls that begin or end in it. */
   InstanceCalls result(Optional<MeshId> mesh) {
     Dependencies all = count.result();

@@ -2,6 +2,7 @@ package io.meshspan.query;
 
 import io.meshspan.store.CallObserver;
 import io.meshspan.store.SpanObserver;
+import io.meshspan.store.StartObserver;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.model.Resource;
@@ -84,6 +85,22 @@ final class QueryContext {
         });
   }
 
+  StartObserver checkingStarts(StartObserver observer) {
+    return new StartObserver() {
+      @Override
+      public Next accept(long spans, long firstStart, long lastStart) {
+        countStep();
+        return observer.accept(spans, firstStart, lastStart);
+      }
+
+      @Override
+      public Next onIdle() {
+        checkClient();
+        return observer.onIdle();
+      }
+    };
+  }
+
   private boolean isActive() {
     checkClient();
     return true;
@@ -95,6 +112,12 @@ final class QueryContext {
       public Next accept(String caller, String callee) {
         countStep();
         return observer.accept(caller, callee);
+      }
+
+      @Override
+      public Next accept(String caller, String callee, long calls) {
+        countStep();
+        return observer.accept(caller, callee, calls);
       }
 
       @Override

@@ -11,13 +11,14 @@ import io.meshspan.query.traceql.plan.SpanAccess;
 import io.meshspan.store.AttributeKey;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.Operation;
-import io.meshspan.store.SeriesKey;
+import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanProjection;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.SpanRollups;
 import io.meshspan.store.SpanStore;
+import io.meshspan.store.StartObserver;
 import io.meshspan.store.StoreCounts;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
@@ -290,6 +291,21 @@ public final class QueryService implements SpanAccess {
   }
 
   @Override
+  public void sum(SpanProjection projection, SpanGrouping grouping, SpanObserver observer) {
+    store.sum(
+        new SpanProjection(
+            projection.range(), withinMesh(projection.predicate()), projection.keys()),
+        grouping,
+        context().checkingSpans(observer));
+  }
+
+  /** Counts matching spans in steps from the start of the range. */
+  public void count(
+      TimeRange range, SpanPredicate predicate, long stepNanos, StartObserver observer) {
+    store.count(range, withinMesh(predicate), stepNanos, context().checkingStarts(observer));
+  }
+
+  @Override
   public List<SpanRollup> rollups(TimeRange range) {
     return mesh.isEmpty() ? store.rollups(range) : sumSpans(range, name -> true);
   }
@@ -302,15 +318,11 @@ public final class QueryService implements SpanAccess {
   /** The store's sums do not tell meshes apart. */
   private List<SpanRollup> sumSpans(TimeRange range, Predicate<String> names) {
     SpanRollups sums = new SpanRollups();
-    observe(
+    sum(
         SpanProjection.of(range, new SpanPredicate.OnName(names)),
-        span -> {
-          SeriesKey series = span.series();
-          sums.add(
-              new SpanRollups.Key(
-                  series.resource().service(), series.name(), series.kind(), series.status()),
-              span.startEpochNanos(),
-              span.durationNanos());
+        SpanGrouping.AS_ROLLUPS,
+        spans -> {
+          sums.add(spans);
           return TraceVisitor.Next.CONTINUE;
         });
     return sums.toList();

@@ -12,6 +12,16 @@ public interface CallObserver {
    */
   Next accept(String caller, String callee);
 
+  /** Receives the same call several times. */
+  default Next accept(String caller, String callee, long calls) {
+    for (long i = 0; i < calls; i++) {
+      if (accept(caller, callee) == Next.STOP) {
+        return Next.STOP;
+      }
+    }
+    return Next.CONTINUE;
+  }
+
   /** The name of a process as caller or callee. */
   default String nameOf(Resource resource) {
     return resource.service();

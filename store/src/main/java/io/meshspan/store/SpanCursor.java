@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * The current span of a scan. It reads only the requested parts, and moves on when the observer
- * returns.
+ * returns. In {@link SpanStore#sum} it is the slowest of the spans that it stands for.
  */
 public interface SpanCursor {
   SeriesKey series();
@@ -26,6 +26,21 @@ public interface SpanCursor {
    * @param key its index in {@link SpanProjection#keys}
    */
   Optional<AttributeValue> attribute(int key);
+
+  /** How many spans this one stands for. */
+  default long count() {
+    return 1;
+  }
+
+  /** The sum of their durations. */
+  default double totalNanos() {
+    return (double) durationNanos();
+  }
+
+  /** The shortest of their durations. */
+  default long minNanos() {
+    return durationNanos();
+  }
 
   /** A cursor at a span in memory. */
   static SpanCursor of(Span span, List<String> keys) {

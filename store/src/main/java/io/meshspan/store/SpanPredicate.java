@@ -19,6 +19,10 @@ import java.util.function.Predicate;
 /**
  * A condition on a span. A store can evaluate it on columns, without building the span. Pure and
  * thread-safe.
+ *
+ * <p>Conditions on names, resources and scopes are functions: a store applies them to the few
+ * values that it has. Conditions on durations and attributes have a part that is data, and a rest
+ * that only Java evaluates.
  */
 public sealed interface SpanPredicate {
   boolean test(Span span);
@@ -114,16 +118,28 @@ public sealed interface SpanPredicate {
     }
   }
 
-  /** On the duration in nanoseconds. */
-  record OnDuration(LongPredicate accepts) implements SpanPredicate {
-    /** Both limits are inclusive. */
-    public static OnDuration between(long leastNanos, long mostNanos) {
-      return new OnDuration(nanos -> nanos >= leastNanos && nanos <= mostNanos);
+  /**
+   * On the duration in nanoseconds; both limits are inclusive.
+   *
+   * @param rest a further condition on durations within the limits
+   */
+  record OnDuration(long minNanos, long maxNanos, Optional<LongPredicate> rest)
+      implements SpanPredicate {
+    public static OnDuration between(long minNanos, long maxNanos) {
+      return new OnDuration(minNanos, maxNanos, Optional.empty());
+    }
+
+    public OnDuration(LongPredicate accepts) {
+      this(0, Long.MAX_VALUE, Optional.of(accepts));
+    }
+
+    public boolean accepts(long nanos) {
+      return nanos >= minNanos && nanos <= maxNanos && (rest.isEmpty() || rest.get().test(nanos));
     }
 
     @Override
     public boolean test(Span span) {
-      return accepts.test(span.durationNanos());
+      return accepts(span.durationNanos());
     }
   }
 
@@ -156,20 +172,19 @@ public sealed interface SpanPredicate {
   /**
    * On attributes: one with this key, in one of these places, must have an accepted value.
    *
-   * @param onlyText the only accepted string, if there is one; a store may look it up. Values of
-   *     other types are always tested
+   * @param bound what all accepted values have in common
    */
   record OnAttribute(
-      Set<Place> places, String key, Predicate<AttributeValue> accepts, Optional<String> onlyText)
+      Set<Place> places, String key, Predicate<AttributeValue> accepts, ValueBound bound)
       implements SpanPredicate {
     public OnAttribute {
       places = places.isEmpty() ? Set.of() : Set.copyOf(EnumSet.copyOf(places));
       requireNonNull(key, "key");
-      requireNonNull(onlyText, "onlyText");
+      requireNonNull(bound, "bound");
     }
 
     public OnAttribute(Set<Place> places, String key, Predicate<AttributeValue> accepts) {
-      this(places, key, accepts, Optional.empty());
+      this(places, key, accepts, ValueBound.NONE);
     }
 
     /** Accepts values with this text, in any place. */
@@ -179,7 +194,8 @@ public sealed interface SpanPredicate {
 
     /** Accepts values with this text. */
     public static OnAttribute ofText(Set<Place> places, String key, String text) {
-      return new OnAttribute(places, key, value -> value.text().equals(text), Optional.of(text));
+      return new OnAttribute(
+          places, key, value -> value.text().equals(text), new ValueBound.TextIn(Set.of(text)));
     }
 
     @Override

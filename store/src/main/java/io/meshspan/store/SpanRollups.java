@@ -40,6 +40,16 @@ public final class SpanRollups {
     sumOf(key, SpanRollup.minuteOf(startEpochNanos)).add(durationNanos);
   }
 
+  /** Adds spans that were summed with {@link SpanGrouping#AS_ROLLUPS}. */
+  public void add(SpanCursor spans) {
+    SeriesKey series = spans.series();
+    Key key = new Key(series.resource().service(), series.name(), series.kind(), series.status());
+    Sum sum = sumOf(key, SpanRollup.minuteOf(spans.startEpochNanos()));
+    sum.durations[SpanRollup.bucket(spans.durationNanos())] += spans.count();
+    sum.spans += spans.count();
+    sum.nanos += (long) spans.totalNanos();
+  }
+
   private Sum sumOf(Key given, long minute) {
     Key key =
         isByName

@@ -77,6 +77,24 @@ public interface SpanStore extends AutoCloseable {
   }
 
   /**
+   * Like {@link #observe}, but the store may pass one span for several of a group; see {@link
+   * SpanCursor#count}. A group may occur several times.
+   */
+  default void sum(SpanProjection projection, SpanGrouping grouping, SpanObserver observer) {
+    observe(projection, observer);
+  }
+
+  /** Counts matching spans in steps from the start of the range. A step may occur several times. */
+  default void count(
+      TimeRange range, SpanPredicate predicate, long stepNanos, StartObserver observer) {
+    observe(
+        SpanProjection.of(range, predicate),
+        SpanObserver.asLongAs(
+            () -> observer.onIdle() == TraceVisitor.Next.CONTINUE,
+            span -> observer.accept(1, span.startEpochNanos(), span.startEpochNanos())));
+  }
+
+  /**
    * Passes the calls between services whose callee started in the range to an observer. If several
    * spans have the parent's id, as in Zipkin, each of their services is a caller, unless they are
    * in different segments.

@@ -104,7 +104,7 @@ public final class RenamedAttributes {
       SpanPredicate isOne = new SpanPredicate.OnName(other.spans()::contains);
       names.add(
           isOne.and(
-              new OnAttribute(Set.of(Place.SPAN), other.key(), test.accepts(), test.onlyText())));
+              new OnAttribute(Set.of(Place.SPAN), other.key(), test.accepts(), test.bound())));
     }
     return new SpanPredicate.Any(names);
   }

@@ -69,9 +69,9 @@ public final class AttributeComparison {
     for (Attribute each : attributes) {
       if (counted.add(each.key()) && hasSpaceFor(sides.get(side), each.key())) {
         Tally tally = tally(side, each.key());
-        tally.all().add(interval, 1);
+        tally.all().add(interval, 1, 1);
         if (hasSpaceFor(tally.byValue(), each.value())) {
-          tally.byValue().computeIfAbsent(each.value(), any -> cells()).add(interval, 1);
+          tally.byValue().computeIfAbsent(each.value(), any -> cells()).add(interval, 1, 1);
         }
       }
     }

@@ -25,10 +25,6 @@ final class IntervalValues {
         || function == Aggregation.Function.AVG_OVER_TIME;
   }
 
-  void add(int interval, double value) {
-    add(interval, value, 1);
-  }
-
   /** Adds a sum of several values. */
   void add(int interval, double value, double weight) {
     double old = values[interval];

@@ -83,19 +83,27 @@ public final class SeriesTable {
    * @param value NaN if there is none; ignored by functions that count
    */
   public void observe(int group, long epochNanos, double value) {
+    observe(group, epochNanos, value, 1);
+  }
+
+  /** Adds the same value for several spans. */
+  public void observe(int group, long epochNanos, double value, long spans) {
     int interval = grid.intervalOf(epochNanos);
     if (interval == TimeGrid.NONE || group == OMITTED) {
       return;
     }
     if (aggregation.function().isCount()) {
-      add(group, SeriesGroup.ONLY, interval, 1);
+      add(group, SeriesGroup.ONLY, interval, (double) spans);
     } else if (aggregation.function().isBucketed()) {
       int bucket = QuantileHistogram.bucketOf(value);
       if (bucket > 0) {
-        add(group, bucket, interval, 1);
+        add(group, bucket, interval, (double) spans);
       }
     } else if (!Double.isNaN(value)) {
-      add(group, SeriesGroup.ONLY, interval, value);
+      boolean isExtreme =
+          aggregation.function() == Aggregation.Function.MIN_OVER_TIME
+              || aggregation.function() == Aggregation.Function.MAX_OVER_TIME;
+      add(group, SeriesGroup.ONLY, interval, isExtreme ? value : value * (double) spans, spans);
     }
   }
 
@@ -121,18 +129,21 @@ public final class SeriesTable {
         }
       }
     } else {
-      row(groups.get(group).rows(), SeriesGroup.ONLY)
-          .ifPresent(
-              cells -> cells.add(interval, (double) sum.durationNanos(), (double) sum.spans()));
+      add(group, SeriesGroup.ONLY, interval, (double) sum.durationNanos(), sum.spans());
     }
   }
 
   private void add(int group, int row, int interval, double value) {
+    add(group, row, interval, value, 1);
+  }
+
+  private void add(int group, int row, int interval, double value, long spans) {
     IntervalValues cells = groups.get(group).rows().get(row);
     if (cells != null) {
-      cells.add(interval, value);
+      cells.add(interval, value, (double) spans);
     } else {
-      row(groups.get(group).rows(), row).ifPresent(created -> created.add(interval, value));
+      row(groups.get(group).rows(), row)
+          .ifPresent(created -> created.add(interval, value, (double) spans));
     }
   }
 

@@ -117,7 +117,7 @@ public final class MetricsEvaluator implements TraceVisitor {
       boolean isRunning = isRunningNow.getAsBoolean();
       if (isRunning
           && !(rollupPlans.containsKey(each) && rollupPlans.get(each).evaluate(part, source))) {
-        source.observe(each.projection(part), asLongAs(isRunningNow, each));
+        source.sum(each.projection(part), each.grouping(), asLongAs(isRunningNow, each));
       }
     }
     return !isStopped[0];
@@ -136,11 +136,12 @@ public final class MetricsEvaluator implements TraceVisitor {
   }
 
   private static SpanObserver asLongAs(BooleanSupplier isActive, ColumnScanPlan each) {
+    long[] calls = {0};
     return SpanObserver.asLongAs(
         isActive,
         span -> {
           each.accept(span);
-          boolean isTimeToCheck = each.inspectedSpans() % SPANS_BETWEEN_CHECKS == 1;
+          boolean isTimeToCheck = calls[0]++ % SPANS_BETWEEN_CHECKS == 0;
           return isTimeToCheck && !isActive.getAsBoolean() ? Next.STOP : Next.CONTINUE;
         });
   }

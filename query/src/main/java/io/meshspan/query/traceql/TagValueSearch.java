@@ -6,6 +6,7 @@ import io.meshspan.query.traceql.plan.SpanAccess;
 import io.meshspan.store.AttributeKey;
 import io.meshspan.store.SeriesKey;
 import io.meshspan.store.SpanCursor;
+import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanPredicate.Place;
@@ -51,8 +52,9 @@ public final class TagValueSearch {
     Optional<SpanPredicate> predicate = query.exactPredicate();
     if (predicate.isPresent() && field.isInColumns() && !isOnEventsOrLinks(source)) {
       List<String> keys = field.spanAttributeKey().stream().toList();
-      source.observe(
+      source.sum(
           new SpanProjection(range, predicate.get(), keys),
+          SpanGrouping.WHOLE_RANGE,
           SpanObserver.asLongAs(
               isActive,
               span -> {

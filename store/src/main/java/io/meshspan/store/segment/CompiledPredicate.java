@@ -3,12 +3,12 @@ package io.meshspan.store.segment;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanPredicate.OnAttribute;
 import io.meshspan.store.SpanPredicate.Place;
+import io.meshspan.store.ValueBound;
 import io.meshspan.store.model.AttributeValue;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
@@ -52,9 +52,7 @@ interface CompiledPredicate {
       return shapes(tables, shape -> !shape.has(SpanShape.HAS_PARENT));
     } else if (test instanceof SpanPredicate.OnDuration duration) {
       return block ->
-          rows(
-              block.numbers(Section.DURATIONS),
-              nanos -> duration.accepts().test(Math.max(0, nanos)));
+          rows(block.numbers(Section.DURATIONS), nanos -> duration.accepts(Math.max(0, nanos)));
     } else if (test instanceof SpanPredicate.OnText text) {
       return new TextFieldPredicate(text.field(), text.text(), tables);
     } else if (test instanceof SpanPredicate.OnStart start) {
@@ -170,14 +168,14 @@ interface CompiledPredicate {
   /**
    * Tests the values of one column.
    *
-   * @param onlyHash the hash of the only accepted string
+   * @param hashes those of all accepted strings; empty if they are not known
    * @param occurrences how often each shape has the column
    */
   record ColumnTest(
       int number,
       Column column,
       Predicate<AttributeValue> accepts,
-      OptionalLong onlyHash,
+      List<Long> hashes,
       List<Integer> occurrences)
       implements CompiledPredicate {
     static ColumnTest of(int number, Column column, OnAttribute test, SegmentTables tables) {
@@ -191,16 +189,16 @@ interface CompiledPredicate {
             .partShapes()
             .forEach(shape -> occurrences.add(Collections.frequency(shape.columns(), number)));
       }
-      OptionalLong onlyHash =
-          column.type() == Column.Type.TEXT && test.onlyText().isPresent()
-              ? OptionalLong.of(StringFilter.hash(column.key(), test.onlyText().get()))
-              : OptionalLong.empty();
-      return new ColumnTest(number, column, test.accepts(), onlyHash, occurrences);
+      List<Long> hashes =
+          column.type() == Column.Type.TEXT && test.bound() instanceof ValueBound.TextIn in
+              ? in.texts().stream().map(text -> StringFilter.hash(column.key(), text)).toList()
+              : List.of();
+      return new ColumnTest(number, column, test.accepts(), hashes, occurrences);
     }
 
     @Override
     public boolean mayMatch(StringFilter texts) {
-      return onlyHash.isEmpty() || texts.mayContain(onlyHash.getAsLong());
+      return hashes.isEmpty() || hashes.stream().anyMatch(texts::mayContain);
     }
 
     @Override

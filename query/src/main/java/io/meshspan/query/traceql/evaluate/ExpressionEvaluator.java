@@ -179,7 +179,8 @@ public final class ExpressionEvaluator {
             || (operator.equals("!=") && !left.equals(right)));
   }
 
-  private static String mirrored(String operator) {
+  /** The operator for swapped operands. */
+  public static String mirrored(String operator) {
     return switch (operator) {
       case "<" -> ">";
       case "<=" -> ">=";

@@ -1,6 +1,7 @@
 package io.meshspan.query.traceql.plan;
 
 import io.meshspan.query.names.RenamedAttributes;
+import io.meshspan.query.series.Aggregation;
 import io.meshspan.query.series.TimeGrid;
 import io.meshspan.query.traceql.ast.Field;
 import io.meshspan.query.traceql.ast.Field.Intrinsic;
@@ -13,6 +14,7 @@ import io.meshspan.query.traceql.evaluate.MetricsAccumulator;
 import io.meshspan.query.traceql.evaluate.TraceTree;
 import io.meshspan.store.SeriesKey;
 import io.meshspan.store.SpanCursor;
+import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanProjection;
@@ -46,6 +48,7 @@ public final class ColumnScanPlan implements SpanObserver {
   private final SpanPredicate predicate;
   private final List<String> keys;
   private final Optional<Field> of;
+  private final Aggregation.Function function;
   private final List<Integer> groupKeys;
   private final int numberKey;
   private final TimeGrid grid;
@@ -63,6 +66,7 @@ public final class ColumnScanPlan implements SpanObserver {
       TimeGrid grid,
       MetricsAccumulator.OfNumbers accumulator) {
     this.of = aggregated.of();
+    this.function = aggregated.function();
     this.grid = grid;
     this.accumulator = accumulator;
     this.predicate = predicate;
@@ -132,15 +136,25 @@ public final class ColumnScanPlan implements SpanObserver {
     return new SpanProjection(part, predicate, keys);
   }
 
+  /** Which spans the store may sum up without changing the result. */
+  public SpanGrouping grouping() {
+    return new SpanGrouping(
+        grid.range().startEpochNanos(), grid.stepNanos(), function.isBucketed() && isOfDuration());
+  }
+
+  private boolean isOfDuration() {
+    return of.isPresent() && of.get() == Intrinsic.DURATION;
+  }
+
   public long inspectedSpans() {
     return inspectedSpans;
   }
 
   @Override
   public Next accept(SpanCursor span) {
-    inspectedSpans++;
+    inspectedSpans += span.count();
     if (grid.contains(span.startEpochNanos())) {
-      accumulator.table().observe(group(span), span.startEpochNanos(), number(span));
+      accumulator.table().observe(group(span), span.startEpochNanos(), number(span), span.count());
       if (accumulator.wantsExemplarAt(span.startEpochNanos())) {
         offer(span);
       }
@@ -168,13 +182,19 @@ public final class ColumnScanPlan implements SpanObserver {
     return isAnother;
   }
 
+  /** The value that gives the same result for each span that the cursor stands for. */
   private double number(SpanCursor span) {
     if (of.isEmpty()) {
       return Double.NaN;
     }
-    return of.get() instanceof OfScope attribute
-        ? accumulator.number(value(attribute, span))
-        : span.durationNanos();
+    if (of.get() instanceof OfScope attribute) {
+      return accumulator.number(value(attribute, span));
+    }
+    return switch (function) {
+      case MIN_OVER_TIME -> (double) span.minNanos();
+      case SUM_OVER_TIME, AVG_OVER_TIME -> span.totalNanos() / (double) span.count();
+      default -> (double) span.durationNanos();
+    };
   }
 
   private Value value(OfScope attribute, SpanCursor span) {

@@ -159,7 +159,7 @@ public final class PredicatePushdown {
     Predicate<Value> holds = value -> ExpressionEvaluator.holds(comparison, value);
     return field instanceof OfScope attribute
         ? attribute(comparison, attribute, holds)
-        : intrinsic((Intrinsic) field, holds);
+        : intrinsic(comparison, (Intrinsic) field, holds);
   }
 
   private static SpanPredicate attribute(
@@ -170,7 +170,7 @@ public final class PredicatePushdown {
             : value -> holds.test(FieldResolver.value(value));
     return RenamedAttributes.byEveryName(
         new SpanPredicate.OnAttribute(
-            places(field.scope()), field.name(), accepts, onlyText(comparison)));
+            places(field.scope()), field.name(), accepts, ComparisonBounds.ofValue(comparison)));
   }
 
   private static Set<Place> places(Field.Scope scope) {
@@ -184,22 +184,15 @@ public final class PredicatePushdown {
     };
   }
 
-  private static Optional<String> onlyText(Expression comparison) {
-    if (comparison instanceof Binary binary && binary.operator().equals("=")) {
-      for (Expression side : List.of(binary.left(), binary.right())) {
-        if (side instanceof Expression.Literal literal
-            && literal.value() instanceof Value.TextValue text) {
-          return Optional.of(text.value());
-        }
-      }
-    }
-    return Optional.empty();
-  }
-
-  private static SpanPredicate intrinsic(Intrinsic field, Predicate<Value> holds) {
+  private static SpanPredicate intrinsic(
+      Expression comparison, Intrinsic field, Predicate<Value> holds) {
     return switch (field) {
       case NAME -> new SpanPredicate.OnName(name -> holds.test(new Value.TextValue(name)));
-      case DURATION -> new SpanPredicate.OnDuration(nanos -> holds.test(new Value.IntValue(nanos)));
+      case DURATION ->
+          ComparisonBounds.ofDuration(comparison)
+              .orElseGet(
+                  () ->
+                      new SpanPredicate.OnDuration(nanos -> holds.test(new Value.IntValue(nanos))));
       case KIND -> new SpanPredicate.OnKind(kinds(holds));
       case STATUS -> new SpanPredicate.OnStatus(statuses(holds));
       case INSTRUMENTATION_NAME ->

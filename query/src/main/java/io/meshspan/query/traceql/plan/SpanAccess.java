@@ -1,6 +1,7 @@
 package io.meshspan.query.traceql.plan;
 
 import io.meshspan.store.AttributeKey;
+import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanProjection;
@@ -17,6 +18,9 @@ public interface SpanAccess {
 
   /** Passes single spans. */
   void observe(SpanProjection projection, SpanObserver observer);
+
+  /** Passes spans that may stand for several of a group. */
+  void sum(SpanProjection projection, SpanGrouping grouping, SpanObserver observer);
 
   /** Returns sums of the spans that start in the range. */
   List<SpanRollup> rollups(TimeRange range);

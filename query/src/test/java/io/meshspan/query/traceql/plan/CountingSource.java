@@ -1,6 +1,7 @@
 package io.meshspan.query.traceql.plan;
 
 import io.meshspan.store.AttributeKey;
+import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanProjection;
@@ -38,6 +39,12 @@ final class CountingSource implements SpanAccess {
   public void observe(SpanProjection question, SpanObserver observer) {
     observations++;
     of.observe(question, observer);
+  }
+
+  @Override
+  public void sum(SpanProjection question, SpanGrouping grouping, SpanObserver observer) {
+    observations++;
+    of.sum(question, grouping, observer);
   }
 
   @Override
