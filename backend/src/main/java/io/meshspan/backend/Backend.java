@@ -42,7 +42,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A running backend. It receives spans over OTLP and from Zipkin and Jaeger clients, stores them in
- * memory or in a directory, and serves the page and the query APIs of Jaeger and Tempo.
+ * memory, a directory or ClickHouse, and serves the page and the query APIs of Jaeger and Tempo.
  *
  * <pre>{@code
  * try (Backend backend = Backend.start(BackendConfig.standard())) {
@@ -91,9 +91,11 @@ public final class Backend implements AutoCloseable {
     this.limitBytes = config.storeLimits().bytes();
     this.stores = Stores.open(config);
     this.archive = new TraceArchive(stores.archive(), stores.archivedSpans());
-    // Traces in memory are shared by their readers; traces on disk are loaded for each query.
+    // Traces in memory are shared by their readers; others are loaded for each query.
     this.memoryLimiter =
-        config.data().isPresent() ? MemoryLimiter.ofThisJvm() : MemoryLimiter.unlimited();
+        config.data().isPresent() || config.clickHouse().isPresent()
+            ? MemoryLimiter.ofThisJvm()
+            : MemoryLimiter.unlimited();
     this.metrics =
         new BackendMetrics(
             stores.store(),
@@ -119,7 +121,7 @@ public final class Backend implements AutoCloseable {
               diagnosis.observe(batch);
             });
     metrics.addReceivers(receivers::countsByProtocol);
-    this.listeners = new Listeners(config.access());
+    this.listeners = new Listeners(config.access(), stores.store().isRemote());
     this.startedEpochNanos = ChronoUnit.NANOS.between(Instant.EPOCH, clock.instant());
   }
 
@@ -129,6 +131,7 @@ public final class Backend implements AutoCloseable {
    * @throws PortInUseException when a port is in use; nothing is left running then
    * @throws AccessException when this machine does not have the address
    * @throws DataDirectoryException when the data directory cannot be used
+   * @throws io.meshspan.store.clickhouse.ClickHouseException when ClickHouse cannot be used
    */
   public static Backend start(BackendConfig config) {
     Backend backend = new Backend(config, Clock.systemUTC());
@@ -180,7 +183,7 @@ public final class Backend implements AutoCloseable {
   }
 
   private Optional<String> storeError() {
-    return stores.health().flatMap(StoreHealth::error);
+    return stores.error();
   }
 
   private HealthService health(String service) {
@@ -322,8 +325,7 @@ public final class Backend implements AutoCloseable {
       alerting.close();
       findings.close();
       listeners.close();
-      stores.store().close();
-      stores.archive().close();
+      stores.close();
     }
   }
 }

@@ -7,6 +7,7 @@ import io.meshspan.backend.alerting.AlertingConfig;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
 import io.meshspan.backend.sampling.SamplingStrategies;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.store.clickhouse.ClickHouseOptions;
 import io.meshspan.store.memory.StoreLimits;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -14,13 +15,15 @@ import java.util.Optional;
 /**
  * The configuration of a backend.
  *
- * @param data where spans are stored; empty for a store in memory
+ * @param data the directory that stores spans; with neither it nor ClickHouse, they are in memory
+ * @param clickHouse the database that stores spans, which several backends can share
  * @param sampling strategies for the remote samplers of Jaeger's tracers
  * @param alerting who is told about the incidents of the diagnosis
  */
 public record BackendConfig(
     Ports ports,
     Optional<DataDirectory> data,
+    Optional<ClickHouseOptions> clickHouse,
     StoreLimits storeLimits,
     ReceiveLimits receiveLimits,
     SamplingStrategies sampling,
@@ -30,6 +33,7 @@ public record BackendConfig(
   public BackendConfig {
     requireNonNull(ports, "ports");
     requireNonNull(data, "data");
+    requireNonNull(clickHouse, "clickHouse");
     requireNonNull(storeLimits, "storeLimits");
     requireNonNull(receiveLimits, "receiveLimits");
     requireNonNull(sampling, "sampling");
@@ -47,6 +51,7 @@ public record BackendConfig(
   public static BackendConfig on(Ports ports) {
     return new BackendConfig(
         ports,
+        Optional.empty(),
         Optional.empty(),
         StoreLimits.ofThisJvm(),
         ReceiveLimits.standard(),
@@ -70,6 +75,21 @@ public record BackendConfig(
     return new BackendConfig(
         ports,
         Optional.of(directory),
+        Optional.empty(),
+        storeLimits,
+        receiveLimits,
+        sampling,
+        access,
+        diagnosis,
+        alerting);
+  }
+
+  /** Stores spans in ClickHouse instead of a directory. */
+  public BackendConfig withClickHouse(ClickHouseOptions options) {
+    return new BackendConfig(
+        ports,
+        Optional.empty(),
+        Optional.of(options),
         storeLimits,
         receiveLimits,
         sampling,
@@ -80,17 +100,25 @@ public record BackendConfig(
 
   public BackendConfig withAccess(Access newAccess) {
     return new BackendConfig(
-        ports, data, storeLimits, receiveLimits, sampling, newAccess, diagnosis, alerting);
+        ports,
+        data,
+        clickHouse,
+        storeLimits,
+        receiveLimits,
+        sampling,
+        newAccess,
+        diagnosis,
+        alerting);
   }
 
   public BackendConfig withStoreLimits(StoreLimits limits) {
     return new BackendConfig(
-        ports, data, limits, receiveLimits, sampling, access, diagnosis, alerting);
+        ports, data, clickHouse, limits, receiveLimits, sampling, access, diagnosis, alerting);
   }
 
   public BackendConfig withReceiveLimits(ReceiveLimits limits) {
     return new BackendConfig(
-        ports, data, storeLimits, limits, sampling, access, diagnosis, alerting);
+        ports, data, clickHouse, storeLimits, limits, sampling, access, diagnosis, alerting);
   }
 
   public BackendConfig withMessageLimit(MessageLimit limit) {
@@ -99,16 +127,32 @@ public record BackendConfig(
 
   public BackendConfig withSampling(SamplingStrategies strategies) {
     return new BackendConfig(
-        ports, data, storeLimits, receiveLimits, strategies, access, diagnosis, alerting);
+        ports,
+        data,
+        clickHouse,
+        storeLimits,
+        receiveLimits,
+        strategies,
+        access,
+        diagnosis,
+        alerting);
   }
 
   public BackendConfig withDiagnosis(DiagnosisSettings settings) {
     return new BackendConfig(
-        ports, data, storeLimits, receiveLimits, sampling, access, settings, alerting);
+        ports, data, clickHouse, storeLimits, receiveLimits, sampling, access, settings, alerting);
   }
 
   public BackendConfig withAlerting(AlertingConfig receivers) {
     return new BackendConfig(
-        ports, data, storeLimits, receiveLimits, sampling, access, diagnosis, receivers);
+        ports,
+        data,
+        clickHouse,
+        storeLimits,
+        receiveLimits,
+        sampling,
+        access,
+        diagnosis,
+        receivers);
   }
 }

@@ -16,15 +16,20 @@ final class Listeners implements AutoCloseable {
   /** More than cores, since batches that wait for the disk together share one sync. */
   private static final int RECEIVE_THREADS = 16;
 
+  /** A request waits up to 100 ms for the next insert, so these serve about 4,000 a second. */
+  private static final int REMOTE_RECEIVE_THREADS = 512;
+
   /** A thread is busy until the client has read the response. */
   private static final int QUERY_THREADS = 64;
 
   private final Access access;
-  private final BlockingTaskExecutor receiveThreads = pool("meshspan-receive", RECEIVE_THREADS);
+  private final BlockingTaskExecutor receiveThreads;
   private final BlockingTaskExecutor queryThreads = pool("meshspan-query", QUERY_THREADS);
   private final List<Server> running = new ArrayList<>();
 
-  Listeners(Access access) {
+  Listeners(Access access, boolean isStoreRemote) {
+    this.receiveThreads =
+        pool("meshspan-receive", isStoreRemote ? REMOTE_RECEIVE_THREADS : RECEIVE_THREADS);
     this.access = access;
   }
 

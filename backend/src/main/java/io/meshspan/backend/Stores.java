@@ -2,6 +2,7 @@ package io.meshspan.backend;
 
 import io.meshspan.backend.metrics.StoreLimitMetrics;
 import io.meshspan.store.SpanStore;
+import io.meshspan.store.clickhouse.ClickHouseStore;
 import io.meshspan.store.disk.DiskStore;
 import io.meshspan.store.disk.DiskStoreOptions;
 import io.meshspan.store.disk.Retention;
@@ -17,8 +18,8 @@ import java.util.OptionalLong;
  *
  * @param archive for traces that users archive
  * @param archivedSpans capacity of the archive
- * @param recovered empty for stores in memory
- * @param health empty for stores in memory
+ * @param recovered only for a data directory
+ * @param health only for a data directory
  */
 record Stores(
     SpanStore store,
@@ -39,7 +40,17 @@ record Stores(
 
   static Stores open(BackendConfig config) {
     int spansPerTrace = config.storeLimits().spansPerTrace();
-    if (config.data().isEmpty()) {
+    if (config.clickHouse().isPresent()) {
+      ClickHouseStore store = ClickHouseStore.open(config.clickHouse().get(), spansPerTrace);
+      return new Stores(
+          store,
+          store.archive(),
+          ARCHIVED_ON_DISK,
+          Optional.empty(),
+          Optional.empty(),
+          new StoreLimitMetrics(
+              OptionalLong.empty(), Long.MAX_VALUE, Optional.of(store.keepFor())));
+    } else if (config.data().isEmpty()) {
       StoreLimits archived = new StoreLimits(ARCHIVED_IN_MEMORY, spansPerTrace, Long.MAX_VALUE);
       return new Stores(
           new MemoryStore(config.storeLimits()),
@@ -57,6 +68,23 @@ record Stores(
     } catch (IOException e) {
       throw new DataDirectoryException(config.data().get().path(), e);
     }
+  }
+
+  /** The store, if it is in ClickHouse. */
+  Optional<ClickHouseStore> clickHouse() {
+    return store instanceof ClickHouseStore shared ? Optional.of(shared) : Optional.empty();
+  }
+
+  /** Why spans cannot be stored, in one line; empty when they can. */
+  Optional<String> error() {
+    return health
+        .flatMap(StoreHealth::error)
+        .or(() -> clickHouse().flatMap(ClickHouseStore::error));
+  }
+
+  void close() {
+    archive.close();
+    store.close();
   }
 
   private static Stores onDisk(DataDirectory directory, int spansPerTrace) throws IOException {

@@ -31,7 +31,7 @@ final class ListenersTest {
     HttpService spans =
         (context, request) ->
             HttpResponse.of(() -> HttpResponse.of(200), context.blockingTaskExecutor());
-    try (Listeners listeners = new Listeners(Access.onLoopback())) {
+    try (Listeners listeners = new Listeners(Access.onLoopback(), false)) {
       Server responses =
           listeners.open(ServerSpec.forQueries(0, "answers", server -> server.service("/", slow)));
       Server receiver =
@@ -45,7 +45,7 @@ final class ListenersTest {
   @Test
   void upgradesToHttp2AreIgnored() throws Exception {
     HttpService hello = (context, request) -> HttpResponse.of(200);
-    try (Listeners listeners = new Listeners(Access.onLoopback())) {
+    try (Listeners listeners = new Listeners(Access.onLoopback(), false)) {
       Server server =
           listeners.open(ServerSpec.forQueries(0, "answers", at -> at.service("/", hello)));
       HttpClient offersHttp2 = HttpClient.newHttpClient();

@@ -11,7 +11,7 @@ public sealed interface AppendOutcome {
    * The batch was accepted.
    *
    * @param added new spans
-   * @param alreadyHeld duplicates, which change nothing, and fragments that were merged into a span
+   * @param duplicates spans that change nothing, and fragments that were merged into a span
    * @param beyondTraceLimit spans that were rejected because their trace is full
    * @param beyondFragmentLimit fragments that were rejected because their span is full
    * @param completed the spans whose fragments now have a start and an end, for the first time

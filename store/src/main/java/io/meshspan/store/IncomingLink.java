@@ -6,6 +6,7 @@ import io.meshspan.store.model.Link;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
@@ -26,6 +27,14 @@ public record IncomingLink(
     String name,
     String service,
     String nodeId) {
+  /** By target and source. */
+  public static final Comparator<IncomingLink> ORDER =
+      Comparator.<IncomingLink>comparingLong(link -> link.target().bits())
+          .thenComparing(link -> link.traceId().hex())
+          .thenComparing(link -> link.spanId().bits())
+          .thenComparing(IncomingLink::name)
+          .thenComparing(IncomingLink::service);
+
   public IncomingLink {
     requireNonNull(targetTrace, "targetTrace");
     requireNonNull(target, "target");

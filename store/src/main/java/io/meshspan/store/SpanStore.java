@@ -149,6 +149,11 @@ public interface SpanStore extends AutoCloseable {
 
   StoreCounts counts();
 
+  /** Whether each call waits for the network, so that few large calls beat many small ones. */
+  default boolean isRemote() {
+    return false;
+  }
+
   /**
    * A view of this store that says when an answer is partial or sampled. Local stores never do.
    *

@@ -19,7 +19,10 @@ final class ArchitectureTest {
   static final ArchRule theStoreKnowsTheJdkAndNoNetwork =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.meshspan.store.disk..", "io.meshspan.store.segment..")
+          .resideOutsideOfPackages(
+              "io.meshspan.store.disk..",
+              "io.meshspan.store.segment..",
+              "io.meshspan.store.clickhouse..")
           .should()
           .dependOnClassesThat()
           .resideOutsideOfPackages(
@@ -60,6 +63,24 @@ final class ArchitectureTest {
               "io.meshspan.log",
               "io.meshspan.store..")
           .because("a store is handed a directory and nothing else");
+
+  @ArchTest
+  static final ArchRule theModelKnowsNoStore =
+      noClasses()
+          .that()
+          .resideInAPackage("io.meshspan.store.model")
+          .should()
+          .dependOnClassesThat()
+          .resideOutsideOfPackages("java..", "io.meshspan.store.model");
+
+  @ArchTest
+  static final ArchRule theInterfaceKnowsNoImplementation =
+      noClasses()
+          .that()
+          .resideInAPackage("io.meshspan.store")
+          .should()
+          .dependOnClassesThat()
+          .resideOutsideOfPackages("java..", "io.meshspan.store", "io.meshspan.store.model");
 
   @ArchTest static final ArchRule noMutableStatics = fields().that().areStatic().should().beFinal();
 

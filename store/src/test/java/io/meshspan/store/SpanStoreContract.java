@@ -3,7 +3,6 @@ package io.meshspan.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.store.AppendOutcome.Refused;
-import io.meshspan.store.AppendOutcome.Stored;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.memory.StoreLimits;
 import io.meshspan.store.model.Attribute;
@@ -24,32 +23,33 @@ import io.meshspan.store.model.Status;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What every store promises. A subclass says how to open an empty one. */
+/** What every store promises; see also {@link LocalStoreContract}. */
 public abstract class SpanStoreContract {
-  private static final StoreLimits WIDE = new StoreLimits(100_000, 50_000, 1L << 30);
-  private static final StoreLimits NARROW_TRACES = new StoreLimits(100_000, 9, 1L << 30);
-  private static final TraceId TRACE = new TraceId(1, 1);
+  static final StoreLimits WIDE = new StoreLimits(100_000, 50_000, 1L << 30);
+  static final TraceId TRACE = new TraceId(1, 1);
 
   /** An empty store with these limits. */
   protected abstract SpanStore open(StoreLimits limits);
+
+  /** Fewer for a store that takes long to acknowledge a batch. */
+  protected int batchesPerWriter() {
+    return 200;
+  }
 
   /** Fixed histories, twenty in a soak run, and that of -Dtest.seed; test names show the seed. */
   public static List<Long> seeds() {
@@ -63,139 +63,35 @@ public abstract class SpanStoreContract {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  @Tag("rounds")
-  void matchesTheNaiveModel(long seed) {
+  void answersAsTheNaiveModel(long seed) {
     GeneratedHistory history = new GeneratedHistory(seed);
-    try (SpanStore store = open(NARROW_TRACES);
-        SpanStore model = new NaiveStore(NARROW_TRACES)) {
-      assertSameHistory(store, model, history, 150);
-    }
-  }
-
-  /** Holds a store to a model over so many batches, and what is asked between them. */
-  public static void assertSameHistory(
-      SpanStore store, SpanStore model, GeneratedHistory history, int batches) {
-    for (int step = 0; step < batches; step++) {
-      List<Span> batch = history.batch();
-      assertThat(store.append(batch)).isEqualTo(model.append(batch));
-      assertSameAnswers(store, model, history);
-    }
-  }
-
-  private static void assertSameAnswers(
-      SpanStore store, SpanStore model, GeneratedHistory history) {
-    assertSameHeld(store, model, history);
-    assertThat(store.counts()).isEqualTo(model.counts());
-  }
-
-  /** Asks both the same questions, but for how much was ever held. */
-  public static void assertSameHeld(SpanStore store, SpanStore model, GeneratedHistory history) {
-    TraceQuery query = history.query();
-    assertThat(store.search(query)).as("%s", query).isEqualTo(model.search(query));
-    TraceFilter filter = history.filter();
-    List<Trace> visited = visited(store, filter);
-    assertThat(visited).as("%s", filter).containsAll(visited(model, filter));
-    assertThat(visited).doesNotHaveDuplicates().isSortedAccordingTo(NaiveStore.NEWEST_FIRST);
-    assertThat(observed(store, filter))
-        .as("%s", filter)
-        .containsExactlyInAnyOrderElementsOf(observed(model, filter));
-    TraceId id = history.traceId();
-    assertThat(store.trace(id)).isEqualTo(model.trace(id));
-    assertThat(store.contains(id)).isEqualTo(model.contains(id));
-    assertThat(store.earliestStart()).isEqualTo(model.earliestStart());
-    Set<TraceId> ids = new HashSet<>(List.of(id, history.traceId(), history.traceId()));
-    assertThat(store.linksTo(ids)).containsExactlyInAnyOrderElementsOf(model.linksTo(ids));
-    assertThat(store.services()).isEqualTo(model.services());
-    assertThat(store.operations("node-1")).isEqualTo(model.operations("node-1"));
-    TimeRange range = history.range();
-    assertThat(store.countByName(range)).isEqualTo(model.countByName(range));
-    assertThat(store.keys(range)).containsAll(model.keys(range));
-    assertThat(model.keys(TimeRange.ALWAYS)).containsAll(store.keys(range));
-    assertThat(summed(store.rollups(range))).isEqualTo(summed(model.rollups(range)));
-    assertThat(summed(byName(store, range))).isEqualTo(summed(byName(model, range)));
-    assertThat(store.counts().spans()).isEqualTo(model.counts().spans());
-  }
-
-  private static List<SpanRollup> byName(SpanStore of, TimeRange range) {
-    SpanRollups sums = SpanRollups.byName();
-    of.rollupsByName(range, name -> name.hashCode() % 3 != 0).forEach(sums::add);
-    return sums.toList();
-  }
-
-  private static Map<List<Object>, List<Long>> summed(List<SpanRollup> tallies) {
-    Map<List<Object>, List<Long>> sums = new HashMap<>();
-    for (SpanRollup each : tallies) {
-      List<Object> make =
-          List.of(each.epochMinute(), each.service(), each.name(), each.kind(), each.status());
-      List<Long> sum = new ArrayList<>(List.of(each.spans(), each.durationNanos()));
-      for (int bucket = 0; bucket < 65; bucket++) {
-        sum.add(bucket < each.durations().size() ? each.durations().get(bucket) : 0L);
+    Set<List<Object>> known = new HashSet<>();
+    try (SpanStore store = open(WIDE);
+        SpanStore model = new NaiveStore(WIDE)) {
+      for (int step = 0; step < 8; step++) {
+        List<Span> batch =
+            IntStream.range(0, 10)
+                .mapToObj(any -> history.batch())
+                .flatMap(List::stream)
+                .filter(span -> known.add(List.of(span.traceId(), span.identity())))
+                .toList();
+        assertThat(store.append(batch)).isEqualTo(model.append(batch));
+        SameAnswers.assertSameHeld(store, model, history);
+        assertThat(store.counts()).isEqualTo(model.counts());
       }
-      sums.merge(make, sum, SpanStoreContract::plus);
     }
-    return sums;
   }
 
-  private static List<Long> plus(List<Long> a, List<Long> b) {
-    List<Long> sum = new ArrayList<>();
-    for (int i = 0; i < a.size(); i++) {
-      sum.add(a.get(i) + b.get(i));
+  @Test
+  void showsASpanThatWasSentTwiceOnce() {
+    try (SpanStore store = open(WIDE)) {
+      store.append(List.of(span(1, 10), span(2, 20)));
+      store.append(List.of(span(2, 20), span(3, 30)));
+      assertThat(store.trace(TRACE).orElseThrow().spans())
+          .containsExactly(span(1, 10), span(2, 20), span(3, 30));
+      assertThat(SameAnswers.observed(store, TraceFilter.of(TimeRange.ALWAYS), List.of()))
+          .hasSize(3);
     }
-    return sum;
-  }
-
-  private static List<List<Object>> observed(SpanStore store, TraceFilter filter) {
-    List<List<Object>> observed = new ArrayList<>();
-    store.observe(
-        new SpanProjection(filter.range(), filter.predicate(), List.of("raft.term", "unheard.of")),
-        span -> {
-          observed.add(
-              List.of(
-                  span.series(),
-                  span.startEpochNanos(),
-                  span.durationNanos(),
-                  span.traceId(),
-                  span.attribute(0),
-                  span.attribute(1)));
-          return Next.CONTINUE;
-        });
-    return observed;
-  }
-
-  public static Map<String, Integer> calls(SpanStore store, TimeRange range) {
-    Map<String, Integer> calls = new TreeMap<>();
-    store.calls(
-        range,
-        (caller, callee) -> {
-          calls.merge(caller + " -> " + callee, 1, Integer::sum);
-          return Next.CONTINUE;
-        });
-    store.calls(
-        range,
-        new CallObserver() {
-          @Override
-          public Next accept(String caller, String callee) {
-            calls.merge(caller + " -> " + callee, 1, Integer::sum);
-            return Next.CONTINUE;
-          }
-
-          @Override
-          public String nameOf(Resource resource) {
-            return "process " + resource.attributes();
-          }
-        });
-    return calls;
-  }
-
-  private static List<Trace> visited(SpanStore store, TraceFilter filter) {
-    List<Trace> visited = new ArrayList<>();
-    store.scan(
-        filter,
-        trace -> {
-          visited.add(trace);
-          return Next.CONTINUE;
-        });
-    return visited;
   }
 
   @ParameterizedTest(name = "seed {0}")
@@ -204,8 +100,9 @@ public abstract class SpanStoreContract {
     Random random = new Random(seed);
     NaiveStore model = new NaiveStore(WIDE);
     try (SpanStore store = open(WIDE)) {
+      List<Span> batch = new ArrayList<>();
       // No two spans of a trace have one id; children come before parents, or without.
-      for (int id = 1; id < 200; id++) {
+      for (int id = 1; id <= 200; id++) {
         SpanId spanId = new SpanId(id);
         SpanId parent = new SpanId(1 + random.nextInt(200));
         Span span =
@@ -214,15 +111,21 @@ public abstract class SpanStoreContract {
                 .parent(Optional.of(parent).filter(any -> !any.equals(spanId)))
                 .resource(Resource.ofService("node-" + random.nextInt(4)))
                 .build();
-        store.append(List.of(span));
-        model.append(List.of(span));
+        batch.add(span);
+        if (id % 20 == 0 || random.nextInt(200) < batchesPerWriter()) {
+          store.append(batch);
+          model.append(batch);
+          batch.clear();
+        }
         if (id % 20 == 0) {
           TimeRange range = new TimeRange(1_000 + random.nextInt(200), 1_300 + random.nextInt(200));
-          assertThat(calls(store, range)).as("seed %d", seed).isEqualTo(calls(model, range));
+          assertThat(SameAnswers.calls(store, range))
+              .as("seed %d", seed)
+              .isEqualTo(SameAnswers.calls(model, range));
         }
       }
-      assertThat(calls(store, TimeRange.ALWAYS))
-          .isEqualTo(calls(model, TimeRange.ALWAYS))
+      assertThat(SameAnswers.calls(store, TimeRange.ALWAYS))
+          .isEqualTo(SameAnswers.calls(model, TimeRange.ALWAYS))
           .isNotEmpty();
     }
   }
@@ -296,16 +199,6 @@ public abstract class SpanStoreContract {
     try (SpanStore store = open(WIDE)) {
       store.append(List.of(span));
       assertThat(store.trace(TRACE)).contains(new Trace(TRACE, List.of(span)));
-    }
-  }
-
-  @Test
-  void ignoresDuplicateBatches() {
-    List<Span> batch = List.of(span(1, 10), span(2, 20));
-    try (SpanStore store = open(WIDE)) {
-      assertThat(store.append(batch)).isEqualTo(new Stored(2, 0, 0));
-      assertThat(store.append(batch)).isEqualTo(new Stored(0, 2, 0));
-      assertThat(store.trace(TRACE).orElseThrow().spans()).hasSize(2);
     }
   }
 
@@ -418,23 +311,10 @@ public abstract class SpanStoreContract {
   @ParameterizedTest
   @ValueSource(strings = {"012", "021", "102", "120", "201", "210"})
   void fragmentsMakeOneSpanInAnyOrder(String order) {
-    List<Span> fragments =
-        List.of(
-            fragment("job", TimeSource.REPORTED, TimeSource.NONE).times(10, 10).build(),
-            fragment("job", TimeSource.REPORTED, TimeSource.REPORTED)
-                .times(10, 60)
-                .kind(SpanKind.CLIENT)
-                .resource(Resource.ofService("shop"))
-                .attributes(List.of(Attribute.of("done", "yes")))
-                .build(),
-            tag("late", "yes"));
     try (SpanStore store = open(WIDE)) {
-      List<Span> completed = new ArrayList<>();
       for (int i = 0; i < 6; i++) { // each fragment twice
-        completed.addAll(
-            ((Stored) store.append(List.of(fragments.get(order.charAt(i % 3) - '0')))).completed());
+        store.append(List.of(threeFragments().get(order.charAt(i % 3) - '0')));
       }
-      assertThat(completed).extracting(Span::durationNanos).containsExactly(50L);
       TraceQuery query = TraceQuery.newest(9, new TimeRange(10, 10));
       assertThat(
               store
@@ -448,8 +328,19 @@ public abstract class SpanStoreContract {
       assertThat(store.search(query.withDuration(0, 1)).traces()).isEmpty();
       assertThat(store.services()).containsExactly("shop");
       assertThat(store.operations("shop")).containsExactly(new Operation("job", SpanKind.CLIENT));
-      assertThat(store.counts()).isEqualTo(new StoreCounts(1, 1, 0));
     }
+  }
+
+  static List<Span> threeFragments() {
+    return List.of(
+        fragment("job", TimeSource.REPORTED, TimeSource.NONE).times(10, 10).build(),
+        fragment("job", TimeSource.REPORTED, TimeSource.REPORTED)
+            .times(10, 60)
+            .kind(SpanKind.CLIENT)
+            .resource(Resource.ofService("shop"))
+            .attributes(List.of(Attribute.of("done", "yes")))
+            .build(),
+        tag("late", "yes"));
   }
 
   @Test
@@ -488,24 +379,8 @@ public abstract class SpanStoreContract {
   void aFragmentDoesNotChangeAWholeSpan() {
     try (SpanStore store = open(WIDE)) {
       store.append(List.of(span(1, 1)));
-      assertThat(store.append(List.of(tag("late", "yes")))).isEqualTo(new Stored(0, 1, 0));
+      store.append(List.of(tag("late", "yes")));
       assertThat(store.trace(TRACE).orElseThrow().spans()).containsExactly(span(1, 1));
-    }
-  }
-
-  @Test
-  void aFullTraceAcceptsFragmentsOfItsSpansUpToTheirLimits() {
-    try (SpanStore store = open(new StoreLimits(100, 1, 1L << 30))) {
-      Span first = tag("n", "first");
-      assertThat(
-              store.append(
-                  List.of(
-                      first,
-                      first.at(new SpanId(2), Optional.empty()),
-                      tag("n", "x".repeat(4 << 20)))))
-          .isEqualTo(new Stored(1, 0, 1, 1, List.of()));
-      assertThat(store.append(IntStream.range(0, 1_024).mapToObj(i -> tag("n", "" + i)).toList()))
-          .isEqualTo(new Stored(0, 1_023, 0, 1, List.of()));
     }
   }
 
@@ -514,7 +389,7 @@ public abstract class SpanStoreContract {
         .fragment(Optional.of(new SpanFragment(start, end, Shared.NO)));
   }
 
-  private static Span tag(String key, String value) {
+  static Span tag(String key, String value) {
     return fragment("", TimeSource.NONE, TimeSource.NONE)
         .times(900, 900)
         .attributes(List.of(Attribute.of(key, value)))
@@ -524,7 +399,7 @@ public abstract class SpanStoreContract {
   @Test
   void readersSeeCompleteBatchesDuringWrites() throws Exception {
     int writers = 3;
-    int batches = 200;
+    int batches = batchesPerWriter();
     ExecutorService pool = Executors.newFixedThreadPool(writers + 1);
     try (SpanStore store = open(WIDE)) {
       List<Future<?>> done = new ArrayList<>();
@@ -559,7 +434,7 @@ public abstract class SpanStoreContract {
     return odd;
   }
 
-  private static Span span(long id, long start) {
+  static Span span(long id, long start) {
     return of(TRACE, id, start);
   }
 

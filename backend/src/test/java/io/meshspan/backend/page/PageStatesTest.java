@@ -1,5 +1,6 @@
 package io.meshspan.backend.page;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -87,6 +88,7 @@ class PageStatesTest {
     return new BackendConfig(
         backend.ports(),
         config.data(),
+        Optional.empty(),
         config.storeLimits(),
         config.receiveLimits(),
         config.sampling(),

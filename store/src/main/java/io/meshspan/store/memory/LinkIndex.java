@@ -4,20 +4,12 @@ import io.meshspan.store.IncomingLink;
 import io.meshspan.store.model.Link;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.TraceId;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Links by the trace that they point to. One writer, many readers. */
 final class LinkIndex {
-  private static final Comparator<IncomingLink> ORDER =
-      Comparator.<IncomingLink>comparingLong(link -> link.target().bits())
-          .thenComparing(link -> link.traceId().hex())
-          .thenComparing(link -> link.spanId().bits())
-          .thenComparing(IncomingLink::name)
-          .thenComparing(IncomingLink::service);
-
   private final Map<TraceId, Map<IncomingLink, Integer>> byTarget = new ConcurrentHashMap<>();
 
   void add(Span span) {
@@ -40,6 +32,8 @@ final class LinkIndex {
   }
 
   List<IncomingLink> to(TraceId id) {
-    return byTarget.getOrDefault(id, Map.of()).keySet().stream().sorted(ORDER).toList();
+    return byTarget.getOrDefault(id, Map.of()).keySet().stream()
+        .sorted(IncomingLink.ORDER)
+        .toList();
   }
 }

@@ -64,6 +64,11 @@ public final class FragmentMerger {
     return change;
   }
 
+  /** Whether a span is whole, or a fragment that can be measured on its own. */
+  public static boolean isComplete(Span span) {
+    return span.fragment().isEmpty() || new PartialSpan(span).isComplete();
+  }
+
   /** A merged span from another store counts as one fragment, as it does when a log is replayed. */
   private static Span asOneFragment(Span span) {
     SpanFragment fragment = span.fragment().orElseThrow();

@@ -1,6 +1,7 @@
 package io.meshspan.store.segment;
 
 import io.meshspan.store.SpanPredicate.Place;
+import io.meshspan.store.bytes.NestedValue;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
 

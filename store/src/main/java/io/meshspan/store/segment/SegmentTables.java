@@ -1,6 +1,7 @@
 package io.meshspan.store.segment;
 
 import io.meshspan.store.bytes.ByteReader;
+import io.meshspan.store.bytes.NestedValue;
 import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Scope;

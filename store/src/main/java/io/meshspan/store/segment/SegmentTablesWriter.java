@@ -2,6 +2,7 @@ package io.meshspan.store.segment;
 
 import io.meshspan.store.SpanPredicate.Place;
 import io.meshspan.store.bytes.ByteWriter;
+import io.meshspan.store.bytes.NestedValue;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.Dropped;

@@ -1,7 +1,7 @@
 package io.meshspan.store.disk;
 
+import io.meshspan.store.LocalStoreContract;
 import io.meshspan.store.SpanStore;
-import io.meshspan.store.SpanStoreContract;
 import io.meshspan.store.memory.StoreLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The contract, with so little in memory that segments are written and merged all the time. */
 @Tag("slow")
-final class DiskStoreContractTest extends SpanStoreContract {
+final class DiskStoreContractTest extends LocalStoreContract {
   @TempDir Path directory;
 
   @Override

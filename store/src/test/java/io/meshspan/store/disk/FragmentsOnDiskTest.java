@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.meshspan.log.FileOutput;
 import io.meshspan.store.GeneratedHistory;
+import io.meshspan.store.SameAnswers;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.SpanStore;
-import io.meshspan.store.SpanStoreContract;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.memory.MemoryStore;
 import io.meshspan.store.memory.StoreLimits;
@@ -55,9 +55,9 @@ final class FragmentsOnDiskTest {
           assertThat(store.append(withRetry))
               .as("seed %d", seed)
               .isEqualTo(model.append(withRetry));
-          SpanStoreContract.assertSameHeld(store, model, history);
-          assertThat(SpanStoreContract.calls(store, TimeRange.ALWAYS))
-              .isEqualTo(SpanStoreContract.calls(model, TimeRange.ALWAYS));
+          SameAnswers.assertSameHeld(store, model, history);
+          assertThat(SameAnswers.calls(store, TimeRange.ALWAYS))
+              .isEqualTo(SameAnswers.calls(model, TimeRange.ALWAYS));
         }
         store.compaction.run();
         assertThat(store.counts()).isEqualTo(model.counts());

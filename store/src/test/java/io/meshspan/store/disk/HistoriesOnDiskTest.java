@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.meshspan.log.FileOutput;
 import io.meshspan.store.GeneratedHistory;
 import io.meshspan.store.NaiveStore;
+import io.meshspan.store.SameAnswers;
 import io.meshspan.store.SpanStoreContract;
 import io.meshspan.store.StoreCounts;
 import io.meshspan.store.TimeRange;
@@ -56,7 +57,7 @@ final class HistoriesOnDiskTest {
           store = open(options);
           assertThat(store.recovery().skipped()).isEmpty();
         }
-        SpanStoreContract.assertSameHistory(store, model, history, 1);
+        SameAnswers.assertSameHistory(store, model, history, 1);
       }
     } finally {
       store.close();
@@ -74,7 +75,7 @@ final class HistoriesOnDiskTest {
         for (int step = 0; step < 12; step++) {
           List<Span> batch = history.batch();
           assertThat(store.append(batch)).isEqualTo(model.append(batch));
-          SpanStoreContract.assertSameHeld(store, model, history);
+          SameAnswers.assertSameHeld(store, model, history);
         }
         clock.passes(Duration.ofMinutes(random.nextInt(150)));
         await().until(() -> store.snapshot().frozen().isEmpty());

@@ -3,6 +3,7 @@ package io.meshspan.store.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.meshspan.store.HostileSpans;
 import io.meshspan.store.NaiveStore;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanPredicate.Place;

@@ -1,7 +1,7 @@
 package io.meshspan.store.disk;
 
+import io.meshspan.store.LocalStoreContract;
 import io.meshspan.store.SpanStore;
-import io.meshspan.store.SpanStoreContract;
 import io.meshspan.store.memory.StoreLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * segments.
  */
 @Tag("slow")
-final class IntervalDurabilityContractTest extends SpanStoreContract {
+final class IntervalDurabilityContractTest extends LocalStoreContract {
   @TempDir Path directory;
 
   @Override

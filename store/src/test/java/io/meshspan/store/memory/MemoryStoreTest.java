@@ -3,9 +3,10 @@ package io.meshspan.store.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.store.GeneratedHistory;
+import io.meshspan.store.LocalStoreContract;
 import io.meshspan.store.NaiveStore;
+import io.meshspan.store.SameAnswers;
 import io.meshspan.store.SpanStore;
-import io.meshspan.store.SpanStoreContract;
 import io.meshspan.store.StoreCounts;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("slow")
-final class MemoryStoreTest extends SpanStoreContract {
+final class MemoryStoreTest extends LocalStoreContract {
   @Override
   protected SpanStore open(StoreLimits limits) {
     return new MemoryStore(limits);
@@ -31,7 +32,7 @@ final class MemoryStoreTest extends SpanStoreContract {
     StoreLimits narrow = new StoreLimits(40, 9, 1L << 30);
     try (SpanStore store = open(narrow);
         SpanStore model = new NaiveStore(narrow)) {
-      assertSameHistory(store, model, new GeneratedHistory(seed), 150);
+      SameAnswers.assertSameHistory(store, model, new GeneratedHistory(seed), 150);
     }
   }
 

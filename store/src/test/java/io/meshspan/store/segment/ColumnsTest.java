@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.store.bytes.ByteReader;
 import io.meshspan.store.bytes.ByteWriter;
+import io.meshspan.store.bytes.NestedValue;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
 import java.nio.ByteBuffer;

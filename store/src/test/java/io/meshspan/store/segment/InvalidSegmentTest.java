@@ -8,6 +8,7 @@ import io.meshspan.log.fuzz.Mutator;
 import io.meshspan.store.SeedSpans;
 import io.meshspan.store.bytes.ByteReader;
 import io.meshspan.store.bytes.ByteWriter;
+import io.meshspan.store.bytes.NestedValue;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;

@@ -23,6 +23,11 @@ public final class Ingest {
     this.observer = observer;
   }
 
+  /** Whether storing a message waits for the network. */
+  public boolean isStoreRemote() {
+    return store.isRemote();
+  }
+
   /** Decodes a message. */
   public interface Decoding {
     DecodedBatch decode() throws RejectedMessageException;

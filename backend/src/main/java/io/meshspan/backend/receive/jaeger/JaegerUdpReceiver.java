@@ -11,6 +11,10 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,11 +26,15 @@ public final class JaegerUdpReceiver implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(JaegerUdpReceiver.class);
   private static final int MAX_BYTES = 65_535;
   private static final int RECEIVE_BUFFER_BYTES = 4 << 20;
+  private static final int MAX_WAITING = 256;
 
   private final Ingest ingest;
   private final JaegerThriftDecoder thrift;
   private final ReceiveCounter counter;
   private final DatagramSocket socket;
+
+  /** While datagrams wait for a remote store, the socket must be read, or the kernel drops some. */
+  private final Executor storing;
 
   private JaegerUdpReceiver(
       Ingest ingest, ReceiveLimits limits, ReceiveCounter counter, DatagramSocket socket) {
@@ -34,6 +42,17 @@ public final class JaegerUdpReceiver implements AutoCloseable {
     this.thrift = new JaegerThriftDecoder(limits);
     this.counter = counter;
     this.socket = socket;
+    this.storing =
+        ingest.isStoreRemote()
+            ? new ThreadPoolExecutor(
+                0,
+                MAX_WAITING,
+                10,
+                TimeUnit.SECONDS,
+                new SynchronousQueue<>(),
+                JaegerUdpReceiver::daemon,
+                new ThreadPoolExecutor.CallerRunsPolicy())
+            : Runnable::run;
   }
 
   /** Opens the port and starts a thread. */
@@ -43,10 +62,14 @@ public final class JaegerUdpReceiver implements AutoCloseable {
     DatagramSocket socket = new DatagramSocket(address);
     socket.setReceiveBufferSize(RECEIVE_BUFFER_BYTES);
     JaegerUdpReceiver receiver = new JaegerUdpReceiver(ingest, limits, counter, socket);
-    Thread thread = new Thread(receiver::receive, "meshspan-jaeger-udp");
-    thread.setDaemon(true);
-    thread.start();
+    daemon(receiver::receive).start();
     return receiver;
+  }
+
+  private static Thread daemon(Runnable task) {
+    Thread thread = new Thread(task, "meshspan-jaeger-udp");
+    thread.setDaemon(true);
+    return thread;
   }
 
   public int port() {
@@ -84,8 +107,13 @@ public final class JaegerUdpReceiver implements AutoCloseable {
       counter.addRejectedSpans(RejectReason.DATAGRAM, 1);
       return;
     }
+    int bytes = packet.getLength();
+    storing.execute(() -> store(bytes, batch));
+  }
+
+  private void store(int bytes, DecodedBatch batch) {
     try {
-      ingest.store(packet.getLength(), () -> batch);
+      ingest.store(bytes, () -> batch);
     } catch (RejectedMessageException e) {
       counter.addRejectedSpans(RejectReason.NO_ROOM, batch.spans().size());
     }

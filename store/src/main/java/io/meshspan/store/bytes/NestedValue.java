@@ -1,4 +1,4 @@
-package io.meshspan.store.segment;
+package io.meshspan.store.bytes;
 
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
@@ -14,7 +14,7 @@ import java.util.List;
  * text  := length ";" UTF-16 units
  * </pre>
  */
-final class NestedValue {
+public final class NestedValue {
   private final String from;
   private int at;
 
@@ -22,7 +22,7 @@ final class NestedValue {
     this.from = from;
   }
 
-  static String write(AttributeValue value) {
+  public static String write(AttributeValue value) {
     StringBuilder out = new StringBuilder();
     append(value, out);
     return out.toString();
@@ -57,7 +57,7 @@ final class NestedValue {
     out.append(text.length()).append(';').append(text);
   }
 
-  static AttributeValue read(String text) {
+  public static AttributeValue read(String text) {
     NestedValue reader = new NestedValue(text);
     AttributeValue value = reader.value(0);
     if (reader.at != text.length()) {

@@ -1,4 +1,4 @@
-package io.meshspan.store.disk;
+package io.meshspan.store;
 
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
@@ -19,7 +19,7 @@ import java.util.Random;
 import java.util.function.Supplier;
 
 /** Spans with all that a sender may put into them, made from a seed. */
-final class HostileSpans {
+public final class HostileSpans {
   private static final long[] NUMBERS = {
     0, 1, -1, 63, 64, 127, 128, 255, 256, 1L << 31, 1L << 32, Long.MAX_VALUE, Long.MIN_VALUE
   };
@@ -49,19 +49,20 @@ final class HostileSpans {
   };
 
   /** Keys that are met often, and one that is not. */
-  static final List<String> KEYS = List.of(TEXTS[0], TEXTS[7], TEXTS[2], TEXTS[5], "unheard.of");
+  public static final List<String> KEYS =
+      List.of(TEXTS[0], TEXTS[7], TEXTS[2], TEXTS[5], "unheard.of");
 
   private final Random random;
 
-  HostileSpans(long seed) {
+  public HostileSpans(long seed) {
     random = new Random(seed);
   }
 
-  Random random() {
+  public Random random() {
     return random;
   }
 
-  List<Span> batch() {
+  public List<Span> batch() {
     return several(random.nextInt(12), this::span);
   }
 

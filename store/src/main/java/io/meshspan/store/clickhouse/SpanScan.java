@@ -1,0 +1,209 @@
+package io.meshspan.store.clickhouse;
+
+import io.meshspan.store.SeriesKey;
+import io.meshspan.store.SpanCursor;
+import io.meshspan.store.SpanGrouping;
+import io.meshspan.store.SpanObserver;
+import io.meshspan.store.SpanPredicate.Place;
+import io.meshspan.store.SpanProjection;
+import io.meshspan.store.StartObserver;
+import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.bytes.LongSet;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.TraceId;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Reads single spans, or sums of them, with only the attributes that a query needs. */
+final class SpanScan {
+  /** Bounds the memory for finding duplicates; a longer scan can miss some. */
+  private static final int MAX_SEEN = 2_000_000;
+
+  /** Finer than a step, so that first and last start say when its spans are. */
+  private static final int PARTS_OF_STEP = 16;
+
+  private final Session session;
+  private final Sql sql = new Sql();
+  private final SpanProjection projection;
+  private final SqlCondition condition;
+  private LongSet seen = new LongSet();
+
+  private record Sum(Span slowest, long count, double totalNanos, long minNanos) {}
+
+  private record Count(long spans, long first, long last) {}
+
+  SpanScan(Session session, SpanProjection projection) {
+    this.session = session;
+    this.projection = projection;
+    this.condition = SqlCondition.of(projection.predicate(), session, sql);
+  }
+
+  /** The columns {@code keys}, {@code types} and {@code texts} with only some keys. */
+  static String fields(Set<String> keys, Sql sql) {
+    if (keys.isEmpty()) {
+      return "emptyArrayString() AS some_keys, emptyArrayUInt8() AS some_types, emptyArrayString() AS some_texts";
+    }
+    return "arrayFilter((k, m) -> m, keys, arrayMap(k -> k IN "
+        + sql.set(keys)
+        + ", keys) AS wanted) AS some_keys, arrayFilter((t, m) -> m, types, wanted) AS some_types, arrayFilter((v, m) -> m, texts, wanted) AS some_texts";
+  }
+
+  private String fields() {
+    Set<String> keys = new TreeSet<>(condition.keys());
+    projection.keys().forEach(key -> keys.add(Fields.keyOf(Place.SPAN, key)));
+    return fields(keys, sql);
+  }
+
+  private String from() {
+    return " FROM "
+        + session.tables().spans()
+        + " WHERE "
+        + SqlCondition.during(projection.range())
+        + " AND NOT incomplete AND "
+        + condition.where();
+  }
+
+  void observe(SpanObserver observer) {
+    if (condition.matchesNothing()) {
+      return;
+    }
+    sql.select(
+        "trace_high, trace_low, span_id, "
+            + (condition.isRestPerSpan() ? "parent_id" : "toInt64(0)")
+            + ", start, nanos, source, name, kind, status, "
+            + fields()
+            + from());
+    session
+        .shards()
+        .read(
+            session.query(sql, SpanRows::partial),
+            span ->
+                condition.test(span) && isNew(span)
+                    ? observer.accept(SpanCursor.of(span, projection.keys()))
+                    : Next.CONTINUE,
+            observer::onIdle);
+  }
+
+  private boolean isNew(Span span) {
+    seen = seen.size() < MAX_SEEN ? seen : new LongSet();
+    long hash = span.traceId().high();
+    for (long part :
+        new long[] {
+          span.traceId().low(),
+          span.spanId().bits(),
+          span.kind().name().hashCode(),
+          span.service().hashCode()
+        }) {
+      hash = Long.rotateLeft(hash * 0x9E3779B97F4A7C15L, 29) * 0xBF58476D1CE4E5B9L + part;
+    }
+    return seen.add(hash);
+  }
+
+  void sum(SpanGrouping grouping, SpanObserver observer) {
+    if (condition.isRestPerSpan() || condition.matchesNothing()) {
+      observe(observer);
+      return;
+    }
+    sql.select(
+        "(argMax((trace_high, trace_low, start), nanos) AS slowest).1, slowest.2, toInt64(1), toInt64(0), slowest.3, max(nanos), source, name, kind, status, "
+            + fields()
+            + ", count(), sum(toFloat64(nanos)), min(nanos)"
+            + from()
+            + " GROUP BY source, name, kind, status, some_keys, some_types, some_texts, intDiv(start - "
+            + grouping.originEpochNanos()
+            + ", "
+            + grouping.stepNanos()
+            + ")"
+            + (grouping.byDuration() ? ", " + Rollups.BUCKET : ""));
+    session
+        .shards()
+        .read(
+            session.query(
+                sql,
+                (spans, row) ->
+                    new Sum(spans.partial(row), row.int64(), row.float64(), row.int64())),
+            sum -> condition.test(sum.slowest()) ? observer.accept(cursor(sum)) : Next.CONTINUE,
+            observer::onIdle);
+  }
+
+  void count(long stepNanos, StartObserver observer) {
+    if (!condition.rest().isEmpty() || condition.matchesNothing()) {
+      observe(
+          SpanObserver.asLongAs(
+              () -> observer.onIdle() == Next.CONTINUE,
+              span -> observer.accept(1, span.startEpochNanos(), span.startEpochNanos())));
+      return;
+    }
+    String offset = "start - " + projection.range().startEpochNanos();
+    sql.select(
+        "count(), min(start), max(start)"
+            + from()
+            + " GROUP BY intDiv("
+            + offset
+            + ", "
+            + stepNanos
+            + ") * "
+            + (PARTS_OF_STEP + 1)
+            + " + intDiv(("
+            + offset
+            + ") % "
+            + stepNanos
+            + ", "
+            + (stepNanos / PARTS_OF_STEP + 1)
+            + ")");
+    session
+        .shards()
+        .read(
+            session.query(sql, (spans, row) -> new Count(row.int64(), row.int64(), row.int64())),
+            each -> observer.accept(each.spans(), each.first(), each.last()),
+            observer::onIdle);
+  }
+
+  private SpanCursor cursor(Sum sum) {
+    return new Cursor(sum, SpanCursor.of(sum.slowest(), projection.keys()));
+  }
+
+  private record Cursor(Sum sum, SpanCursor slowest) implements SpanCursor {
+    @Override
+    public SeriesKey series() {
+      return slowest.series();
+    }
+
+    @Override
+    public long startEpochNanos() {
+      return slowest.startEpochNanos();
+    }
+
+    @Override
+    public long durationNanos() {
+      return slowest.durationNanos();
+    }
+
+    @Override
+    public TraceId traceId() {
+      return slowest.traceId();
+    }
+
+    @Override
+    public Optional<AttributeValue> attribute(int key) {
+      return slowest.attribute(key);
+    }
+
+    @Override
+    public long count() {
+      return sum.count();
+    }
+
+    @Override
+    public double totalNanos() {
+      return sum.totalNanos();
+    }
+
+    @Override
+    public long minNanos() {
+      return sum.minNanos();
+    }
+  }
+}

@@ -1,0 +1,205 @@
+package io.meshspan.store.clickhouse;
+
+import io.meshspan.store.IncomingLink;
+import io.meshspan.store.SpanRollup;
+import io.meshspan.store.StoreWarning;
+import io.meshspan.store.TracePosition;
+import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.model.FragmentMerger;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds traces and links by id: the table of traces says when their spans start. */
+final class TraceLookup {
+  private final Session session;
+  private final int spansPerTrace;
+
+  /** Where the spans of a trace are. */
+  static final class Extent {
+    private final TraceId id;
+    private final Set<Long> minutes = new HashSet<>(2);
+    private long first = Long.MAX_VALUE;
+    private long last;
+    private long spans;
+
+    private Extent(TraceId id) {
+      this.id = id;
+    }
+
+    private void add(IndexRow row) {
+      minutes.add(SpanRollup.minuteOf(row.first()));
+      first = Math.min(first, row.first());
+      last = Math.max(last, row.first() + row.length());
+      spans += row.spans();
+    }
+
+    TracePosition position() {
+      return new TracePosition(first, id);
+    }
+
+    /** With duplicates. */
+    long spans() {
+      return spans;
+    }
+  }
+
+  /** Spans of one minute. */
+  private record IndexRow(long high, long low, long first, long length, long spans) {}
+
+  TraceLookup(Session session, int spansPerTrace) {
+    this.session = session;
+    this.spansPerTrace = spansPerTrace;
+  }
+
+  /** Leaves out the traces that are not stored. */
+  Collection<Extent> locate(Set<TraceId> ids) {
+    Map<TraceId, Extent> extents = new HashMap<>();
+    for (IndexRow row : index(ids, false)) {
+      TraceId id = new TraceId(row.high(), row.low());
+      if (ids.contains(id)) {
+        extents.computeIfAbsent(id, Extent::new).add(row);
+      }
+    }
+    return extents.values();
+  }
+
+  private List<IndexRow> index(Set<TraceId> ids, boolean isLink) {
+    if (ids.isEmpty()) {
+      return List.of();
+    }
+    Sql sql = new Sql();
+    sql.select(
+        "trace_high, trace_low, first, length, toInt64(spans) FROM "
+            + session.tables().traces()
+            + " WHERE is_link = "
+            + isLink
+            + " AND trace_low IN "
+            + lows(ids.stream(), sql));
+    return session
+        .shards()
+        .list(
+            sql,
+            row -> new IndexRow(row.int64(), row.int64(), row.int64(), row.int64(), row.int64()));
+  }
+
+  private static String lows(Stream<TraceId> ids, Sql sql) {
+    return sql.numbers(ids.map(TraceId::low).collect(Collectors.toSet()));
+  }
+
+  /** Reads traces, in any order. Returns empty if {@code onIdle} has stopped it. */
+  Optional<List<Trace>> read(Collection<Extent> extents, Supplier<Next> onIdle) {
+    if (extents.isEmpty()) {
+      return Optional.of(List.of());
+    }
+    Map<TraceId, List<SpanRows.Row>> rows = new HashMap<>();
+    extents.forEach(each -> rows.put(each.id, new ArrayList<>()));
+    Sql sql = new Sql();
+    sql.select(
+        SpanRows.WHOLE
+            + " FROM "
+            + session.tables().spans()
+            + " PREWHERE trace_low IN "
+            + lows(rows.keySet().stream(), sql)
+            + " WHERE "
+            + during(extents, sql)
+            // Twice the limit, since the rows may have duplicates.
+            + (extents.stream().anyMatch(each -> each.spans > spansPerTrace)
+                ? " LIMIT " + 2L * spansPerTrace + " BY trace_high, trace_low"
+                : ""));
+    boolean isComplete =
+        session
+            .shards()
+            .read(
+                session.query(sql, SpanRows::whole),
+                row -> {
+                  List<SpanRows.Row> ofTrace = rows.get(row.span().traceId());
+                  if (ofTrace != null) {
+                    ofTrace.add(row);
+                  }
+                  return Next.CONTINUE;
+                },
+                onIdle);
+    return isComplete
+        ? Optional.of(
+            rows.values().stream().filter(each -> !each.isEmpty()).map(this::assemble).toList())
+        : Optional.empty();
+  }
+
+  private static String during(Collection<Extent> extents, Sql sql) {
+    Set<Long> minutes =
+        extents.stream().flatMap(each -> each.minutes.stream()).collect(Collectors.toSet());
+    long first = extents.stream().mapToLong(each -> each.first).min().orElseThrow();
+    long last = extents.stream().mapToLong(each -> each.last).max().orElseThrow();
+    return "minute IN " + sql.numbers(minutes) + " AND start BETWEEN " + first + " AND " + last;
+  }
+
+  /**
+   * Does what a local store does on arrival: drops duplicates, merges fragments, applies limits.
+   */
+  private Trace assemble(List<SpanRows.Row> rows) {
+    rows.sort(SpanRows.Row.BY_ARRIVAL);
+    Set<Span.Identity> known = new HashSet<>();
+    List<Span> spans = new ArrayList<>(rows.size());
+    List<Span> fragments = new ArrayList<>(0);
+    for (SpanRows.Row row : rows) {
+      if (row.span().fragment().isPresent()) {
+        fragments.add(row.span());
+      } else if (known.add(row.span().identity())) {
+        spans.add(row.span());
+      }
+    }
+    if (!fragments.isEmpty()) {
+      spans.addAll(new FragmentMerger().merge(spans, fragments, Integer.MAX_VALUE).written());
+    }
+    TraceId id = spans.get(0).traceId();
+    if (spans.size() > spansPerTrace) {
+      session
+          .shards()
+          .warn(
+              StoreWarning.Kind.PARTIAL,
+              "Trace "
+                  + id
+                  + " has more than "
+                  + spansPerTrace
+                  + " spans; the others are left out.");
+      spans.subList(spansPerTrace, spans.size()).clear();
+    }
+    spans.sort(Trace.BY_START);
+    return new Trace(id, spans);
+  }
+
+  List<IncomingLink> linksTo(Set<TraceId> ids) {
+    List<IndexRow> index = index(ids, true);
+    if (index.isEmpty()) {
+      return List.of();
+    }
+    Extent linking = new Extent(ids.iterator().next());
+    index.forEach(linking::add);
+    Sql sql = new Sql();
+    sql.select(
+        SpanRows.WHOLE
+            + " FROM "
+            + session.tables().spans()
+            + " PREWHERE arrayExists(low -> low IN "
+            + lows(ids.stream(), sql)
+            + ", links) WHERE "
+            + during(List.of(linking), sql));
+    return session.shards().list(session.query(sql, SpanRows::whole)).stream()
+        .flatMap(row -> IncomingLink.of(row.span(), ids).stream())
+        .distinct()
+        .sorted(IncomingLink.ORDER)
+        .toList();
+  }
+}

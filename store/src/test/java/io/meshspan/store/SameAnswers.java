@@ -1,0 +1,215 @@
+package io.meshspan.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Compares the answers of a store with those of a model. */
+public final class SameAnswers {
+  private static final List<String> KEYS = List.of("raft.term", "unheard.of");
+  private static final long STEP = 50_000_000_000L;
+
+  private SameAnswers() {}
+
+  /** Holds a store to a model over so many batches, and what is asked between them. */
+  public static void assertSameHistory(
+      SpanStore store, SpanStore model, GeneratedHistory history, int batches) {
+    for (int step = 0; step < batches; step++) {
+      List<Span> batch = history.batch();
+      assertThat(store.append(batch)).isEqualTo(model.append(batch));
+      assertSameAnswers(store, model, history);
+    }
+  }
+
+  private static void assertSameAnswers(
+      SpanStore store, SpanStore model, GeneratedHistory history) {
+    assertSameHeld(store, model, history);
+    assertThat(store.counts()).isEqualTo(model.counts());
+  }
+
+  /** Asks both the same questions, but for how much was ever held. */
+  public static void assertSameHeld(SpanStore store, SpanStore model, GeneratedHistory history) {
+    TraceQuery query = history.query();
+    assertThat(store.search(query)).as("%s", query).isEqualTo(model.search(query));
+    TraceFilter filter = history.filter();
+    List<Trace> visited = visited(store, filter);
+    assertThat(visited).as("%s", filter).containsAll(visited(model, filter));
+    assertThat(visited).doesNotHaveDuplicates().isSortedAccordingTo(NaiveStore.NEWEST_FIRST);
+    assertThat(observed(store, filter, KEYS))
+        .as("%s", filter)
+        .containsExactlyInAnyOrderElementsOf(observed(model, filter, KEYS));
+    assertSameSums(store, model, filter);
+    TraceId id = history.traceId();
+    assertThat(store.trace(id)).isEqualTo(model.trace(id));
+    assertThat(store.contains(id)).isEqualTo(model.contains(id));
+    assertThat(store.earliestStart()).isEqualTo(model.earliestStart());
+    Set<TraceId> ids = new HashSet<>(List.of(id, history.traceId(), history.traceId()));
+    assertThat(store.linksTo(ids)).containsExactlyInAnyOrderElementsOf(model.linksTo(ids));
+    assertThat(store.services()).isEqualTo(model.services());
+    assertThat(store.operations("node-1")).isEqualTo(model.operations("node-1"));
+    TimeRange range = history.range();
+    assertThat(store.countByName(range)).isEqualTo(model.countByName(range));
+    assertThat(store.keys(range)).containsAll(model.keys(range));
+    assertThat(model.keys(TimeRange.ALWAYS)).containsAll(store.keys(range));
+    assertThat(summed(store.rollups(range))).isEqualTo(summed(model.rollups(range)));
+    assertThat(summed(byName(store, range))).isEqualTo(summed(byName(model, range)));
+    assertThat(store.counts().spans()).isEqualTo(model.counts().spans());
+  }
+
+  private static List<SpanRollup> byName(SpanStore of, TimeRange range) {
+    SpanRollups sums = SpanRollups.byName();
+    of.rollupsByName(range, name -> name.hashCode() % 3 != 0).forEach(sums::add);
+    return sums.toList();
+  }
+
+  private static Map<List<Object>, List<Long>> summed(List<SpanRollup> tallies) {
+    Map<List<Object>, List<Long>> sums = new HashMap<>();
+    for (SpanRollup each : tallies) {
+      List<Object> make =
+          List.of(each.epochMinute(), each.service(), each.name(), each.kind(), each.status());
+      List<Long> sum = new ArrayList<>(List.of(each.spans(), each.durationNanos()));
+      for (int bucket = 0; bucket < 65; bucket++) {
+        sum.add(bucket < each.durations().size() ? each.durations().get(bucket) : 0L);
+      }
+      sums.merge(make, sum, SameAnswers::plus);
+    }
+    return sums;
+  }
+
+  private static List<Long> plus(List<Long> a, List<Long> b) {
+    List<Long> sum = new ArrayList<>();
+    for (int i = 0; i < a.size(); i++) {
+      sum.add(a.get(i) + b.get(i));
+    }
+    return sum;
+  }
+
+  public static List<List<Object>> observed(
+      SpanStore store, TraceFilter filter, List<String> keys) {
+    List<List<Object>> observed = new ArrayList<>();
+    store.observe(
+        new SpanProjection(filter.range(), filter.predicate(), keys),
+        span -> {
+          observed.add(
+              List.of(
+                  span.series(),
+                  span.startEpochNanos(),
+                  span.durationNanos(),
+                  span.traceId(),
+                  attributes(span, keys)));
+          return Next.CONTINUE;
+        });
+    return observed;
+  }
+
+  public static Map<String, Integer> calls(SpanStore store, TimeRange range) {
+    Map<String, Integer> calls = new TreeMap<>();
+    store.calls(
+        range,
+        (caller, callee) -> {
+          calls.merge(caller + " -> " + callee, 1, Integer::sum);
+          return Next.CONTINUE;
+        });
+    store.calls(
+        range,
+        new CallObserver() {
+          @Override
+          public Next accept(String caller, String callee) {
+            calls.merge(caller + " -> " + callee, 1, Integer::sum);
+            return Next.CONTINUE;
+          }
+
+          @Override
+          public String nameOf(Resource resource) {
+            return "process " + resource.attributes();
+          }
+        });
+    return calls;
+  }
+
+  public static List<Trace> visited(SpanStore store, TraceFilter filter) {
+    List<Trace> visited = new ArrayList<>();
+    store.scan(
+        filter,
+        trace -> {
+          visited.add(trace);
+          return Next.CONTINUE;
+        });
+    return visited;
+  }
+
+  private static List<Optional<AttributeValue>> attributes(SpanCursor span, List<String> keys) {
+    return IntStream.range(0, keys.size()).mapToObj(span::attribute).toList();
+  }
+
+  /** Both may group spans as they like, but the groups must add up to the same. */
+  public static void assertSameSums(SpanStore store, SpanStore model, TraceFilter filter) {
+    assertThat(sums(store, filter)).as("%s", filter).isEqualTo(sums(model, filter));
+    assertThat(counts(store, filter)).as("%s", filter).isEqualTo(counts(model, filter));
+  }
+
+  private record Sum(long count, long minNanos, long maxNanos, float totalNanos) {}
+
+  private static Map<List<Object>, Sum> sums(SpanStore store, TraceFilter filter) {
+    long origin = filter.range().startEpochNanos();
+    Map<List<Object>, Sum> sums = new HashMap<>();
+    Map<List<Object>, Double> totals = new HashMap<>();
+    store.sum(
+        new SpanProjection(filter.range(), filter.predicate(), KEYS),
+        new SpanGrouping(origin, STEP, true),
+        span -> {
+          List<Object> group =
+              List.of(
+                  span.series(),
+                  attributes(span, KEYS),
+                  (span.startEpochNanos() - origin) / STEP,
+                  SpanRollup.bucket(span.durationNanos()));
+          float total = totals.merge(group, span.totalNanos(), Double::sum).floatValue();
+          sums.merge(
+              group,
+              new Sum(span.count(), span.minNanos(), span.durationNanos(), total),
+              (a, b) ->
+                  new Sum(
+                      a.count() + b.count(),
+                      Math.min(a.minNanos(), b.minNanos()),
+                      Math.max(a.maxNanos(), b.maxNanos()),
+                      total));
+          return Next.CONTINUE;
+        });
+    return sums;
+  }
+
+  private static Map<Long, List<Long>> counts(SpanStore store, TraceFilter filter) {
+    Map<Long, List<Long>> counts = new HashMap<>();
+    store.count(
+        filter.range(),
+        filter.predicate(),
+        STEP,
+        (spans, first, last) -> {
+          counts.merge(
+              (first - filter.range().startEpochNanos()) / STEP,
+              List.of(spans, first, last),
+              (a, b) ->
+                  List.of(
+                      a.get(0) + b.get(0),
+                      Math.min(a.get(1), b.get(1)),
+                      Math.max(a.get(2), b.get(2))));
+          return Next.CONTINUE;
+        });
+    return counts;
+  }
+}

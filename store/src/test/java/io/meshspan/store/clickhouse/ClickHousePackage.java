@@ -1,0 +1,63 @@
+package io.meshspan.store.clickhouse;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/** ClickHouse's engine from its makers' Python package, installed once in the user's cache. */
+final class ClickHousePackage {
+  /** The listener is started through a function that the package does not document. */
+  private static final String VERSION = "26.11.1";
+
+  private ClickHousePackage() {}
+
+  /**
+   * Returns the package's folder.
+   *
+   * @throws IOException if it cannot be installed here
+   */
+  static synchronized Path install() throws IOException {
+    Path cache =
+        Path.of(
+            System.getenv()
+                .getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache"),
+            "meshspan");
+    Path folder = cache.resolve("chdb-core-" + VERSION);
+    Files.createDirectories(cache);
+    // Several modules are tested at once. Closing the file releases its lock.
+    try (FileChannel lock =
+        FileChannel.open(
+            cache.resolve("chdb-core.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      lock.lock();
+      if (!Files.isDirectory(folder)) {
+        Path partial = cache.resolve("chdb-core-partial");
+        Process pip =
+            new ProcessBuilder(
+                    "python3",
+                    "-m",
+                    "pip",
+                    "install",
+                    "--quiet",
+                    "--upgrade",
+                    "--no-deps",
+                    "--only-binary=:all:",
+                    "--retries=2",
+                    "--target",
+                    partial.toString(),
+                    "chdb-core==" + VERSION)
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(pip.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (pip.onExit().join().exitValue() != 0) {
+          throw new IOException(
+              output.strip().lines().reduce("pip has failed", (first, last) -> last));
+        }
+        Files.move(partial, folder);
+      }
+    }
+    return folder;
+  }
+}
