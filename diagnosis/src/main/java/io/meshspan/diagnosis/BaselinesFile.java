@@ -2,19 +2,31 @@ package io.meshspan.diagnosis;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.meshspan.diagnosis.state.StateFile;
+import io.meshspan.diagnosis.state.StateStore;
+import io.meshspan.diagnosis.support.Times;
 import java.nio.file.Path;
 
-/** Keeps what is usual for services across restarts. */
-final class BaselinesFile {
-  private static final int VERSION = 1;
+/** Keeps what is usual for services across restarts, or for another backend. */
+public final class BaselinesFile {
+  public static final int VERSION = 1;
 
-  private final StateFile file;
+  private final StateStore file;
 
   BaselinesFile(Path path) {
-    this.file = new StateFile(path, VERSION, "baselines");
+    this(new StateFile(path, VERSION, "baselines"));
   }
 
-  void readInto(Diagnosis diagnosis, long now) {
+  public BaselinesFile(StateStore file) {
+    this.file = file;
+  }
+
+  /** The time between two writes, which take longer the more baselines there are. */
+  public static long intervalNanos(Diagnosis diagnosis) {
+    return 2 * Times.MINUTE + diagnosis.baselineCount() * 5L * Times.MILLI;
+  }
+
+  /** To be called before the first span. */
+  public void readInto(Diagnosis diagnosis, long now) {
     var unused =
         file.read(
             json -> {
@@ -23,7 +35,7 @@ final class BaselinesFile {
             });
   }
 
-  void write(Diagnosis diagnosis) {
+  public void write(Diagnosis diagnosis) {
     if (diagnosis.baselineCount() > 0) {
       // Jackson writes an iterator as an array, one element at a time.
       file.write(

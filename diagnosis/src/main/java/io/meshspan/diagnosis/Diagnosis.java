@@ -19,7 +19,9 @@ import io.meshspan.store.node.MeshId;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The diagnosis, driven by its caller's clock in epoch nanoseconds. Not thread-safe. */
@@ -42,6 +44,17 @@ public final class Diagnosis {
   /** Continues the findings of an earlier run. To be called first. */
   public void restore(List<Finding> stored, long savedAt, long now) {
     log.restore(stored, savedAt, now);
+    log.open().toList().forEach(open -> rules.restore(open, now));
+  }
+
+  /**
+   * Continues the findings of another backend that has read the same spans, with their ids. Own
+   * findings that it lacks are added if they are open, or too recent for it.
+   *
+   * @param evaluatedAt when that backend last evaluated its rules
+   */
+  public void adopt(List<Finding> published, long evaluatedAt, long now) {
+    log.adopt(published, evaluatedAt, now);
     log.open().toList().forEach(open -> rules.restore(open, now));
   }
 
@@ -75,8 +88,21 @@ public final class Diagnosis {
     rules.onSpansSkipped(now);
   }
 
+  /**
+   * Notes that the backend may not have taken spans in this time. Until a node is heard again, or a
+   * grace period is over, its silence proves nothing, and open findings do not expire.
+   *
+   * <p>Call it before the evaluation at {@code until}, once for each part of a longer interruption.
+   */
+  public void interrupt(long from, long until) {
+    nodes.onInterruption(from, until);
+  }
+
   /** Evaluates the rules, and returns the findings that have changed. */
   public List<Finding> evaluate(long now) {
+    if (nodes.awaited() > 0) {
+      log.suspendExpiry(now);
+    }
     rules.evaluate(now);
     return log.settle(now);
   }
@@ -88,6 +114,15 @@ public final class Diagnosis {
 
   boolean knows(MeshId mesh, String node) {
     return nodes.contains(mesh, node);
+  }
+
+  /** The names of all nodes, which {@link #forget} takes. */
+  public SortedMap<MeshId, SortedSet<String>> nodeNames() {
+    SortedMap<MeshId, SortedSet<String>> names = new TreeMap<>();
+    for (Node node : nodes.all()) {
+      names.computeIfAbsent(node.mesh(), any -> new TreeSet<>()).add(node.name());
+    }
+    return names;
   }
 
   /** The latest findings, oldest first. */
@@ -108,6 +143,7 @@ public final class Diagnosis {
       }
     }
     rules.countBlindSpots(now);
+    blindSpots.set(BlindSpot.Reason.INTERRUPTED, nodes.awaited());
     blindSpots.set(BlindSpot.Reason.STILL_LEARNING, learning);
     blindSpots.set(BlindSpot.Reason.WITHOUT_PEERS, withoutPeers);
     return new Coverage(nodesByMesh, rules.isForming(now), blindSpots.list(), rules.health(now));

@@ -1,7 +1,6 @@
 package io.meshspan.diagnosis;
 
 import static io.meshspan.diagnosis.support.Times.MILLI;
-import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
@@ -28,19 +27,14 @@ import org.slf4j.LoggerFactory;
  * The diagnosis of a running backend. It runs on a thread of its own, so that a slow rule never
  * delays a sender of spans. Thread-safe.
  */
-public final class LiveDiagnosis implements AutoCloseable {
+public final class LiveDiagnosis implements FindingSource, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LiveDiagnosis.class);
 
   /** While findings are open, so that a restart knows how long they have lasted. */
   private static final long SAVE_EVERY = 30 * SECOND;
 
-  /** Saving and counting take longer the more there are, and so happen less often. */
+  /** Saving takes longer the more there are, and so happens less often. */
   private static final long PAUSE_FOR_EACH_FINDING = 30 * MILLI;
-
-  private static final long PAUSE_FOR_EACH_NODE = 4 * MILLI;
-  private static final long PAUSE_FOR_EACH_BASELINE = 5 * MILLI;
-
-  private static final long SAVE_BASELINES_EVERY = 2 * MINUTE;
 
   /** Often enough that the queue stays short. */
   private static final int DRAINS_PER_EVALUATION = 5;
@@ -130,7 +124,7 @@ public final class LiveDiagnosis implements AutoCloseable {
     long now = now();
     List<Finding> changed = diagnosis.evaluate(now);
     findings = diagnosis.findings();
-    if (Math.abs(now - coveredAt) >= coverage.nodes() * PAUSE_FOR_EACH_NODE) {
+    if (Math.abs(now - coveredAt) >= coverage.refreshNanos()) {
       coveredAt = now;
       coverage = diagnosis.coverage(now);
     }
@@ -146,8 +140,7 @@ public final class LiveDiagnosis implements AutoCloseable {
     if (!changed.isEmpty()) {
       listeners.forEach(listener -> guarded(() -> listener.accept(changed)));
     }
-    if (Math.abs(now - baselinesSavedAt)
-        > SAVE_BASELINES_EVERY + diagnosis.baselineCount() * PAUSE_FOR_EACH_BASELINE) {
+    if (Math.abs(now - baselinesSavedAt) > BaselinesFile.intervalNanos(diagnosis)) {
       baselinesSavedAt = now;
       saveBaselines();
     }
@@ -157,21 +150,17 @@ public final class LiveDiagnosis implements AutoCloseable {
     baselines.ifPresent(to -> to.write(diagnosis));
   }
 
-  /** The findings at the last evaluation, oldest first. */
+  @Override
   public List<Finding> findings() {
     return findings;
   }
 
-  /** What is watched; some seconds old if there are thousands of nodes. */
+  @Override
   public Coverage coverage() {
     return coverage;
   }
 
-  /**
-   * Stops missing a node, and ends its findings. Waits for the diagnosis's thread.
-   *
-   * @return false if there is no such node
-   */
+  @Override
   public boolean forget(MeshId mesh, String node) {
     return CompletableFuture.supplyAsync(
             () -> {
@@ -184,12 +173,17 @@ public final class LiveDiagnosis implements AutoCloseable {
         .join();
   }
 
-  /** Whether a mesh has a node of this name. Waits for the diagnosis's thread. */
+  @Override
   public boolean knows(MeshId mesh, String node) {
     return CompletableFuture.supplyAsync(() -> diagnosis.knows(mesh, node), thread).join();
   }
 
-  /** Adds a listener for findings that begin, change, end or are withdrawn. It must not block. */
+  @Override
+  public boolean isSpeaker() {
+    return true;
+  }
+
+  @Override
   public void addListener(Consumer<List<Finding>> listener) {
     listeners.add(listener);
   }

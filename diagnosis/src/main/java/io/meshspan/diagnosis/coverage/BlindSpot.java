@@ -6,6 +6,13 @@ import java.util.Locale;
 public record BlindSpot(Reason reason, long count) {
   /** Why something was not watched. */
   public enum Reason {
+    STORE_UNREACHABLE(
+        false, "The diagnosis is blind: this backend has not reached its store for %,d s."),
+    NO_SPEAKER(false, "The diagnosis is blind: no backend has run it for %,d s."),
+    BEHIND(false, "The diagnosis is %,d s behind the spans that arrive."),
+    INTERRUPTED(
+        false,
+        "A backend or a shard was unavailable, so new findings wait for the spans of nodes: %,d."),
     STILL_LEARNING(false, "Nodes whose usual behaviour is still being learnt: %,d."),
     SERVICES_LEARNING(false, "Services whose usual requests are still being learnt: %,d."),
     SERVICES_SAMPLED(

@@ -1,6 +1,7 @@
 package io.meshspan.diagnosis.finding;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.store.node.MeshId;
@@ -42,7 +43,12 @@ public final class FindingLog {
   private final Map<Topic, Long> latestIds = new HashMap<>();
   private final Set<Long> updated = new LinkedHashSet<>();
   private final List<Finding> withdrawn = new ArrayList<>();
+
+  /** By id: when an adopted finding began according to this backend's rules. */
+  private final Map<Long, Long> ownSince = new HashMap<>();
+
   private long lastId;
+  private long suspendedAt = NEVER;
 
   private record Open(long id, long lastSeen, long expiresAt) {}
 
@@ -66,6 +72,40 @@ public final class FindingLog {
         open.put(keyOf(each), new Open(each.id(), savedAt, now + MINUTE));
       }
     }
+  }
+
+  /**
+   * Replaces the findings by those of another backend; see {@link Adoption}.
+   *
+   * @param evaluatedAt when that backend last evaluated its rules
+   */
+  public void adopt(List<Finding> published, long evaluatedAt, long now) {
+    Adoption adoption = new Adoption(published, findings(), evaluatedAt);
+    Map<Topic, Open> confirmed = Map.copyOf(open);
+    all.clear();
+    open.clear();
+    latestIds.clear();
+    updated.clear();
+    withdrawn.clear();
+    ownSince.clear();
+    lastId = 0;
+    restore(adoption.findings(), Math.min(evaluatedAt, now), now);
+    open.replaceAll(
+        (key, restored) -> {
+          Open own = confirmed.get(key);
+          return own == null ? restored : new Open(restored.id(), own.lastSeen(), own.expiresAt());
+        });
+    ownSince.putAll(adoption.ownSince());
+    updated.addAll(adoption.addedIds());
+  }
+
+  private boolean beganAt(Finding finding, long since) {
+    return finding.report().since() == since || Objects.equals(ownSince.get(finding.id()), since);
+  }
+
+  /** Spans are held up, so that a finding without reports may still be true. */
+  public void suspendExpiry(long now) {
+    suspendedAt = now;
   }
 
   private static Topic keyOf(Finding finding) {
@@ -100,7 +140,7 @@ public final class FindingLog {
         .filter(
             each ->
                 report.topic().isAbsence()
-                    ? each.report().since() == report.since()
+                    ? beganAt(each, report.since())
                     : each.until().orElse(0) > Math.max(report.since(), lastSeen - EXPIRY));
   }
 
@@ -144,6 +184,7 @@ public final class FindingLog {
 
   private void remove(Finding finding) {
     all.remove(finding.id());
+    ownSince.remove(finding.id());
     latestIds.remove(keyOf(finding), finding.id());
   }
 
@@ -160,9 +201,21 @@ public final class FindingLog {
     }
   }
 
-  /** Ends a finding, if it is open, at the time at which its fault was last seen. */
+  /**
+   * Ends a finding, if it is open, at the time at which its fault was last seen. While expiry is
+   * suspended, that happens later, unless it is reported again.
+   */
   public void expire(Topic topic) {
-    Optional.ofNullable(open.get(topic.stable())).ifPresent(each -> end(topic, each.lastSeen()));
+    Open known = open.get(topic.stable());
+    if (known == null) {
+      return;
+    }
+    // An absence expires because spans have arrived, all others because none have.
+    if (suspendedAt == NEVER || topic.isAbsence()) {
+      end(topic, known.lastSeen());
+    } else {
+      open.put(topic.stable(), new Open(known.id(), known.lastSeen(), NEVER));
+    }
   }
 
   /** Confirms a finding without news, if it is open. */
@@ -172,7 +225,7 @@ public final class FindingLog {
 
   /** Removes the finding that began at this time, if there is one. Its consequences stay. */
   public void withdraw(Topic topic, long since) {
-    Optional<Finding> found = latest(topic).filter(each -> each.report().since() == since);
+    Optional<Finding> found = latest(topic).filter(each -> beganAt(each, since));
     if (found.isEmpty()) {
       return;
     }
@@ -256,8 +309,11 @@ public final class FindingLog {
    *     incident
    */
   public List<Finding> settle(long now) {
+    if (suspendedAt != NEVER && Math.abs(now - suspendedAt) > EXPIRY) {
+      suspendedAt = NEVER; // the rules have had time to report again
+    }
     for (Map.Entry<Topic, Open> each : List.copyOf(open.entrySet())) {
-      if (each.getValue().expiresAt() < now) {
+      if (suspendedAt == NEVER && each.getValue().expiresAt() < now) {
         expire(each.getKey());
       }
     }

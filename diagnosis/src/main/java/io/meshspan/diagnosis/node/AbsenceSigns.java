@@ -42,6 +42,9 @@ final class AbsenceSigns {
   }
 
   boolean isOverdue(Node node, long now) {
+    if (node.activity().isAwaited(now)) {
+      return false;
+    }
     return node.activity().lastSeenAt() + silence(node, now) > overdueAt(node)
         || (!node.failures().isEmpty() && isDeclaredLost(node, now));
   }

@@ -30,6 +30,8 @@ public final class Activity {
   private long longestInWindow;
   private long longestBefore;
   private Gap gap; // null unless there was one recently
+  private GracePeriod grace; // null unless the backend was interrupted since the last span
+  private boolean wasInterrupted; // during the gap that is yet to be measured
 
   Activity(long minSilence, long now) {
     this.minSilence = minSilence;
@@ -48,10 +50,13 @@ public final class Activity {
   void add(Span span, boolean isCurrent, boolean isMissing, long now) {
     long silence = now - lastSeenAt;
     if (silence > 0) {
-      if (lastEnd != NEVER && (isMissing || (hasBaseline() && silence > silenceLimit(true)))) {
+      boolean isUnusual = grace == null && hasBaseline() && silence > silenceLimit(true);
+      if (lastEnd != NEVER && (isMissing || isUnusual)) {
         gap = new Gap(lastEnd, silence, silenceLimit(true), now);
       }
       lastSeenAt = now;
+      wasInterrupted |= grace != null;
+      grace = null;
     }
     if (gap != null) {
       gap.add(span, now);
@@ -68,6 +73,22 @@ public final class Activity {
     lastEnd = lastEnd == NEVER ? NEVER : spanTime(now);
     lastSeenAt = now;
     countedAt = now;
+    grace = null;
+  }
+
+  /** The backend may not have taken the node's spans in this time. */
+  void onInterruption(long from, long until) {
+    grace = grace == null ? new GracePeriod(from, until - from) : grace.plus(until - from);
+  }
+
+  /** Whether its spans may be waiting for a retry after an interruption of the backend. */
+  boolean isAwaited(long now) {
+    return grace != null && now < grace.endsAt();
+  }
+
+  /** Whether the backend was interrupted just before the spans of this evaluation. */
+  boolean wasInterrupted() {
+    return wasInterrupted;
   }
 
   /**
@@ -81,7 +102,9 @@ public final class Activity {
       if (hasBaseline() && length > silenceLimit(true)) {
         resumedAt = lastSeenAt;
       }
-      if (state == NodeState.SUSPECTED) {
+      if (wasInterrupted) {
+        wasInterrupted = false; // as a usual gap, an outage would hide silences of its length
+      } else if (state == NodeState.SUSPECTED) {
         // Silences that recur without another sign become usual, step by step.
         count(Math.min(length, 2 * longestGap()));
       } else if (state != NodeState.DOWN && countedAt > startedAt + Lifecycle.SETTLING / 2) {

@@ -26,6 +26,10 @@ public final class Nodes {
   public static final int MAX_NODES = 10_000;
 
   private static final int MAX_NAME = 200;
+
+  /** Rules do not wait for a node that sends more rarely: a large cluster always has one. */
+  private static final long MAX_AWAITED_GAP = 10 * SECOND;
+
   private static final String START = "mesh.node_start";
   private static final String STOP = "mesh.node_stop";
 
@@ -42,6 +46,7 @@ public final class Nodes {
   private List<Node> noteworthy = List.of();
   private long announcedAt = NEVER;
   private int downMembers;
+  private int awaited;
 
   public Nodes(DiagnosisSettings settings, BlindSpots blindSpots) {
     this.blindSpots = blindSpots;
@@ -136,9 +141,27 @@ public final class Nodes {
     signs.onSpansSkipped(now);
   }
 
+  /** The backend may not have taken spans in this time, so that their senders have to retry. */
+  public void onInterruption(long from, long until) {
+    for (Node node : all()) {
+      node.activity().onInterruption(from, until);
+      node.dueAt(NEVER);
+    }
+    senders.successions().onInterruption(from, until);
+    awaited = all().size();
+  }
+
+  /** The number of active nodes that have not been heard since an interruption, and may be late. */
+  public int awaited() {
+    return awaited;
+  }
+
   /** Updates the states of all nodes. Called before the rules are evaluated. */
   public void update(long now) {
     restarts = senders.successions().update(now);
+    if (awaited > 0) {
+      awaited = (int) all().stream().filter(node -> isAwaited(node, now)).count();
+    }
     List<Node> quiet = new ArrayList<>();
     Set<Node> reduced = new HashSet<>();
     for (Node node : all()) {
@@ -179,6 +202,14 @@ public final class Nodes {
       node.service().onReplicaLeft(now);
       blindSpots.add(BlindSpot.Reason.REPLICAS_LEFT, before.isMissing() ? 0 : 1);
     }
+  }
+
+  private static boolean isAwaited(Node node, long now) {
+    Activity activity = node.activity();
+    return node.isUp()
+        && node.state() != NodeState.IDLE
+        && activity.isAwaited(now)
+        && (activity.hasBaseline() ? activity.longestGap() <= MAX_AWAITED_GAP : node.isMember());
   }
 
   private static boolean isNoteworthy(Node node) {
@@ -239,11 +270,25 @@ public final class Nodes {
     }
   }
 
-  /** Adds a member that was missing when an earlier run of the backend ended. */
-  public Node restoreMissing(MeshId mesh, String name, long since) {
-    Node node = directory.addStandIn(mesh, name, since);
-    node.lifecycle().restoreAsMissing();
-    return node;
+  /**
+   * Marks a member as missing that an earlier run or another backend has missed since this time.
+   *
+   * @return empty if it is known to be back, or to have left
+   */
+  public Optional<Node> restoreMissing(MeshId mesh, String name, long since) {
+    Node node =
+        directory.named(mesh, name).orElseGet(() -> directory.addStandIn(mesh, name, since));
+    Activity activity = node.activity();
+    if (node.state() == NodeState.LEFT
+        || (node.lastSpan().isPresent()
+            && !node.state().isMissing()
+            && activity.spanTime(activity.lastSeenAt()) > since + SECOND)) {
+      return Optional.empty();
+    }
+    if (!node.state().isMissing()) {
+      node.lifecycle().restoreAsMissing();
+    }
+    return Optional.of(node);
   }
 
   /** Returns false if there is no such node. It is watched again once it sends a span. */

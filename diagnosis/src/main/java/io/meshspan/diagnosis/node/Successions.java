@@ -27,6 +27,10 @@ final class Successions {
   private final List<Restart> restarts = new ArrayList<>();
   private final Consumer<Run> onOverlap;
 
+  // The latest interruption of the backend.
+  private long interruptedFrom = NEVER;
+  private long interruptedUntil = NEVER;
+
   private static final class Succession {
     final Run old;
     final Run next;
@@ -48,6 +52,19 @@ final class Successions {
    */
   Successions(Consumer<Run> onOverlap) {
     this.onOverlap = onOverlap;
+  }
+
+  void onInterruption(long from, long until) {
+    if (from - interruptedUntil > MINUTE) {
+      interruptedFrom = from;
+    }
+    interruptedUntil = until;
+  }
+
+  /** A process that stops does not wait for a backend that is away. */
+  private boolean mayHaveLostStop(Run run) {
+    return Math.min(run.lastSeenAt, run.lastEnd) <= interruptedUntil
+        && run.lastSeenAt > interruptedFrom - run.node.activity().silenceLimit(false);
   }
 
   void onNewRun(Run old, Run next, long now) {
@@ -72,10 +89,11 @@ final class Successions {
           node.activity()
               .gap()
               .filter(each -> each.from() <= start && each.until() >= start - SECOND);
+      Restart.Kind kind = run.announcedEnd == NEVER ? Restart.Kind.UNEXPLAINED : Restart.Kind.CRASH;
       restarts.add(
           new Restart(
               node,
-              run.announcedEnd == NEVER ? Restart.Kind.UNEXPLAINED : Restart.Kind.CRASH,
+              node.activity().wasInterrupted() ? doubted(kind, node.state().isMissing()) : kind,
               gap.map(Gap::from).orElse(start),
               gap.map(Gap::until).orElse(span.endEpochNanos()),
               SpanRef.of(span, node.name())));
@@ -117,9 +135,19 @@ final class Successions {
             || now - old.lastSeenAt > old.node.activity().silenceLimit(false))) {
       succession.decidedAt = now;
       succession.from = old.lastEnd;
-      kindOf(succession, now).ifPresent(kind -> add(succession, kind));
+      kindOf(succession, now)
+          .map(kind -> mayHaveLostStop(old) ? doubted(kind, succession.wasMissing) : kind)
+          .ifPresent(kind -> add(succession, kind));
     }
     return succession.decidedAt != NEVER && now - succession.decidedAt > DOUBT;
+  }
+
+  /** What remains of a kind if the old process may have announced its stop in vain. */
+  private static Restart.Kind doubted(Restart.Kind kind, boolean wasMissing) {
+    if (kind == Restart.Kind.ROLLOUT) {
+      return kind;
+    }
+    return wasMissing ? Restart.Kind.UNEXPLAINED : Restart.Kind.PROBABLY_ROLLOUT;
   }
 
   private void add(Succession succession, Restart.Kind kind) {

@@ -79,12 +79,22 @@ final class AbsenceRule implements Rule {
     if (open.topic().isAbsence()
         && open.subjects().get(0) instanceof Subject.OfNode subject
         && subject.isMember()) {
-      Node node = nodes.restoreMissing(open.mesh(), subject.name(), open.since());
-      Absence absence = new Absence(node, open.since());
-      absence.kind = open.kind();
-      absence.isReported = true;
+      nodes
+          .restoreMissing(open.mesh(), subject.name(), open.since())
+          .ifPresent(node -> restore(node, open));
+    }
+  }
+
+  private void restore(Node node, Report open) {
+    Absence absence = absences.get(node);
+    if (absence == null || absence.gap != null) {
+      absence = new Absence(node, open.since());
       absences.put(node, absence);
     }
+    if (!open.kind().equals(SILENT)) {
+      absence.kind = open.kind();
+    }
+    absence.isReported = true;
   }
 
   @Override

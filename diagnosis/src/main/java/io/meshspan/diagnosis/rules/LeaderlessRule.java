@@ -57,6 +57,11 @@ final class LeaderlessRule implements Rule, RaftGroups.Listener {
   }
 
   @Override
+  public boolean comparesNodes() {
+    return true;
+  }
+
+  @Override
   public void evaluate(long now) {
     groups.failing().forEach(group -> onCandidaciesFail(group, now));
     if (nodes.downMembers() > 0) {

@@ -130,6 +130,11 @@ final class LinkStateRule implements Rule {
   }
 
   @Override
+  public boolean comparesNodes() {
+    return true;
+  }
+
+  @Override
   public void evaluate(long now) {
     links.values().forEach(link -> evaluate(link.pair, link, now));
     links.values().removeIf(link -> link.pair.isRetired() || now - link.faultyAt > MINUTE);

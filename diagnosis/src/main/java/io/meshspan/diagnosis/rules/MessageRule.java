@@ -177,6 +177,11 @@ final class MessageRule implements Rule {
   }
 
   @Override
+  public boolean comparesNodes() {
+    return true;
+  }
+
+  @Override
   public void evaluate(long now) {
     findLoops(now);
     while (!pending.isEmpty()

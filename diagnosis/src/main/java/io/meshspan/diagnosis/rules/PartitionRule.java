@@ -91,7 +91,8 @@ final class PartitionRule implements Rule {
 
   @Override
   public void restore(Report open, long now) {
-    if (open.kind().equals(KIND)) {
+    if (open.kind().equals(KIND)
+        && splits.stream().noneMatch(split -> split.topic().equals(open.topic()))) {
       restored.add(open);
     }
   }
@@ -99,6 +100,11 @@ final class PartitionRule implements Rule {
   /** Whether a known partition is between these nodes. */
   boolean separates(Pair pair) {
     return splits.stream().anyMatch(split -> split.separates(pair));
+  }
+
+  @Override
+  public boolean comparesNodes() {
+    return true;
   }
 
   @Override

@@ -39,6 +39,14 @@ interface Rule {
   /** Takes a finding that was open in an earlier run of the backend. */
   default void restore(Report open, long now) {}
 
+  /**
+   * Whether it weighs the spans of some nodes against those of others. It is then not evaluated
+   * while spans are held up, as it would blame the wrong ones.
+   */
+  default boolean comparesNodes() {
+    return false;
+  }
+
   /** Reports and ends findings. Called twice a second. */
   default void evaluate(long now) {}
 }

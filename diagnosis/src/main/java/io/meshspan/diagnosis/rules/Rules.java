@@ -89,7 +89,7 @@ public final class Rules {
     }
   }
 
-  /** Continues a finding that was open in an earlier run of the backend. */
+  /** Continues a finding that was open in an earlier run, or in another backend. */
   public void restore(Report open, long now) {
     rules.forEach(rule -> rule.restore(open, now), now);
   }
@@ -145,8 +145,19 @@ public final class Rules {
 
   public void evaluate(long now) {
     contacts.join();
+    boolean isWaiting = nodes.awaited() > 0;
+    if (isWaiting) {
+      contacts.onSpansSkipped(now);
+      requests.onSpansSkipped(now);
+    }
     ofNodes.run(() -> nodes.update(now), now);
-    rules.forEach(rule -> rule.evaluate(now), now);
+    rules.forEach(
+        rule -> {
+          if (!isWaiting || !rule.comparesNodes()) {
+            rule.evaluate(now);
+          }
+        },
+        now);
   }
 
   /** A span without what no rule reads, to hold many of them. */

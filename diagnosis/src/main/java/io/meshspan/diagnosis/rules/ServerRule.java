@@ -32,6 +32,11 @@ final class ServerRule implements Rule {
   }
 
   @Override
+  public boolean comparesNodes() {
+    return true;
+  }
+
+  @Override
   public void evaluate(long now) {
     disks.evaluate(now);
     quorums.evaluate(now);

@@ -79,6 +79,11 @@ final class SlowMemberRule implements Rule {
   }
 
   @Override
+  public boolean comparesNodes() {
+    return true;
+  }
+
+  @Override
   public void evaluate(long now) {
     slow.stream().filter(own -> own.streak > 0).forEach(own -> compare(own, now));
     slow.clear();

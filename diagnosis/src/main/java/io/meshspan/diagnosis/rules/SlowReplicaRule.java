@@ -106,6 +106,11 @@ final class SlowReplicaRule implements Rule {
   }
 
   @Override
+  public boolean comparesNodes() {
+    return true;
+  }
+
+  @Override
   public void evaluate(long now) {
     slow.stream().filter(each -> each.timings().streak > 0).forEach(each -> compare(each, now));
     slow.clear();

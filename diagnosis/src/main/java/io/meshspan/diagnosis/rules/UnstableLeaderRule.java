@@ -66,6 +66,11 @@ final class UnstableLeaderRule implements Rule, RaftGroups.Listener {
   }
 
   @Override
+  public boolean comparesNodes() {
+    return true;
+  }
+
+  @Override
   public void evaluate(long now) {
     while (!undecided.isEmpty() && now - undecided.peekFirst().at() > WAIT) {
       Election election = undecided.removeFirst();

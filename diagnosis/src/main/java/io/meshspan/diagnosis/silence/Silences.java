@@ -1,10 +1,8 @@
 package io.meshspan.diagnosis.silence;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.state.StateFile;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -18,7 +16,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The silences of a backend. Thread-safe; readers never wait for the file. */
+/** The silences of a backend. Thread-safe; readers never wait for the store. */
 public final class Silences {
   static final int MAX_SILENCES = 1_000;
   private static final int MAX_COMMENT = 1_000;
@@ -28,13 +26,11 @@ public final class Silences {
   private static final long AFTERMATH = Duration.ofMinutes(1).toNanos();
 
   private final Clock clock;
-  private final Optional<StateFile> file;
-  private volatile List<Silence> all;
+  private final SilenceStore store;
 
-  private Silences(Clock clock, Optional<StateFile> file, List<Silence> stored) {
+  public Silences(Clock clock, SilenceStore store) {
     this.clock = clock;
-    this.file = file;
-    this.all = stored;
+    this.store = store;
   }
 
   /**
@@ -43,28 +39,23 @@ public final class Silences {
    * @param path keeps silences across restarts
    */
   public static Silences open(Clock clock, Optional<Path> path) {
-    Optional<StateFile> file = path.map(each -> new StateFile(each, 1, "silences"));
-    return new Silences(
-        clock, file, file.flatMap(each -> each.read(Silences::read)).orElse(List.of()));
-  }
-
-  private static List<Silence> read(JsonNode json) {
-    if (!json.path("silences").isArray()) {
-      throw new IllegalArgumentException("there is no list of silences");
-    }
-    return json.get("silences").valueStream().map(Silence::of).toList();
+    return new Silences(clock, new LocalSilences(clock, path));
   }
 
   /** The silences that have not ended, oldest first. */
   public List<Silence> active() {
     Instant now = clock.instant();
-    return all.stream().filter(each -> each.until().isAfter(now)).toList();
+    return store.all().stream().filter(each -> each.until().isAfter(now)).toList();
   }
 
   /** The active silences in the form of the API and of the file. */
   public ObjectNode toJson() {
+    return toJson(active());
+  }
+
+  static ObjectNode toJson(List<Silence> silences) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.putArray("silences").addAll(active().stream().map(Silence::toJson).toList());
+    json.putArray("silences").addAll(silences.stream().map(Silence::toJson).toList());
     return json;
   }
 
@@ -87,35 +78,27 @@ public final class Silences {
       throw new IllegalArgumentException(
           "the comment is longer than " + MAX_COMMENT + " characters; shorten it");
     }
-    List<Silence> active = active();
-    if (active.size() >= MAX_SILENCES) {
+    if (active().size() >= MAX_SILENCES) {
       throw new IllegalArgumentException(
           "there are " + MAX_SILENCES + " silences; remove some, or use * in a subject");
     }
     Silence silence = new Silence(newId(), matcher, until, comment, now);
-    replace(Stream.concat(active.stream(), Stream.of(silence)).toList());
+    store.add(silence);
     return silence;
   }
 
   /** Random, so that an id from before a restart never removes another silence. */
   private String newId() {
     String id = "%08x".formatted(ThreadLocalRandom.current().nextInt());
-    return all.stream().anyMatch(each -> each.id().equals(id)) ? newId() : id;
+    return store.all().stream().anyMatch(each -> each.id().equals(id)) ? newId() : id;
   }
 
   /** Ends a silence; empty if no active one has this id. */
   public synchronized Optional<Silence> remove(String id) {
-    List<Silence> active = active();
-    Optional<Silence> found = active.stream().filter(each -> each.id().equals(id)).findFirst();
-    if (found.isPresent()) {
-      replace(active.stream().filter(each -> !each.id().equals(id)).toList());
-    }
+    store.refresh();
+    Optional<Silence> found = active().stream().filter(each -> each.id().equals(id)).findFirst();
+    found.ifPresent(store::remove);
     return found;
-  }
-
-  private void replace(List<Silence> silences) {
-    all = silences;
-    file.ifPresent(to -> to.write(toJson()));
   }
 
   /**

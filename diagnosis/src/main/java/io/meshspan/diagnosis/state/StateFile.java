@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * A JSON file with a version, which is replaced atomically. Its failures are logged and never stop
  * the backend. Not thread-safe.
  */
-public final class StateFile {
+public final class StateFile implements StateStore {
   private static final Logger LOG = LoggerFactory.getLogger(StateFile.class);
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -44,12 +44,8 @@ public final class StateFile {
     this.content = content;
   }
 
-  /**
-   * Reads the file. One that is damaged or has another version gets the suffix {@code .unreadable}.
-   *
-   * @param parser throws {@link IllegalArgumentException} or {@link DateTimeException} for damage
-   * @return empty if the file is missing or was set aside
-   */
+  /** A file that is damaged or has another version gets the suffix {@code .unreadable}. */
+  @Override
   public <T> Optional<T> read(Function<JsonNode, T> parser) {
     try {
       JsonNode json = JSON.readTree(Files.readAllBytes(file));
@@ -80,6 +76,7 @@ public final class StateFile {
   }
 
   /** Writes these fields after the version. Logs the first of consecutive failures. */
+  @Override
   public void write(ObjectNode fields) {
     ObjectNode json = JSON.createObjectNode().put("version", version);
     json.setAll(fields);

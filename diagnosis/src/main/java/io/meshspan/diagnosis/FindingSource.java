@@ -1,0 +1,32 @@
+package io.meshspan.diagnosis;
+
+import io.meshspan.diagnosis.coverage.Coverage;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.store.node.MeshId;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** A running diagnosis, in this process or in another one. Thread-safe. */
+public interface FindingSource {
+  /** The findings at the last evaluation, oldest first. */
+  List<Finding> findings();
+
+  /** What is watched; some seconds old if there are thousands of nodes. */
+  Coverage coverage();
+
+  /**
+   * Stops missing a node, and ends its findings. May block.
+   *
+   * @return false if there is no such node
+   */
+  boolean forget(MeshId mesh, String node);
+
+  /** Whether a mesh has a node of this name. May block. */
+  boolean knows(MeshId mesh, String node);
+
+  /** Adds a listener for findings that begin, change, end or are withdrawn. It must not block. */
+  void addListener(Consumer<List<Finding>> listener);
+
+  /** Whether the findings are this process's own, and not a copy of another one's. */
+  boolean isSpeaker();
+}

@@ -1,0 +1,52 @@
+package io.meshspan.diagnosis.coverage;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.meshspan.store.node.MeshId;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Coverage in JSON, for other backends. */
+public final class CoverageJson {
+  private CoverageJson() {}
+
+  public static ObjectNode write(Coverage coverage) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode().put("forming", coverage.isForming());
+    ObjectNode meshes = json.putObject("meshes");
+    coverage.nodesByMesh().forEach((mesh, nodes) -> meshes.put(mesh.name(), nodes));
+    ObjectNode blindSpots = json.putObject("blindSpots");
+    coverage.blindSpots().forEach(each -> blindSpots.put(each.reason().label(), each.count()));
+    ArrayNode rules = json.putArray("rules");
+    for (RuleHealth each : coverage.rules()) {
+      rules
+          .addArray()
+          .add(each.name())
+          .add(each.failures())
+          .add(each.lastError())
+          .add(each.isHealthy());
+    }
+    return json;
+  }
+
+  /** Leaves out the blind spots of a newer version. */
+  public static Coverage read(JsonNode json) {
+    SortedMap<MeshId, Integer> meshes = new TreeMap<>();
+    json.path("meshes").forEachEntry((name, nodes) -> meshes.put(new MeshId(name), nodes.asInt()));
+    return new Coverage(
+        meshes,
+        json.path("forming").asBoolean(),
+        Stream.of(BlindSpot.Reason.values())
+            .map(each -> new BlindSpot(each, json.path("blindSpots").path(each.label()).asLong()))
+            .filter(each -> each.count() > 0)
+            .toList(),
+        json.path("rules").valueStream().map(CoverageJson::rule).toList());
+  }
+
+  private static RuleHealth rule(JsonNode row) {
+    return new RuleHealth(
+        row.path(0).asText(), row.path(1).asLong(), row.path(2).asText(), row.path(3).asBoolean());
+  }
+}

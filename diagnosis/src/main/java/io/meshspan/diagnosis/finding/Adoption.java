@@ -1,0 +1,117 @@
+package io.meshspan.diagnosis.finding;
+
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/**
+ * Merges the findings that another backend has published with those of this one, which has read the
+ * same spans. Published findings keep their ids, incidents and times. An own finding of the same
+ * fault may end one. Other own findings get new ids, unless they are over and the other backend had
+ * time to find them.
+ */
+final class Adoption {
+  /** Two backends see a fault begin and end within this time of each other. */
+  private static final long TOLERANCE = 2 * SECOND;
+
+  private final Map<Long, Finding> merged = new LinkedHashMap<>();
+  private final Map<Long, Long> ownSince = new HashMap<>();
+  private final List<Long> addedIds = new ArrayList<>();
+
+  /** The new ids of own findings. */
+  private final Map<Long, Long> newIds = new HashMap<>();
+
+  /**
+   * @param evaluatedAt when the other backend last evaluated its rules
+   */
+  Adoption(List<Finding> published, List<Finding> own, long evaluatedAt) {
+    published.forEach(each -> merged.put(each.id(), each));
+    Map<Topic, List<Finding>> byTopic =
+        published.stream().collect(Collectors.groupingBy(Adoption::topicOf));
+    long lastId = published.stream().mapToLong(Finding::id).max().orElse(0);
+    List<Finding> added = new ArrayList<>();
+    for (Finding each : own) {
+      Optional<Finding> same = sameFault(each, byTopic.getOrDefault(topicOf(each), List.of()));
+      if (same.isPresent()) {
+        match(each, same.get());
+      } else if (each.isOpen() || each.foundAt() > evaluatedAt - TOLERANCE) {
+        newIds.put(each.id(), ++lastId);
+        added.add(each);
+      }
+    }
+    Map<Long, Long> incidents = new HashMap<>();
+    for (Finding each : own) {
+      Optional.ofNullable(newIds.get(each.id()))
+          .map(merged::get)
+          .ifPresent(same -> incidents.put(each.incident(), same.incident()));
+    }
+    added.forEach(each -> add(each, incidents));
+  }
+
+  private static Topic topicOf(Finding finding) {
+    return finding.report().topic().stable();
+  }
+
+  private static Optional<Finding> sameFault(Finding own, List<Finding> ofItsTopic) {
+    return ofItsTopic.stream()
+        .filter(each -> !endsBefore(each, own) && !endsBefore(own, each))
+        .max(Comparator.comparingLong(Finding::id));
+  }
+
+  private static boolean endsBefore(Finding one, Finding other) {
+    return one.until().orElse(Long.MAX_VALUE) < other.report().since() - TOLERANCE;
+  }
+
+  /** Own findings come oldest first, so the latest one decides whether an open fault is over. */
+  private void match(Finding own, Finding published) {
+    newIds.put(own.id(), published.id());
+    ownSince.put(published.id(), own.report().since());
+    if (published.isOpen()) {
+      merged.put(
+          published.id(), own.isOpen() ? published : published.endedAt(own.until().getAsLong()));
+    }
+  }
+
+  /**
+   * @param incidents the new ids of own incidents
+   */
+  private void add(Finding own, Map<Long, Long> incidents) {
+    long id = newIds.get(own.id());
+    Long cause = own.cause().isPresent() ? newIds.get(own.cause().getAsLong()) : null;
+    addedIds.add(id);
+    merged.put(
+        id,
+        new Finding(
+            id,
+            own.report(),
+            own.foundAt(),
+            own.until(),
+            incidents.computeIfAbsent(own.incident(), first -> newIds.getOrDefault(first, id)),
+            cause == null ? OptionalLong.empty() : OptionalLong.of(cause),
+            own.changes(),
+            false));
+  }
+
+  /** Oldest first. */
+  List<Finding> findings() {
+    return List.copyOf(merged.values());
+  }
+
+  /** By id: when the own finding of the same fault began. */
+  Map<Long, Long> ownSince() {
+    return Collections.unmodifiableMap(ownSince);
+  }
+
+  List<Long> addedIds() {
+    return List.copyOf(addedIds);
+  }
+}
