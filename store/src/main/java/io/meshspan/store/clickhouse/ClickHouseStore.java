@@ -5,6 +5,8 @@ import io.meshspan.store.AttributeKey;
 import io.meshspan.store.CallObserver;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.Operation;
+import io.meshspan.store.SharedDocuments;
+import io.meshspan.store.SpanFeed;
 import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate;
@@ -96,6 +98,21 @@ public final class ClickHouseStore implements SpanStore {
 
   Session session() {
     return session;
+  }
+
+  /** The spans that any process stores, as they arrive. */
+  public SpanFeed feed() {
+    return new BatchFeed(session);
+  }
+
+  /** Opens the documents that all processes share. They are closed with this store. */
+  public SharedDocuments documents() {
+    return new DocumentTable(session.shards().servers());
+  }
+
+  /** For how long the oldest batch that is being appended has waited. Does not block. */
+  public Duration writeDelay() {
+    return writing.writer().delay();
   }
 
   /** Why spans cannot be stored now. Does not block. */

@@ -1,5 +1,6 @@
 package io.meshspan.store.clickhouse;
 
+import java.util.Set;
 import io.meshspan.store.clickhouse.ClickHouseException.Kind;
 import java.time.Duration;
 import java.util.Collection;
@@ -111,6 +112,11 @@ final class Servers implements AutoCloseable {
     return all.stream()
         .collect(Collectors.groupingBy(Server::shard, LinkedHashMap::new, Collectors.toList()))
         .values();
+  }
+
+  /** The names of the shards with a replica that is up. */
+  Set<String> shardsUp() {
+    return all.stream().filter(Server::isUp).map(Server::shard).collect(Collectors.toSet());
   }
 
   /** The tables' TTL. */

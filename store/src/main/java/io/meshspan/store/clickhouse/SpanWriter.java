@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
@@ -45,6 +46,7 @@ final class SpanWriter implements AutoCloseable {
   private final Set<Server> idle = new LinkedHashSet<>();
 
   private final Map<Long, CompletableFuture<Boolean>> recent = new LinkedHashMap<>();
+  private final Map<Thread, Long> waitingSince = new ConcurrentHashMap<>();
   private long nextInsertNanos = System.nanoTime();
   private boolean isClosed;
 
@@ -95,10 +97,26 @@ final class SpanWriter implements AutoCloseable {
     } finally {
       lock.unlock();
     }
-    if (!isStored.join()) {
+    if (!await(isStored)) {
       return Outcome.UNAVAILABLE;
     }
     return isDuplicate ? Outcome.DUPLICATE : Outcome.STORED;
+  }
+
+  private boolean await(CompletableFuture<Boolean> isStored) {
+    waitingSince.put(Thread.currentThread(), System.nanoTime());
+    try {
+      return isStored.join();
+    } finally {
+      waitingSince.remove(Thread.currentThread());
+    }
+  }
+
+  /** For how long the oldest batch that is not yet stored has waited. */
+  Duration delay() {
+    long now = System.nanoTime();
+    return Duration.ofNanos(
+        waitingSince.values().stream().mapToLong(since -> now - since).max().orElse(0));
   }
 
   /** Why batches are refused although a server answers, such as a full disk. */

@@ -90,3 +90,20 @@ CREATE TABLE IF NOT EXISTS $prefix.catalog (
 ) ENGINE = ReplacingMergeTree(written)
 PRIMARY KEY (sort, id)
 ORDER BY (sort, id, name, body);
+
+-- What backends tell each other; DocumentTable describes it. Merges keep one row of a key in each
+-- partition. Large bodies are apart, so that merges of heartbeats do not rewrite them.
+CREATE TABLE IF NOT EXISTS $db.documents (
+  key String,
+  version UInt64,
+  inserted DateTime64(3, 'UTC') DEFAULT now64(3),
+  age_millis Int64,
+  keep_millis Int64,
+  small String,
+  large String CODEC(ZSTD(1)),
+  is_large Bool DEFAULT notEmpty(large)
+) ENGINE = ReplacingMergeTree(version)
+PARTITION BY is_large
+ORDER BY key
+TTL toDateTime(inserted) + toIntervalSecond(intDiv(keep_millis, 1000) + 1)
+SETTINGS old_parts_lifetime = 60;

@@ -1,0 +1,104 @@
+package io.meshspan.store.clickhouse;
+
+import java.util.Set;
+import io.meshspan.store.SpanFeed;
+import io.meshspan.store.StoreUnavailableException;
+import io.meshspan.store.StoreWarning;
+import io.meshspan.store.model.Span;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The feed of the table of spans. A batch's id is its value of the column {@code batch}. */
+final class BatchFeed implements SpanFeed {
+  /** A replica's clock may be this far ahead of the one that is asked. */
+  private static final long MAX_AHEAD_NANOS = 60_000_000_000L;
+
+  private static final String ID = "toUnixTimestamp64Nano(batch)";
+  private static final String NOW = "toUnixTimestamp64Nano(now64(9))";
+
+  /** The table has lost the order of a request. Exporters send spans as they end. */
+  private static final Comparator<SpanRows.Row> BY_END =
+      Comparator.comparingLong(SpanRows.Row::position)
+          .thenComparingLong(row -> row.span().endEpochNanos());
+
+  private final Session session;
+
+  BatchFeed(Session session) {
+    this.session = session;
+  }
+
+  @Override
+  public Listing list(long maxAgeNanos) {
+    Sql sql =
+        new Sql()
+            .select(
+                "%s AS id, %s - id, toInt64(count())".formatted(ID, NOW)
+                    + between(NOW + " - " + maxAgeNanos, NOW + " + " + MAX_AHEAD_NANOS)
+                    + " GROUP BY batch");
+    Rows<Batch> rows =
+        ask(
+            any ->
+                new Shards.Query<>(sql, row -> new Batch(row.int64(), row.int64(), row.int64())));
+    // Two shards may take an insert in the same instant.
+    Map<Long, Batch> byId = new HashMap<>();
+    for (Batch each : rows.all()) {
+      byId.merge(
+          each.id(),
+          each,
+          (one, other) -> new Batch(one.id(), one.ageNanos(), one.spans() + other.spans()));
+    }
+    List<Batch> batches = new ArrayList<>(byId.values());
+    batches.sort(Comparator.comparingLong(Batch::ageNanos).reversed());
+    return new Listing(batches, rows.shards());
+  }
+
+  private record Rows<T>(List<T> all, Set<String> shards) {}
+
+  /** Only a shard that is down may be missing: one that is up takes spans, which must be read. */
+  private <T> Rows<T> ask(Function<Server, Shards.Query<T>> query) {
+    List<StoreWarning> missing = new ArrayList<>();
+    Shards shards = session.withWarnings(missing::add).shards();
+    Set<String> up = shards.servers().shardsUp();
+    List<T> rows = shards.list(query);
+    if (!up.equals(shards.servers().shardsUp())) {
+      throw new StoreUnavailableException("a shard has gone or come back during the query");
+    } else if (shards.servers().shards().size() - missing.size() < up.size()) {
+      throw new StoreUnavailableException(missing.get(0).message());
+    }
+    return new Rows<>(rows, up);
+  }
+
+  /** Compares the column itself, so that ClickHouse skips parts and granules by it. */
+  private String between(String first, String last) {
+    return " FROM %s WHERE batch BETWEEN %s AND %s"
+        .formatted(session.tables().spans(), time(first), time(last));
+  }
+
+  private static String time(String nanos) {
+    return "fromUnixTimestamp64Nano(toInt64(" + nanos + "), 'UTC')";
+  }
+
+  @Override
+  public Map<Long, List<Span>> read(List<Long> ids) {
+    if (ids.isEmpty()) {
+      return Map.of();
+    }
+    Sql sql = new Sql();
+    sql.select(
+        SpanRows.WHOLE
+            + between(Collections.min(ids).toString(), Collections.max(ids).toString())
+            + " AND %s IN %s".formatted(ID, sql.numbers(ids)));
+    List<SpanRows.Row> rows = ask(session.query(sql, SpanRows::whole)).all();
+    rows.sort(BY_END);
+    return rows.stream()
+        .collect(
+            Collectors.groupingBy(
+                SpanRows.Row::batch, Collectors.mapping(SpanRows.Row::span, Collectors.toList())));
+  }
+}
