@@ -5,7 +5,6 @@ import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.meshspan.backend.access.Access;
 import io.meshspan.backend.access.AccessException;
-import io.meshspan.backend.alerting.Alerting;
 import io.meshspan.backend.api.findings.FindingsApi;
 import io.meshspan.backend.api.health.HealthService;
 import io.meshspan.backend.api.jaeger.JaegerApi;
@@ -14,6 +13,9 @@ import io.meshspan.backend.api.mcp.McpApi;
 import io.meshspan.backend.api.meshspan.MeshspanApi;
 import io.meshspan.backend.api.metrics.MetricsApi;
 import io.meshspan.backend.api.tempo.TempoApi;
+import io.meshspan.backend.diagnosis.BackendDiagnosis;
+import io.meshspan.backend.diagnosis.LocalDiagnosis;
+import io.meshspan.backend.diagnosis.SharedDiagnosis;
 import io.meshspan.backend.grpc.GrpcResponse;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.backend.metrics.BackendMetrics;
@@ -21,19 +23,17 @@ import io.meshspan.backend.page.PageService;
 import io.meshspan.backend.receive.Receivers;
 import io.meshspan.backend.receive.ingest.ReceiveCounts;
 import io.meshspan.backend.sampling.SamplingApi;
-import io.meshspan.diagnosis.LiveDiagnosis;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.diagnosis.silence.Silences;
 import io.meshspan.query.BackendStatistics;
 import io.meshspan.query.MemoryLimiter;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.ServerAddresses;
 import io.meshspan.query.TraceArchive;
 import io.meshspan.query.nodes.NodeDirectory;
+import io.meshspan.store.clickhouse.ClickHouseStore;
 import io.meshspan.store.disk.Retention;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -67,10 +67,8 @@ public final class Backend implements AutoCloseable {
   private final BackendMetrics metrics;
   private final ServerAddresses addresses = new ServerAddresses(MAX_ADDRESSES);
   private final NodeDirectory nodes = new NodeDirectory();
-  private final LiveDiagnosis diagnosis;
+  private final BackendDiagnosis diagnosis;
   private final DiagnosisSettings diagnosisSettings;
-  private final Silences silences;
-  private final Alerting alerting;
   private final FindingsApi findings;
   private final Receivers receivers;
   private final Optional<Retention> retention;
@@ -104,12 +102,16 @@ public final class Backend implements AutoCloseable {
             clock);
     this.diagnosisSettings = config.diagnosis();
     this.diagnosis =
-        LiveDiagnosis.start(clock, config.data().map(data -> data.path()), diagnosisSettings);
-    this.silences = Silences.open(clock, dataFile(config, "silences.json"));
-    FindingKinds kinds = FindingKinds.ofBuild();
-    this.alerting = new Alerting(diagnosis::findings, silences, kinds, clock);
-    this.findings = new FindingsApi(diagnosis, silences, kinds, clock);
-    metrics.addDiagnosis(diagnosis, silences, alerting::deliveries);
+        stores.clickHouse().isPresent()
+            ? sharedDiagnosis(stores.clickHouse().get())
+            : new LocalDiagnosis(
+                clock,
+                config.data().map(DataDirectory::path),
+                diagnosisSettings,
+                metrics::recordCalls);
+    this.findings =
+        new FindingsApi(diagnosis.source(), diagnosis.silences(), FindingKinds.ofBuild(), clock);
+    metrics.addDiagnosis(diagnosis.source(), diagnosis.silences(), diagnosis::deliveries);
     this.receivers =
         new Receivers(
             stores.store(),
@@ -118,11 +120,23 @@ public final class Backend implements AutoCloseable {
               metrics.record(batch);
               addresses.observe(batch);
               nodes.observe(batch);
-              diagnosis.observe(batch);
+              diagnosis.onStored(batch);
             });
     metrics.addReceivers(receivers::countsByProtocol);
     this.listeners = new Listeners(config.access(), stores.store().isRemote());
     this.startedEpochNanos = ChronoUnit.NANOS.between(Instant.EPOCH, clock.instant());
+  }
+
+  private SharedDiagnosis sharedDiagnosis(ClickHouseStore store) {
+    return SharedDiagnosis.open(
+        new SharedDiagnosis.Store(
+            store.feed(),
+            store.documents(),
+            () -> !closed.get() && store.error().isEmpty(),
+            store::writeDelay),
+        new SharedDiagnosis.Observers(nodes, addresses, metrics::recordCalls),
+        diagnosisSettings,
+        clock);
   }
 
   /**
@@ -167,11 +181,7 @@ public final class Backend implements AutoCloseable {
     prometheus =
         listeners.open(ServerSpec.forQueries(ports.metrics(), "metrics", this::mountMetrics));
     URI page = URI.create(config.access().url(queryPort()));
-    alerting.start(config.alerting(), page, dataFile(config, "alerts.json"));
-  }
-
-  private static Optional<Path> dataFile(BackendConfig config, String name) {
-    return config.data().map(data -> data.path().resolve(name));
+    diagnosis.start(config.alerting(), page);
   }
 
   private QueryService queries() {
@@ -210,7 +220,9 @@ public final class Backend implements AutoCloseable {
     mountHealth(server);
     new MeshspanApi(queries, this::statistics, clock).mount(server);
     findings.mount(server);
-    new McpApi(queries, diagnosis, diagnosisSettings, silences, clock, version()).mount(server);
+    new McpApi(
+            queries, diagnosis.source(), diagnosisSettings, diagnosis.silences(), clock, version())
+        .mount(server);
     new JaegerV3Api(queries).mount(server);
     new JaegerApi(queries, receivers::decodeOtlpJson, clock).mount(server);
     server.serviceUnder("/", PageService.create());
@@ -322,7 +334,6 @@ public final class Backend implements AutoCloseable {
         receiverPorts.close();
       }
       diagnosis.close();
-      alerting.close();
       findings.close();
       listeners.close();
       stores.close();

@@ -5,6 +5,7 @@ import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.ProcessIdentity;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,18 +55,26 @@ public final class ServerAddresses {
   /** Learns the addresses of server spans. */
   public void observe(List<Span> batch) {
     for (Span span : batch) {
-      if (span.kind() == SpanKind.SERVER) {
-        for (Keys keys : SERVERS) {
-          Optional<String> address = address(span, keys);
-          if (address.isPresent()) {
-            register(address.get(), span.resource());
-          }
-        }
+      for (String address : of(span)) {
+        register(address, span.resource());
       }
     }
   }
 
-  private synchronized void register(String address, Resource resource) {
+  /** The addresses at which a span was served; none unless it is a server span. */
+  public static List<String> of(Span span) {
+    if (span.kind() != SpanKind.SERVER) {
+      return List.of();
+    }
+    List<String> addresses = new ArrayList<>(2);
+    for (Keys keys : SERVERS) {
+      address(span, keys).ifPresent(addresses::add);
+    }
+    return addresses;
+  }
+
+  /** Learns that a process answers at one of the addresses that {@link #of} returns. */
+  public synchronized void register(String address, Resource resource) {
     Optional<Server> known = instances.get(address);
     if (known == null) {
       instances.put(address, Optional.of(new Server(resource, false)));

@@ -6,6 +6,7 @@ import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.silence.Silences;
 import io.meshspan.diagnosis.state.StateFile;
+import io.meshspan.diagnosis.state.StateStore;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -44,7 +45,7 @@ public final class Alerting implements AutoCloseable {
             thread.setDaemon(true);
             return thread;
           });
-  private Optional<StateFile> file = Optional.empty();
+  private Optional<StateStore> file = Optional.empty();
   private Optional<WebhookOutbox> webhook = Optional.empty();
   private List<WebhookOutbox.Post> savedPosts = List.of();
   private boolean hasFailed;
@@ -68,11 +69,20 @@ public final class Alerting implements AutoCloseable {
    * @param page where the backend serves its page
    * @param path keeps the identity of alerts, and unsent posts, across restarts
    */
-  public synchronized void start(AlertingConfig config, URI page, Optional<Path> path) {
+  public void start(AlertingConfig config, URI page, Optional<Path> path) {
+    startWith(config, page, path.map(each -> new StateFile(each, AlertState.VERSION, "alerts")));
+  }
+
+  /** Starts to send, once, and continues the alerts of another backend. */
+  public void start(AlertingConfig config, URI page, StateStore state) {
+    startWith(config, page, Optional.of(state));
+  }
+
+  private synchronized void startWith(AlertingConfig config, URI page, Optional<StateStore> state) {
     if (config.webhook().isEmpty() && config.alertmanagers().isEmpty()) {
       return;
     }
-    file = path.map(each -> new StateFile(each, AlertState.VERSION, "alerts"));
+    file = state;
     AlertState stored =
         file.flatMap(each -> each.read(AlertState::read)).orElse(AlertState.empty());
     AlertText text =
@@ -157,13 +167,18 @@ public final class Alerting implements AutoCloseable {
     return List.copyOf(byReceiver.values());
   }
 
+  /** Stops without another alert or write, since another backend goes on. Idempotent. */
+  public void abandon() {
+    timer.shutdown();
+    routes.forEach(route -> route.senders().forEach(Sender::close));
+  }
+
   /** Stops. Alerts that fire stay firing. Idempotent. */
   @Override
   public synchronized void close() {
     if (!timer.isShutdown()) {
       tick(); // a finding that has just ended would be history after a restart
-      timer.shutdown();
-      routes.forEach(route -> route.senders().forEach(Sender::close));
+      abandon();
       save();
     }
   }

@@ -4,7 +4,7 @@ import com.linecorp.armeria.server.logging.AccessLogWriter;
 import io.meshspan.backend.alerting.DeliveryCounts;
 import io.meshspan.backend.receive.Protocol;
 import io.meshspan.backend.receive.ingest.ProtocolCounts;
-import io.meshspan.diagnosis.LiveDiagnosis;
+import io.meshspan.diagnosis.FindingSource;
 import io.meshspan.diagnosis.silence.Silences;
 import io.meshspan.query.BackendStatistics;
 import io.meshspan.query.DiskStatistics;
@@ -114,15 +114,18 @@ public final class BackendMetrics {
 
   /** Adds the metrics of the diagnosis. To be called once. */
   public void addDiagnosis(
-      LiveDiagnosis diagnosis, Silences silences, Supplier<List<DeliveryCounts>> deliveries) {
+      FindingSource diagnosis, Silences silences, Supplier<List<DeliveryCounts>> deliveries) {
     new DiagnosisMetrics(diagnosis, silences, deliveries, registry).register();
   }
 
   /** Counts stored spans. */
   public void record(List<Span> batch) {
-    long now = clock.millis();
-    spans.record(batch, now);
-    graph.record(batch, now);
+    spans.record(batch, clock.millis());
+  }
+
+  /** Pairs client and server spans. Only a backend that reads all spans can do that. */
+  public void recordCalls(List<Span> batch) {
+    graph.record(batch, clock.millis());
   }
 
   /** Measures the queries of a port, which has this name in the metrics. */

@@ -1,7 +1,7 @@
 package io.meshspan.backend.metrics;
 
 import io.meshspan.backend.alerting.DeliveryCounts;
-import io.meshspan.diagnosis.LiveDiagnosis;
+import io.meshspan.diagnosis.FindingSource;
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.finding.Confidence;
@@ -18,12 +18,15 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/** Metrics of the diagnosis, its silences and its alerts. */
+/**
+ * Metrics of the diagnosis, its silences and its alerts. Of several backends, only the speaker has
+ * those of findings and coverage, so that a sum over backends counts nothing twice.
+ */
 final class DiagnosisMetrics {
   private static final List<String> FINDING = List.of("kind", "confidence");
   private static final List<String> RECEIVER = List.of("receiver", "address");
 
-  private final LiveDiagnosis diagnosis;
+  private final FindingSource diagnosis;
   private final Silences silences;
   private final Supplier<List<DeliveryCounts>> deliveries;
   private final PrometheusRegistry registry;
@@ -33,7 +36,7 @@ final class DiagnosisMetrics {
   }
 
   DiagnosisMetrics(
-      LiveDiagnosis diagnosis,
+      FindingSource diagnosis,
       Silences silences,
       Supplier<List<DeliveryCounts>> deliveries,
       PrometheusRegistry registry) {
@@ -44,6 +47,11 @@ final class DiagnosisMetrics {
   }
 
   void register() {
+    gauge(
+        "meshspan_diagnosis_speaker",
+        "1 if this backend reports its own findings and sends the alerts, 0 if another one does.",
+        List.of(),
+        series -> series.set(diagnosis.isSpeaker() ? 1 : 0));
     registerFindings();
     registerCoverage();
     registerDeliveries();
@@ -54,17 +62,17 @@ final class DiagnosisMetrics {
         "meshspan_findings",
         "Open findings that are not silenced, and that no other open finding explains.",
         FINDING,
-        series -> countCauses(series, /* areSilenced= */ false));
+        ofSpeaker(series -> countCauses(series, /* areSilenced= */ false)));
     gauge(
         "meshspan_findings_silenced",
         "Open findings that are silenced, and that no other open finding explains.",
         FINDING,
-        series -> countCauses(series, /* areSilenced= */ true));
+        ofSpeaker(series -> countCauses(series, /* areSilenced= */ true)));
     gauge(
         "meshspan_silences",
         "Silences that have not ended.",
         List.of(),
-        series -> series.set(silences.active().size()));
+        ofSpeaker(series -> series.set(silences.active().size())));
   }
 
   private void countCauses(Series series, boolean areSilenced) {
@@ -87,27 +95,32 @@ final class DiagnosisMetrics {
         "meshspan_diagnosis_skipped",
         "What the diagnosis left out, such as spans beyond its limits, and its own failures.",
         List.of("reason"),
-        series -> countBlindSpots(series, /* areCumulative= */ true));
+        ofSpeaker(series -> countBlindSpots(series, /* areCumulative= */ true)));
     gauge(
         "meshspan_diagnosis_blind_spots",
         "What the diagnosis does not watch at present, such as nodes that it is still learning.",
         List.of("reason"),
-        series -> countBlindSpots(series, /* areCumulative= */ false));
+        ofSpeaker(series -> countBlindSpots(series, /* areCumulative= */ false)));
     gauge(
         "meshspan_diagnosis_rule_healthy",
         "0 if a rule of the diagnosis has failed in the last minute, else 1.",
         List.of("rule"),
-        series ->
-            diagnosis
-                .coverage()
-                .rules()
-                .forEach(rule -> series.set(rule.isHealthy() ? 1 : 0, rule.name())));
+        ofSpeaker(
+            series ->
+                diagnosis
+                    .coverage()
+                    .rules()
+                    .forEach(rule -> series.set(rule.isHealthy() ? 1 : 0, rule.name()))));
     counter(
         "meshspan_diagnosis_rule_failures",
         "Errors in a rule of the diagnosis.",
         List.of("rule"),
-        series ->
-            diagnosis.coverage().rules().forEach(rule -> series.set(rule.failures(), rule.name())));
+        ofSpeaker(
+            series ->
+                diagnosis
+                    .coverage()
+                    .rules()
+                    .forEach(rule -> series.set(rule.failures(), rule.name()))));
   }
 
   private void countBlindSpots(Series series, boolean areCumulative) {
@@ -140,6 +153,14 @@ final class DiagnosisMetrics {
         "Notifications that wait for their receiver.",
         RECEIVER,
         byReceiver(DeliveryCounts::pending));
+  }
+
+  private Consumer<Series> ofSpeaker(Consumer<Series> values) {
+    return series -> {
+      if (diagnosis.isSpeaker()) {
+        values.accept(series);
+      }
+    };
   }
 
   private Consumer<Series> byReceiver(ToLongFunction<DeliveryCounts> count) {

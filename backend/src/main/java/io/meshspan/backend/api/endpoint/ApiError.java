@@ -7,6 +7,7 @@ import com.linecorp.armeria.server.ServiceRequestContext;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.grpc.GrpcStatusCode;
 import io.meshspan.query.MemoryLimitException;
+import io.meshspan.store.StoreUnavailableException;
 import java.util.concurrent.CancellationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +29,7 @@ record ApiError(HttpStatus status, GrpcStatusCode code, String message) {
     if (cause instanceof DeadlineExceededException) {
       return new ApiError(HttpStatus.GATEWAY_TIMEOUT, GrpcStatusCode.DEADLINE_EXCEEDED, message);
     }
-    if (cause instanceof MemoryLimitException) {
+    if (cause instanceof MemoryLimitException || cause instanceof StoreUnavailableException) {
       return new ApiError(HttpStatus.SERVICE_UNAVAILABLE, GrpcStatusCode.UNAVAILABLE, message);
     }
     if (cause instanceof StorageFullException) {

@@ -10,7 +10,7 @@ import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.api.parameters.JsonParameter;
 import io.meshspan.backend.http.PlainText;
-import io.meshspan.diagnosis.LiveDiagnosis;
+import io.meshspan.diagnosis.FindingSource;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DurationText;
 import io.meshspan.diagnosis.silence.FindingMatcher;
@@ -33,12 +33,12 @@ final class ControlApi {
       List.of("kind", "subject", "mesh", "until", "for", "comment");
   private static final List<String> FORGET_FIELDS = List.of("node", "mesh");
 
-  private final LiveDiagnosis diagnosis;
+  private final FindingSource diagnosis;
   private final Silences silences;
   private final FindingKinds kinds;
   private final Clock clock;
 
-  ControlApi(LiveDiagnosis diagnosis, Silences silences, FindingKinds kinds, Clock clock) {
+  ControlApi(FindingSource diagnosis, Silences silences, FindingKinds kinds, Clock clock) {
     this.diagnosis = diagnosis;
     this.silences = silences;
     this.kinds = kinds;

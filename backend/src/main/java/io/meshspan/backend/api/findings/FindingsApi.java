@@ -8,7 +8,7 @@ import io.meshspan.backend.api.endpoint.Endpoint;
 import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.http.PlainText;
-import io.meshspan.diagnosis.LiveDiagnosis;
+import io.meshspan.diagnosis.FindingSource;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.silence.Silences;
@@ -21,12 +21,12 @@ import java.util.stream.Collectors;
 
 /** Serves the findings of the diagnosis as a list and as a stream, and an operator's controls. */
 public final class FindingsApi implements AutoCloseable {
-  private final LiveDiagnosis diagnosis;
+  private final FindingSource diagnosis;
   private final Silences silences;
   private final ControlApi controls;
   private final FindingStream stream;
 
-  public FindingsApi(LiveDiagnosis diagnosis, Silences silences, FindingKinds kinds, Clock clock) {
+  public FindingsApi(FindingSource diagnosis, Silences silences, FindingKinds kinds, Clock clock) {
     this.diagnosis = diagnosis;
     this.silences = silences;
     this.controls = new ControlApi(diagnosis, silences, kinds, clock);

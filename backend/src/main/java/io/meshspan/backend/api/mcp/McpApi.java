@@ -16,7 +16,7 @@ import io.meshspan.backend.api.endpoint.ApiRequest;
 import io.meshspan.backend.api.endpoint.Endpoint;
 import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.http.PlainText;
-import io.meshspan.diagnosis.LiveDiagnosis;
+import io.meshspan.diagnosis.FindingSource;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.silence.Silences;
 import io.meshspan.query.QueryService;
@@ -51,7 +51,7 @@ public final class McpApi {
 
   public McpApi(
       QueryService queries,
-      LiveDiagnosis diagnosis,
+      FindingSource diagnosis,
       DiagnosisSettings settings,
       Silences silences,
       Clock clock,

@@ -1,6 +1,6 @@
 package io.meshspan.backend.api.mcp;
 
-import io.meshspan.diagnosis.LiveDiagnosis;
+import io.meshspan.diagnosis.FindingSource;
 import io.meshspan.diagnosis.Replay;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
@@ -23,11 +23,11 @@ final class MeshTools {
 
   private static final int MAX_REPLAYED = 200_000;
 
-  private final LiveDiagnosis live;
+  private final FindingSource live;
   private final DiagnosisSettings settings;
   private final Silences silences;
 
-  MeshTools(LiveDiagnosis live, DiagnosisSettings settings, Silences silences) {
+  MeshTools(FindingSource live, DiagnosisSettings settings, Silences silences) {
     this.live = live;
     this.settings = settings;
     this.silences = silences;

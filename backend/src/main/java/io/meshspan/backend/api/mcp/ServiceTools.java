@@ -2,7 +2,7 @@ package io.meshspan.backend.api.mcp;
 
 import io.meshspan.backend.api.endpoint.NotFoundException;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
-import io.meshspan.diagnosis.LiveDiagnosis;
+import io.meshspan.diagnosis.FindingSource;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.services.ServiceDetails;
 import io.meshspan.query.services.ServiceMap;
@@ -15,9 +15,9 @@ import java.util.Optional;
 
 /** The tools about services and their dependencies. */
 final class ServiceTools {
-  private final LiveDiagnosis live;
+  private final FindingSource live;
 
-  ServiceTools(LiveDiagnosis live) {
+  ServiceTools(FindingSource live) {
     this.live = live;
   }
 

@@ -19,6 +19,13 @@ export function watched({nodes, meshes}, mesh) {
   return `Watching ${counted(nodes, 'node')}${where}.`;
 }
 
+const OUT_OF_DATE = ['store_unreachable', 'no_speaker', 'behind', 'interrupted'];
+
+/** Whether a fault of this moment would not be reported. @param {Coverage} coverage */
+export function isOutOfDate({notWatched: spots}) {
+  return spots.some(spot => OUT_OF_DATE.includes(spot.reason));
+}
+
 /** @param {Coverage} coverage */
 export function notWatched({notWatched: spots}) {
   return spots.length === 0

@@ -10,7 +10,7 @@ import {incidents, namedSubjects, timeOf} from '../model/incidents.js';
 import {localName} from '../model/meshes.js';
 import {pathTo, readState} from '../model/route.js';
 import {ALWAYS, isLive, scope, timeProblems} from '../model/time-range.js';
-import {notWatched, watched} from './coverage.js';
+import {isOutOfDate, notWatched, watched} from './coverage.js';
 import {incident} from './incident.js';
 import {forget, removeSilence, silences} from './requests.js';
 import './silence-dialog.js';
@@ -204,6 +204,7 @@ class DiagnosisView extends LitElement {
         'Late spans may have disproved it, or it is too old. A backend without --data forgets incidents when it stops.',
       );
     }
+    if (isOutOfDate(coverage)) return state('The diagnosis is not up to date', 'Faults may be missing; see below.');
     if (coverage.forming) return state('The mesh is forming', `Nodes heard so far: ${coverage.nodes}.`);
     return coverage.nodes === 0
       ? state(

@@ -1,7 +1,7 @@
 // @ts-check
 // The newest incidents, one line each.
 import {html} from 'lit';
-import {notWatched} from '../diagnosis/coverage.js';
+import {isOutOfDate, notWatched} from '../diagnosis/coverage.js';
 import {incidents, period, stateOf} from '../model/incidents.js';
 import {sentenceOf} from '../model/meshes.js';
 import {pictureOf} from '../model/protocols.js';
@@ -19,10 +19,13 @@ export function incidentPanel(diagnosis, registry) {
     : nodes === 0
       ? 'No diagnosis: it reads only spans that have just ended'
       : 'Nothing unusual in this time range';
+  const isStale = isOutOfDate(diagnosis);
+  const none = isStale ? 'The diagnosis is not up to date' : calm;
   return html`<section class="panel incidents ${all[0]?.isOpen && !all[0].isSilenced ? 'open' : ''}">
-    <h2>${all.length === 0 ? calm : counted(all.length, 'incident')}</h2>
+    <h2>${all.length === 0 ? none : counted(all.length, 'incident')}</h2>
+    ${all.length === 0 || isStale ? notWatched(diagnosis) : ''}
     ${all.length === 0
-      ? notWatched(diagnosis)
+      ? ''
       : html`<ul>
             ${all.slice(0, MOST_INCIDENTS).map(
               ({cause, isOpen, isSilenced, consequences}) =>

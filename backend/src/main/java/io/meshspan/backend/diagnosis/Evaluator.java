@@ -1,0 +1,141 @@
+package io.meshspan.backend.diagnosis;
+
+import static io.meshspan.diagnosis.support.Times.NEVER;
+
+import io.meshspan.diagnosis.BaselinesFile;
+import io.meshspan.diagnosis.Diagnosis;
+import io.meshspan.diagnosis.coverage.Coverage;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.node.MeshId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.SortedMap;
+import java.util.SortedSet;
+
+/**
+ * Runs the rules on a clock that follows the arrival of spans, so that it stands still while none
+ * can be read, and runs fast while it catches up. Thread-safe.
+ */
+final class Evaluator {
+  private static final long STEP = Diagnosis.INTERVAL.toNanos();
+
+  /** Event streams must hear of these, although they have left the findings. */
+  private static final int MAX_WITHDRAWN = 100;
+
+  private final Diagnosis diagnosis;
+  private final Interruptions interruptions;
+  private final Queue<Forget> toForget = new PriorityQueue<>(Comparator.comparingLong(Forget::at));
+  private final List<Finding> withdrawn = new ArrayList<>();
+  private long clock;
+  private long evaluatedAt;
+  private long coveredAt = NEVER;
+  private long changes;
+  private Coverage coverage = Coverage.NONE;
+  private volatile Snapshot snapshot;
+
+  /**
+   * The state after an evaluation.
+   *
+   * @param changes grows when a finding begins, ends, or gets another kind, confidence or incident
+   */
+  record Snapshot(PublishedFindings findings, long changes, Coverage coverage) {}
+
+  /** An operator's request to forget a node. */
+  record Forget(MeshId mesh, String node, long at) {}
+
+  Evaluator(Diagnosis diagnosis, Interruptions interruptions, long start) {
+    this.diagnosis = diagnosis;
+    this.interruptions = interruptions;
+    this.clock = start;
+    this.evaluatedAt = start;
+    this.snapshot = new Snapshot(PublishedFindings.NONE, 0, coverage);
+  }
+
+  /** Takes a batch at its time of arrival, or now if that has passed. */
+  synchronized void observe(List<Span> batch, long arrivedAt) {
+    advanceTo(arrivedAt);
+    diagnosis.observe(batch, clock);
+  }
+
+  /** Evaluates the rules at each step up to a time. */
+  synchronized void advanceTo(long time) {
+    while (evaluatedAt + STEP <= time) {
+      evaluate(evaluatedAt + STEP);
+    }
+    clock = Math.max(clock, time);
+  }
+
+  /** Sets the clock, and counts the spans that are left out. */
+  synchronized void jumpTo(long time, long skippedSpans) {
+    diagnosis.skip(skippedSpans, time);
+    diagnosis.interrupt(Math.min(evaluatedAt, time), time);
+    clock = time;
+    evaluatedAt = time;
+  }
+
+  private void evaluate(long now) {
+    interruptions
+        .within(evaluatedAt, now)
+        .ifPresent(each -> diagnosis.interrupt(each.from(), each.until()));
+    while (!toForget.isEmpty() && toForget.peek().at() <= now) {
+      Forget due = toForget.remove();
+      var unused = diagnosis.forget(due.mesh(), due.node());
+    }
+    clock = now;
+    evaluatedAt = now;
+    List<Finding> changed = diagnosis.evaluate(now);
+    changes += changed.size();
+    changed.stream().filter(Finding::isWithdrawn).forEach(withdrawn::add);
+    withdrawn.subList(0, Math.max(0, withdrawn.size() - MAX_WITHDRAWN)).clear();
+    if (Math.abs(now - coveredAt) >= coverage.refreshNanos()) {
+      coveredAt = now;
+      coverage = diagnosis.coverage(now);
+    }
+    takeSnapshot();
+  }
+
+  private void takeSnapshot() {
+    PublishedFindings findings =
+        new PublishedFindings(diagnosis.findings(), withdrawn, evaluatedAt);
+    snapshot = new Snapshot(findings, changes, coverage);
+  }
+
+  /** Continues the last speaker's findings, with their ids. */
+  synchronized void adopt(PublishedFindings published) {
+    diagnosis.adopt(published.findings(), published.evaluatedAt(), clock);
+    withdrawn.clear();
+    changes++;
+    takeSnapshot();
+  }
+
+  synchronized void forget(Forget request) {
+    toForget.add(request);
+  }
+
+  synchronized void readBaselines(BaselinesFile from) {
+    from.readInto(diagnosis, clock);
+  }
+
+  /** Returns the nanoseconds until the next write is due. */
+  synchronized long writeBaselines(BaselinesFile to) {
+    to.write(diagnosis);
+    return BaselinesFile.intervalNanos(diagnosis);
+  }
+
+  synchronized SortedMap<MeshId, SortedSet<String>> nodeNames() {
+    return diagnosis.nodeNames();
+  }
+
+  synchronized long clock() {
+    return clock;
+  }
+
+  /** Never blocks. */
+  Snapshot snapshot() {
+    return snapshot;
+  }
+}

@@ -1,0 +1,143 @@
+package io.meshspan.backend.diagnosis;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.backend.diagnosis.FeedCursor.Arrival;
+import io.meshspan.diagnosis.Diagnosis;
+import io.meshspan.store.SpanFeed;
+import io.meshspan.store.model.Span;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/** Passes the spans of a feed to the rules: each once, in the order of their arrival. */
+final class Follower {
+  /** The rules begin this far in the past, to learn what is usual. */
+  static final long REPLAY = 2 * MINUTE;
+
+  /** A follower that is no further behind has caught up. */
+  static final long CAUGHT_UP = 5 * SECOND;
+
+  /** A follower that is further behind skips spans: old findings wake nobody in time. */
+  private static final long MAX_LAG = REPLAY + MINUTE;
+
+  /** Skipped spans are counted only this far back. */
+  private static final long MAX_LISTED = 10 * MINUTE;
+
+  /** About as many are in memory at a time. */
+  private static final int SPANS_PER_READ = 20_000;
+
+  private static final Duration WHEN_IDLE = Duration.ofSeconds(1);
+
+  private final SpanFeed feed;
+  private final Evaluator evaluator;
+  private final Interruptions interruptions;
+  private final Consumer<List<Span>> observer;
+  private final LongSupplier clock;
+  private final SpanDeduplicator deduplicator = new SpanDeduplicator();
+  private FeedCursor cursor;
+  private Set<String> shards = Set.of();
+  private long lastBatchAt;
+  private volatile boolean isReady;
+
+  /**
+   * @param observer also takes the spans
+   */
+  Follower(
+      SpanFeed feed,
+      Evaluator evaluator,
+      Interruptions interruptions,
+      Consumer<List<Span>> observer,
+      LongSupplier clock) {
+    this.feed = feed;
+    this.evaluator = evaluator;
+    this.interruptions = interruptions;
+    this.observer = observer;
+    this.clock = clock;
+    this.cursor = new FeedCursor(feed, evaluator.clock());
+  }
+
+  /** Reads what has arrived, and returns the time until the next poll. For one thread. */
+  Duration poll() {
+    long now = clock.getAsLong();
+    if (now < evaluator.clock() - CAUGHT_UP) { // the machine's clock was set back
+      evaluator.jumpTo(now, 0);
+      cursor = new FeedCursor(feed, now);
+    }
+    long target = Math.min(now, interruptions.watermark());
+    FeedCursor.Unread listing = cursor.unread(Math.max(evaluator.clock(), now - MAX_LISTED), now);
+    Set<String> before = shards;
+    shards = listing.shards();
+    if (!before.isEmpty() && !before.equals(shards)) {
+      interruptions.addChange(now);
+      // The last batches of a shard that is back would revive nodes that have died since.
+      cursor.skipTo(evaluator.clock() - SECOND);
+      return Duration.ZERO;
+    }
+    if (target - evaluator.clock() > MAX_LAG) {
+      skipTo(target - MINUTE, listing.batches());
+      return Duration.ZERO;
+    }
+    List<Arrival> due = listing.batches().stream().filter(each -> each.at() <= target).toList();
+    for (List<Arrival> part : parts(due)) {
+      if (!read(part)) {
+        return Diagnosis.INTERVAL;
+      }
+      if (clock.getAsLong() - evaluator.clock() > MAX_LAG) {
+        return Duration.ZERO;
+      }
+    }
+    evaluator.advanceTo(target);
+    if (clock.getAsLong() - evaluator.clock() <= CAUGHT_UP) {
+      isReady = true;
+    }
+    lastBatchAt = due.isEmpty() ? lastBatchAt : now;
+    return now - lastBatchAt > MINUTE ? WHEN_IDLE : Diagnosis.INTERVAL;
+  }
+
+  private void skipTo(long time, List<Arrival> unread) {
+    cursor.skipTo(time);
+    evaluator.jumpTo(
+        time, unread.stream().filter(each -> each.at() < time).mapToLong(Arrival::spans).sum());
+    isReady = true; // it may never catch up, and late findings are better than none
+  }
+
+  private static List<List<Arrival>> parts(List<Arrival> batches) {
+    List<List<Arrival>> parts = new ArrayList<>();
+    long spans = SPANS_PER_READ;
+    for (Arrival each : batches) {
+      if (spans + each.spans() > SPANS_PER_READ) {
+        parts.add(new ArrayList<>());
+        spans = 0;
+      }
+      parts.get(parts.size() - 1).add(each);
+      spans += each.spans();
+    }
+    return parts;
+  }
+
+  /** Returns false if a shard has gone since the listing. The next listing notes that. */
+  private boolean read(List<Arrival> batches) {
+    Map<Long, List<Span>> spans = feed.read(batches.stream().map(Arrival::id).toList());
+    if (spans.size() < batches.size()) {
+      return false;
+    }
+    cursor.markRead(batches);
+    for (Arrival each : batches) {
+      List<Span> fresh = deduplicator.filter(spans.get(each.id()), each.at());
+      evaluator.observe(fresh, each.at());
+      observer.accept(fresh);
+    }
+    return true;
+  }
+
+  /** Whether it has caught up once, or has given that up. */
+  boolean isReady() {
+    return isReady;
+  }
+}

@@ -1,0 +1,92 @@
+package io.meshspan.backend.diagnosis;
+
+import io.meshspan.store.StoreUnavailableException;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Repeats a task on a daemon thread, also after it has failed. */
+final class Loop implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Loop.class);
+  private static final Duration AFTER_FAILURE = Duration.ofMillis(500);
+  private static final Duration MAX_CLOSING = Duration.ofSeconds(2);
+
+  /** The store logs its own outages, and the findings say that they are not up to date. */
+  private static final int REFUSALS_UNTIL_WARNING = 60;
+
+  private final Supplier<Duration> task;
+  private final Thread thread;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private boolean hasFailed;
+  private long refusals;
+
+  /**
+   * @param task returns the time from its start to its next start
+   */
+  Loop(String name, Supplier<Duration> task) {
+    this.task = task;
+    this.thread = new Thread(this::run, name);
+  }
+
+  void start() {
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private void run() {
+    try {
+      long pause = 0;
+      while (!closed.await(pause, TimeUnit.NANOSECONDS)) {
+        long start = System.nanoTime();
+        pause = runOnce().toNanos() - (System.nanoTime() - start);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private Duration runOnce() {
+    try {
+      Duration next = task.get();
+      refusals = 0;
+      return next;
+    } catch (StoreUnavailableException e) {
+      if (++refusals == REFUSALS_UNTIL_WARNING) {
+        LOG.warn("The diagnosis cannot use its store, and keeps trying: {}", e.getMessage());
+      }
+      return AFTER_FAILURE;
+    } catch (RuntimeException | OutOfMemoryError e) {
+      // A large query may exhaust the heap briefly.
+      if (!hasFailed && !isClosed()) {
+        LOG.warn("The diagnosis failed, so findings or alerts may be missing; it goes on", e);
+      }
+      hasFailed = true;
+      return AFTER_FAILURE;
+    }
+  }
+
+  boolean isClosed() {
+    return closed.getCount() == 0;
+  }
+
+  /** Ends the loop after its present run, and does not wait for that. */
+  void stop() {
+    closed.countDown();
+  }
+
+  /** Waits briefly for the present run, and then interrupts it. Idempotent. */
+  @Override
+  public void close() {
+    stop();
+    try {
+      thread.join(MAX_CLOSING.toMillis());
+      thread.interrupt();
+      thread.join(MAX_CLOSING.toMillis());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

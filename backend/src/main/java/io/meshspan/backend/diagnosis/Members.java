@@ -1,0 +1,142 @@
+package io.meshspan.backend.diagnosis;
+
+import static io.meshspan.diagnosis.support.Times.MILLI;
+import static io.meshspan.diagnosis.support.Times.NEVER;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.backend.diagnosis.Heartbeat.Role;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The backends of a store, as their heartbeats show them at one time. Every backend draws the same
+ * conclusions from the same heartbeats.
+ */
+record Members(List<Member> all, long now) {
+  /** A backend without a heartbeat for this long is dead. */
+  static final long TIMEOUT = 8 * SECOND;
+
+  /** After this long without one, its senders may be held up. */
+  static final long STALE = 3 * SECOND;
+
+  /** How far the rules may run past a heartbeat: half of the least silence that they report. */
+  private static final long LEAD = 1_500 * MILLI;
+
+  private static final int RUNNERS = 2;
+
+  private static final Comparator<Heartbeat> OLDEST_FIRST =
+      Comparator.comparingLong(Heartbeat::startedAt).thenComparing(Heartbeat::id);
+
+  /**
+   * A backend's last heartbeat.
+   *
+   * @param heardAt when the store took it; from its age, so that no two clocks are compared
+   */
+  record Member(Heartbeat heartbeat, long heardAt) {
+    /** By how much its clock is behind this backend's. */
+    long skew() {
+      return heardAt - heartbeat.sentAt();
+    }
+  }
+
+  Members {
+    all = List.copyOf(all);
+  }
+
+  private boolean isLive(Member member) {
+    return member.heartbeat().role() != Role.STOPPED && now - member.heardAt() < TIMEOUT;
+  }
+
+  private Stream<Heartbeat> live() {
+    return all.stream().filter(this::isLive).map(Member::heartbeat);
+  }
+
+  /** The live backend that speaks or claims to, in the highest term. */
+  Optional<Member> speaker() {
+    return all.stream()
+        .filter(each -> isLive(each) && each.heartbeat().role() == Role.SPEAKER)
+        .max(Comparator.comparingLong(each -> each.heartbeat().term()));
+  }
+
+  /** Whether a backend is to run the rules: the speaker and the oldest others do, two in all. */
+  boolean isRunner(String id) {
+    String speaker = speaker().map(each -> each.heartbeat().id()).orElse("");
+    return live()
+        .filter(each -> each.role() != Role.IMPAIRED)
+        .sorted(
+            Comparator.comparing((Heartbeat each) -> !each.id().equals(speaker))
+                .thenComparing(OLDEST_FIRST))
+        .limit(RUNNERS)
+        .anyMatch(each -> each.id().equals(id));
+  }
+
+  /** Whether nobody speaks, and a backend is the oldest that has caught up. */
+  boolean isSuccessor(String id) {
+    return speaker().isEmpty()
+        && live()
+            .filter(each -> each.role() == Role.STANDBY)
+            .min(OLDEST_FIRST)
+            .filter(each -> each.id().equals(id))
+            .isPresent();
+  }
+
+  /** Whether another live backend speaks or claims to. */
+  boolean isContested(String id) {
+    return live().anyMatch(each -> each.role() == Role.SPEAKER && !each.id().equals(id));
+  }
+
+  long highestTerm() {
+    return all.stream().mapToLong(each -> each.heartbeat().term()).max().orElse(0);
+  }
+
+  /** The rules' time of the latest published findings. */
+  long evaluatedAt() {
+    return all.stream().mapToLong(each -> each.heartbeat().evaluatedAt()).max().orElse(NEVER);
+  }
+
+  /** The most shards that another backend reaches. */
+  int mostShardsExcept(String id) {
+    return all.stream()
+        .filter(each -> isLive(each) && now - each.heardAt() < STALE)
+        .map(Member::heartbeat)
+        .filter(each -> !each.id().equals(id))
+        .mapToInt(Heartbeat::shards)
+        .max()
+        .orElse(0);
+  }
+
+  /** Adds the times in which senders may have had to retry, and then moves the watermark. */
+  void addTo(Interruptions interruptions) {
+    long watermark = now + LEAD;
+    long lastOfDead = NEVER;
+    long firstOfLive = now;
+    for (Member each : all) {
+      Heartbeat heartbeat = each.heartbeat();
+      long heardAt = each.heardAt();
+      heartbeat
+          .interruption()
+          .ifPresent(its -> interruptions.add(its.from() + each.skew(), its.until() + each.skew()));
+      if (heartbeat.role() == Role.STOPPED) {
+        interruptions.add(heardAt - SECOND, heardAt + STALE);
+      } else if (now - heardAt > STALE) {
+        interruptions.add(heardAt, Math.min(now + LEAD, heardAt + TIMEOUT));
+      } else {
+        watermark = Math.min(watermark, heardAt + LEAD);
+      }
+      if (isLive(each)) {
+        firstOfLive = Math.min(firstOfLive, heartbeat.startedAt() + each.skew());
+      } else {
+        lastOfDead = Math.max(lastOfDead, heardAt);
+      }
+    }
+    if (lastOfDead != NEVER) {
+      interruptions.add(lastOfDead, firstOfLive); // no backend ran
+    }
+    if (live().noneMatch(Heartbeat::isStoring)) {
+      interruptions.add(now - LEAD, now + LEAD);
+    }
+    interruptions.setWatermark(watermark);
+  }
+}

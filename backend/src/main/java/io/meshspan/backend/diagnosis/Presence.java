@@ -1,0 +1,153 @@
+package io.meshspan.backend.diagnosis;
+
+import static io.meshspan.diagnosis.support.Times.MILLI;
+import static io.meshspan.diagnosis.support.Times.NEVER;
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.backend.diagnosis.Heartbeat.Role;
+import io.meshspan.diagnosis.coverage.Coverage;
+import io.meshspan.store.SharedDocuments;
+import io.meshspan.store.SharedDocuments.Document;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * This backend among the others: writes its heartbeats, reads theirs, and notes when spans may have
+ * been held up. Not thread-safe.
+ */
+final class Presence {
+  private static final String PREFIX = "backend/";
+
+  /** Longer than a replay, which must know when backends were away. */
+  private static final Duration KEPT = Duration.ofMinutes(10);
+
+  /** After an outage of the store, all heartbeats are old, and the next ones come within this. */
+  private static final long SETTLING = 5 * SECOND;
+
+  /** Senders that wait longer for this backend may seem silent beside those of another. */
+  private static final long SLOW_WRITE = 2 * SECOND;
+
+  private final String id = UUID.randomUUID().toString();
+  private final Documents documents;
+  private final Interruptions interruptions;
+  private final BooleanSupplier canStore;
+  private final Supplier<Duration> writeDelay;
+  private final LongSupplier clock;
+  private long version;
+  private long startedAt = NEVER;
+  private long listedAt = NEVER;
+  private long reconnectedAt = NEVER;
+  private long reachedAllAt;
+  private int shards;
+  private boolean wasStoring = true;
+
+  Presence(
+      Documents documents,
+      Interruptions interruptions,
+      BooleanSupplier canStore,
+      Supplier<Duration> writeDelay,
+      LongSupplier clock) {
+    this.writeDelay = writeDelay;
+    this.documents = documents;
+    this.interruptions = interruptions;
+    this.canStore = canStore;
+    this.clock = clock;
+  }
+
+  String id() {
+    return id;
+  }
+
+  /** Writes a heartbeat; see {@link Heartbeat} for the parameters. */
+  void beat(Role role, long term, long evaluatedAt, Optional<Coverage> coverage) {
+    long now = clock.getAsLong();
+    startedAt = startedAt == NEVER ? now : startedAt;
+    boolean isStoring = canStore.getAsBoolean();
+    if (isStoring != wasStoring) {
+      interruptions.addChange(now);
+    }
+    wasStoring = isStoring;
+    long delay = writeDelay.get().toNanos();
+    if (delay > SLOW_WRITE) {
+      interruptions.addOwn(now - delay, now + SLOW_WRITE);
+    }
+    noteGap(now);
+    Heartbeat heartbeat =
+        new Heartbeat(
+            id,
+            startedAt,
+            now,
+            role,
+            isStoring,
+            shards,
+            term,
+            interruptions.latestOwn(),
+            evaluatedAt,
+            coverage);
+    documents.write(PREFIX + id, ++version, Documents.text(heartbeat.toJson()), KEPT);
+  }
+
+  /** The store was away or slow, or this process stood still. */
+  private void noteGap(long now) {
+    if (listedAt != NEVER && now - listedAt > Members.STALE) {
+      interruptions.addOwn(listedAt, now + SECOND);
+    }
+  }
+
+  /**
+   * Reads the heartbeats of a listing.
+   *
+   * @param askedAt a time just before the listing
+   */
+  Members members(SharedDocuments.Listing listing, long askedAt) {
+    List<Members.Member> all = new ArrayList<>();
+    for (Document each : Documents.below(PREFIX, listing).toList()) {
+      long heardAt = askedAt - each.ageMillis() * MILLI;
+      documents
+          .read(each, Heartbeat::read)
+          .ifPresent(heartbeat -> all.add(new Members.Member(heartbeat, heardAt)));
+    }
+    return new Members(all, askedAt);
+  }
+
+  /** Notes the interruptions that a listing shows, and moves the watermark. */
+  void update(Members members, int reachedShards) {
+    long now = clock.getAsLong();
+    noteGap(now);
+    if (listedAt != NEVER && now - listedAt > SETTLING) {
+      reconnectedAt = now;
+    }
+    if (shards != 0 && shards != reachedShards) {
+      interruptions.addChange(now);
+    }
+    if (listedAt == NEVER || reachedShards >= members.mostShardsExcept(id)) {
+      reachedAllAt = now;
+    } else if (!isImpaired()) {
+      interruptions.add(listedAt, now + Members.STALE); // others write what this one cannot read
+    }
+    shards = reachedShards;
+    listedAt = now;
+    members.addTo(interruptions);
+  }
+
+  /** Whether others have reached more shards for a while. */
+  boolean isImpaired() {
+    return listedAt - reachedAllAt > Members.TIMEOUT;
+  }
+
+  /** Whether a backend without a recent heartbeat is dead, and did not just lack the store. */
+  boolean isSettled() {
+    return Math.abs(listedAt - reconnectedAt) >= SETTLING;
+  }
+
+  /** Whether the store has answered lately. */
+  boolean isConnected() {
+    return clock.getAsLong() - listedAt <= Members.TIMEOUT;
+  }
+}

@@ -1,0 +1,42 @@
+package io.meshspan.backend.diagnosis;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingJson;
+import io.meshspan.diagnosis.support.Times;
+import java.util.List;
+
+/**
+ * The findings of the speaker, which every backend serves.
+ *
+ * @param withdrawn the latest that have left the findings
+ * @param evaluatedAt the rules' time
+ */
+record PublishedFindings(List<Finding> findings, List<Finding> withdrawn, long evaluatedAt) {
+  static final PublishedFindings NONE = new PublishedFindings(List.of(), List.of(), Times.NEVER);
+
+  PublishedFindings {
+    findings = List.copyOf(findings);
+    withdrawn = List.copyOf(withdrawn);
+  }
+
+  /** These findings, which are known to have held until a time. */
+  PublishedFindings confirmedAt(long time) {
+    return new PublishedFindings(findings, withdrawn, Math.max(evaluatedAt, time));
+  }
+
+  ObjectNode toJson() {
+    ObjectNode json = JsonNodeFactory.instance.objectNode().put("evaluatedAt", evaluatedAt);
+    json.set("findings", FindingJson.write(findings));
+    return json.set("withdrawn", FindingJson.write(withdrawn));
+  }
+
+  static PublishedFindings read(JsonNode json) {
+    return new PublishedFindings(
+        json.required("findings").valueStream().map(FindingJson::read).toList(),
+        json.required("withdrawn").valueStream().map(FindingJson::read).toList(),
+        json.required("evaluatedAt").asLong());
+  }
+}

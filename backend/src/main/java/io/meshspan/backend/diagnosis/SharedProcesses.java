@@ -1,0 +1,210 @@
+package io.meshspan.backend.diagnosis;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.meshspan.query.ServerAddresses;
+import io.meshspan.query.nodes.NodeDirectory;
+import io.meshspan.store.SharedDocuments;
+import io.meshspan.store.SharedDocuments.Document;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.node.ProcessIdentity;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The traced processes, with their nodes and addresses. The speaker reads all spans and publishes
+ * these, so that every backend names nodes and callees alike, whichever spans it has received.
+ *
+ * <p>One document has all processes, and is written rarely. A second one has the changes since.
+ * Thread-safe.
+ */
+final class SharedProcesses {
+  private static final int MAX_PROCESSES = 10_000;
+  private static final int MAX_CHANGED = 500;
+  private static final int MAX_NODE_IDS = 100;
+
+  /** A server's address may come from a header of the request. */
+  private static final int MAX_ADDRESSES = 32;
+
+  /** Nothing that names a node is longer; a command line may be. */
+  private static final int MAX_TEXT = 1_000;
+
+  /** The directory of nodes needs the time of a process's last span to within 15 minutes. */
+  private static final long REWRITE_EVERY = Duration.ofMinutes(5).toNanos();
+
+  private final Documents documents;
+  private final NodeDirectory nodes;
+  private final ServerAddresses addresses;
+
+  /** Least recently seen first. */
+  private final Map<ProcessIdentity, Sighting> all = new LinkedHashMap<>(16, 0.75f, true);
+
+  /** Those that the document of all processes lacks, or has with fewer nodes or addresses. */
+  private final Set<Sighting> changed = new LinkedHashSet<>();
+
+  private final Map<String, Long> readVersions = new HashMap<>(); // for one thread
+  private long rewrittenAt = System.nanoTime() - REWRITE_EVERY;
+  private boolean hasNews;
+  private boolean hasSpans;
+
+  private static final class Sighting {
+    final Resource resource;
+    final Set<String> nodeIds = new LinkedHashSet<>();
+    final Set<String> addresses = new LinkedHashSet<>();
+    long first = Long.MAX_VALUE;
+    long last = Long.MIN_VALUE;
+
+    Sighting(Resource resource) {
+      this.resource = resource;
+    }
+
+    /** Returns whether the node or an address is new. */
+    boolean add(String nodeId, List<String> itsAddresses, long start) {
+      first = Math.min(first, start);
+      last = Math.max(last, start);
+      boolean isNew = add(nodeIds, nodeId, MAX_NODE_IDS);
+      for (String each : itsAddresses) {
+        isNew |= add(addresses, each, MAX_ADDRESSES);
+      }
+      return isNew;
+    }
+
+    private static boolean add(Set<String> texts, String text, int limit) {
+      return texts.size() < limit && text.length() <= MAX_TEXT && texts.add(text);
+    }
+
+    ObjectNode toJson() {
+      ObjectNode json = JsonNodeFactory.instance.objectNode().put("first", first).put("last", last);
+      ObjectNode attributes = json.putObject("resource");
+      resource.attributes().stream()
+          .filter(each -> each.value().text().length() <= MAX_TEXT)
+          .forEach(each -> attributes.putIfAbsent(each.key(), json.textNode(each.value().text())));
+      nodeIds.forEach(json.putArray("nodes")::add);
+      addresses.forEach(json.putArray("addresses")::add);
+      return json;
+    }
+  }
+
+  SharedProcesses(Documents documents, NodeDirectory nodes, ServerAddresses addresses) {
+    this.documents = documents;
+    this.nodes = nodes;
+    this.addresses = addresses;
+  }
+
+  /** Takes spans of the feed. */
+  @SuppressWarnings("ReferenceEquality") // spans of a batch share their resource
+  synchronized void observe(List<Span> batch) {
+    Resource resource = null;
+    Sighting process = null;
+    for (Span span : batch) {
+      if (span.resource() != resource) {
+        resource = span.resource();
+        process = sightingOf(resource);
+      }
+      String nodeId = NodeDirectory.nodeIdOf(span);
+      if (process.add(nodeId, ServerAddresses.of(span), span.startEpochNanos())) {
+        changed.add(process);
+        hasNews = true;
+      }
+      hasSpans = true;
+    }
+  }
+
+  private Sighting sightingOf(Resource resource) {
+    Sighting process =
+        all.computeIfAbsent(nodes.processOf(resource), any -> new Sighting(resource));
+    if (all.size() > MAX_PROCESSES) {
+      changed.remove(all.remove(all.keySet().iterator().next()));
+    }
+    return process;
+  }
+
+  /** Writes what is due. For the speaker. */
+  void publish(TermDocuments to) {
+    boolean isRewrite;
+    ObjectNode json;
+    synchronized (this) {
+      isRewrite =
+          changed.size() > MAX_CHANGED
+              || (hasSpans && System.nanoTime() - rewrittenAt >= REWRITE_EVERY);
+      if (!isRewrite && !hasNews) {
+        return;
+      }
+      json = toJson(isRewrite ? all.values() : changed);
+      hasNews = false;
+      if (isRewrite) {
+        changed.clear();
+        hasSpans = false;
+        rewrittenAt = System.nanoTime();
+      }
+    }
+    try {
+      to.write(isRewrite ? TermDocuments.PROCESSES : TermDocuments.NEW_PROCESSES, json);
+    } catch (RuntimeException e) {
+      rewriteSoon();
+      throw e;
+    }
+  }
+
+  /** Makes the next {@link #publish} write all processes, as a new speaker must. */
+  synchronized void rewriteSoon() {
+    hasSpans = !all.isEmpty();
+    rewrittenAt = System.nanoTime() - REWRITE_EVERY;
+  }
+
+  /** Oldest first, since the first process to have a name keeps it. */
+  private static ObjectNode toJson(Collection<Sighting> processes) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    ArrayNode list = json.putArray("processes");
+    processes.stream()
+        .sorted(Comparator.comparingLong(each -> each.first))
+        .forEach(each -> list.add(each.toJson()));
+    return json;
+  }
+
+  /** Learns what the speaker has published since the last call. For one thread. */
+  void update(SharedDocuments.Listing listing) {
+    List<Document> listed =
+        Stream.of(TermDocuments.PROCESSES, TermDocuments.NEW_PROCESSES)
+            .map(listing.byKey()::get)
+            .filter(Objects::nonNull)
+            .sorted(Comparator.comparingLong(Document::version))
+            .toList();
+    for (Document each : listed) {
+      if (readVersions.getOrDefault(each.key(), 0L) < each.version()) {
+        documents
+            .read(each, json -> json.required("processes"))
+            .ifPresent(processes -> processes.forEach(this::learn));
+        readVersions.put(each.key(), each.version());
+      }
+    }
+  }
+
+  private synchronized void learn(JsonNode json) {
+    List<Attribute> attributes = new ArrayList<>();
+    json.path("resource")
+        .forEachEntry((key, value) -> attributes.add(Attribute.of(key, value.asText())));
+    Sighting process = sightingOf(new Resource(attributes));
+    List<String> itsAddresses = json.path("addresses").valueStream().map(JsonNode::asText).toList();
+    process.first = Math.min(process.first, json.path("first").asLong());
+    for (JsonNode nodeId : json.path("nodes")) {
+      process.add(nodeId.asText(), itsAddresses, json.path("last").asLong());
+      nodes.add(nodes.processOf(process.resource), nodeId.asText(), process.first, process.last);
+    }
+    itsAddresses.forEach(each -> addresses.register(each, process.resource));
+  }
+}

@@ -1,0 +1,108 @@
+package io.meshspan.backend.diagnosis;
+
+import io.meshspan.diagnosis.silence.Silence;
+import io.meshspan.diagnosis.silence.SilenceStore;
+import io.meshspan.store.SharedDocuments;
+import io.meshspan.store.SharedDocuments.Document;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Silences that hold at all backends. Each is a document of its own, so concurrent changes never
+ * overwrite each other. Its second version ends it.
+ */
+final class SharedSilences implements SilenceStore {
+  private static final String PREFIX = "silence/";
+  private static final long CREATED = 1;
+  private static final long REMOVED = 2;
+
+  /** For clocks that differ. A removal is kept twice as long, so that it expires last. */
+  private static final Duration MARGIN = Duration.ofHours(1);
+
+  private final Documents documents;
+  private final Clock clock;
+
+  // Both only grow until a silence's end: a listing may be older than this backend's own change.
+  private final Map<String, Silence> created = new HashMap<>();
+  private final Set<String> removed = new HashSet<>();
+
+  private volatile List<Silence> all = List.of();
+
+  SharedSilences(Documents documents, Clock clock) {
+    this.documents = documents;
+    this.clock = clock;
+  }
+
+  @Override
+  public List<Silence> all() {
+    return all;
+  }
+
+  @Override
+  public void refresh() {
+    update(documents.list());
+  }
+
+  synchronized void update(SharedDocuments.Listing listing) {
+    for (Document each : Documents.below(PREFIX, listing).toList()) {
+      if (each.version() == REMOVED) {
+        removed.add(each.key());
+      } else if (!created.containsKey(each.key())) {
+        documents.read(each, Silence::of).ifPresent(silence -> created.put(each.key(), silence));
+      }
+    }
+    Instant now = clock.instant();
+    Set<String> listed = listing.byKey().keySet();
+    created
+        .entrySet()
+        .removeIf(each -> !listed.contains(each.getKey()) && each.getValue().until().isBefore(now));
+    removed.removeIf(key -> !listed.contains(key) && !created.containsKey(key));
+    publish();
+  }
+
+  private void publish() {
+    all =
+        created.values().stream()
+            .filter(each -> !removed.contains(keyOf(each)))
+            .sorted(Comparator.comparing(Silence::createdAt).thenComparing(Silence::id))
+            .toList();
+  }
+
+  @Override
+  public void add(Silence silence) {
+    write(silence, CREATED);
+    synchronized (this) {
+      created.put(keyOf(silence), silence);
+      publish();
+    }
+  }
+
+  @Override
+  public void remove(Silence silence) {
+    write(silence, REMOVED);
+    synchronized (this) {
+      removed.add(keyOf(silence));
+      publish();
+    }
+  }
+
+  private void write(Silence silence, long version) {
+    Duration left = Duration.between(clock.instant(), silence.until());
+    documents.write(
+        keyOf(silence),
+        version,
+        Documents.text(silence.toJson()),
+        left.plus(MARGIN.multipliedBy(version)));
+  }
+
+  private static String keyOf(Silence silence) {
+    return PREFIX + silence.id();
+  }
+}

@@ -1,0 +1,122 @@
+package io.meshspan.backend.diagnosis;
+
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.FindingSource;
+import io.meshspan.diagnosis.coverage.BlindSpot.Reason;
+import io.meshspan.diagnosis.coverage.Coverage;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.store.SharedDocuments;
+import io.meshspan.store.SharedDocuments.Document;
+import io.meshspan.store.node.MeshId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/** The speaker's findings as every backend serves them, and whether they are up to date. */
+final class SpeakerView implements FindingSource {
+  private final Documents documents;
+  private final SharedNodes nodes;
+  private final BooleanSupplier isSpeaker;
+  private final LongSupplier clock;
+  private final List<Consumer<List<Finding>>> listeners = new CopyOnWriteArrayList<>();
+  private volatile PublishedFindings published = PublishedFindings.NONE;
+  private volatile Status status;
+  private long readVersion; // for the thread that updates
+
+  /**
+   * @param coverage from the speaker's last heartbeat
+   * @param spokenAt the time of that heartbeat
+   * @param listedAt when the store last answered
+   */
+  private record Status(Coverage coverage, long spokenAt, long listedAt, boolean hasSpeaker) {}
+
+  SpeakerView(
+      Documents documents, SharedNodes nodes, BooleanSupplier isSpeaker, LongSupplier clock) {
+    this.documents = documents;
+    this.nodes = nodes;
+    this.isSpeaker = isSpeaker;
+    this.clock = clock;
+    this.status = new Status(Coverage.NONE, clock.getAsLong(), clock.getAsLong(), false);
+  }
+
+  /** Reads what another speaker has published. For one thread. */
+  void update(SharedDocuments.Listing listing, Members members) {
+    Document listed = listing.byKey().get(TermDocuments.FINDINGS);
+    if (listed != null && listed.version() > readVersion && !isSpeaker()) {
+      documents.read(listed, PublishedFindings::read).ifPresent(this::set);
+      readVersion = listed.version();
+    }
+    Status old = status;
+    status =
+        members
+            .speaker()
+            .flatMap(
+                speaker ->
+                    speaker
+                        .heartbeat()
+                        .coverage()
+                        .map(each -> new Status(each, speaker.heardAt(), members.now(), true)))
+            .orElse(new Status(old.coverage(), old.spokenAt(), members.now(), false));
+  }
+
+  synchronized void set(PublishedFindings next) {
+    Set<Finding> known = new HashSet<>(published.findings());
+    known.addAll(published.withdrawn());
+    published = next;
+    List<Finding> changed =
+        Stream.concat(next.withdrawn().stream(), next.findings().stream())
+            .filter(each -> !known.contains(each))
+            .toList();
+    if (!changed.isEmpty()) {
+      listeners.forEach(listener -> listener.accept(changed));
+    }
+  }
+
+  @Override
+  public List<Finding> findings() {
+    return published.findings();
+  }
+
+  @Override
+  public Coverage coverage() {
+    Status last = status;
+    long now = clock.getAsLong();
+    if (now - last.listedAt() > Members.STALE) {
+      return last.coverage().with(Reason.STORE_UNREACHABLE, (now - last.listedAt()) / SECOND);
+    }
+    return last.hasSpeaker() && last.listedAt() - last.spokenAt() <= Members.STALE
+        ? last.coverage()
+        : last.coverage().with(Reason.NO_SPEAKER, Math.max(1, (now - last.spokenAt()) / SECOND));
+  }
+
+  /** The findings end a second or two later. */
+  @Override
+  public boolean forget(MeshId mesh, String node) {
+    boolean isKnown = knows(mesh, node);
+    if (isKnown) {
+      nodes.forget(mesh, node);
+    }
+    return isKnown;
+  }
+
+  @Override
+  public boolean knows(MeshId mesh, String node) {
+    return nodes.contains(mesh, node);
+  }
+
+  @Override
+  public void addListener(Consumer<List<Finding>> listener) {
+    listeners.add(listener);
+  }
+
+  @Override
+  public boolean isSpeaker() {
+    return isSpeaker.getAsBoolean();
+  }
+}
