@@ -16,7 +16,7 @@ final class Listeners implements AutoCloseable {
   /** More than cores, since batches that wait for the disk together share one sync. */
   private static final int RECEIVE_THREADS = 16;
 
-  /** A request waits up to 100 ms for the next insert, so these serve about 4,000 a second. */
+  /** A request waits for the next insert, so these serve about 3,000 a second. */
   private static final int REMOTE_RECEIVE_THREADS = 512;
 
   /** A thread is busy until the client has read the response. */

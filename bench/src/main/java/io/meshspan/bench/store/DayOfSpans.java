@@ -24,12 +24,11 @@ public final class DayOfSpans implements Callable<Integer> {
   public Integer call() throws IOException {
     DiskStoreOptions options =
         DiskStoreOptions.standard().with(new Retention(Duration.ofDays(36_500), Long.MAX_VALUE));
-    try (DiskStore store = DiskStore.open(directory, options);
-        IngestRun run = new IngestRun(store, Duration.ofDays(1).toNanos() / SPANS)) {
+    try (DiskStore store = DiskStore.open(directory, options)) {
       long stored = store.counts().spans();
       if (stored == 0) {
         System.out.println("Writing " + SPANS + " spans to " + directory + ", once");
-        var unused = run.fillTo(SPANS);
+        var unused = new IngestRun(store, Duration.ofDays(1).toNanos() / SPANS).fillTo(SPANS);
       } else if (stored < SPANS) {
         throw new IOException(directory + " has only " + stored + " spans; delete it");
       }

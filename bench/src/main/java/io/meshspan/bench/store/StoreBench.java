@@ -11,6 +11,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,15 +20,18 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Fills a store and measures it at several sizes. */
+/** Compares both durable stores, or measures the embedded one in detail at several sizes. */
 @Command(name = "store")
 public final class StoreBench implements Callable<Integer> {
   private static final int PRINTED_PARTS = 24; // the JSON has all
 
   private final ObjectNode results = new ObjectMapper().createObjectNode();
 
-  @Option(names = "--spans", split = ",", defaultValue = "1000000,10000000")
-  private List<Long> sizes;
+  @Option(names = "--spans", split = ",")
+  private List<Long> sizes = new ArrayList<>();
+
+  @Option(names = "--embedded")
+  private boolean isEmbeddedOnly;
 
   @Option(names = "--durability", defaultValue = "sync")
   private WriteMode mode;
@@ -47,7 +51,13 @@ public final class StoreBench implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     try (TemporaryDirectory directory = TemporaryDirectory.create(parent)) {
-      measure(directory.path());
+      if (isEmbeddedOnly) {
+        measure(directory.path());
+      } else {
+        for (long size : sizes.isEmpty() ? List.of(20_000_000L) : sizes) {
+          new StoreComparison(size).run(Files.createTempDirectory(directory.path(), "size-"));
+        }
+      }
     }
     if (json != null) {
       Files.writeString(json, results.toPrettyString() + "\n");
@@ -62,14 +72,14 @@ public final class StoreBench implements Callable<Integer> {
             : new Durability.Interval(Duration.ofMillis(200));
     DiskStoreOptions options = DiskStoreOptions.standard().with(durability);
     DiskStore store = DiskStore.open(directory, options);
-    try (IngestRun ingest = new IngestRun(store)) {
-      for (long size : sizes.stream().sorted().toList()) {
-        IngestRun.Cost cost = ingest.fillTo(size);
-        awaitMerges(store);
-        reportIngest(size, store, cost);
-        reportQueries(size, new StoreQueries(store, ingest.sampledTraces(), ingest.now()));
-        reportSegments(size, directory);
-      }
+    IngestRun ingest = new IngestRun(store);
+    for (long size :
+        sizes.isEmpty() ? List.of(1_000_000L, 10_000_000L) : sizes.stream().sorted().toList()) {
+      IngestRun.Cost cost = ingest.fillTo(size);
+      awaitMerges(store);
+      reportIngest(size, store, cost);
+      reportQueries(size, new StoreQueries(store, ingest.sampledTraces(), ingest.now()));
+      reportSegments(size, directory);
     }
     store.close();
     long before = System.nanoTime();
@@ -78,7 +88,7 @@ public final class StoreBench implements Callable<Integer> {
   }
 
   /** Waits until the segments no longer change. */
-  private static void awaitMerges(DiskStore store) throws IOException, InterruptedException {
+  static void awaitMerges(DiskStore store) throws IOException, InterruptedException {
     long last = -1;
     for (long now = store.segmentBytes(); now != last; now = store.segmentBytes()) {
       last = now;

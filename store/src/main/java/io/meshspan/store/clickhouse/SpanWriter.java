@@ -26,8 +26,11 @@ final class SpanWriter implements AutoCloseable {
   /** After this time a server gets the entries of the catalog again, which would expire. */
   static final Duration CATALOG_RENEWAL = Duration.ofHours(1);
 
-  /** The least time between two inserts. An SDK that waits for each request sends ten a second. */
-  private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
+  /**
+   * The least time between two inserts. An SDK waits for each batch of 512, so it can send 3,900
+   * spans a second.
+   */
+  private static final long PAUSE_NANOS = Duration.ofMillis(130).toNanos();
 
   /** How often a writer looks whether its server is up again. */
   private static final long RECHECK_NANOS = Duration.ofMillis(200).toNanos();

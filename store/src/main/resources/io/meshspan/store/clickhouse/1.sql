@@ -1,4 +1,4 @@
--- Schema replaces $db, $prefix and $hours, and makes the engines replicated. It sets the TTL.
+-- Schema replaces the words with a dollar sign, and makes the engines replicated. It sets the TTL.
 
 -- A row for each span as it was received; SpanEncoder describes the columns.
 -- Views read spans by name and time. A trace is found by its times in the table traces.
@@ -29,7 +29,7 @@ CREATE TABLE IF NOT EXISTS $prefix.spans (
 ) ENGINE = MergeTree()
 PARTITION BY toStartOfInterval(batch, INTERVAL $hours HOUR)
 ORDER BY (minute, mesh, name, start)
-SETTINGS index_granularity = 1024, ttl_only_drop_parts = 1, materialize_ttl_recalculate_only = 1;
+SETTINGS index_granularity = 1024, $settings;
 
 -- When the spans of a trace start; with is_link, the spans that link to it.
 CREATE TABLE IF NOT EXISTS $prefix.traces (
@@ -43,7 +43,7 @@ CREATE TABLE IF NOT EXISTS $prefix.traces (
 ) ENGINE = MergeTree()
 PARTITION BY arrival
 ORDER BY (is_link, trace_low)
-SETTINGS index_granularity = 512, ttl_only_drop_parts = 1, materialize_ttl_recalculate_only = 1;
+SETTINGS index_granularity = 512, $settings;
 
 CREATE MATERIALIZED VIEW IF NOT EXISTS $prefix.to_traces TO $prefix.traces AS
 SELECT arrival, number > 0 AS is_link,
@@ -69,7 +69,7 @@ CREATE TABLE IF NOT EXISTS $prefix.sums (
 ) ENGINE = SummingMergeTree((spans, total))
 PARTITION BY arrival
 ORDER BY (minute, name, service, kind, status, bucket)
-SETTINGS ttl_only_drop_parts = 1, materialize_ttl_recalculate_only = 1;
+SETTINGS $settings;
 
 CREATE MATERIALIZED VIEW IF NOT EXISTS $prefix.to_sums TO $prefix.sums AS
 SELECT toStartOfInterval(batch, INTERVAL $hours HOUR) AS arrival, minute, name, service, kind, status,

@@ -1,0 +1,165 @@
+package io.meshspan.store.clickhouse;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpServer;
+import io.meshspan.store.NameCount;
+import io.meshspan.store.StoreCounts;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Opening a store: its tables, and what users are told. */
+@Tag("slow")
+final class SchemaTest {
+  private final ClickHouseProcess server = TestClickHouse.shared().shard(0);
+  private final ClickHouseOptions options =
+      TestClickHouse.shared().newDatabase().withUrls(List.of(server.url()));
+
+  private static void assertRefused(ClickHouseOptions options, String... words) {
+    assertThatThrownBy(() -> ClickHouseStore.open(options))
+        .isInstanceOf(ClickHouseException.class)
+        .hasMessageContainingAll(words);
+  }
+
+  private static List<Span> oneSpan() {
+    return List.of(Span.builder(new TraceId(1, 1), new SpanId(1), "a").build());
+  }
+
+  @Test
+  void aWrongPasswordOrAMissingRightIsNamed() {
+    assertRefused(
+        options.withUser(ClickHouseProcess.USER).withPassword("guess"),
+        "rejects the user meshspan with this password");
+    assertRefused(
+        options.withUser(ClickHouseProcess.USER).withPassword(ClickHouseProcess.PASSWORD),
+        "CREATE DATABASE",
+        "grant that right to the user meshspan");
+  }
+
+  @Test
+  void aUrlOfSomethingElseIsNamed() throws IOException {
+    HttpServer other =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    other.createContext(
+        "/",
+        exchange -> {
+          exchange.getRequestBody().readAllBytes();
+          exchange.sendResponseHeaders(200, -1);
+          exchange.close();
+        });
+    other.start();
+    ClickHouseOptions wrong =
+        options.withUrls(List.of(URI.create("http://127.0.0.1:" + other.getAddress().getPort())));
+    try {
+      assertRefused(wrong, "does not answer like ClickHouse", "8123");
+    } finally {
+      other.stop(0);
+    }
+    assertRefused(wrong, "check that it runs");
+  }
+
+  @Test
+  void anOldServerIsNamed() {
+    Schema.checkRelease(server.url(), "25.8.1.5101");
+    for (String old : List.of("18.16.1", "25.3.6.56", "")) {
+      assertThatThrownBy(() -> Schema.checkRelease(server.url(), old))
+          .hasMessageContaining("upgrade it to 25.8 or later");
+    }
+  }
+
+  @Test
+  void tablesOfAnotherProgramOrALaterVersionAreLeftAlone() throws IOException {
+    String database = options.database();
+    server.query("CREATE DATABASE " + database);
+    server.query("CREATE TABLE " + database + ".spans (id UInt8) ENGINE = Memory");
+    assertRefused(options, "tables of another program");
+
+    server.query("DROP TABLE " + database + ".spans SYNC");
+    ClickHouseStore.open(options).close();
+    server.query(
+        "INSERT INTO " + database + ".meshspan_settings (name, value) VALUES ('version', 99)");
+    assertRefused(options, "version 99", "upgrade Meshspan");
+  }
+
+  @Test
+  void processesThatStartAtOnceShareTheTablesAndTwoUrlsOfAServerAreOneShard() {
+    ClickHouseOptions twice =
+        options.withUrls(List.of(server.url(), URI.create(server.url() + "/")));
+    List<ClickHouseStore> stores =
+        Stream.generate(
+                () ->
+                    CompletableFuture.supplyAsync(
+                        () -> ClickHouseStore.open(twice), task -> new Thread(task).start()))
+            .limit(2)
+            .toList()
+            .stream()
+            .map(CompletableFuture::join)
+            .toList();
+    try {
+      stores.get(0).append(oneSpan());
+      await().atMost(Duration.ofSeconds(60)).until(() -> stores.get(1).serverErrors().isEmpty());
+      assertThat(stores.get(1).counts().spans()).isEqualTo(1);
+    } finally {
+      stores.forEach(ClickHouseStore::close);
+    }
+  }
+
+  @Test
+  void spansExpireAfterTheLastTimeThatWasAskedForAndArchivedOnesNever() throws IOException {
+    try (ClickHouseStore store = ClickHouseStore.open(options.withKeepFor(Duration.ofDays(30)));
+        ClickHouseStore archive = store.archive()) {
+      store.append(oneSpan());
+      archive.append(oneSpan());
+    }
+    for (String table : List.of("spans", "archive_spans")) {
+      server.query(
+          "INSERT INTO %1$s SELECT * REPLACE (now64(9) - INTERVAL 20 DAY AS batch, toInt64(2) AS trace_low) FROM %1$s"
+              .formatted(options.database() + "." + table));
+    }
+    try (ClickHouseStore store = ClickHouseStore.open(options)) {
+      assertThat(store.keepFor()).isEqualTo(Duration.ofDays(30));
+      assertThat(store.trace(new TraceId(1, 2))).isPresent();
+    }
+    try (ClickHouseStore store = ClickHouseStore.open(options.withKeepFor(Duration.ofDays(2)));
+        ClickHouseStore archive = store.archive()) {
+      await()
+          .atMost(Duration.ofSeconds(120))
+          .untilAsserted(
+              () -> {
+                assertThat(store.counts()).isEqualTo(new StoreCounts(1, 1, 0));
+                assertThat(store.countByName(TimeRange.ALWAYS))
+                    .containsExactly(new NameCount("a", 1, 0));
+              });
+      assertThat(archive.counts().spans()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void replicatedTablesHaveAPathEachThatClickHouseParses() throws IOException {
+    List<String> tables =
+        Schema.statements(1, "db", true).stream()
+            .filter(each -> each.startsWith("CREATE TABLE"))
+            .toList();
+    for (String statement : tables) {
+      String name = statement.replaceFirst("(?s)^[^.]*\\.(\\w+).*", "$1");
+      assertThat(server.query("EXPLAIN AST " + statement))
+          .containsPattern("Function Replicated\\w*MergeTree")
+          .contains("/clickhouse/tables/{shard}/db/" + name + "\\'");
+    }
+    assertThat(tables).hasSizeGreaterThanOrEqualTo(8);
+  }
+}
