@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.slf4j.LoggerFactory;
 
 /**
  * The stores of a backend.
@@ -41,7 +42,11 @@ record Stores(
   static Stores open(BackendConfig config) {
     int spansPerTrace = config.storeLimits().spansPerTrace();
     if (config.clickHouse().isPresent()) {
-      ClickHouseStore store = ClickHouseStore.open(config.clickHouse().get(), spansPerTrace);
+      ClickHouseStore store =
+          ClickHouseStore.open(
+              config.clickHouse().get(),
+              spansPerTrace,
+              LoggerFactory.getLogger(ClickHouseStore.class)::warn);
       return new Stores(
           store,
           store.archive(),

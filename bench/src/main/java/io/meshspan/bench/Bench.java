@@ -13,6 +13,7 @@ import io.meshspan.bench.sampling.SamplingBenchmarks;
 import io.meshspan.bench.spans.SpanBenchmarks;
 import io.meshspan.bench.store.DayOfSpans;
 import io.meshspan.bench.store.StoreBench;
+import io.meshspan.bench.store.StoreKills;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +46,8 @@ import picocli.CommandLine.Parameters;
       DiagnosisMemory.class,
       DiskBench.class,
       KafkaBench.class,
-      StoreBench.class
+      StoreBench.class,
+      StoreKills.class
     })
 public final class Bench {
   private Bench() {}

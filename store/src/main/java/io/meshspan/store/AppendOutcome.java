@@ -2,6 +2,7 @@ package io.meshspan.store;
 
 import static java.util.Objects.requireNonNull;
 
+import io.meshspan.store.model.FragmentMerger;
 import io.meshspan.store.model.Span;
 import java.util.List;
 
@@ -25,6 +26,19 @@ public sealed interface AppendOutcome {
       implements AppendOutcome {
     public Stored {
       completed = List.copyOf(completed);
+    }
+
+    /** The outcome of a batch, given the counts of its spans that are no fragments. */
+    public static Stored of(
+        FragmentMerger fragments, int batchSize, int wholeAdded, int wholeRejected) {
+      int added = fragments.added() + wholeAdded;
+      int rejected = fragments.beyondTraceLimit() + wholeRejected;
+      return new Stored(
+          added,
+          batchSize - added - rejected - fragments.beyondFragmentLimit(),
+          rejected,
+          fragments.beyondFragmentLimit(),
+          fragments.completed());
     }
 
     /** The outcome of a batch without fragments. */

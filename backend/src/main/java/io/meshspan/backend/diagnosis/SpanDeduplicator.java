@@ -95,7 +95,7 @@ final class SpanDeduplicator {
       fragmentBytes -= bytesOf(oldest.next());
       oldest.remove();
     }
-    return merger.outcome(1, 0, 0).completed();
+    return merger.completed();
   }
 
   private static long bytesOf(List<Span> spans) {

@@ -73,12 +73,18 @@ public final class ClickHouseStore implements SpanStore {
    * @throws ClickHouseException if a server cannot be used as it is, or none answers
    */
   public static ClickHouseStore open(ClickHouseOptions options) {
-    return open(options, SPANS_PER_TRACE);
+    return open(options, SPANS_PER_TRACE, line -> {});
   }
 
-  /** Reads at most so many spans of a trace. */
-  public static ClickHouseStore open(ClickHouseOptions options, int spansPerTrace) {
-    return of(Servers.open(options), Tables.MAIN, spansPerTrace);
+  /**
+   * Connects with a limit and a log.
+   *
+   * @param spansPerTrace further spans of a trace are not read
+   * @param log gets a line when a server goes away or comes back
+   */
+  public static ClickHouseStore open(
+      ClickHouseOptions options, int spansPerTrace, Consumer<String> log) {
+    return of(Servers.open(options, log), Tables.MAIN, spansPerTrace);
   }
 
   /** Opens the store for archived traces, which do not expire. Close it before this one. */

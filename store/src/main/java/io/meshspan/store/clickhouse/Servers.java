@@ -1,17 +1,18 @@
 package io.meshspan.store.clickhouse;
 
-import java.util.Set;
 import io.meshspan.store.clickhouse.ClickHouseException.Kind;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -20,7 +21,6 @@ import java.util.stream.Collectors;
  */
 final class Servers implements AutoCloseable {
   private static final long CHECK_MILLIS = 1_000;
-  private static final System.Logger LOG = System.getLogger(Servers.class.getName());
 
   private final ClickHouseOptions options;
   private final List<Server> all;
@@ -41,7 +41,7 @@ final class Servers implements AutoCloseable {
   }
 
   /** Throws {@link ClickHouseException} if a server is misconfigured, or none answers. */
-  static Servers open(ClickHouseOptions options) {
+  static Servers open(ClickHouseOptions options, Consumer<String> log) {
     Servers servers = new Servers(options);
     servers.all.stream()
         .map(each -> CompletableFuture.runAsync(() -> servers.check(each), servers.threads))
@@ -55,7 +55,7 @@ final class Servers implements AutoCloseable {
       servers.close();
       throw fatal.orElseGet(() -> new ClickHouseException(Kind.UNREACHABLE, messages(failures)));
     }
-    servers.all.forEach(each -> servers.threads.execute(() -> servers.watch(each)));
+    servers.all.forEach(each -> servers.threads.execute(() -> servers.watch(each, log)));
     return servers;
   }
 
@@ -66,15 +66,15 @@ final class Servers implements AutoCloseable {
         .collect(Collectors.joining(". "));
   }
 
-  private void watch(Server server) {
+  private void watch(Server server, Consumer<String> log) {
     boolean wasUp = true;
     try {
       do {
         Optional<ClickHouseException> failure = server.failure();
         if (wasUp && failure.isPresent()) {
-          LOG.log(System.Logger.Level.WARNING, failure.get().getMessage());
+          log.accept(failure.get().getMessage());
         } else if (!wasUp && failure.isEmpty()) {
-          LOG.log(System.Logger.Level.INFO, "ClickHouse at " + server.url() + " answers again");
+          log.accept("ClickHouse at " + server.url() + " answers again");
         }
         wasUp = failure.isEmpty();
         check(server);

@@ -119,7 +119,7 @@ final class MemTable implements TraceSource {
       }
     }
     rollups.add(added);
-    return merger.outcome(batch.size(), added.size(), rejected);
+    return AppendOutcome.Stored.of(merger, batch.size(), added.size(), rejected);
   }
 
   private void mergeAndPublish(

@@ -99,7 +99,7 @@ public final class MemoryStore implements SpanStore {
         publish(entry.getKey(), before, accepted, replaced);
       }
       makeRoom();
-      return merger.outcome(batch.size(), added, rejected);
+      return AppendOutcome.Stored.of(merger, batch.size(), added, rejected);
     }
   }
 

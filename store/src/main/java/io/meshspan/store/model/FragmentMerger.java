@@ -1,6 +1,5 @@
 package io.meshspan.store.model;
 
-import io.meshspan.store.AppendOutcome;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -116,16 +115,22 @@ public final class FragmentMerger {
     }
   }
 
-  /** The outcome of the batch, given the counts of its spans that are no fragments. */
-  public AppendOutcome.Stored outcome(int batchSize, int wholeAdded, int wholeRejected) {
-    int allAdded = added + wholeAdded;
-    int rejected = beyondTraceLimit + wholeRejected;
-    return new AppendOutcome.Stored(
-        allAdded,
-        batchSize - allAdded - rejected - beyondFragmentLimit,
-        rejected,
-        beyondFragmentLimit,
-        completed);
+  /** The spans whose fragments now have a start and an end, for the first time. */
+  public List<Span> completed() {
+    return completed;
+  }
+
+  /** How many new spans the fragments have made. */
+  public int added() {
+    return added;
+  }
+
+  public int beyondTraceLimit() {
+    return beyondTraceLimit;
+  }
+
+  public int beyondFragmentLimit() {
+    return beyondFragmentLimit;
   }
 
   /** A span before and during the batch. */

@@ -29,7 +29,8 @@ final class ClickHouseStoreContractTest extends SpanStoreContract {
             .withDatabase("limited_contract")
             .withUser(ClickHouseProcess.USER)
             .withPassword(ClickHouseProcess.PASSWORD),
-        limits.spansPerTrace());
+        limits.spansPerTrace(),
+        line -> {});
   }
 
   @Override

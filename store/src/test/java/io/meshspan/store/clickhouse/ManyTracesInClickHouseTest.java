@@ -97,7 +97,8 @@ final class ManyTracesInClickHouseTest {
   void aFullTraceIsCutWithAWarningAndAResentRequestCountsOnce() {
     TraceId id = new TraceId(1, 1);
     List<Span> batch = IntStream.rangeClosed(1, 30).mapToObj(i -> span(id, i, START + i)).toList();
-    try (SpanStore store = ClickHouseStore.open(TestClickHouse.shared().newDatabase(), 9)) {
+    try (SpanStore store =
+        ClickHouseStore.open(TestClickHouse.shared().newDatabase(), 9, line -> {})) {
       assertThat(store.append(batch)).isEqualTo(new AppendOutcome.Stored(30, 0, 0));
       assertThat(store.append(batch)).isEqualTo(new AppendOutcome.Stored(0, 30, 0));
 

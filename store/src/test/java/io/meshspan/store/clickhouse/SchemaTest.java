@@ -137,7 +137,7 @@ final class SchemaTest {
     try (ClickHouseStore store = ClickHouseStore.open(options.withKeepFor(Duration.ofDays(2)));
         ClickHouseStore archive = store.archive()) {
       await()
-          .atMost(Duration.ofSeconds(120))
+          .atMost(Duration.ofMinutes(2))
           .untilAsserted(
               () -> {
                 assertThat(store.counts()).isEqualTo(new StoreCounts(1, 1, 0));
