@@ -40,10 +40,11 @@ final class Follower {
   private final Consumer<List<Span>> observer;
   private final LongSupplier clock;
   private final SpanDeduplicator deduplicator = new SpanDeduplicator();
+  private final long startedAt;
   private FeedCursor cursor;
   private Set<String> shards = Set.of();
   private long lastBatchAt;
-  private volatile boolean isReady;
+  private volatile boolean hasCaughtUp;
 
   /**
    * @param observer also takes the spans
@@ -59,6 +60,7 @@ final class Follower {
     this.interruptions = interruptions;
     this.observer = observer;
     this.clock = clock;
+    this.startedAt = clock.getAsLong();
     this.cursor = new FeedCursor(feed, evaluator.clock());
   }
 
@@ -94,7 +96,7 @@ final class Follower {
     }
     evaluator.advanceTo(target);
     if (clock.getAsLong() - evaluator.clock() <= CAUGHT_UP) {
-      isReady = true;
+      hasCaughtUp = true;
     }
     lastBatchAt = due.isEmpty() ? lastBatchAt : now;
     return now - lastBatchAt > MINUTE ? WHEN_IDLE : Diagnosis.INTERVAL;
@@ -104,7 +106,6 @@ final class Follower {
     cursor.skipTo(time);
     evaluator.jumpTo(
         time, unread.stream().filter(each -> each.at() < time).mapToLong(Arrival::spans).sum());
-    isReady = true; // it may never catch up, and late findings are better than none
   }
 
   private static List<List<Arrival>> parts(List<Arrival> batches) {
@@ -136,8 +137,8 @@ final class Follower {
     return true;
   }
 
-  /** Whether it has caught up once, or has given that up. */
+  /** Whether it has caught up once, or has tried for long: late findings are better than none. */
   boolean isReady() {
-    return isReady;
+    return hasCaughtUp || clock.getAsLong() - startedAt > MINUTE;
   }
 }

@@ -93,7 +93,11 @@ record Members(List<Member> all, long now) {
 
   /** The rules' time of the latest published findings. */
   long evaluatedAt() {
-    return all.stream().mapToLong(each -> each.heartbeat().evaluatedAt()).max().orElse(NEVER);
+    return all.stream()
+        .filter(each -> each.heartbeat().evaluatedAt() != NEVER)
+        .mapToLong(each -> each.heartbeat().evaluatedAt() + each.skew())
+        .max()
+        .orElse(NEVER);
   }
 
   /** The most shards that another backend reaches. */

@@ -231,7 +231,10 @@ public final class SharedDiagnosis implements BackendDiagnosis {
       }
     } else if (role() == Role.STANDBY
         && presence.isSettled()
-        && members.isSuccessor(presence.id())) {
+        && members.isSuccessor(presence.id())
+        // Rules that are behind the published findings would report ended faults again.
+        && runner.orElseThrow().evaluator().snapshot().findings().evaluatedAt()
+            >= members.evaluatedAt()) {
       // From the time, so that it also exceeds a term that only an absent shard knows.
       term = Math.max(highestTerm + 1, clock.instant().getEpochSecond());
       isClaiming = true;

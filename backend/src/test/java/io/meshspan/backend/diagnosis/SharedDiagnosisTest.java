@@ -193,6 +193,21 @@ final class SharedDiagnosisTest {
         () -> assertThat(posts).containsExactly("firing 1 oslo", "firing 3 pune", "firing 2 lima"));
   }
 
+  @Test
+  @Tag("soak")
+  void aSpeakerThatLosesAShardWhichOthersReachGivesUp() throws IOException {
+    ClickHouseOptions options = TestClickHouse.shared().newDatabase();
+    Relay relay = closeLater(new Relay(options.urls().get(0)));
+    Backend first = start(options.withUrls(List.of(relay.url(), options.urls().get(1))));
+    eventually(() -> assertThat(speaks(first)).isTrue());
+    Backend second = start(options);
+
+    relay.close();
+
+    eventually(
+        () -> assertThat(List.of(speaks(first), speaks(second))).containsExactly(false, true));
+  }
+
   private static void send(Backend to, String service, String replica, Span.Builder span) {
     ExportTraceServiceRequest.Builder request = SentSpans.of(service, span).toBuilder();
     request
