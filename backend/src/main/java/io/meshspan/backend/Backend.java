@@ -20,6 +20,7 @@ import io.meshspan.backend.grpc.GrpcResponse;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.backend.metrics.BackendMetrics;
 import io.meshspan.backend.page.PageService;
+import io.meshspan.backend.page.TraceLink;
 import io.meshspan.backend.receive.Receivers;
 import io.meshspan.backend.receive.ingest.ReceiveCounts;
 import io.meshspan.backend.sampling.SamplingApi;
@@ -31,10 +32,13 @@ import io.meshspan.query.QueryService;
 import io.meshspan.query.ServerAddresses;
 import io.meshspan.query.TraceArchive;
 import io.meshspan.query.nodes.NodeDirectory;
+import io.meshspan.store.StoreUnavailableException;
+import io.meshspan.store.clickhouse.ClickHouseOptions;
 import io.meshspan.store.clickhouse.ClickHouseStore;
 import io.meshspan.store.disk.Retention;
 import java.net.URI;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -61,6 +65,8 @@ public final class Backend implements AutoCloseable {
   private static final int MAX_ADDRESSES = 10_000;
 
   private final Clock clock;
+  private final Optional<TraceLink> traceLink;
+  private final Optional<ClickHouseOptions> clickHouse;
   private final Stores stores;
   private final TraceArchive archive;
   private final MemoryLimiter memoryLimiter;
@@ -85,6 +91,8 @@ public final class Backend implements AutoCloseable {
 
   private Backend(BackendConfig config, Clock clock) {
     this.clock = clock;
+    this.traceLink = config.traceLink();
+    this.clickHouse = config.clickHouse();
     this.retention = config.data().map(data -> data.options().retention());
     this.limitBytes = config.storeLimits().bytes();
     this.stores = Stores.open(config);
@@ -99,6 +107,7 @@ public final class Backend implements AutoCloseable {
             stores.store(),
             stores.limits(),
             () -> stores.health().map(StoreHealth::statistics),
+            stores::trouble,
             clock);
     this.diagnosisSettings = config.diagnosis();
     this.diagnosis =
@@ -221,11 +230,17 @@ public final class Backend implements AutoCloseable {
     new MeshspanApi(queries, this::statistics, clock).mount(server);
     findings.mount(server);
     new McpApi(
-            queries, diagnosis.source(), diagnosisSettings, diagnosis.silences(), clock, version())
+            queries,
+            diagnosis.source(),
+            diagnosisSettings,
+            diagnosis.silences(),
+            clock,
+            version(),
+            traceLink)
         .mount(server);
     new JaegerV3Api(queries).mount(server);
     new JaegerApi(queries, receivers::decodeOtlpJson, clock).mount(server);
-    server.serviceUnder("/", PageService.create());
+    server.serviceUnder("/", PageService.create(traceLink));
     server.accessLogWriter(metrics.queryLatency("query"), false);
   }
 
@@ -255,8 +270,9 @@ public final class Backend implements AutoCloseable {
         counts.received(),
         counts.rejected(),
         stores.health().map(StoreHealth::statistics),
+        clickHouse.map(stores::clickHouseStatistics),
         retention.map(Retention::bytes).orElse(limitBytes),
-        retention.map(Retention::age),
+        keepFor(),
         receivers.countsByProtocol().entrySet().stream()
             .map(
                 each ->
@@ -281,6 +297,11 @@ public final class Backend implements AutoCloseable {
   /** The spans that the data directory had at the start; empty for a backend in memory. */
   public Optional<RecoveredSpans> recoveredSpans() {
     return stores.recovered();
+  }
+
+  /** How long spans are kept; empty for a backend in memory. */
+  public Optional<Duration> keepFor() {
+    return stores.limits().age();
   }
 
   /** The ports that are open; 0 for Jaeger over UDP when the access settings close it. */
@@ -321,9 +342,13 @@ public final class Backend implements AutoCloseable {
     return receivers.counts().received();
   }
 
-  /** Traces in the store. */
+  /** Traces in the store; 0 while ClickHouse does not answer. */
   public long tracesHeld() {
-    return stores.store().counts().traces();
+    try {
+      return stores.store().counts().traces();
+    } catch (StoreUnavailableException e) {
+      return 0;
+    }
   }
 
   /** Completes pending requests, for a few seconds at most, and stops. Idempotent. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.meshspan.backend.access.Access;
 import io.meshspan.backend.alerting.AlertingConfig;
+import io.meshspan.backend.page.TraceLink;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
 import io.meshspan.backend.sampling.SamplingStrategies;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param clickHouse the database that stores spans, which several backends can share
  * @param sampling strategies for the remote samplers of Jaeger's tracers
  * @param alerting who is told about the incidents of the diagnosis
+ * @param traceLink where another backend shows traces
  */
 public record BackendConfig(
     Ports ports,
@@ -29,7 +31,8 @@ public record BackendConfig(
     SamplingStrategies sampling,
     Access access,
     DiagnosisSettings diagnosis,
-    AlertingConfig alerting) {
+    AlertingConfig alerting,
+    Optional<TraceLink> traceLink) {
   public BackendConfig {
     requireNonNull(ports, "ports");
     requireNonNull(data, "data");
@@ -40,6 +43,7 @@ public record BackendConfig(
     requireNonNull(access, "access");
     requireNonNull(diagnosis, "diagnosis");
     requireNonNull(alerting, "alerting");
+    requireNonNull(traceLink, "traceLink");
   }
 
   /** The standard ports on loopback, a store in memory, and limits for this JVM. */
@@ -58,7 +62,8 @@ public record BackendConfig(
         SamplingStrategies.everything(),
         Access.onLoopback(),
         DiagnosisSettings.DEFAULTS,
-        AlertingConfig.none());
+        AlertingConfig.none(),
+        Optional.empty());
   }
 
   /** Free ports; {@link Backend#ports} returns them. */
@@ -81,7 +86,8 @@ public record BackendConfig(
         sampling,
         access,
         diagnosis,
-        alerting);
+        alerting,
+        traceLink);
   }
 
   /** Stores spans in ClickHouse instead of a directory. */
@@ -95,7 +101,8 @@ public record BackendConfig(
         sampling,
         access,
         diagnosis,
-        alerting);
+        alerting,
+        traceLink);
   }
 
   public BackendConfig withAccess(Access newAccess) {
@@ -108,17 +115,36 @@ public record BackendConfig(
         sampling,
         newAccess,
         diagnosis,
-        alerting);
+        alerting,
+        traceLink);
   }
 
   public BackendConfig withStoreLimits(StoreLimits limits) {
     return new BackendConfig(
-        ports, data, clickHouse, limits, receiveLimits, sampling, access, diagnosis, alerting);
+        ports,
+        data,
+        clickHouse,
+        limits,
+        receiveLimits,
+        sampling,
+        access,
+        diagnosis,
+        alerting,
+        traceLink);
   }
 
   public BackendConfig withReceiveLimits(ReceiveLimits limits) {
     return new BackendConfig(
-        ports, data, clickHouse, storeLimits, limits, sampling, access, diagnosis, alerting);
+        ports,
+        data,
+        clickHouse,
+        storeLimits,
+        limits,
+        sampling,
+        access,
+        diagnosis,
+        alerting,
+        traceLink);
   }
 
   public BackendConfig withMessageLimit(MessageLimit limit) {
@@ -135,12 +161,22 @@ public record BackendConfig(
         strategies,
         access,
         diagnosis,
-        alerting);
+        alerting,
+        traceLink);
   }
 
   public BackendConfig withDiagnosis(DiagnosisSettings settings) {
     return new BackendConfig(
-        ports, data, clickHouse, storeLimits, receiveLimits, sampling, access, settings, alerting);
+        ports,
+        data,
+        clickHouse,
+        storeLimits,
+        receiveLimits,
+        sampling,
+        access,
+        settings,
+        alerting,
+        traceLink);
   }
 
   public BackendConfig withAlerting(AlertingConfig receivers) {
@@ -153,6 +189,21 @@ public record BackendConfig(
         sampling,
         access,
         diagnosis,
-        receivers);
+        receivers,
+        traceLink);
+  }
+
+  public BackendConfig withTraceLink(TraceLink link) {
+    return new BackendConfig(
+        ports,
+        data,
+        clickHouse,
+        storeLimits,
+        receiveLimits,
+        sampling,
+        access,
+        diagnosis,
+        alerting,
+        Optional.of(link));
   }
 }

@@ -1,7 +1,9 @@
 package io.meshspan.backend;
 
 import io.meshspan.backend.metrics.StoreLimitMetrics;
+import io.meshspan.query.ClickHouseStatistics;
 import io.meshspan.store.SpanStore;
+import io.meshspan.store.clickhouse.ClickHouseOptions;
 import io.meshspan.store.clickhouse.ClickHouseStore;
 import io.meshspan.store.disk.DiskStore;
 import io.meshspan.store.disk.DiskStoreOptions;
@@ -85,6 +87,19 @@ record Stores(
     return health
         .flatMap(StoreHealth::error)
         .or(() -> clickHouse().flatMap(ClickHouseStore::error));
+  }
+
+  /** What is wrong with the disk or with a server, also if spans can still be stored. */
+  Optional<String> trouble() {
+    return health
+        .flatMap(each -> each.statistics().trouble())
+        .or(() -> clickHouse().flatMap(each -> each.error().or(each::serverErrors)));
+  }
+
+  /** Asks ClickHouse, which must be the store. */
+  ClickHouseStatistics clickHouseStatistics(ClickHouseOptions options) {
+    return new ClickHouseStatistics(
+        options.urls(), options.database(), clickHouse().orElseThrow().bytes(), trouble());
   }
 
   void close() {

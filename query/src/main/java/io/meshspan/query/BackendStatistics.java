@@ -12,8 +12,8 @@ import java.util.Optional;
  * Counters of a backend since its start.
  *
  * @param spansRefused by reason
- * @param disk empty if spans are kept in memory
- * @param limitBytes on disk, or in memory
+ * @param disk only with a data directory
+ * @param limitBytes on disk, or in memory; ClickHouse has none
  */
 public record BackendStatistics(
     String version,
@@ -23,6 +23,7 @@ public record BackendStatistics(
     long spansReceived,
     Map<String, Long> spansRefused,
     Optional<DiskStatistics> disk,
+    Optional<ClickHouseStatistics> clickHouse,
     long limitBytes,
     Optional<Duration> retention,
     List<Intake> protocols,

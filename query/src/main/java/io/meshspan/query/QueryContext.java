@@ -18,13 +18,19 @@ final class QueryContext {
   private static final int STEPS_BETWEEN_CHECKS = 0xFFF;
 
   private final Cancellation client;
+  private final StoreWarnings warnings;
   private final MemoryLimiter limiter;
   private int depth;
   private int steps;
 
-  QueryContext(Cancellation client, MemoryLimiter limiter) {
+  QueryContext(Cancellation client, StoreWarnings warnings, MemoryLimiter limiter) {
     this.client = client;
+    this.warnings = warnings;
     this.limiter = limiter;
+  }
+
+  StoreWarnings warnings() {
+    return warnings;
   }
 
   /** Acquires the memory permit. Each call needs a {@link #leave}. */

@@ -147,18 +147,23 @@ public final class QueryService implements SpanAccess {
   /**
    * Returns a service for one client and one thread. Its queries throw {@link
    * java.util.concurrent.CancellationException} when the client has disconnected, and {@link
-   * MemoryLimitException} when too many others are running.
+   * MemoryLimitException} when too many others are running. The store's warnings go to the client.
    */
-  public QueryService askedBy(Cancellation client) {
+  public QueryService askedBy(QueryClient client) {
     return new QueryService(
-        store,
+        store.withWarnings(client.warnings()::add),
         archive,
         limiter,
         scanTime,
-        Optional.of(new QueryContext(client, limiter)),
+        Optional.of(new QueryContext(client, client.warnings(), limiter)),
         addresses,
         nodes,
         mesh);
+  }
+
+  /** What the store has said about the queries of {@link #askedBy} so far. */
+  public StoreWarnings warnings() {
+    return context.map(QueryContext::warnings).orElseGet(StoreWarnings::new);
   }
 
   /** The time limit of a scan. */
@@ -167,7 +172,7 @@ public final class QueryService implements SpanAccess {
   }
 
   private QueryContext context() {
-    return context.orElseGet(() -> new QueryContext(() -> true, limiter));
+    return context.orElseGet(() -> new QueryContext(() -> true, new StoreWarnings(), limiter));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.meshspan.backend.grpc;
 
+import com.linecorp.armeria.common.HttpHeaders;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.meshspan.backend.http.BackpressuredResponse;
@@ -31,15 +32,15 @@ public final class GrpcStreamingResponse {
     return stream.isOpen();
   }
 
-  public void end() {
+  public void end(HttpHeaders metadata) {
     if (start()) {
-      stream.end(GrpcResponse.trailers(GrpcStatusCode.OK));
+      stream.end(GrpcResponse.trailers(GrpcStatusCode.OK).toBuilder().add(metadata).build());
     }
   }
 
-  public void fail(GrpcStatusCode code, String message) {
+  public void fail(GrpcStatusCode code, String message, HttpHeaders metadata) {
     if (start()) {
-      stream.end(GrpcResponse.trailers(code, message));
+      stream.end(GrpcResponse.trailers(code, message).toBuilder().add(metadata).build());
     }
   }
 

@@ -10,6 +10,7 @@ import io.meshspan.query.BackendStatistics;
 import io.meshspan.query.DiskStatistics;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.model.Span;
+import io.meshspan.store.model.TraceId;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.instrumentation.jvm.JvmBufferPoolMetrics;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The metrics of a backend: its spans, queries, receivers, store and JVM. Thread-safe. */
@@ -47,12 +49,14 @@ public final class BackendMetrics {
   private final Histogram queries;
 
   /**
-   * @param disk empty for a store in memory
+   * @param disk only with a data directory
+   * @param trouble what is wrong with the store now
    */
   public BackendMetrics(
       SpanStore store,
       StoreLimitMetrics limits,
       Supplier<Optional<DiskStatistics>> disk,
+      Supplier<Optional<String>> trouble,
       Clock clock) {
     this.store = store;
     this.clock = clock;
@@ -65,7 +69,7 @@ public final class BackendMetrics {
             .classicUpperBounds(0.001, 0.005, 0.025, 0.1, 0.25, 0.5, 1, 2.5, 10, 30)
             .withoutExemplars()
             .register(registry);
-    new StoreMetrics(registry).register(store, limits, disk);
+    new StoreMetrics(registry).register(store, limits, disk, trouble);
     registerOverflows();
     registerProcess();
   }
@@ -151,8 +155,10 @@ public final class BackendMetrics {
     graph.expire(clock.millis());
     MetricSnapshots.Builder all = MetricSnapshots.builder();
     registry.scrape().forEach(all::metricSnapshot);
-    spans.snapshots(store::contains).forEach(all::metricSnapshot);
-    edges.snapshots(store::contains).forEach(all::metricSnapshot);
+    // A remote store would be asked once for each of thousands of exemplars.
+    Predicate<TraceId> isStored = store.isRemote() ? id -> true : store::contains;
+    spans.snapshots(isStored).forEach(all::metricSnapshot);
+    edges.snapshots(isStored).forEach(all::metricSnapshot);
     return all.build();
   }
 }

@@ -2,7 +2,6 @@ package io.meshspan.backend.metrics;
 
 import io.meshspan.query.DiskStatistics;
 import io.meshspan.store.SpanStore;
-import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.Optional;
@@ -11,8 +10,6 @@ import java.util.function.Supplier;
 
 /** Metrics of the store: its content, limits and disk. */
 final class StoreMetrics {
-  private static final double NANOS_PER_SECOND = 1e9;
-
   private final PrometheusRegistry registry;
 
   StoreMetrics(PrometheusRegistry registry) {
@@ -20,24 +17,14 @@ final class StoreMetrics {
   }
 
   void register(
-      SpanStore store, StoreLimitMetrics limits, Supplier<Optional<DiskStatistics>> disk) {
-    registerContent(store);
+      SpanStore store,
+      StoreLimitMetrics limits,
+      Supplier<Optional<DiskStatistics>> disk,
+      Supplier<Optional<String>> trouble) {
+    registry.register(new StoreContent(store));
     registerLimits(limits);
     registerDisk(disk);
-  }
-
-  private void registerContent(SpanStore store) {
-    gauge("spans", "Stored spans.", value -> value.call((double) store.counts().spans()));
-    gauge("traces", "Stored traces.", value -> value.call((double) store.counts().traces()));
-    gauge(
-        "earliest_span_timestamp_seconds",
-        "Start of the earliest stored span, in seconds since 1970.",
-        value -> store.earliestStart().ifPresent(nanos -> value.call(nanos / NANOS_PER_SECOND)));
-    CounterWithCallback.builder()
-        .name("meshspan_store_dropped_spans")
-        .help("Spans that were dropped, to free space or for their age.")
-        .callback(value -> value.call((double) store.counts().spansDropped()))
-        .register(registry);
+    registerTrouble(trouble);
   }
 
   private void registerLimits(StoreLimitMetrics limits) {
@@ -47,8 +34,12 @@ final class StoreMetrics {
         value -> limits.spans().ifPresent(value::call));
     gauge(
         "most_bytes",
-        "Maximum size of stored spans in bytes.",
-        value -> value.call((double) limits.bytes()));
+        "Maximum size of stored spans in bytes; missing if unlimited.",
+        value -> {
+          if (limits.bytes() < Long.MAX_VALUE) {
+            value.call((double) limits.bytes());
+          }
+        });
     gauge(
         "retention_seconds",
         "Maximum age of stored spans; missing if unlimited.",
@@ -60,15 +51,15 @@ final class StoreMetrics {
         "disk_bytes",
         "Size on disk, including logs and archived traces.",
         value -> disk.get().ifPresent(statistics -> value.call((double) statistics.bytes())));
+  }
+
+  private void registerTrouble(Supplier<Optional<String>> trouble) {
     GaugeWithCallback.builder()
         .name("meshspan_store_trouble")
-        .help("1 while the disk has an error, with its message.")
+        .help("1 while the disk or a server of ClickHouse has an error, with its message.")
         .labelNames("what")
         .callback(
-            value ->
-                disk.get()
-                    .flatMap(DiskStatistics::trouble)
-                    .ifPresent(trouble -> value.call(1, LabelValues.truncate(trouble))))
+            value -> trouble.get().ifPresent(what -> value.call(1, LabelValues.truncate(what))))
         .register(registry);
   }
 

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * <pre>{@code
  * Server.builder()
  *     .service("/api/meshspan/...", ...)
- *     .serviceUnder("/", PageService.create())
+ *     .serviceUnder("/", PageService.create(Optional.empty()))
  *     .build();
  * }</pre>
  *
@@ -62,9 +62,9 @@ public final class PageService implements HttpService {
    *
    * @throws IllegalStateException when a WebJar is missing on the class path
    */
-  public static HttpService create() {
+  public static HttpService create(Optional<TraceLink> link) {
     Libraries libraries = Libraries.onClassPath();
-    return new PageService(libraries, IndexPage.with(libraries.importMap()));
+    return new PageService(libraries, IndexPage.with(libraries.importMap(), link));
   }
 
   @Override

@@ -43,9 +43,14 @@ export async function ask(path, signal, options) {
         'Start it with ./meshspan up if it is not running. This page retries every few seconds.', 'unavailable');
   }
   const body = visible(await response.text());
-  if (response.ok) return JSON.parse(body || 'null');
+  if (response.ok) {
+    const answer = JSON.parse(body || 'null');
+    if (answer?.warnings && signal) (await import('./parts/store-warnings.js')).warn(answer.warnings, signal);
+    return answer;
+  }
   const text = body.slice(0, 400);
   if (response.status === 404) throw new ApiError('Not found', text, 'missing');
+  if (response.status === 503 && response.headers.has('meshspan-warning')) throw new ApiError('A shard is missing', text, 'unavailable');
   if (response.status >= 500) throw new ApiError('The backend failed to respond', text || `HTTP ${response.status}`, 'unavailable');
   throw new ApiError('The backend rejected the request', text || `HTTP ${response.status}`, 'rejected');
 }
@@ -98,9 +103,6 @@ function expanded(span, {name, kind, service, node, family, scope, resource}) {
   return {spanId, parentSpanId, name, kind, service, node, family, called, follower, startUnixNano, durationNano, status, traceState,
     attributes, events, links, linkedFrom, droppedAttributes, droppedEvents, droppedLinks, scope, resource};
 }
-
-/** A trace as one line of OTLP JSON, as `meshspan export` writes it. @param {string} id @param {AbortSignal} [signal] */
-export const otlpLine = async (id, signal) => original(`${JSON.stringify((await ask(`/api/v3/traces/${encodeURIComponent(id)}?raw=true`, signal)).result)}\n`);
 
 /** @param {string} id */
 export const isInFile = id => Boolean(opened?.ids.has(id));

@@ -133,6 +133,7 @@ class MeshspanApp extends LitElement {
           <button class="plain" @click=${this.help} title="Keyboard shortcuts (?)" aria-label="Keyboard shortcuts">?</button>
         </div>
       </header>
+      <store-warnings></store-warnings>
       <main>${this.view ? this.modules.render('Loading', () => this.content)
         : html`<page-state heading="Page not found" .text=${this.url.pathname}><a href="/traces">Back to traces</a></page-state>`}</main>
       <shortcut-help></shortcut-help>`;

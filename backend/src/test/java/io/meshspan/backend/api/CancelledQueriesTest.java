@@ -23,6 +23,7 @@ import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.TraceId;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
@@ -87,6 +88,7 @@ final class CancelledQueriesTest {
             0,
             Map.of(),
             Optional.empty(),
+            Optional.empty(),
             0,
             Optional.empty(),
             List.of(),
@@ -122,6 +124,9 @@ final class CancelledQueriesTest {
             SpanStore.class.getClassLoader(),
             new Class<?>[] {SpanStore.class},
             (proxy, method, arguments) -> {
+              if (Set.of("withWarnings", "sum", "count").contains(method.getName())) {
+                return InvocationHandler.invokeDefault(proxy, method, arguments);
+              }
               boolean isScan = Set.of("scan", "observe", "calls").contains(method.getName());
               if (isScan) {
                 int last = arguments.length - 1;

@@ -22,12 +22,14 @@ import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.stream.LongStream;
@@ -84,6 +86,9 @@ final class StreamedMetricsTest {
             SpanStore.class.getClassLoader(),
             new Class<?>[] {SpanStore.class},
             (proxy, method, arguments) -> {
+              if (Set.of("withWarnings", "sum", "count").contains(method.getName())) {
+                return InvocationHandler.invokeDefault(proxy, method, arguments);
+              }
               if (method.getName().equals("scan")) {
                 TraceVisitor visitor = (TraceVisitor) arguments[1];
                 arguments[1] =

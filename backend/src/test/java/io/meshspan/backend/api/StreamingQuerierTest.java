@@ -39,9 +39,11 @@ import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -87,6 +89,9 @@ final class StreamingQuerierTest {
             SpanStore.class.getClassLoader(),
             new Class<?>[] {SpanStore.class},
             (proxy, method, arguments) -> {
+              if (Set.of("withWarnings", "sum", "count").contains(method.getName())) {
+                return InvocationHandler.invokeDefault(proxy, method, arguments);
+              }
               try {
                 if (method.getName().equals("scan")) {
                   TraceVisitor visitor = (TraceVisitor) arguments[1];

@@ -78,6 +78,7 @@ final class TimeLimitTest {
             0,
             Map.of(),
             Optional.empty(),
+            Optional.empty(),
             0,
             Optional.empty(),
             List.of(),

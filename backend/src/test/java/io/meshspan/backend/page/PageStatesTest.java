@@ -1,6 +1,5 @@
 package io.meshspan.backend.page;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -8,6 +7,7 @@ import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -94,7 +94,8 @@ class PageStatesTest {
         config.sampling(),
         config.access(),
         config.diagnosis(),
-        config.alerting());
+        config.alerting(),
+        config.traceLink());
   }
 
   @Test

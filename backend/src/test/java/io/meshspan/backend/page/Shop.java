@@ -1,5 +1,6 @@
 package io.meshspan.backend.page;
 
+import io.meshspan.backend.Backend;
 import java.time.Instant;
 
 /**
@@ -37,7 +38,11 @@ final class Shop {
   }
 
   void sendTo(PageUnderTest page) {
-    try (Mesh mesh = new Mesh(page.backend())) {
+    sendTo(page.backend());
+  }
+
+  void sendTo(Backend backend) {
+    try (Mesh mesh = new Mesh(backend)) {
       for (int i = 0; i < REQUESTS; i++) {
         mesh.send(request(i));
       }

@@ -7,6 +7,7 @@ import com.linecorp.armeria.server.ServiceRequestContext;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.grpc.GrpcStatusCode;
 import io.meshspan.query.MemoryLimitException;
+import io.meshspan.query.StoreWarnings;
 import io.meshspan.store.StoreUnavailableException;
 import java.util.concurrent.CancellationException;
 import org.slf4j.Logger;
@@ -15,6 +16,17 @@ import org.slf4j.LoggerFactory;
 /** The error response to an exception, over HTTP or gRPC. */
 record ApiError(HttpStatus status, GrpcStatusCode code, String message) {
   private static final Logger LOG = LoggerFactory.getLogger(ApiError.class);
+
+  /** As {@link #of(Throwable, ServiceRequestContext)}, after queries with these warnings. */
+  static ApiError of(Throwable thrown, ServiceRequestContext context, StoreWarnings warnings) {
+    if (thrown instanceof NotFoundException && warnings.isPartial()) {
+      return new ApiError(
+          HttpStatus.SERVICE_UNAVAILABLE,
+          GrpcStatusCode.UNAVAILABLE,
+          "Not found in the shards that answered. " + warnings.text());
+    }
+    return of(thrown, context);
+  }
 
   /** Maps an exception, and logs it when the backend is at fault. */
   static ApiError of(Throwable thrown, ServiceRequestContext context) {
@@ -51,7 +63,9 @@ record ApiError(HttpStatus status, GrpcStatusCode code, String message) {
 
   /** Logs a failed request, unless its client cancelled it. */
   static void log(Throwable cause, ServiceRequestContext context) {
-    if (!(cause instanceof CancellationException)) {
+    if (cause instanceof StoreUnavailableException) {
+      LOG.warn("{} failed: {}", context.path(), cause.getMessage());
+    } else if (!(cause instanceof CancellationException)) {
       LOG.warn("{} failed", context.path(), cause);
     }
   }

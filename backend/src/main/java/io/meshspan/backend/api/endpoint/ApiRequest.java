@@ -4,7 +4,8 @@ import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.api.parameters.QueryParameters;
-import io.meshspan.query.Cancellation;
+import io.meshspan.query.QueryClient;
+import io.meshspan.query.StoreWarnings;
 import io.meshspan.store.model.TraceId;
 
 /**
@@ -12,8 +13,12 @@ import io.meshspan.store.model.TraceId;
  *
  * @param body empty for GET
  */
-public record ApiRequest(ServiceRequestContext context, QueryParameters parameters, HttpData body)
-    implements Cancellation {
+public record ApiRequest(
+    ServiceRequestContext context,
+    QueryParameters parameters,
+    HttpData body,
+    StoreWarnings warnings)
+    implements QueryClient {
   /** A path parameter, by its name in the route. */
   public String path(String name) {
     return context.pathParam(name);

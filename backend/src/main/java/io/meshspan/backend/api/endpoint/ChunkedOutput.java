@@ -1,6 +1,7 @@
 package io.meshspan.backend.api.endpoint;
 
 import com.linecorp.armeria.common.HttpData;
+import com.linecorp.armeria.common.HttpHeaders;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.MediaType;
@@ -8,14 +9,18 @@ import com.linecorp.armeria.common.ResponseHeaders;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.meshspan.backend.http.BackpressuredResponse;
 import io.meshspan.backend.http.BackpressuredResponse.Timeouts;
+import io.meshspan.query.StoreWarnings;
+import io.meshspan.store.StoreWarning;
 import java.io.OutputStream;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * The body of a response. One that fits into a chunk is sent with its length; a larger one is
- * streamed chunk by chunk, each after the client has read the previous one.
+ * streamed chunk by chunk, each after the client has read the previous one. The store's warnings
+ * are headers, or trailers if they arise after the first chunk.
  */
 final class ChunkedOutput extends OutputStream {
   static final int CHUNK_BYTES = 64 << 10;
@@ -24,16 +29,22 @@ final class ChunkedOutput extends OutputStream {
   private final ServiceRequestContext context;
   private final Timeouts timeouts;
   private final CompletableFuture<HttpResponse> response;
+  private final StoreWarnings warnings;
+  private int warningsSent;
   private byte[] buffer = new byte[INITIAL_BYTES];
   private int used;
   private MediaType type = MediaType.OCTET_STREAM;
   private BackpressuredResponse stream; // null until the first chunk is full
 
   ChunkedOutput(
-      ServiceRequestContext context, Timeouts timeouts, CompletableFuture<HttpResponse> response) {
+      ServiceRequestContext context,
+      Timeouts timeouts,
+      CompletableFuture<HttpResponse> response,
+      StoreWarnings warnings) {
     this.context = context;
     this.timeouts = timeouts;
     this.response = response;
+    this.warnings = warnings;
   }
 
   void contentType(MediaType contentType) {
@@ -88,7 +99,14 @@ final class ChunkedOutput extends OutputStream {
   }
 
   private ResponseHeaders headers() {
-    return ResponseHeaders.builder(HttpStatus.OK).contentType(type).build();
+    return ResponseHeaders.builder(HttpStatus.OK).contentType(type).add(newWarnings()).build();
+  }
+
+  private HttpHeaders newWarnings() {
+    List<StoreWarning> all = warnings.list();
+    HttpHeaders headers = WarningHeaders.of(all.subList(warningsSent, all.size()));
+    warningsSent = all.size();
+    return headers;
   }
 
   /** Sends the rest and completes the response. */
@@ -96,6 +114,10 @@ final class ChunkedOutput extends OutputStream {
     HttpData rest = HttpData.copyOf(buffer, 0, used);
     if (stream == null) {
       response.complete(HttpResponse.of(headers(), rest));
+    } else if (warnings.list().size() > warningsSent) {
+      if (stream.send(rest)) {
+        stream.end(newWarnings());
+      }
     } else if (used == 0) {
       stream.end();
     } else {

@@ -11,6 +11,7 @@ import com.linecorp.armeria.server.ServiceRequestContext;
 import io.meshspan.backend.api.parameters.QueryParameters;
 import io.meshspan.backend.http.BackpressuredResponse.Timeouts;
 import io.meshspan.backend.http.PlainText;
+import io.meshspan.query.StoreWarnings;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
@@ -39,7 +40,7 @@ public final class Endpoint implements HttpService {
      * Returns the body of a response with status 200.
      *
      * @throws io.meshspan.backend.api.parameters.InvalidParameterException for status 400
-     * @throws NotFoundException for status 404
+     * @throws NotFoundException for status 404, or 503 if a shard of the store has not answered
      * @throws StorageFullException for status 507
      */
     ResponseBody handle(ApiRequest request);
@@ -49,7 +50,7 @@ public final class Endpoint implements HttpService {
     return get(errors, handler, Timeouts.standard());
   }
 
-  static Endpoint get(ErrorFormat errors, Handler handler, Timeouts timeouts) {
+  public static Endpoint get(ErrorFormat errors, Handler handler, Timeouts timeouts) {
     return new Endpoint(HttpMethod.GET, errors, handler, timeouts);
   }
 
@@ -82,7 +83,7 @@ public final class Endpoint implements HttpService {
         request
             .aggregate()
             .thenCompose(all -> handle(context, all.content()))
-            .exceptionally(thrown -> error(thrown, context)));
+            .exceptionally(thrown -> error(ApiError.of(thrown, context))));
   }
 
   private CompletableFuture<HttpResponse> handle(ServiceRequestContext context, HttpData body) {
@@ -93,14 +94,15 @@ public final class Endpoint implements HttpService {
 
   private void handle(
       ServiceRequestContext context, HttpData body, CompletableFuture<HttpResponse> response) {
-    ChunkedOutput out = new ChunkedOutput(context, timeouts, response);
+    StoreWarnings warnings = new StoreWarnings();
+    ChunkedOutput out = new ChunkedOutput(context, timeouts, response, warnings);
     try {
       // By default a semicolon would end a value, and cut off the rest of a filter.
       QueryParameters parameters =
           new QueryParameters(
               QueryParams.fromQueryString(
                   context.query(), Integer.MAX_VALUE, /* semicolonAsSeparator= */ false));
-      ResponseBody written = handler.handle(new ApiRequest(context, parameters, body));
+      ResponseBody written = handler.handle(new ApiRequest(context, parameters, body, warnings));
       out.contentType(written.type());
       written.writer().writeTo(out);
       out.end();
@@ -109,13 +111,14 @@ public final class Endpoint implements HttpService {
         out.abort(e);
         ApiError.log(e, context);
       } else {
-        response.complete(error(e, context));
+        context.mutateAdditionalResponseHeaders(
+            headers -> headers.add(WarningHeaders.of(warnings.list())));
+        response.complete(error(ApiError.of(e, context, warnings)));
       }
     }
   }
 
-  private HttpResponse error(Throwable thrown, ServiceRequestContext context) {
-    ApiError error = ApiError.of(thrown, context);
+  private HttpResponse error(ApiError error) {
     return errors.of(error.status(), error.message());
   }
 }

@@ -13,7 +13,8 @@ import io.meshspan.backend.grpc.GrpcMessage;
 import io.meshspan.backend.grpc.GrpcResponse;
 import io.meshspan.backend.grpc.GrpcStatusCode;
 import io.meshspan.backend.grpc.GrpcStreamingResponse;
-import io.meshspan.query.Cancellation;
+import io.meshspan.query.QueryClient;
+import io.meshspan.query.StoreWarnings;
 import java.io.IOException;
 
 /**
@@ -60,7 +61,7 @@ public final class GrpcMethod<Q extends MessageLite> implements HttpService {
   }
 
   /** The responses to a call. */
-  public interface Responses extends Cancellation {
+  public interface Responses extends QueryClient {
     /**
      * Sends a message and waits until the client has read it.
      *
@@ -104,16 +105,18 @@ public final class GrpcMethod<Q extends MessageLite> implements HttpService {
   }
 
   private void handle(Q request, GrpcStreamingResponse stream, ServiceRequestContext context) {
+    StoreWarnings warnings = new StoreWarnings();
     try {
-      handler.handle(request, new StreamedResponses(stream));
-      stream.end();
+      handler.handle(request, new StreamedResponses(stream, warnings));
+      stream.end(WarningHeaders.of(warnings.list()));
     } catch (IOException | RuntimeException e) {
-      ApiError error = ApiError.of(e, context);
-      stream.fail(error.code(), error.message());
+      ApiError error = ApiError.of(e, context, warnings);
+      stream.fail(error.code(), error.message(), WarningHeaders.of(warnings.list()));
     }
   }
 
-  private record StreamedResponses(GrpcStreamingResponse stream) implements Responses {
+  private record StreamedResponses(GrpcStreamingResponse stream, StoreWarnings warnings)
+      implements Responses {
     @Override
     public boolean send(MessageLite response) {
       return stream.send(response.toByteArray());

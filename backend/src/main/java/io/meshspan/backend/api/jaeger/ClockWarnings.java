@@ -3,6 +3,7 @@ package io.meshspan.backend.api.jaeger;
 import io.meshspan.backend.api.parameters.GoDuration;
 import io.meshspan.query.SharedSpanIds;
 import io.meshspan.query.traceql.evaluate.TraceTree;
+import io.meshspan.store.StoreWarning;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.AttributeValue.ArrayValue;
@@ -30,8 +31,12 @@ final class ClockWarnings {
 
   private ClockWarnings() {}
 
-  /** Returns the trace with warnings, and with separate ids for the halves of shared spans. */
-  static Trace addTo(Trace trace) {
+  /**
+   * Returns the trace with warnings, and with separate ids for the halves of shared spans.
+   *
+   * @param ofStore added to the first span, since Jaeger's UI shows only the warnings of spans
+   */
+  static Trace addTo(Trace trace, List<StoreWarning> ofStore) {
     TraceTree tree = new TraceTree(SharedSpanIds.separate(trace));
     long[] skews = skews(tree);
     Map<SpanId, Integer> firstWithId = new HashMap<>();
@@ -55,6 +60,7 @@ final class ClockWarnings {
       }
       spans.add(span);
     }
+    ofStore.forEach(each -> spans.set(0, with(spans.get(0), each.message())));
     return new Trace(trace.id(), spans);
   }
 

@@ -77,19 +77,20 @@ public final class JaegerApi {
   }
 
   private ResponseBody services(ApiRequest request) {
-    return new JaegerEnvelope(request).strings(queries.services());
+    return new JaegerEnvelope(request).strings(queries.askedBy(request).services());
   }
 
   private ResponseBody operationNames(ApiRequest request) {
-    String service = serviceInPath(request.path("service"));
+    QueryService asked = queries.askedBy(request);
+    String service = serviceInPath(request.path("service"), asked);
     List<String> names =
-        queries.operations(service).stream().map(Operation::name).distinct().toList();
+        asked.operations(service).stream().map(Operation::name).distinct().toList();
     JaegerEnvelope envelope = new JaegerEnvelope(request);
     return names.isEmpty() ? envelope.data(JsonGenerator::writeNull) : envelope.strings(names);
   }
 
   /** Jaeger decodes the path twice, so some clients encode it twice. Grafana encodes it once. */
-  private String serviceInPath(String name) {
+  private static String serviceInPath(String name, QueryService queries) {
     try {
       return queries.services().contains(name)
           ? name
@@ -104,7 +105,7 @@ public final class JaegerApi {
     Optional<String> kind =
         request.parameters().text("spanKind").map(text -> text.toLowerCase(Locale.ROOT));
     List<Operation> operations =
-        queries.operations(service).stream()
+        queries.askedBy(request).operations(service).stream()
             .filter(each -> kind.isEmpty() || kind.get().equals(JaegerTags.kind(each.kind())))
             .toList();
     return new JaegerEnvelope(request)
@@ -141,7 +142,9 @@ public final class JaegerApi {
 
   private static TraceReader writer(ApiRequest request, JsonGenerator json) {
     boolean isRaw = request.parameters().flag("raw");
-    return trace -> JaegerTraceJson.write(isRaw ? trace : ClockWarnings.addTo(trace), json);
+    return trace ->
+        JaegerTraceJson.write(
+            isRaw ? trace : ClockWarnings.addTo(trace, request.warnings().list()), json);
   }
 
   private static void reportTimeLimit(Completeness completeness, JaegerEnvelope envelope) {

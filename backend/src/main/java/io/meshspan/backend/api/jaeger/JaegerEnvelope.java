@@ -7,6 +7,7 @@ import io.meshspan.backend.api.endpoint.ApiRequest;
 import io.meshspan.backend.api.endpoint.JsonResponse;
 import io.meshspan.backend.api.endpoint.JsonResponse.Layout;
 import io.meshspan.backend.api.endpoint.ResponseBody;
+import io.meshspan.query.StoreWarnings;
 import io.meshspan.store.model.TraceId;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.List;
 /** The object around the data of every response; all of its five fields are always written. */
 final class JaegerEnvelope {
   private final Layout layout;
+  private final StoreWarnings warnings;
   private final List<JsonResponse.Writer> errors = new ArrayList<>();
   private int total;
   private boolean hasErrorList;
@@ -23,11 +25,13 @@ final class JaegerEnvelope {
     this(
         request.parameters().text("prettyPrint").filter(value -> !value.equals("false")).isPresent()
             ? Layout.INDENTED
-            : Layout.COMPACT);
+            : Layout.COMPACT,
+        request.warnings());
   }
 
-  private JaegerEnvelope(Layout layout) {
+  private JaegerEnvelope(Layout layout, StoreWarnings warnings) {
     this.layout = layout;
+    this.warnings = warnings;
   }
 
   JaegerEnvelope total(int count) {
@@ -76,6 +80,7 @@ final class JaegerEnvelope {
     json.writeStartObject();
     json.writeFieldName("data");
     data.write(json);
+    warnings.list().forEach(each -> addError(each.message()));
     json.writeNumberField("total", total);
     json.writeNumberField("limit", 0);
     json.writeNumberField("offset", 0);
@@ -95,7 +100,7 @@ final class JaegerEnvelope {
   }
 
   static HttpResponse error(HttpStatus status, String message) {
-    JaegerEnvelope envelope = new JaegerEnvelope(Layout.COMPACT);
+    JaegerEnvelope envelope = new JaegerEnvelope(Layout.COMPACT, new StoreWarnings());
     envelope.errors.add(
         json -> {
           json.writeNumberField("code", status.code());

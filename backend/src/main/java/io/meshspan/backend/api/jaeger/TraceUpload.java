@@ -45,6 +45,7 @@ final class TraceUpload {
   private ResponseBody archive(ApiRequest request) {
     Outcome outcome =
         queries
+            .askedBy(request)
             .archive(JaegerSearchParameters.traceId(request.path("id")))
             .orElseThrow(() -> new NotFoundException(JaegerApi.TRACE_NOT_FOUND));
     if (outcome == Outcome.FULL) {

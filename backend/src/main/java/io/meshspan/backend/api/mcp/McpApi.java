@@ -16,6 +16,7 @@ import io.meshspan.backend.api.endpoint.ApiRequest;
 import io.meshspan.backend.api.endpoint.Endpoint;
 import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.http.PlainText;
+import io.meshspan.backend.page.TraceLink;
 import io.meshspan.diagnosis.FindingSource;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.silence.Silences;
@@ -55,7 +56,8 @@ public final class McpApi {
       DiagnosisSettings settings,
       Silences silences,
       Clock clock,
-      String version) {
+      String version,
+      Optional<TraceLink> link) {
     List<Tool> tools =
         Stream.of(
                 new MeshTools(diagnosis, settings, silences).tools(),
@@ -65,7 +67,7 @@ public final class McpApi {
                 TraceTools.tools())
             .flatMap(List::stream)
             .toList();
-    this.server = new McpServer(tools, queries, clock, version);
+    this.server = new McpServer(tools, queries, clock, version, link);
   }
 
   public void mount(ServerBuilder builder) {

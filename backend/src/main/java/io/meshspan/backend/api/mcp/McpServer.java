@@ -6,14 +6,21 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.backend.api.endpoint.NotFoundException;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
+import io.meshspan.backend.page.TraceLink;
 import io.meshspan.query.Cancellation;
 import io.meshspan.query.MemoryLimitException;
+import io.meshspan.query.QueryClient;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.StoreWarnings;
 import io.meshspan.query.traceql.parse.TraceQlException;
+import io.meshspan.store.StoreUnavailableException;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,12 +44,28 @@ final class McpServer {
   private final QueryService queries;
   private final Clock clock;
   private final String version;
+  private final Optional<TraceLink> link;
 
-  McpServer(List<Tool> tools, QueryService queries, Clock clock, String version) {
+  /** The calls of a batch share a connection, but not their warnings. */
+  private record CallClient(Cancellation connection, StoreWarnings warnings)
+      implements QueryClient {
+    @Override
+    public boolean isActive() {
+      return connection.isActive();
+    }
+  }
+
+  McpServer(
+      List<Tool> tools,
+      QueryService queries,
+      Clock clock,
+      String version,
+      Optional<TraceLink> link) {
     this.tools = tools;
     this.queries = queries;
     this.clock = clock;
     this.version = version;
+    this.link = link;
   }
 
   /** Returns the result of a valid request, or throws {@link RpcException}. */
@@ -123,22 +146,37 @@ final class McpServer {
     if (params.hasNonNull("arguments") && !arguments.isObject()) {
       throw new RpcException(RpcException.INVALID_PARAMS, "params.arguments must be an object");
     }
+    StoreWarnings warnings = new StoreWarnings();
     try {
       tool.validate(arguments);
-      Call call = new Call(arguments, queries.askedBy(client), clock.instant());
+      Call call =
+          new Call(arguments, queries.askedBy(new CallClient(client, warnings)), clock.instant());
       Answer answer = new Answer(call.offset());
       tool.handler().answer(call, answer);
+      notes(tool, arguments, warnings).forEach(answer::note);
       return content(answer.toString()).put("isError", false);
     } catch (TraceQlException e) {
       return toolError("Invalid TraceQL: " + e.getMessage() + ". See traceql_help.");
-    } catch (InvalidParameterException | NotFoundException | MemoryLimitException e) {
+    } catch (InvalidParameterException | MemoryLimitException e) {
       return toolError(e.getMessage());
+    } catch (NotFoundException | StoreUnavailableException e) {
+      boolean mayExist = e instanceof NotFoundException && warnings.isPartial();
+      return toolError(
+          mayExist ? "Not found in the shards that answered." : e.getMessage(),
+          notes(tool, arguments, warnings));
     } catch (IOException | RuntimeException e) {
       if (client.isActive()) {
         LOG.warn("The MCP tool {} failed", tool.name(), e);
       }
       return toolError("The backend failed to answer; its log says why.");
     }
+  }
+
+  private List<String> notes(Tool tool, JsonNode arguments, StoreWarnings warnings) {
+    return Stream.concat(
+            warnings.list().stream().map(each -> "Warning: " + each.message()),
+            link.stream().flatMap(each -> TraceLinkNotes.of(tool, arguments, each).stream()))
+        .toList();
   }
 
   private Tool find(String name) {
@@ -156,7 +194,15 @@ final class McpServer {
   }
 
   private static ObjectNode toolError(String message) {
-    return content(SafeText.truncate(SafeText.oneLine(message), MAX_ERROR)).put("isError", true);
+    return toolError(message, List.of());
+  }
+
+  private static ObjectNode toolError(String message, List<String> notes) {
+    String text =
+        Stream.concat(Stream.of(message), notes.stream().map(note -> "[" + note + "]"))
+            .map(line -> SafeText.truncate(SafeText.oneLine(line), MAX_ERROR))
+            .collect(Collectors.joining("\n"));
+    return content(text).put("isError", true);
   }
 
   private static ObjectNode content(String text) {

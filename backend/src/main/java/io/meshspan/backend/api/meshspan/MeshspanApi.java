@@ -4,7 +4,6 @@ import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.meshspan.backend.api.endpoint.ApiRequest;
 import io.meshspan.backend.api.endpoint.Endpoint;
-import io.meshspan.backend.api.endpoint.JsonResponse;
 import io.meshspan.backend.api.endpoint.NotFoundException;
 import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.http.PlainText;
@@ -42,6 +41,7 @@ public final class MeshspanApi {
     new TraceApi(queries, this::range).mount(server);
     new ProtocolApi(queries, this::range).mount(server);
     new ServiceApi(queries, this::range).mount(server);
+    new ExportApi(queries, this::range).mount(server);
   }
 
   private static Endpoint get(Endpoint.Handler handler) {
@@ -62,26 +62,33 @@ public final class MeshspanApi {
   }
 
   private ResponseBody services(ApiRequest request) {
-    return JsonResponse.of(json -> StatisticsJson.writeServices(queries, json));
+    return MeshspanResponse.of(
+        request, json -> StatisticsJson.writeServices(queries.askedBy(request), json));
   }
 
   private ResponseBody families(ApiRequest request) {
     TimeRange range = range(request);
-    return JsonResponse.of(
-        json -> StatisticsJson.writeFamilies(queries.families(range), range, json));
+    return MeshspanResponse.of(
+        request,
+        json ->
+            StatisticsJson.writeFamilies(queries.askedBy(request).families(range), range, json));
   }
 
   private ResponseBody calls(ApiRequest request) {
     TimeRange range = range(request);
     QueryService asked = MeshParameter.queriesOf(request, queries);
-    return JsonResponse.of(
+    return MeshspanResponse.of(
+        request,
         json -> StatisticsJson.writeCalls(asked.callsBetweenInstances(range), asked, json));
   }
 
   private ResponseBody status(ApiRequest request) {
     int queryPort = request.context().localAddress().getPort();
-    return JsonResponse.of(
-        json -> StatisticsJson.writeStatus(statistics.get(), queryPort, queries, json));
+    return MeshspanResponse.of(
+        request,
+        json ->
+            StatisticsJson.writeStatus(
+                statistics.get(), queryPort, queries.askedBy(request), json));
   }
 
   private TimeRange range(ApiRequest request) {

@@ -3,7 +3,6 @@ package io.meshspan.backend.api.meshspan;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.meshspan.backend.api.endpoint.ApiRequest;
 import io.meshspan.backend.api.endpoint.Endpoint;
-import io.meshspan.backend.api.endpoint.JsonResponse;
 import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.api.parameters.QueryParameters;
@@ -81,8 +80,8 @@ final class ProtocolApi {
             attributes(parameters, "value"),
             number(parameters, "steps", 1, SumsQuery.MAX_STEPS),
             number(parameters, "spans", SumsQuery.MAX_SPANS, SumsQuery.MAX_SPANS));
-    return JsonResponse.of(
-        json -> ProtocolJson.write(SpanSums.of(queriesOf(request), query), query, json));
+    return MeshspanResponse.of(
+        request, json -> ProtocolJson.write(SpanSums.of(queriesOf(request), query), query, json));
   }
 
   private static List<String> attributes(QueryParameters parameters, String name) {
@@ -121,31 +120,32 @@ final class ProtocolApi {
             range,
             Rates.By.valueOf(by.toUpperCase(Locale.ROOT)),
             request.parameters().text("family"));
-    return JsonResponse.of(json -> ProtocolJson.write(rates, range, json));
+    return MeshspanResponse.of(request, json -> ProtocolJson.write(rates, range, json));
   }
 
   private ResponseBody nodes(ApiRequest request) {
     NodeRoles.Result nodes = NodeRoles.of(queriesOf(request), ranges.apply(request));
-    return JsonResponse.of(json -> ProtocolJson.write(nodes, json));
+    return MeshspanResponse.of(request, json -> ProtocolJson.write(nodes, json));
   }
 
   private ResponseBody replication(ApiRequest request) {
     TimeRange range = ranges.apply(request);
     String topic = request.parameters().text("topic").orElse("").strip();
     Replication found = Replication.of(queriesOf(request), range, topic);
-    return JsonResponse.of(json -> ReplicationJson.write(found, range, json));
+    return MeshspanResponse.of(request, json -> ReplicationJson.write(found, range, json));
   }
 
   private ResponseBody meshes(ApiRequest request) {
     Meshes meshes = Meshes.of(queries.askedBy(request), ranges.apply(request));
-    return JsonResponse.of(json -> ProtocolJson.write(meshes, json));
+    return MeshspanResponse.of(request, json -> ProtocolJson.write(meshes, json));
   }
 
   private ResponseBody spans(ApiRequest request) {
     TraceQl query = traceQl(request.parameters().required("q"));
     SpanPredicate filter = filter(request.parameters());
     int limit = number(request.parameters(), "limit", 100, MAX_FOUND_SPANS);
-    return JsonResponse.of(
+    return MeshspanResponse.of(
+        request,
         json -> {
           QueryService asked = queriesOf(request);
           SpanSearch found = SpanSearch.of(asked, query, filter, ranges.apply(request), limit);
@@ -178,8 +178,9 @@ final class ProtocolApi {
       List<String> found =
           name.isPresent()
               ? Completion.values(queriesOf(request), range, name.get())
-              : Completion.names(queries, range, "");
-      return JsonResponse.of(
+              : Completion.names(queries.askedBy(request), range, "");
+      return MeshspanResponse.of(
+          request,
           json -> {
             json.writeStartObject();
             ProtocolJson.writeTexts("completions", found, json);

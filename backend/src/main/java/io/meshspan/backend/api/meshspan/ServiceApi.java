@@ -3,7 +3,6 @@ package io.meshspan.backend.api.meshspan;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.meshspan.backend.api.endpoint.ApiRequest;
 import io.meshspan.backend.api.endpoint.Endpoint;
-import io.meshspan.backend.api.endpoint.JsonResponse;
 import io.meshspan.backend.api.endpoint.NotFoundException;
 import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
@@ -33,7 +32,7 @@ final class ServiceApi {
 
   private ResponseBody map(ApiRequest request) {
     ServiceMap map = ServiceMap.of(MeshParameter.queriesOf(request, queries), range(request));
-    return JsonResponse.of(json -> ServiceJson.write(map, json));
+    return MeshspanResponse.of(request, json -> ServiceJson.write(map, json));
   }
 
   private ResponseBody service(ApiRequest request) {
@@ -50,7 +49,7 @@ final class ServiceApi {
     try {
       ServiceDetails details =
           ServiceDetails.of(MeshParameter.queriesOf(request, queries), name, range, any -> before);
-      return JsonResponse.of(json -> ServiceJson.write(details, json));
+      return MeshspanResponse.of(request, json -> ServiceJson.write(details, json));
     } catch (UnknownComponentException e) {
       throw new NotFoundException(e.getMessage());
     }

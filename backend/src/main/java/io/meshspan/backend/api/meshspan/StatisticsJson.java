@@ -2,6 +2,7 @@ package io.meshspan.backend.api.meshspan;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.meshspan.query.BackendStatistics;
+import io.meshspan.query.ClickHouseStatistics;
 import io.meshspan.query.Completeness;
 import io.meshspan.query.DiskStatistics;
 import io.meshspan.query.FamilyCount;
@@ -14,6 +15,7 @@ import io.meshspan.store.StoreCounts;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.model.SpanKind;
 import java.io.IOException;
+import java.net.URI;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -135,7 +137,11 @@ final class StatisticsJson {
     if (oldest.isPresent()) {
       ProtocolJson.writeNanos("oldestUnixNano", oldest.getAsLong(), json);
     }
-    json.writeNumberField("limitBytes", statistics.limitBytes());
+    if (statistics.clickHouse().isPresent()) {
+      write(statistics.clickHouse().get(), json);
+    } else {
+      json.writeNumberField("limitBytes", statistics.limitBytes());
+    }
     if (statistics.retention().isPresent()) {
       json.writeNumberField("retentionSeconds", statistics.retention().get().toSeconds());
     }
@@ -149,6 +155,17 @@ final class StatisticsJson {
         json.writeStringField("trouble", disk.trouble().get());
       }
       json.writeEndObject();
+    }
+    json.writeEndObject();
+  }
+
+  private static void write(ClickHouseStatistics store, JsonGenerator json) throws IOException {
+    json.writeObjectFieldStart("clickHouse");
+    ProtocolJson.writeTexts("urls", store.urls().stream().map(URI::toString).toList(), json);
+    json.writeStringField("database", store.database());
+    json.writeNumberField("bytes", store.bytes());
+    if (store.trouble().isPresent()) {
+      json.writeStringField("trouble", store.trouble().get());
     }
     json.writeEndObject();
   }

@@ -72,7 +72,7 @@ final class TraceApi {
   }
 
   private ResponseBody fromStore(Answer answer, ApiRequest request) {
-    return JsonResponse.of(json -> answer.write(stored.askedBy(request), json));
+    return MeshspanResponse.of(request, json -> answer.write(stored.askedBy(request), json));
   }
 
   private ResponseBody fromFile(Answer answer, ApiRequest request) {

@@ -6,8 +6,9 @@
  * <p>Ids are lower-case hex: 32 digits for traces, 16 for spans. Times and durations are
  * nanoseconds as decimal <em>strings</em>, since they exceed the exact range of JavaScript numbers.
  * Unknown values are omitted, never {@code null} or {@code ""}; empty lists are present. Errors are
- * one line of plain text with status 400 (invalid parameter), 404 (unknown trace) or 500. A {@code
- * ?} below marks an optional field.
+ * one line of plain text with status 400 (invalid parameter), 404 (unknown trace), 503 (the store
+ * does not answer) or 500. Every object may end with {@code warnings}: see docs/reference/api.md. A
+ * {@code ?} below marks an optional field.
  *
  * <pre>{@code
  * GET /api/meshspan/registry     the convention registry; 404 if the build has none
@@ -83,6 +84,7 @@
  *    "disk":{"bytes":734003200,"trouble":"…: No space left on device"?}?}
  *   Since the start: spansReceived, with repeated spans; spansRefused; spansDropped, to free space or for their age.
  *   disk: only with a data directory. bytes include logs and archived traces. trouble: a disk error, as in /health/ready.
+ *   "clickHouse":{"urls":["http://ch-1:8123"],"database":"meshspan","bytes":734003200,"trouble":"…"?} replaces disk with --store.
  * }</pre>
  */
 package io.meshspan.backend.api.meshspan;

@@ -140,6 +140,10 @@ final class MetricsRequest {
                   + limits.series()
                   + ", a partial response is returned. Group by less, or filter more.");
     }
-    return new Result(series, evaluator.inspectedTraces(), evaluator.inspectedSpans(), partial);
+    return new Result(
+        series,
+        evaluator.inspectedTraces(),
+        evaluator.inspectedSpans(),
+        PartialMessage.of(partial, queries.warnings()));
   }
 }

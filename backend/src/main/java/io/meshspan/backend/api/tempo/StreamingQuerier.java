@@ -25,11 +25,9 @@ final class StreamingQuerier {
   private static final String SERVICE = "/" + TempoApi.SERVICE + "/";
 
   private final QueryService queries;
-  private final TagEndpoints tags;
 
   StreamingQuerier(QueryService queries) {
     this.queries = queries;
-    this.tags = new TagEndpoints(queries);
   }
 
   void mount(ServerBuilder server) {
@@ -38,24 +36,24 @@ final class StreamingQuerier {
         server,
         SERVICE + "SearchTags",
         SearchTagsRequest.parser(),
-        (request, responses) -> responses.send(tags.namesV1(parameters(request))));
+        (request, responses) -> responses.send(tags(responses).namesV1(parameters(request))));
     GrpcMethod.mount(
         server,
         SERVICE + "SearchTagsV2",
         SearchTagsRequest.parser(),
-        (request, responses) -> responses.send(tags.namesV2(parameters(request))));
+        (request, responses) -> responses.send(tags(responses).namesV2(parameters(request))));
     GrpcMethod.mount(
         server,
         SERVICE + "SearchTagValues",
         SearchTagValuesRequest.parser(),
         (request, responses) ->
-            responses.send(tags.valuesV1(request.getTagName(), parameters(request))));
+            responses.send(tags(responses).valuesV1(request.getTagName(), parameters(request))));
     GrpcMethod.mount(
         server,
         SERVICE + "SearchTagValuesV2",
         SearchTagValuesRequest.parser(),
         (request, responses) ->
-            responses.send(tags.valuesV2(request.getTagName(), parameters(request))));
+            responses.send(tags(responses).valuesV2(request.getTagName(), parameters(request))));
     GrpcMethod.mount(
         server, SERVICE + "MetricsQueryRange", QueryRangeRequest.parser(), this::metricsRange);
     GrpcMethod.mount(
@@ -64,6 +62,10 @@ final class StreamingQuerier {
         QueryInstantRequest.parser(),
         this::metricsInstant);
     server.serviceUnder(SERVICE, GrpcResponse.unimplemented("This method is not supported."));
+  }
+
+  private TagEndpoints tags(Responses responses) {
+    return new TagEndpoints(queries.askedBy(responses));
   }
 
   private void search(SearchRequest request, Responses responses) throws IOException {

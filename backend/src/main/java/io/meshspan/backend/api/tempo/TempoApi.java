@@ -24,12 +24,10 @@ public final class TempoApi {
 
   private final QueryService queries;
   private final String version;
-  private final TagEndpoints tags;
 
   public TempoApi(QueryService queries, String version) {
     this.queries = queries;
     this.version = version;
-    this.tags = new TagEndpoints(queries);
   }
 
   /** Adds the endpoints over HTTP and gRPC. */
@@ -61,15 +59,21 @@ public final class TempoApi {
     endpoints.put("/api/metrics/query_range", get(this::metricsRange));
     endpoints.put("/api/metrics/query", get(this::metricsInstant));
     endpoints.put(
-        "/api/search/tags", get(request -> TempoJson.of(tags.namesV1(request.parameters()))));
+        "/api/search/tags",
+        get(request -> TempoJson.of(tags(request).namesV1(request.parameters()))));
     endpoints.put(
-        "/api/v2/search/tags", get(request -> TempoJson.of(tags.namesV2(request.parameters()))));
+        "/api/v2/search/tags",
+        get(request -> TempoJson.of(tags(request).namesV2(request.parameters()))));
     endpoints.put(
         "/api/search/tag/{tag}/values",
-        get(request -> TempoJson.of(tags.valuesV1(request.path("tag"), request.parameters()))));
+        get(
+            request ->
+                TempoJson.of(tags(request).valuesV1(request.path("tag"), request.parameters()))));
     endpoints.put(
         "/api/v2/search/tag/{tag}/values",
-        get(request -> TempoJson.of(tags.valuesV2(request.path("tag"), request.parameters()))));
+        get(
+            request ->
+                TempoJson.of(tags(request).valuesV2(request.path("tag"), request.parameters()))));
     return endpoints;
   }
 
@@ -113,6 +117,10 @@ public final class TempoApi {
     return message.isEmpty()
         ? HttpResponse.of(ResponseHeaders.of(status))
         : PlainText.of(status, message);
+  }
+
+  private TagEndpoints tags(ApiRequest request) {
+    return new TagEndpoints(queries.askedBy(request));
   }
 
   private ResponseBody search(ApiRequest request) {

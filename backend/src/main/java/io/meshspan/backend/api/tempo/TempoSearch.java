@@ -37,6 +37,7 @@ final class TempoSearch {
   private int matches;
   private int inspected;
   private boolean outOfTime;
+  private boolean lacksShard;
 
   private TempoSearch(Condition condition, TimeRange range, int limit, int spansPerSpanset) {
     this.condition = condition;
@@ -97,6 +98,7 @@ final class TempoSearch {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
+    lacksShard = queries.warnings().isPartial();
   }
 
   private Next visit(Trace trace, MatchConsumer consumer, Deadline deadline) {
@@ -131,9 +133,12 @@ final class TempoSearch {
     return SearchMetrics.newBuilder().setInspectedTraces(inspected).setTotalJobs(1).build();
   }
 
-  /** The metrics of the response: an incomplete job means that older traces were not searched. */
+  /**
+   * The metrics of the response: an incomplete job means that older traces, or a shard, were not
+   * searched.
+   */
   SearchMetrics metrics() {
-    return progress().toBuilder().setCompletedJobs(outOfTime ? 0 : 1).build();
+    return progress().toBuilder().setCompletedJobs(outOfTime || lacksShard ? 0 : 1).build();
   }
 
   /** Runs the search, and writes each match when it is found. */

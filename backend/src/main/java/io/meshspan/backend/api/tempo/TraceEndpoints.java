@@ -64,18 +64,20 @@ final class TraceEndpoints {
     if (wantsProtobuf(request)) {
       return protobuf(
           out -> {
-            if (select(request, trace -> writeFirstField(trace, out))) {
+            Optional<String> partial = select(request, trace -> writeFirstField(trace, out));
+            if (partial.isPresent()) {
               out.writeEnum(3, PartialStatus.PARTIAL_VALUE);
-              out.writeString(4, FILTERED);
+              out.writeString(4, partial.get());
             }
           });
     }
     return JsonResponse.of(
         json -> {
           json.writeStartObject();
-          if (select(request, trace -> writeTrace(trace, json))) {
+          Optional<String> partial = select(request, trace -> writeTrace(trace, json));
+          if (partial.isPresent()) {
             json.writeStringField("status", PartialStatus.PARTIAL.name());
-            json.writeStringField("message", FILTERED);
+            json.writeStringField("message", partial.get());
           }
           json.writeObjectFieldStart("metrics");
           json.writeEndObject();
@@ -87,8 +89,8 @@ final class TraceEndpoints {
     void write(Optional<Trace> trace) throws IOException;
   }
 
-  /** Writes the selected spans, and returns whether the trace has others. */
-  private boolean select(ApiRequest request, TraceWriter writer) throws IOException {
+  /** Writes the selected spans, and returns why the trace may have others. */
+  private Optional<String> select(ApiRequest request, TraceWriter writer) throws IOException {
     TraceId id = traceId(request);
     Optional<SpanSelection> selection = SpanSelection.of(request.parameters());
     boolean[] isPartial = {false};
@@ -101,7 +103,8 @@ final class TraceEndpoints {
     if (!queries.askedBy(request).trace(id, reader)) {
       writer.write(Optional.empty());
     }
-    return isPartial[0];
+    return PartialMessage.of(
+        isPartial[0] ? Optional.of(FILTERED) : Optional.empty(), request.warnings());
   }
 
   private static void writeTrace(Optional<Trace> trace, JsonGenerator json) throws IOException {

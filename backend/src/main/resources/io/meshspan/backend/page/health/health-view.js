@@ -47,6 +47,9 @@ class HealthView extends LitElement {
                   <strong>The store cannot write.</strong> ${status.disk.trouble}
                 </p>`
               : ''}
+            ${status.clickHouse?.trouble
+              ? html`<p class="notice failure" role="alert">${status.clickHouse.trouble}</p>`
+              : ''}
             <div class="halves">
               ${panel('Store', ['What', 'Now'], store(status))}
               ${panel(
@@ -126,6 +129,7 @@ const store = ({
   version,
   startedUnixNano,
   disk,
+  clickHouse,
   limitBytes,
   retentionSeconds,
   spansHeld,
@@ -134,16 +138,21 @@ const store = ({
   spansDropped,
 }) => [
   ['Backend', `Version ${version}, started ${ago(BigInt(startedUnixNano), Date.now())}`],
+  ...(clickHouse
+    ? [['Stored in', `ClickHouse, database ${clickHouse.database}, at ${clickHouse.urls.join(', ')}`]]
+    : []),
   [
     'Size',
-    disk
-      ? `${size(disk.bytes)} on disk, of at most ${size(limitBytes)}`
-      : `In memory, at most ${size(limitBytes)}; start with --data to keep spans`,
+    clickHouse
+      ? `${size(clickHouse.bytes)}, without further replicas`
+      : disk
+        ? `${size(disk.bytes)} on disk, of at most ${size(limitBytes)}`
+        : `In memory, at most ${size(limitBytes)}; start with --data to keep spans`,
   ],
   ['Content', `${figure(spansHeld)} spans in ${figure(tracesHeld)} traces`],
   ['Oldest span', oldestUnixNano ? ago(BigInt(oldestUnixNano), Date.now()) : 'None'],
   ['Retention', retentionSeconds ? `${figure(retentionSeconds / 3600)} hours` : 'Until the memory is full'],
-  ['Dropped for room or age', `${figure(spansDropped)} spans`],
+  ...(clickHouse ? [] : [['Dropped for room or age', `${figure(spansDropped)} spans`]]),
 ];
 
 /** @param {any} status */

@@ -24,6 +24,8 @@ export class Loader {
   isPaused = false;
   /** @type {AbortController | null} */
   #request = null;
+  /** The load of the value. Aborting it ends the store's warnings about it. @type {AbortController | undefined} */
+  #shown;
   #timer = 0;
   #restsUntil = 0;
 
@@ -45,6 +47,7 @@ export class Loader {
 
   hostDisconnected() {
     clearInterval(this.#timer);
+    this.#shown?.abort();
     this.#request?.abort();
     this.#request = null;
   }
@@ -63,6 +66,7 @@ export class Loader {
 
   /** Forgets the value, which then belongs to something else, and aborts its request. */
   clear() {
+    this.#shown?.abort();
     this.#request?.abort();
     this.#request = null;
     this.value = undefined;
@@ -90,10 +94,13 @@ export class Loader {
       const value = await this.load(request.signal);
       if (request.signal.aborted) return;
       this.#restsUntil = performance.now() + Math.min(MAX_REST_MILLIS, 3 * (performance.now() - startedAt));
+      this.#shown?.abort();
+      this.#shown = request;
       this.value = value;
       this.error = null;
     } catch (error) {
       if (request.signal.aborted) return;
+      request.abort();
       this.error =
         error instanceof ApiError ? error : new ApiError('The response could not be read', String(error), 'rejected');
       if (this.error.kind === 'rejected') this.value = undefined; // it would look like the answer to this request
@@ -106,14 +113,15 @@ export class Loader {
    * The value, or why there is none.
    * @param {string} loading what to show while it loads
    * @param {(value: T) => unknown} show
+   * @param {unknown} [other] what else to offer after an error
    */
-  render(loading, show) {
+  render(loading, show, other) {
     const {error, value} = this;
     if (value === undefined && !error) return html`<page-state kind="loading" .heading=${loading}></page-state>`;
     const retry = html`<button @click=${() => this.run()}>Try again</button>`;
     return html`${this.#request ? html`<div class="progress" role="progressbar" aria-label=${loading}></div>` : ''}
     ${value === undefined
-      ? html`<page-state kind="error" .heading=${error?.title} .text=${error?.message}>${retry}</page-state>`
+      ? html`<page-state kind="error" .heading=${error?.title} .text=${error?.message}>${retry} ${other}</page-state>`
       : html`${error
           ? html`<p class="notice failure" role="alert">
               <strong>${error.title}.</strong> ${error.message} The data below may be out of date. ${retry}

@@ -17,28 +17,9 @@ class SaveTraces extends LitElement {
   }
 
   async save() {
-    const {ids} = this;
-    const lines = [];
+    const {download} = await import('./download.js');
     this.problem = '';
-    for (const [index, id] of ids.entries()) {
-      this.progress = `Saving ${index + 1} of ${ids.length}`;
-      try {
-        lines.push(await api.otlpLine(id));
-      } catch (error) {
-        const {kind, title} = /** @type {api.ApiError} */ (error);
-        this.problem = `${kind === 'missing' ? 'Some traces are no longer stored' : title}.`;
-        if (kind !== 'missing') break;
-      }
-    }
-    this.progress = '';
-    if (this.problem) this.problem += ` Saved ${lines.length} of ${ids.length}.`;
-    if (lines.length === 0) return;
-    const href = URL.createObjectURL(new Blob(lines, {type: 'application/jsonl'}));
-    Object.assign(document.createElement('a'), {
-      href,
-      download: ids.length === 1 ? `trace-${ids[0]}.jsonl` : 'traces.jsonl',
-    }).click();
-    setTimeout(() => URL.revokeObjectURL(href), 60_000);
+    this.problem = await download(this.ids, progress => (this.progress = progress));
   }
 
   render() {

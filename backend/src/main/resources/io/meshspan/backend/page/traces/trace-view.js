@@ -136,7 +136,14 @@ class TraceView extends LitElement {
   render() {
     return this.loader.render('Loading the trace', found => (found ? this.content({...found, trace: this.trace ?? found.trace}) : html`
       <page-state heading="Trace not found" .text=${`${this.traceId}\nIts spans have not arrived yet, or were dropped to make room for newer traces.`}>
-        <p><button @click=${() => this.loader.run()}>Refresh</button></p><p><a href="/traces">Back to traces</a></p></page-state>`));
+        <p><button @click=${() => this.loader.run()}>Refresh</button></p><p><a href="/traces">Back to traces</a></p><p>${this.link()}</p></page-state>`), this.link());
+  }
+
+  /** The trace in the backend of `--trace-link`. */
+  link() {
+    const template = document.querySelector('meta[name=trace-link]')?.getAttribute('content');
+    const url = template?.replaceAll('{traceId}', encodeURIComponent(this.traceId.padStart(32, '0')));
+    return url && html`<a href=${url} target="_blank">Open in ${url.split(/[/?#]/)[2]}</a>`;
   }
 
   /** @param {{trace: Trace, registry: import('../model/registry.js').Registry, hops: number[], shifts: Map<string, number>, notices: (trace: Trace) => unknown}} found */
@@ -181,7 +188,7 @@ class TraceView extends LitElement {
       ${deepest === 0 || shape === 'nodes' ? '' : html`<select aria-label="Collapse spans" @change=${value(chosen => this.write({fold: chosen, closed: '', span: ''}))}>
         ${folds.map(([rule, title]) => html`<option value=${rule} .selected=${rule === fold}>${title}</option>`)}</select>`}
       <button @click=${() => go(this, pathTo('/compare', {first: trace.id}))}>Compare</button>
-      <save-traces .ids=${[trace.id]}></save-traces>
+      <save-traces .ids=${[trace.id]}></save-traces>${this.link()}
       ${zoom ? html`<button title="Zoom out (0)" @click=${() => this.write({zoom: ''})}>Zoom out</button>` : ''}
     </div>`;
   }

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * spans.txt}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class RecordedResponsesTest {
+class RecordedResponsesTest {
   /** A whole minute. */
   private static final long BASE_SECONDS = 1_700_000_040;
 
@@ -32,16 +32,20 @@ final class RecordedResponsesTest {
   private ShortResponses responses;
 
   /** A query with the lines of its response. */
-  private record Recorded(String query, List<String> response) {
+  record Recorded(String query, List<String> response) {
     @Override
     public String toString() {
       return query;
     }
   }
 
+  BackendConfig config() {
+    return BackendConfig.onFreePorts();
+  }
+
   @BeforeAll
   void theSpansAreSent() {
-    backend = Backend.start(BackendConfig.onFreePorts());
+    backend = Backend.start(config());
     Client client = new Client(backend);
     for (ExportTraceServiceRequest request :
         SpanScript.read(lines("spans.txt"), TimeUnit.SECONDS.toNanos(BASE_SECONDS))) {
@@ -52,7 +56,9 @@ final class RecordedResponsesTest {
 
   @AfterAll
   void end() {
-    backend.close();
+    if (backend != null) {
+      backend.close();
+    }
   }
 
   private static List<String> lines(String file) {
@@ -63,7 +69,7 @@ final class RecordedResponsesTest {
     }
   }
 
-  static Stream<Recorded> recorded() {
+  Stream<Recorded> recorded() {
     List<Recorded> recorded = new ArrayList<>();
     for (String line : lines("answers.txt")) {
       if (line.startsWith("  ")) {

@@ -72,7 +72,9 @@ public final class JaegerV3Api {
         json ->
             otlp(json)
                 .write(
-                    GetServicesResponse.newBuilder().addAllServices(queries.services()).build()));
+                    GetServicesResponse.newBuilder()
+                        .addAllServices(queries.askedBy(request).services())
+                        .build()));
   }
 
   private ResponseBody operations(ApiRequest request) {
@@ -80,7 +82,9 @@ public final class JaegerV3Api {
     String kind = V3SearchParameters.text(request.parameters(), "spanKind").orElse("");
     // Jaeger's UI requires a kind. Over HTTP, Jaeger reports an unspecified one as internal.
     return JsonResponse.of(
-        json -> otlp(json).write(operations(queries.operations(service), kind, "internal")));
+        json ->
+            otlp(json)
+                .write(operations(queries.askedBy(request).operations(service), kind, "internal")));
   }
 
   /**

@@ -4,6 +4,7 @@ import com.linecorp.armeria.server.ServerBuilder;
 import io.meshspan.backend.api.endpoint.DeadlineExceededException;
 import io.meshspan.backend.api.endpoint.GrpcMethod;
 import io.meshspan.backend.api.endpoint.GrpcMethod.Responses;
+import io.meshspan.backend.api.endpoint.NotFoundException;
 import io.meshspan.backend.api.jaeger.JaegerSearchParameters;
 import io.meshspan.backend.api.otlp.OtlpTraces;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
@@ -55,14 +56,19 @@ final class JaegerV3GrpcService {
   }
 
   private void services(GetServicesRequest request, Responses responses) {
-    responses.send(GetServicesResponse.newBuilder().addAllServices(queries.services()).build());
+    responses.send(
+        GetServicesResponse.newBuilder()
+            .addAllServices(queries.askedBy(responses).services())
+            .build());
   }
 
   private void operations(GetOperationsRequest request, Responses responses) {
     // Over gRPC, Jaeger reports an unspecified kind as empty.
     responses.send(
         JaegerV3Api.operations(
-            queries.operations(request.getService()), request.getSpanKind(), ""));
+            queries.askedBy(responses).operations(request.getService()),
+            request.getSpanKind(),
+            ""));
   }
 
   private void trace(GetTraceRequest request, Responses responses) throws IOException {
@@ -72,7 +78,11 @@ final class JaegerV3GrpcService {
                 () ->
                     new InvalidParameterException(
                         "malformed trace_id: \"" + request.getTraceId() + "\" is not hex"));
-    queries.askedBy(responses).trace(id, trace -> send(trace, responses));
+    boolean isFound = queries.askedBy(responses).trace(id, trace -> send(trace, responses));
+    if (!isFound && responses.warnings().isPartial()) {
+      // Becomes UNAVAILABLE. An empty stream would say that the trace does not exist.
+      throw new NotFoundException("trace not found");
+    }
   }
 
   private void traces(FindTracesRequest request, Responses responses) throws IOException {

@@ -1,0 +1,63 @@
+// @ts-check
+// Loaded with the first warning: local stores have none.
+import {LitElement, html, css} from 'lit';
+import {base} from './base.js';
+
+/** @typedef {{kind: 'partial' | 'sampled', message: string}} Warning */
+
+const TITLES = {partial: 'Incomplete data.', sampled: 'Estimates.'};
+const CHANGED = 'meshspan-warnings';
+
+/** The warnings of each answer that the page shows. @type {Set<Warning[]>} */
+const answers = new Set();
+
+/** Shows the warnings of an answer until its signal is aborted. @param {Warning[]} warnings @param {AbortSignal} signal */
+export function warn(warnings, signal) {
+  if (signal.aborted) return;
+  answers.add(warnings);
+  window.dispatchEvent(new Event(CHANGED));
+  signal.addEventListener('abort', () => {
+    answers.delete(warnings);
+    window.dispatchEvent(new Event(CHANGED));
+  });
+}
+
+/** Says above every view that its data lacks a shard, or is sampled. */
+class StoreWarnings extends LitElement {
+  static styles = [
+    base,
+    css`
+      .notice {
+        border-radius: 0;
+        padding-inline: var(--s5);
+      }
+    `,
+  ];
+
+  #update = () => this.requestUpdate();
+
+  connectedCallback() {
+    super.connectedCallback();
+    window.addEventListener(CHANGED, this.#update);
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    window.removeEventListener(CHANGED, this.#update);
+  }
+
+  render() {
+    const all = [...answers].flat();
+    return html`<section aria-label="Warnings of the store" aria-live="polite">
+      ${Object.entries(TITLES).map(([kind, title]) => {
+        const messages = new Set(all.filter(each => each.kind === kind).map(each => each.message));
+        return messages.size === 0
+          ? ''
+          : html`<p class="notice ${kind === 'partial' ? 'failure' : ''}">
+              <strong>${title}</strong> ${[...messages].join(' ')}
+            </p>`;
+      })}
+    </section>`;
+  }
+}
+customElements.define('store-warnings', StoreWarnings);
