@@ -1,5 +1,8 @@
 package io.meshspan.cli;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -8,6 +11,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.meshspan.store.clickhouse.ClickHouseOptions;
 
 @AnalyzeClasses(packages = "io.meshspan.cli", importOptions = ImportOption.DoNotIncludeTests.class)
 final class ArchitectureTest {
@@ -31,12 +35,13 @@ final class ArchitectureTest {
   static final ArchRule theBackendIsKnownByItsDoor =
       noClasses()
           .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(
-              "io.meshspan.backend.receive..",
-              "io.meshspan.query..",
-              "io.meshspan.backend.api..",
-              "io.meshspan.store..");
+          .dependOnClassesThat(
+              resideInAnyPackage(
+                      "io.meshspan.backend.receive..",
+                      "io.meshspan.query..",
+                      "io.meshspan.backend.api..",
+                      "io.meshspan.store..")
+                  .and(not(equivalentTo(ClickHouseOptions.class))));
 
   @ArchTest
   static final ArchRule onlyTheCommandIsPublic =

@@ -44,12 +44,36 @@ final class UserErrorsTest {
         arguments("a time without a directory", List.of("up", "--keep-for", "1d"), "--data DIR"),
         arguments("bytes without a directory", List.of("up", "--keep-bytes", "1g"), "--data DIR"),
         arguments("syncs of nothing", List.of("up", "--durability", "sync"), "--data DIR"),
+        arguments(
+            "a store's native port", List.of("up", "--store", "clickhouse=http://ch:9000"), "8123"),
+        arguments("two stores", onClickHouse("--data", "d"), "--data and --store"),
+        arguments("a store twice", onClickHouse("--store", "clickhouse=http://b:8123"), "once"),
+        arguments("bytes of ClickHouse", onClickHouse("--keep-bytes", "1g"), "--keep-for"),
+        arguments("syncs of ClickHouse", onClickHouse("--durability", "sync"), "only to --data"),
+        arguments("too long for ClickHouse", onClickHouse("--keep-for", "9999d"), "3650 days"),
+        arguments("no database", onClickHouse("--store-database", "a;b"), "--store-database: "),
+        arguments("a user with a password", onClickHouse("--store-user", "a:b"), "-password-file"),
+        arguments("no password file", onClickHouse("--store-password-file", "x"), "no file x"),
+        arguments("trust without TLS", onClickHouse("--store-ca-cert", "x"), "https://"),
+        arguments("a user of no store", List.of("up", "--store-user", "a"), "need --store"),
+        arguments("a demo on no store", List.of("demo", "--store", "ch"), "must be clickhouse="),
+        arguments(
+            "a link without an id", List.of("up", "--trace-link", "http://a/"), "put {traceId}"),
+        arguments(
+            "a link to a script",
+            List.of("up", "--trace-link", "javascript:{traceId}"),
+            "https://"),
+        arguments(
+            "a link with a password",
+            List.of("up", "--trace-link", "http://a:b@c/{traceId}"),
+            "password"),
         arguments("a host with a port", List.of("up", "--host", "a:80"), "\"a:80\""),
         arguments("an export flag mistyped", List.of("export", "--servce", "a", "-"), "--service"),
         arguments(
             "an import flag mistyped", List.of("import", "--endpont", "a", "-"), "--endpoint"),
         arguments("no file to export to", List.of("export"), "FILE"),
         arguments("no file to import", List.of("import"), "FILE"),
+        arguments("all of an hour", List.of("export", "--all", "--since", "1h", "-"), "--all"),
         arguments("no format", List.of("export", "--format", "xml", "-"), "jaeger-json"),
         arguments("no trace id", List.of("export", "--trace", "xyz", "-"), "\"xyz\""),
         arguments("no address", List.of("import", "--endpoint", "localhost:4318", "-"), "http://"),
@@ -84,6 +108,12 @@ final class UserErrorsTest {
         arguments("no such family", load("http://h:1", "--families", "raft,dht"), "\"dht\""),
         arguments("a mesh too small", load("http://h:1", "--nodes", "4"), "5 to 9"),
         arguments("a report nowhere", load("http://h:1", "--report", "none/r.json"), "r.json"));
+  }
+
+  private static List<String> onClickHouse(String... more) {
+    return Stream.concat(
+            Stream.of("up", "--store", "clickhouse=http://127.0.0.1:1"), Stream.of(more))
+        .toList();
   }
 
   private static List<String> load(String endpoint, String... more) {

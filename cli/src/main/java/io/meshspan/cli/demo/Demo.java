@@ -2,7 +2,6 @@ package io.meshspan.cli.demo;
 
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
-import io.meshspan.backend.Ports;
 import io.meshspan.cli.command.ProgramName;
 import io.meshspan.cli.command.UserErrorException;
 import java.io.PrintWriter;
@@ -44,12 +43,12 @@ final class Demo implements AutoCloseable {
   }
 
   /** Starts the backend and all processes. If it throws, {@link #close} stops those that run. */
-  synchronized void start() {
+  synchronized void start(BackendConfig config) {
     if (isClosed) {
       throw new UserErrorException("stopped before the demo had started");
     }
     system.checkPorts();
-    backend = Optional.of(Backend.start(BackendConfig.on(Ports.withOffset(portOffset))));
+    backend = Optional.of(Backend.start(config));
     system.start(backend().otlpHttpPort(), messages::add);
     try {
       FaultProtocol protocol = new FaultProtocol(faults, system.faults(), messages::add);

@@ -1,11 +1,14 @@
 package io.meshspan.cli.demo;
 
+import io.meshspan.backend.BackendConfig;
+import io.meshspan.backend.Ports;
 import io.meshspan.cli.command.DurationConverter;
 import io.meshspan.cli.command.HeapTrimmer;
 import io.meshspan.cli.command.PortOffset;
 import io.meshspan.cli.command.UserErrorException;
 import io.meshspan.cli.command.VersionProvider;
 import io.meshspan.cli.kafka.KafkaJars;
+import io.meshspan.cli.up.StoreOptions;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,6 +90,8 @@ public final class DemoCommand implements Callable<Integer> {
 
   @Mixin private PortOffset portOffset;
 
+  @Mixin private StoreOptions storeOptions;
+
   @Option(
       names = "--svid-lifetime",
       paramLabel = "TIME",
@@ -156,6 +161,9 @@ public final class DemoCommand implements Callable<Integer> {
     } else {
       checkMeshOptions();
     }
+    BackendConfig inMemory = BackendConfig.on(Ports.withOffset(portOffset.value()));
+    BackendConfig backend =
+        storeOptions.clickHouse().map(inMemory::withClickHouse).orElse(inMemory);
     PrintWriter out = spec.commandLine().getOut();
     FaultSchedule schedule = schedule(isKafka ? KafkaFaults.KINDS : FaultKind.ALL, out);
     Function<DemoDirectory, DemoSystem> systemIn = isKafka ? prepareKafka(out) : prepareMesh();
@@ -165,7 +173,7 @@ public final class DemoCommand implements Callable<Integer> {
         Demo demo = new Demo(systemIn.apply(directory), directory, portOffset.value(), schedule)) {
       Thread stop = new Thread(() -> stop(demo, directory), "meshspan-stop");
       Runtime.getRuntime().addShutdownHook(stop);
-      demo.start();
+      demo.start(backend);
       demo.printIntroduction(out);
       try {
         demo.run(out, runTime == null ? Duration.ofDays(365) : runTime);

@@ -45,6 +45,11 @@ public final class RemoteBackend {
     return send(HttpRequest.newBuilder(at(path)).GET());
   }
 
+  /** Sends a GET request whose response may take any time to begin. */
+  public HttpResponse<InputStream> download(String path) {
+    return sendWithoutTimeout(HttpRequest.newBuilder(at(path)).GET());
+  }
+
   /** Sends a GET request with a header. */
   public HttpResponse<InputStream> get(String path, String header, String value) {
     return send(HttpRequest.newBuilder(at(path)).header(header, value).GET());
@@ -77,10 +82,13 @@ public final class RemoteBackend {
   }
 
   private HttpResponse<InputStream> send(HttpRequest.Builder request) {
+    return sendWithoutTimeout(request.timeout(TIMEOUT));
+  }
+
+  private HttpResponse<InputStream> sendWithoutTimeout(HttpRequest.Builder request) {
     token.ifPresent(text -> request.header("Authorization", "Bearer " + text));
     try {
-      HttpResponse<InputStream> response =
-          http.send(request.timeout(TIMEOUT).build(), BodyHandlers.ofInputStream());
+      HttpResponse<InputStream> response = http.send(request.build(), BodyHandlers.ofInputStream());
       if (response.statusCode() == 401) {
         throw new UserErrorException(
             endpoint

@@ -2,18 +2,10 @@ package io.meshspan.cli.remote;
 
 import io.meshspan.log.text.NotTextException;
 import io.meshspan.log.text.TextFile;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.Optional;
-import javax.net.ssl.TrustManagerFactory;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -55,7 +47,8 @@ public final class RemoteOptions {
 
   /** The certificates to trust instead of the JDK's; empty without {@code --ca-cert}. */
   public Optional<TrustedCertificates> trust() {
-    return Optional.ofNullable(caCertificate).map(this::readCertificates);
+    return Optional.ofNullable(caCertificate)
+        .map(file -> TrustedCertificates.read("--ca-cert", file, command.commandLine()));
   }
 
   private String readToken(Path file) {
@@ -70,25 +63,6 @@ public final class RemoteOptions {
       throw invalid("--token-file: cannot read " + file + ": check that it exists and is readable");
     }
     throw invalid("--token-file: " + file + " must contain a single token");
-  }
-
-  private TrustedCertificates readCertificates(Path file) {
-    try (InputStream in = new ByteArrayInputStream(TextFile.toUtf8(Files.readAllBytes(file)))) {
-      KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-      trusted.load(null, null);
-      int number = 0;
-      for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-        trusted.setCertificateEntry("certificate-" + number++, each);
-      }
-      TrustManagerFactory trust =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      trust.init(trusted);
-      return new TrustedCertificates(trust);
-    } catch (IOException e) {
-      throw invalid("--ca-cert: cannot read " + file + ": check that it exists and is readable");
-    } catch (GeneralSecurityException e) {
-      throw invalid("--ca-cert: " + file + " contains no certificate in PEM");
-    }
   }
 
   private ParameterException invalid(String message) {

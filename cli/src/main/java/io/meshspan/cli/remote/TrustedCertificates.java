@@ -2,14 +2,51 @@ package io.meshspan.cli.remote;
 
 import static java.util.Objects.requireNonNull;
 
+import io.meshspan.log.text.TextFile;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
 
 /** Certificates to trust instead of the JDK's. */
 public record TrustedCertificates(TrustManagerFactory managers) {
   public TrustedCertificates {
     requireNonNull(managers, "managers");
+  }
+
+  /** Reads the PEM file of an option. Throws a usage error of the command if it cannot. */
+  public static TrustedCertificates read(String option, Path file, CommandLine command) {
+    try (InputStream in = new ByteArrayInputStream(TextFile.toUtf8(Files.readAllBytes(file)))) {
+      KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+      trusted.load(null, null);
+      int number = 0;
+      for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+        trusted.setCertificateEntry("certificate-" + number++, each);
+      }
+      if (number == 0) {
+        throw new CertificateException("empty");
+      }
+      TrustManagerFactory trust =
+          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      trust.init(trusted);
+      return new TrustedCertificates(trust);
+    } catch (IOException e) {
+      throw new ParameterException(
+          command, option + ": cannot read " + file + ": check that it exists and is readable");
+    } catch (GeneralSecurityException e) {
+      throw new ParameterException(
+          command, option + ": " + file + " contains no certificate in PEM");
+    }
   }
 
   public SSLContext context() {

@@ -41,7 +41,8 @@ import picocli.CommandLine.Spec;
       "  meshspan export --service node-1 --since 24h --limit 100 traces.jsonl",
       "  meshspan export --trace 4bf92f3577b34da6a3ce929d0e0e4736 trace.jsonl",
       "  meshspan export --since 24h --format parquet spans.parquet",
-      "  meshspan export - | gzip > traces.jsonl.gz"
+      "  meshspan export - | gzip > traces.jsonl.gz",
+      "  meshspan export --all - | meshspan import --endpoint http://other:4318 -"
     })
 public final class ExportCommand implements Callable<Integer> {
   private static final Duration MAX_CLOCK_SKEW = Duration.ofDays(1);
@@ -66,9 +67,12 @@ public final class ExportCommand implements Callable<Integer> {
       names = "--since",
       paramLabel = "TIME",
       defaultValue = "1h",
-      converter = DurationConverter.class,
-      description = "Time range until now, such as 90s, 5m or 24h (default: 1h).")
+      converter = DurationConverter.Range.class,
+      description = "Time range until now, such as 90s, 5m, 24h or 7d (default: 1h).")
   private Duration since;
+
+  @Option(names = "--all", description = "All stored traces, whatever their time.")
+  private boolean isAll;
 
   @Option(
       names = "--limit",
@@ -88,7 +92,7 @@ public final class ExportCommand implements Callable<Integer> {
   private String file;
 
   private final List<String> missing = new ArrayList<>();
-  private int written;
+  private long written;
 
   ExportCommand() {}
 
@@ -108,20 +112,36 @@ public final class ExportCommand implements Callable<Integer> {
     return report();
   }
 
-  private void writeAll(RemoteBackend backend, TraceFile out) {
-    if (traces.isEmpty()) {
-      Instant now = Instant.now();
-      int max = limit == null ? Integer.MAX_VALUE : limit;
-      TraceIdSearch.between(
-          now.minus(since),
-          now.plus(MAX_CLOCK_SKEW),
-          Optional.ofNullable(service),
-          max,
-          backend,
-          id -> write(id, backend, out) < max);
-    } else {
+  private void writeAll(RemoteBackend backend, TraceFile out) throws IOException {
+    if (!traces.isEmpty()) {
       traces.stream().distinct().forEach(id -> write(id, backend, out));
+      return;
     }
+    ExportSelection selection = selection();
+    Optional<ExportStream> opened =
+        format.isStreamed() ? ExportStream.open(backend, selection) : Optional.empty();
+    if (opened.isEmpty()) {
+      TraceIdSearch.run(selection, backend, id -> write(id, backend, out) < selection.limit());
+      return;
+    }
+    try (ExportStream stream = opened.get()) {
+      // A reader of files takes an empty one for a mistake.
+      if (!out.addLines(stream) && stream.traces() > 0) {
+        throw new UserErrorException(
+            backend + " sent a trace that cannot be converted: use --format otlp-json");
+      }
+      written = stream.traces();
+    }
+  }
+
+  private ExportSelection selection() {
+    Instant now = Instant.now();
+    Instant from = now.minus(since);
+    return new ExportSelection(
+        isAll || from.isBefore(Instant.EPOCH) ? Instant.EPOCH : from,
+        isAll ? Instant.EPOCH.plusNanos(Long.MAX_VALUE) : now.plus(MAX_CLOCK_SKEW),
+        Optional.ofNullable(service),
+        limit == null ? Integer.MAX_VALUE : limit);
   }
 
   private void checkOptions() {
@@ -133,6 +153,10 @@ public final class ExportCommand implements Callable<Integer> {
         throw invalid("--trace: \"" + id + "\" is not a trace id: up to 32 hexadecimal digits");
       }
     }
+    if (isAll
+        && (!traces.isEmpty() || spec.commandLine().getParseResult().hasMatchedOption("--since"))) {
+      throw invalid("--all cannot be combined with --since and --trace");
+    }
     if (!traces.isEmpty() && (service != null || limit != null)) {
       throw invalid("--trace cannot be combined with --service and --limit");
     }
@@ -143,9 +167,10 @@ public final class ExportCommand implements Callable<Integer> {
   }
 
   /** Writes a trace if the backend has it. Returns the number of traces written so far. */
-  private int write(String id, RemoteBackend backend, TraceFile out) {
+  private long write(String id, RemoteBackend backend, TraceFile out) {
     HttpResponse<InputStream> response = backend.get(format.path() + id + "?raw=true");
     try (InputStream body = response.body()) {
+      StoreErrors.check(backend, response, body);
       if (response.statusCode() == 404) {
         missing.add(id);
         return written;

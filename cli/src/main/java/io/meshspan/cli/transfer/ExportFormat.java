@@ -31,6 +31,11 @@ enum ExportFormat {
     return path;
   }
 
+  /** Whether the file can be written from an {@link ExportStream}. */
+  boolean isStreamed() {
+    return this != JAEGER_JSON;
+  }
+
   /** Starts a file. The caller closes the stream. */
   TraceFile open(OutputStream out) throws IOException {
     return opener.open(out);

@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
           + " Collector's file exporter, or traces from the APIs of Jaeger and Tempo. It can be"
           + " UTF-8 or UTF-16, and gzip-compressed. Metrics and logs are skipped. Reports rejected"
           + " spans with their line and the reason. The exit code is 0 if the file has spans and"
-          + " the backend accepted all of them."
+          + " the backend accepted all of them. If the backend cannot take spans, it retries for five minutes."
     },
     mixinStandardHelpOptions = true,
     versionProvider = VersionProvider.class,
@@ -77,7 +77,8 @@ public final class ImportCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     FileReport report = new FileReport();
-    SpanSender sender = new SpanSender(remoteOptions.connect(endpoint), report);
+    SpanSender sender =
+        new SpanSender(remoteOptions.connect(endpoint), report, RetryPolicy.standard(this::print));
     try (PushbackInputStream in = new PushbackInputStream(open(), PARQUET_MAGIC.length())) {
       rejectParquet(in);
       SpanFileReader.forImport()

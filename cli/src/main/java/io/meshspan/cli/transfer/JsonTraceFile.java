@@ -51,8 +51,18 @@ abstract class JsonTraceFile implements TraceFile {
 
   /** OTLP JSON: a document on each line. */
   static final class Otlp extends JsonTraceFile {
+    private final OutputStream out;
+
     Otlp(OutputStream out) throws IOException {
       super(out, "resourceSpans");
+      this.out = out;
+    }
+
+    @Override
+    public boolean addLines(InputStream lines) throws IOException {
+      json.flush();
+      var unused = lines.transferTo(out);
+      return true;
     }
 
     @Override

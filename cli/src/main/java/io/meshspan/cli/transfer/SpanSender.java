@@ -19,20 +19,22 @@ import java.util.List;
  * Sends spans in batches. Splits a rejected batch to find the invalid spans and send the others.
  */
 final class SpanSender {
-  private static final int MAX_SPANS = 512;
+  /** Large, since a backend on ClickHouse takes some 100 ms to acknowledge any batch. */
+  private static final int MAX_SPANS = 4_096;
+
   private static final long MAX_BYTES = 1 << 20;
-  private static final int MAX_ATTEMPTS = 30;
-  private static final long PAUSE_MILLIS = 1_000;
 
   private final RemoteBackend backend;
   private final FileReport report;
+  private final RetryPolicy retries;
   private final List<SpanInFile> waiting = new ArrayList<>();
   private long waitingBytes;
   private long accepted;
 
-  SpanSender(RemoteBackend backend, FileReport report) {
+  SpanSender(RemoteBackend backend, FileReport report, RetryPolicy retries) {
     this.backend = backend;
     this.report = report;
+    this.retries = retries;
   }
 
   void add(SpanInFile span) {
@@ -89,7 +91,17 @@ final class SpanSender {
   private Response post(List<SpanInFile> batch) {
     byte[] message = message(batch);
     for (int attempt = 1; ; attempt++) {
-      HttpResponse<InputStream> response = backend.post("/v1/traces", message);
+      HttpResponse<InputStream> response;
+      try {
+        response = backend.post("/v1/traces", message);
+      } catch (UserErrorException e) {
+        // Before the first accepted span, the address is more likely wrong than the backend away.
+        if (accepted == 0 || !(e.getCause() instanceof IOException)) {
+          throw e;
+        }
+        retries.pauseAfter(attempt, "no response from " + backend, accepted);
+        continue;
+      }
       try (InputStream body = response.body()) {
         switch (response.statusCode()) {
           case 200 -> {
@@ -105,12 +117,9 @@ final class SpanSender {
                 batch.size(),
                 "span is larger than the backend's limit for a message; shorten it");
           }
-          case 429, 503 -> {
-            if (attempt == MAX_ATTEMPTS) {
-              throw new UserErrorException(backend + " is overloaded: try again later");
-            }
-            Thread.sleep(PAUSE_MILLIS);
-          }
+          case 429, 502, 503, 504 ->
+              retries.pauseAfter(
+                  attempt, backend + " cannot take spans now (" + reason(response) + ")", accepted);
           default ->
               throw new UserErrorException(
                   backend
@@ -125,10 +134,17 @@ final class SpanSender {
                 + backend
                 + " is not OTLP: specify the port for OTLP over HTTP with --endpoint",
             e);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new UserErrorException("interrupted", e);
       }
+    }
+  }
+
+  private static String reason(HttpResponse<InputStream> response) {
+    String status = "status " + response.statusCode();
+    try {
+      String message = Status.parseFrom(response.body()).getMessage();
+      return message.isEmpty() ? status : message;
+    } catch (IOException notFromABackend) {
+      return status;
     }
   }
 

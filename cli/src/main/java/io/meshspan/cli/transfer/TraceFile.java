@@ -9,5 +9,13 @@ interface TraceFile extends Closeable {
   /** Adds the traces of an API response. Returns false if it contains none. */
   boolean add(InputStream response) throws IOException;
 
+  /**
+   * Adds OTLP JSON with a trace on each line. Only for formats that {@link
+   * ExportFormat#isStreamed}.
+   */
+  default boolean addLines(InputStream lines) throws IOException {
+    return add(lines);
+  }
+
   void finish() throws IOException;
 }

@@ -38,20 +38,10 @@ final class TraceIdSearch {
     this.visitor = visitor;
   }
 
-  /**
-   * Passes each id to the visitor once, until it returns false.
-   *
-   * @param service the traces must have a span of this service; empty for all
-   * @param max the number of traces needed, 1 or more
-   */
-  static void between(
-      Instant from,
-      Instant to,
-      Optional<String> service,
-      int max,
-      RemoteBackend backend,
-      Predicate<String> visitor) {
-    new TraceIdSearch(backend, service, visitor).visit(from, to, Math.min(max, MAX_RESULTS));
+  /** Passes each id to the visitor once, until it returns false. */
+  static void run(ExportSelection selection, RemoteBackend backend, Predicate<String> visitor) {
+    new TraceIdSearch(backend, selection.service(), visitor)
+        .visit(selection.from(), selection.to(), Math.min(selection.limit(), MAX_RESULTS));
   }
 
   private boolean visit(Instant from, Instant to, int limit) {
@@ -84,6 +74,7 @@ final class TraceIdSearch {
                 .orElse("");
     HttpResponse<InputStream> response = backend.get(path);
     try (InputStream body = response.body()) {
+      StoreErrors.check(backend, response, body);
       if (response.statusCode() == 200) {
         return JSON.readTree(body);
       }

@@ -1,17 +1,21 @@
 package io.meshspan.cli.up;
 
+import io.meshspan.backend.Backend;
+import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.DataDirectory;
 import io.meshspan.cli.command.DurationConverter;
+import io.meshspan.store.clickhouse.ClickHouseOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Options for the storage of spans: directory, retention and durability. */
+/** Options for the storage of spans: where, how long and how durably. */
 final class StorageOptions {
   private static final Duration SYNC_INTERVAL = Duration.ofMillis(200);
 
@@ -31,8 +35,8 @@ final class StorageOptions {
       paramLabel = "TIME",
       converter = DurationConverter.Retention.class,
       description =
-          "With --data: deletes spans after this time, such as 90m, 36h or 14d. It counts from the"
-              + " hour in which they were received (default: 14d).")
+          "With --data or --store: deletes spans this long after they were received, such as 90m, 36h or 14d."
+              + " That can take an hour longer, in ClickHouse six (default: 14d; existing tables of ClickHouse keep their time).")
   private Duration retention;
 
   @Option(
@@ -54,16 +58,45 @@ final class StorageOptions {
               + " ms, a crash of the process none (default: sync).")
   private String durability;
 
+  @Mixin private StoreOptions storeOptions;
+
   StorageOptions() {}
 
-  /** Where and how spans are stored; empty if they are kept in memory. */
-  Optional<DataDirectory> data() {
+  /** Adds the store to a configuration whose spans are in memory. */
+  BackendConfig applyTo(BackendConfig config) {
+    return storeOptions
+        .clickHouse()
+        .map(options -> config.withClickHouse(withRetention(options)))
+        .or(() -> data().map(config::withData))
+        .orElse(config);
+  }
+
+  private ClickHouseOptions withRetention(ClickHouseOptions options) {
+    if (directory != null) {
+      throw invalid(
+          "--data and --store: specify one; with ClickHouse, the backend needs no directory");
+    }
+    if (maxBytes != null) {
+      throw invalid("--keep-bytes applies only to --data: limit ClickHouse's size with --keep-for");
+    }
+    if (durability != null) {
+      throw invalid("--durability applies only to --data: for ClickHouse, see docs/clickhouse.md");
+    }
+    try {
+      return retention == null ? options : options.withKeepFor(retention);
+    } catch (IllegalArgumentException e) {
+      throw invalid("--keep-for: " + e.getMessage());
+    }
+  }
+
+  private Optional<DataDirectory> data() {
     if (durability != null && !List.of("sync", "interval").contains(durability)) {
       throw invalid("--durability: \"" + durability + "\" is neither sync nor interval");
     }
     if (directory == null) {
       if (retention != null || maxBytes != null || durability != null) {
-        throw invalid("--keep-for, --keep-bytes and --durability need --data DIR");
+        throw invalid(
+            "--keep-for, --keep-bytes and --durability need --data DIR; --keep-for also works with --store");
       }
       return Optional.empty();
     }
@@ -87,20 +120,29 @@ final class StorageOptions {
     return !"interval".equals(durability);
   }
 
-  String description() {
+  /** Where a backend with the configuration of {@link #applyTo} stores spans. */
+  String description(BackendConfig config, Backend backend) {
+    if (config.clickHouse().isPresent()) {
+      return "Spans are stored for %s in %s."
+          .formatted(
+              text(backend.keepFor().orElseThrow()), StoreOptions.place(config.clickHouse().get()));
+    }
     if (directory == null) {
       return "Spans are kept in memory, until it stops.";
     }
-    Duration time = retention();
     return "Spans are stored in %s for %s, up to %s.%n%s"
         .formatted(
             directory.toAbsolutePath().normalize(),
-            time.toMinutes() % 60 != 0
-                ? time.toMinutes() + " min"
-                : time.toHours() % 24 != 0 ? time.toHours() + " h" : time.toDays() + " d",
+            text(retention()),
             maxBytes() % (1 << 30) == 0 ? (maxBytes() >> 30) + " GiB" : (maxBytes() >> 20) + " MiB",
             isSynced()
                 ? "They are written to disk before they are acknowledged."
                 : "A power failure can lose the spans of the last 200 ms.");
+  }
+
+  private static String text(Duration time) {
+    return time.toMinutes() % 60 != 0
+        ? time.toMinutes() + " min"
+        : time.toHours() % 24 != 0 ? time.toHours() + " h" : time.toDays() + " d";
   }
 }

@@ -2,9 +2,9 @@ package io.meshspan.cli.up;
 
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
-import io.meshspan.backend.DataDirectory;
 import io.meshspan.backend.Ports;
 import io.meshspan.backend.access.Access;
+import io.meshspan.backend.page.TraceLink;
 import io.meshspan.backend.sampling.SamplingStrategies;
 import io.meshspan.cli.command.HeapTrimmer;
 import io.meshspan.cli.command.PortOffset;
@@ -15,13 +15,13 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code meshspan up}: the backend. */
@@ -29,8 +29,8 @@ import picocli.CommandLine.Spec;
     name = "up",
     header = "Starts the backend for your own application.",
     description = {
-      "It receives spans over OTLP and from Zipkin and Jaeger clients, stores them in memory or in"
-          + " a directory, and displays them on its page. Ctrl-C stops it."
+      "It receives spans over OTLP and from Zipkin and Jaeger clients, stores them in memory, a"
+          + " directory or ClickHouse, and displays them on its page. Ctrl-C stops it."
     },
     mixinStandardHelpOptions = true,
     versionProvider = VersionProvider.class,
@@ -40,6 +40,8 @@ import picocli.CommandLine.Spec;
       "  meshspan up --data spans          keeps spans across restarts",
       "  meshspan up --data spans --keep-for 3d --keep-bytes 5g",
       "                                    for at most 3 days and 5 GiB",
+      "  meshspan up --store clickhouse=http://ch-1:8123,http://ch-2:8123",
+      "                                    shares its spans with other backends",
       "  meshspan up --port-offset 1000    page on port 17686, OTLP on 5317 and 5318",
       "  meshspan up --alertmanager http://localhost:9093",
       "                                    sends incidents as alerts",
@@ -60,6 +62,14 @@ public final class UpCommand implements Callable<Integer> {
               + " (default: sample everything). Changes apply at once.")
   private Path sampling;
 
+  @Option(
+      names = "--trace-link",
+      paramLabel = "URL",
+      description =
+          "Address of a trace in another backend that has the same spans, with {traceId} for its"
+              + " id. The page and MCP's tools offer it, also for traces that are no longer stored.")
+  private String traceLink;
+
   @Mixin private SettingsOption diagnosisSettings;
 
   @Mixin private AlertOptions alertOptions;
@@ -78,19 +88,19 @@ public final class UpCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     Access access = accessOptions.access();
-    Optional<DataDirectory> data = storageOptions.data();
+    BackendConfig config = config(access);
     HeapTrimmer.enable();
-    Backend backend = start(access, data);
+    Backend backend = Backend.start(config);
     Runtime.getRuntime().addShutdownHook(new Thread(backend::close, "meshspan-stop"));
     new StartupMessage(out, access).print(backend);
     receiveOptions.notice().ifPresent(out::println);
-    out.printf("%s%nPress Ctrl-C to stop.%n", storageOptions.description());
+    out.printf("%s%nPress Ctrl-C to stop.%n", storageOptions.description(config, backend));
     out.flush();
     new CountDownLatch(1).await(); // until a signal stops the process
     return 0;
   }
 
-  private Backend start(Access access, Optional<DataDirectory> data) {
+  private BackendConfig config(Access access) {
     BackendConfig config =
         BackendConfig.on(Ports.withOffset(portOffset.value()))
             .withAccess(access)
@@ -98,7 +108,15 @@ public final class UpCommand implements Callable<Integer> {
             .withSampling(strategies())
             .withDiagnosis(diagnosisSettings.read())
             .withAlerting(alertOptions.config(System.getenv()));
-    return Backend.start(data.map(config::withData).orElse(config));
+    return storageOptions.applyTo(traceLink == null ? config : config.withTraceLink(traceLink()));
+  }
+
+  private TraceLink traceLink() {
+    try {
+      return new TraceLink(traceLink);
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), "--trace-link: " + e.getMessage());
+    }
   }
 
   private SamplingStrategies strategies() {
