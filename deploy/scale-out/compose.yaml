@@ -1,7 +1,6 @@
 # Two tiers of Collectors in front of a distributed backend. Choose the storage:
 #   docker compose --profile opensearch up     Jaeger on OpenSearch, its page at http://localhost:16686
 #   docker compose --profile cassandra up      the same on Cassandra
-#   docker compose --profile clickhouse up     the same on ClickHouse
 #   S3_ENDPOINT=... S3_ACCESS_KEY=... S3_SECRET_KEY=... docker compose --profile tempo up
 #                                              Tempo on object storage, seen through Grafana at http://localhost:3000
 # On one machine this shows how the parts fit; on many, each service is a deployment of its own with the same files.
@@ -59,11 +58,6 @@ services:
     profiles: [cassandra]
     command: ["--config=/etc/jaeger/common.yaml", "--config=/etc/jaeger/cassandra.yaml"]
     depends_on: {cassandra: {condition: service_healthy}}
-  jaeger-clickhouse:
-    <<: *jaeger
-    profiles: [clickhouse]
-    command: ["--config=/etc/jaeger/common.yaml", "--config=/etc/jaeger/clickhouse.yaml", "--feature-gates=storage.clickhouse"]
-    depends_on: {clickhouse: {condition: service_healthy}}
 
   opensearch:
     <<: *store
@@ -94,17 +88,6 @@ services:
       <<: *healthcheck
       test: ["CMD", "cqlsh", "-e", "DESCRIBE KEYSPACES"]
 
-  clickhouse:
-    <<: *store
-    profiles: [clickhouse]
-    image: clickhouse/clickhouse-server:25.12.11
-    environment: {CLICKHOUSE_DB: jaeger, CLICKHOUSE_USER: default, CLICKHOUSE_PASSWORD: meshspan}
-    volumes: ["clickhouse:/var/lib/clickhouse"]
-    mem_limit: 2g
-    healthcheck:
-      <<: *healthcheck
-      test: ["CMD", "clickhouse-client", "--password=meshspan", "--query=SELECT 1"]
-
   tempo:
     <<: *service
     profiles: [tempo]
@@ -125,15 +108,14 @@ services:
   # The services of the single-machine setup; they keep its profile "tempo".
   prometheus:
     extends: {file: ../compose.yaml, service: prometheus}
-    profiles: [opensearch, cassandra, clickhouse]
+    profiles: [opensearch, cassandra]
   grafana:
     extends: {file: ../compose.yaml, service: grafana}
-    profiles: [opensearch, cassandra, clickhouse]
+    profiles: [opensearch, cassandra]
 
 volumes:
   prometheus:
   grafana:
   opensearch:
   cassandra:
-  clickhouse:
   tempo:

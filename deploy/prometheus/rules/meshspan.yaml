@@ -79,6 +79,7 @@ groups:
     rules:
       - alert: MeshspanFinding
         expr: sum by (kind) (meshspan_findings{confidence!="likely"}) > 0
+        keep_firing_for: 1m # on ClickHouse, the metric is absent while another backend takes over
         labels: {severity: warning}
         annotations:
           summary: "The diagnosis reports {{ $labels.kind }}"

@@ -30,8 +30,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 /** Checks {@code deploy/scale-out/} without a Collector or containers. */
 final class ScaleOutFilesTest {
   private static final Path FOLDER = Path.of("..", "deploy", "scale-out");
-  private static final Set<String> PROFILES =
-      Set.of("opensearch", "cassandra", "clickhouse", "tempo");
+  private static final Set<String> PROFILES = Set.of("opensearch", "cassandra", "tempo");
 
   /** A condition in OTTL: the name of a span, or an attribute and its value. */
   private static final Pattern REASON =
