@@ -22,6 +22,7 @@ import io.meshspan.cli.transfer.ImportCommand;
 import io.meshspan.cli.up.UpCommand;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -63,6 +64,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "  meshspan help up                   explains the options of a command"
     })
 public final class MeshspanCli implements Runnable {
+  /** The user and password of a URL, or a password in its query. */
+  private static final Pattern URL_PASSWORD =
+      Pattern.compile("(?<=://)\\S*(?=@)|(?<=[?&]password=)[^\\s&']*");
+
   @Spec private CommandSpec spec;
 
   MeshspanCli() {}
@@ -93,7 +98,7 @@ public final class MeshspanCli implements Runnable {
     CommandLine command = e.getCommandLine();
     String help = command.getCommandSpec().qualifiedName() + " --help";
     String hint = ProgramName.commandLine(help.substring(help.indexOf(' ') + 1));
-    print(command, message(e) + " (see " + hint + ")");
+    print(command, URL_PASSWORD.matcher(message(e)).replaceAll("***") + " (see " + hint + ")");
     return CommandLine.ExitCode.USAGE;
   }
 
@@ -103,6 +108,12 @@ public final class MeshspanCli implements Runnable {
       return message;
     }
     String word = unmatched.getUnmatched().get(0);
+    for (String each : unmatched.getUnmatched()) {
+      if (each.matches("-[\\w-]*pass.*")) { // a password follows it
+        message = "Unknown option: '" + each.split("=", 2)[0] + "'";
+        break;
+      }
+    }
     Set<String> commands = e.getCommandLine().getSubcommands().keySet();
     if (!commands.isEmpty() && !unmatched.isUnknownOption()) {
       return "unknown command \""

@@ -136,6 +136,21 @@ final class UserErrorsTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--store-password hunter2",
+        "--store-password=hunter2",
+        "--verbose --password hunter2",
+        "--stor=clickhouse=http://a:hunter2@ch:8123",
+        "--store clickhouse=http://a:hunter2@ch:8123",
+        "--store clickhouse=http://ch:8123, http://a:hunter2@ch:8123",
+        "--store clickhouse=http://ch:8123, http://ch:8123?password=hunter2"
+      })
+  void aMisplacedPasswordIsNotRepeated(String options) {
+    assertThat(errorOf(("up " + options).split(" ", -1))).doesNotContain("hunter2");
+  }
+
   /** Runs a command that must fail, and returns the line that it prints. */
   private static String errorOf(String... arguments) {
     CommandOutput output = CommandOutput.of(arguments);
