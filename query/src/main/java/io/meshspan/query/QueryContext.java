@@ -2,7 +2,6 @@ package io.meshspan.query;
 
 import io.meshspan.store.CallObserver;
 import io.meshspan.store.SpanObserver;
-import io.meshspan.store.StartObserver;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.model.Resource;
@@ -89,22 +88,6 @@ final class QueryContext {
           countStep();
           return observer.accept(span);
         });
-  }
-
-  StartObserver checkingStarts(StartObserver observer) {
-    return new StartObserver() {
-      @Override
-      public Next accept(long spans, long firstStart, long lastStart) {
-        countStep();
-        return observer.accept(spans, firstStart, lastStart);
-      }
-
-      @Override
-      public Next onIdle() {
-        checkClient();
-        return observer.onIdle();
-      }
-    };
   }
 
   private boolean isActive() {

@@ -18,11 +18,11 @@ import io.meshspan.store.SpanProjection;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.SpanRollups;
 import io.meshspan.store.SpanStore;
-import io.meshspan.store.StartObserver;
 import io.meshspan.store.StoreCounts;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TraceQuery;
+import io.meshspan.store.TraceSample;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.Trace;
@@ -304,10 +304,23 @@ public final class QueryService implements SpanAccess {
         context().checkingSpans(observer));
   }
 
-  /** Counts matching spans in steps from the start of the range. */
-  public void count(
-      TimeRange range, SpanPredicate predicate, long stepNanos, StartObserver observer) {
-    store.count(range, withinMesh(predicate), stepNanos, context().checkingStarts(observer));
+  /** Passes the matching traces of a {@link TraceSample} to the visitor, in any order. */
+  public void sample(TraceFilter filter, TraceSample sample, TraceVisitor visitor) {
+    QueryContext current = context();
+    current.enter();
+    try {
+      store.sample(
+          new TraceFilter(filter.range(), withinMesh(filter.predicate())),
+          sample,
+          current.checkingTraces(visitor));
+    } finally {
+      current.leave();
+    }
+  }
+
+  /** See {@link SpanStore#isRemote}. */
+  public boolean isStoreRemote() {
+    return store.isRemote();
   }
 
   @Override

@@ -78,20 +78,24 @@ public interface SpanStore extends AutoCloseable {
 
   /**
    * Like {@link #observe}, but the store may pass one span for several of a group; see {@link
-   * SpanCursor#count}. A group may occur several times.
+   * SpanCursor#count}. A group may occur several times. A remote store may estimate the sums from a
+   * sample, with a warning.
    */
   default void sum(SpanProjection projection, SpanGrouping grouping, SpanObserver observer) {
     observe(projection, observer);
   }
 
-  /** Counts matching spans in steps from the start of the range. A step may occur several times. */
-  default void count(
-      TimeRange range, SpanPredicate predicate, long stepNanos, StartObserver observer) {
-    observe(
-        SpanProjection.of(range, predicate),
-        SpanObserver.asLongAs(
-            () -> observer.onIdle() == TraceVisitor.Next.CONTINUE,
-            span -> observer.accept(1, span.startEpochNanos(), span.startEpochNanos())));
+  /**
+   * Passes the matching traces of a sample to a visitor, each once, in any order. Unless the sample
+   * has all traces, they may lack spans that start far from the range.
+   */
+  default void sample(TraceFilter filter, TraceSample sample, TraceVisitor visitor) {
+    scan(
+        filter,
+        TraceVisitor.asLongAs(
+            () -> visitor.onIdle() == TraceVisitor.Next.CONTINUE,
+            trace ->
+                sample.contains(trace.id()) ? visitor.visit(trace) : TraceVisitor.Next.CONTINUE));
   }
 
   /**

@@ -53,6 +53,10 @@ public final class SameAnswers {
         .as("%s", filter)
         .containsExactlyInAnyOrderElementsOf(observed(model, filter, KEYS));
     assertSameSums(store, model, filter);
+    assertThat(sampled(store, filter))
+        .as("%s", filter)
+        .containsAll(sampled(model, filter))
+        .allMatch(new TraceSample(2)::contains);
     TraceId id = history.traceId();
     assertThat(store.trace(id)).isEqualTo(model.trace(id));
     assertThat(store.contains(id)).isEqualTo(model.contains(id));
@@ -159,7 +163,6 @@ public final class SameAnswers {
   /** Both may group spans as they like, but the groups must add up to the same. */
   public static void assertSameSums(SpanStore store, SpanStore model, TraceFilter filter) {
     assertThat(sums(store, filter)).as("%s", filter).isEqualTo(sums(model, filter));
-    assertThat(counts(store, filter)).as("%s", filter).isEqualTo(counts(model, filter));
   }
 
   private record Sum(long count, long minNanos, long maxNanos, float totalNanos) {}
@@ -193,23 +196,15 @@ public final class SameAnswers {
     return sums;
   }
 
-  private static Map<Long, List<Long>> counts(SpanStore store, TraceFilter filter) {
-    Map<Long, List<Long>> counts = new HashMap<>();
-    store.count(
-        filter.range(),
-        filter.predicate(),
-        STEP,
-        (spans, first, last) -> {
-          counts.merge(
-              (first - filter.range().startEpochNanos()) / STEP,
-              List.of(spans, first, last),
-              (a, b) ->
-                  List.of(
-                      a.get(0) + b.get(0),
-                      Math.min(a.get(1), b.get(1)),
-                      Math.max(a.get(2), b.get(2))));
+  private static Set<TraceId> sampled(SpanStore store, TraceFilter filter) {
+    Set<TraceId> ids = new HashSet<>();
+    store.sample(
+        filter,
+        new TraceSample(2),
+        trace -> {
+          ids.add(trace.id());
           return Next.CONTINUE;
         });
-    return counts;
+    return ids;
   }
 }

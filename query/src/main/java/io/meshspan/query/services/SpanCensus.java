@@ -2,18 +2,20 @@ package io.meshspan.query.services;
 
 import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
+import io.meshspan.store.SpanCursor;
+import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate;
-import io.meshspan.store.StartObserver;
+import io.meshspan.store.SpanProjection;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceVisitor.Next;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /**
- * Counts the spans of each step, and keeps a reservoir sample of their starts. The store counts
- * them, which is much faster than reading traces.
+ * Counts the spans of each step, and keeps a reservoir sample of their starts. It reads columns,
+ * which is much faster than reading traces.
  */
-final class SpanCensus implements StartObserver {
+final class SpanCensus implements SpanObserver {
   private static final int RESERVOIR = 512;
   private static final int CALLS_BETWEEN_CHECKS = 4_096;
 
@@ -36,33 +38,25 @@ final class SpanCensus implements StartObserver {
   static SpanCensus of(
       QueryService queries, Steps steps, TimeRange part, SpanPredicate test, Deadline deadline) {
     SpanCensus census = new SpanCensus(steps, deadline);
-    queries.count(part, test, steps.nanos(), census);
+    queries.observe(SpanProjection.of(part, test), census);
     return census;
   }
 
   @Override
-  public Next accept(long spans, long firstStart, long lastStart) {
-    int step = steps.indexOf(firstStart);
-    // Spans that the store has summed up are taken as evenly spread.
-    long distance = (lastStart - firstStart) / Math.max(1, spans - 1);
-    long seen = counts[step];
-    counts[step] += spans;
-    long filled = 0;
-    for (; filled < spans && seen + filled < RESERVOIR; filled++) {
-      starts[step][(int) (seen + filled)] =
-          firstStart + distance * (spans > RESERVOIR ? random.nextLong(spans) : filled);
+  public Next accept(SpanCursor span) {
+    long start = span.startEpochNanos();
+    int step = steps.indexOf(start);
+    long seen = counts[step]++;
+    long slot = seen < RESERVOIR ? seen : random.nextLong(seen + 1);
+    if (slot < RESERVOIR) {
+      starts[step][(int) slot] = start;
     }
-    double share = (double) (spans - filled) / (double) counts[step];
-    for (long i = (long) (share * RESERVOIR + random.nextDouble()); i > 0; i--) {
-      starts[step][random.nextInt(RESERVOIR)] =
-          firstStart + (spans == 1 ? 0 : distance * random.nextLong(spans));
-    }
-    return ++calls % CALLS_BETWEEN_CHECKS == 0 ? onIdle() : Next.CONTINUE;
+    return onIdle();
   }
 
   @Override
   public Next onIdle() {
-    isOutOfTime |= deadline.isExpired();
+    isOutOfTime |= ++calls % CALLS_BETWEEN_CHECKS == 0 && deadline.isExpired();
     return isOutOfTime ? Next.STOP : Next.CONTINUE;
   }
 

@@ -4,11 +4,15 @@ import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanPredicate.Place;
+import io.meshspan.store.SpanRollup;
 import io.meshspan.store.TimeRange;
+import io.meshspan.store.TraceFilter;
+import io.meshspan.store.TraceSample;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.Status;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.node.CallTarget;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +32,10 @@ final class TrafficReader {
   private final int budget;
   private final Deadline deadline;
   private final Set<String> services;
+
+  /** The spans of all meshes in the range if the store is remote, else 0. */
+  private final long remoteSpans;
+
   private double share = 1;
   private double scale = 1;
   private boolean isPartial;
@@ -38,6 +46,12 @@ final class TrafficReader {
     this.budget = budget;
     this.deadline = new Deadline(queries.scanTime());
     this.services = Set.copyOf(queries.services());
+    this.remoteSpans =
+        queries.isStoreRemote()
+            ? queries.inAllMeshes().rollupsByName(range, name -> true).stream()
+                .mapToLong(SpanRollup::spans)
+                .sum()
+            : 0;
   }
 
   /** The names of all stored services. */
@@ -55,7 +69,7 @@ final class TrafficReader {
           .forEach(each -> missing.remove(each.name()));
       if (!missing.isEmpty()) {
         traffic.add(
-            readMore(new SpanPredicate.OnService(missing::contains), trace -> true),
+            readMore(new SpanPredicate.OnService(missing::contains), trace -> true, timeForRare()),
             each -> each.isService() && missing.contains(each.name()));
       }
     }
@@ -79,7 +93,9 @@ final class TrafficReader {
                 trace.spans().stream()
                     .noneMatch(
                         span ->
-                            range.contains(span.startEpochNanos()) && span.service().equals(name))),
+                            range.contains(span.startEpochNanos()) && span.service().equals(name)),
+            // Mostly there are none, and proving that reads every client span.
+            timeForRare().dividedBy(10)),
         each -> !each.isService());
     return resolved(traffic);
   }
@@ -89,7 +105,7 @@ final class TrafficReader {
     Traffic traffic = readFirst(SpanPredicate.anything());
     Predicate<Component> isNamed = each -> ComponentNames.isNameOf(each, name);
     if (share < 1 && traffic.components().stream().noneMatch(isNamed)) {
-      traffic.add(readMore(mentions(name), trace -> true), isNamed);
+      traffic.add(readMore(mentions(name), trace -> true, timeForRare()), isNamed);
     }
     return resolved(traffic);
   }
@@ -119,22 +135,34 @@ final class TrafficReader {
   }
 
   private Traffic readFirst(SpanPredicate test) {
-    SampledScan.Result result =
-        new SampledScan(queries, range, test, trace -> true, budget, deadline).read();
+    SampledScan.Result result = read(test, trace -> true, budget, timeForRare());
     share = result.share();
     scale = result.scale();
     return result.traffic();
   }
 
-  private Traffic readMore(SpanPredicate test, Predicate<Trace> isWanted) {
+  private Traffic readMore(SpanPredicate test, Predicate<Trace> isWanted, Duration timeForRare) {
     if (scale > 1 || deadline.isExpired()) {
       isPartial = true;
       return new Traffic();
     }
-    SampledScan.Result result =
-        new SampledScan(queries, range, test, isWanted, budget / 4, deadline).read();
+    SampledScan.Result result = read(test, isWanted, budget / 4, timeForRare);
     isPartial |= result.share() < 1;
     return result.traffic();
+  }
+
+  private Duration timeForRare() {
+    return queries.scanTime().dividedBy(4);
+  }
+
+  private SampledScan.Result read(
+      SpanPredicate test, Predicate<Trace> isWanted, int spans, Duration timeForRare) {
+    return remoteSpans > budget
+        ? new RemoteSample(queries, new TraceFilter(range, test), isWanted)
+            .read(TraceSample.within(spans / 2, remoteSpans), timeForRare)
+        : new SampledScan(
+                queries, range, test, isWanted, remoteSpans > 0 ? budget : spans, deadline)
+            .read();
   }
 
   private Traffic resolved(Traffic traffic) {

@@ -1,9 +1,9 @@
 package io.meshspan.store.clickhouse;
 
 import io.meshspan.store.CallObserver;
-import io.meshspan.store.SpanRollup;
 import io.meshspan.store.StoreWarning;
 import io.meshspan.store.TimeRange;
+import io.meshspan.store.TraceSample;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.model.Resource;
 import java.time.Duration;
@@ -17,9 +17,7 @@ import java.util.Map;
  * joined here, in a sample of whole traces if there are too many.
  */
 final class Calls {
-  private static final long MAX_SPANS = 300_000;
-
-  /** A parent that starts further from the range is not found. */
+  /** A parent that starts further from the range is not found. A sample has a smaller margin. */
   private static final long MARGIN_NANOS = Duration.ofMinutes(10).toNanos();
 
   private record Id(long high, long low, long span) {}
@@ -32,19 +30,12 @@ final class Calls {
 
   static void read(Session session, TimeRange range, CallObserver observer) {
     TimeRange wide = range.widenedBy(MARGIN_NANOS);
-    Sql count =
-        new Sql()
-            .select(
-                "sum(spans) FROM "
-                    + session.tables().sums()
-                    + " WHERE minute BETWEEN "
-                    + SpanRollup.minuteOf(Math.max(1, wide.startEpochNanos()))
-                    + " AND "
-                    + SpanRollup.minuteOf(wide.endEpochNanos()));
-    long spans =
-        session.shards().list(count, RowReader::int64).stream().mapToLong(each -> each).sum();
-    long oneIn = Math.max(1, (spans + MAX_SPANS - 1) / MAX_SPANS);
-    if (oneIn > 1) {
+    if (Samples.spansIn(session, wide) > Samples.MAX_SPANS) {
+      wide = Samples.withMargin(range);
+    }
+    TraceSample sample = TraceSample.within(Samples.MAX_SPANS, Samples.spansIn(session, wide));
+    long oneIn = sample.oneIn();
+    if (!sample.isAll()) {
       session
           .shards()
           .warn(
@@ -64,7 +55,8 @@ final class Calls {
                     + session.tables().spans()
                     + " WHERE "
                     + SqlCondition.during(wide)
-                    + (oneIn > 1 ? " AND intHash32(trace_low) % " + oneIn + " = 0" : ""));
+                    + " AND "
+                    + Tiers.where(sample));
     List<Row> rows =
         session
             .shards()

@@ -9,15 +9,14 @@ import io.meshspan.store.SharedDocuments;
 import io.meshspan.store.SpanFeed;
 import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.SpanObserver;
-import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanProjection;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.SpanStore;
-import io.meshspan.store.StartObserver;
 import io.meshspan.store.StoreCounts;
 import io.meshspan.store.StoreWarning;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
+import io.meshspan.store.TraceSample;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.model.FragmentMerger;
@@ -187,7 +186,7 @@ public final class ClickHouseStore implements SpanStore {
 
   @Override
   public void scan(TraceFilter filter, TraceVisitor visitor) {
-    new TraceScan(session, lookup(), filter, visitor).run();
+    new TraceScan(session, lookup(), filter, TraceSample.ALL, visitor).run();
   }
 
   @Override
@@ -201,9 +200,17 @@ public final class ClickHouseStore implements SpanStore {
   }
 
   @Override
-  public void count(
-      TimeRange range, SpanPredicate predicate, long stepNanos, StartObserver observer) {
-    new SpanScan(session, SpanProjection.of(range, predicate)).count(stepNanos, observer);
+  public void sample(TraceFilter filter, TraceSample sample, TraceVisitor visitor) {
+    TimeRange range = Samples.withMargin(filter.range());
+    if (sample.isAll() || Samples.spansIn(session, range) / sample.oneIn() > Samples.MAX_SPANS) {
+      new TraceScan(session, lookup(), filter, sample, visitor).run();
+      return;
+    }
+    for (Trace trace : lookup().readAll(range, sample, visitor::onIdle)) {
+      if (filter.matches(trace) && visitor.visit(trace) == Next.STOP) {
+        return;
+      }
+    }
   }
 
   @Override

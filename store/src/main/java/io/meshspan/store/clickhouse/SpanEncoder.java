@@ -29,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * <pre>
  * batch       the server's time of the insert; equal for its rows
  * minute      {@link SpanRollup#minuteOf} the start
+ * tier        see {@link Tiers}
  * parent_id   0 for none
  * nanos       the duration, never below zero
  * source      the id of a {@link Source}
@@ -44,7 +45,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class SpanEncoder {
   static final String COLUMNS =
-      "minute, mesh, service, trace_high, trace_low, span_id, parent_id, start, nanos, source, name, kind, status, incomplete, keys, types, texts, links, rest";
+      "minute, tier, mesh, service, trace_high, trace_low, span_id, parent_id, start, nanos, source, name, kind, status, incomplete, keys, types, texts, links, rest";
 
   private static final byte[] STATUS_MESSAGE = Utf8.encode(Fields.STATUS_MESSAGE);
   private static final byte[] TRACE_STATE = Utf8.encode(Fields.TRACE_STATE);
@@ -137,6 +138,7 @@ final class SpanEncoder {
       entries.add(new CatalogEntry(CatalogEntry.OPERATION, kind, span.name(), source.service));
     }
     rows.littleInt32((int) SpanRollup.minuteOf(span.startEpochNanos()));
+    rows.int8(Tiers.of(span.traceId()));
     rows.raw(source.meshAndService);
     rows.littleInt64(span.traceId().high());
     rows.littleInt64(span.traceId().low());

@@ -6,7 +6,8 @@ import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate.Place;
 import io.meshspan.store.SpanProjection;
-import io.meshspan.store.StartObserver;
+import io.meshspan.store.StoreWarning;
+import io.meshspan.store.TraceSample;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.bytes.LongSet;
 import io.meshspan.store.model.AttributeValue;
@@ -21,8 +22,10 @@ final class SpanScan {
   /** Bounds the memory for finding duplicates; a longer scan can miss some. */
   private static final int MAX_SEEN = 2_000_000;
 
-  /** Finer than a step, so that first and last start say when its spans are. */
-  private static final int PARTS_OF_STEP = 16;
+  /** The rows that a sum reads without sampling: each takes a few seconds of one core. */
+  private static final long MAX_ROWS = 30_000_000;
+
+  private static final long MAX_ROWS_WITH_ATTRIBUTES = 4_000_000;
 
   private final Session session;
   private final Sql sql = new Sql();
@@ -31,8 +34,6 @@ final class SpanScan {
   private LongSet seen = new LongSet();
 
   private record Sum(Span slowest, long count, double totalNanos, long minNanos) {}
-
-  private record Count(long spans, long first, long last) {}
 
   SpanScan(Session session, SpanProjection projection) {
     this.session = session;
@@ -106,11 +107,15 @@ final class SpanScan {
       observe(observer);
       return;
     }
+    TraceSample sample = sampleFor(!projection.keys().isEmpty() || !condition.keys().isEmpty());
+    long weight = sample.oneIn();
     sql.select(
         "(argMax((trace_high, trace_low, start), nanos) AS slowest).1, slowest.2, toInt64(1), toInt64(0), slowest.3, max(nanos), source, name, kind, status, "
             + fields()
             + ", count(), sum(toFloat64(nanos)), min(nanos)"
             + from()
+            + " AND "
+            + Tiers.where(sample)
             + " GROUP BY source, name, kind, status, some_keys, some_types, some_texts, intDiv(start - "
             + grouping.originEpochNanos()
             + ", "
@@ -123,42 +128,35 @@ final class SpanScan {
             session.query(
                 sql,
                 (spans, row) ->
-                    new Sum(spans.partial(row), row.int64(), row.float64(), row.int64())),
+                    new Sum(
+                        spans.partial(row),
+                        row.int64() * weight,
+                        row.float64() * (double) weight,
+                        row.int64())),
             sum -> condition.test(sum.slowest()) ? observer.accept(cursor(sum)) : Next.CONTINUE,
             observer::onIdle);
   }
 
-  void count(long stepNanos, StartObserver observer) {
-    if (!condition.rest().isEmpty() || condition.matchesNothing()) {
-      observe(
-          SpanObserver.asLongAs(
-              () -> observer.onIdle() == Next.CONTINUE,
-              span -> observer.accept(1, span.startEpochNanos(), span.startEpochNanos())));
-      return;
+  /** All spans, unless the indexes leave more than can be read in some seconds. */
+  private TraceSample sampleFor(boolean readsAttributes) {
+    long budget = readsAttributes ? MAX_ROWS_WITH_ATTRIBUTES : MAX_ROWS;
+    if (Samples.spansIn(session, projection.range()) <= budget) {
+      return TraceSample.ALL;
     }
-    String offset = "start - " + projection.range().startEpochNanos();
-    sql.select(
-        "count(), min(start), max(start)"
-            + from()
-            + " GROUP BY intDiv("
-            + offset
-            + ", "
-            + stepNanos
-            + ") * "
-            + (PARTS_OF_STEP + 1)
-            + " + intDiv(("
-            + offset
-            + ") % "
-            + stepNanos
-            + ", "
-            + (stepNanos / PARTS_OF_STEP + 1)
-            + ")");
+    sql.select("toInt64(sum(rows)) FROM (EXPLAIN ESTIMATE SELECT start" + from() + ")");
+    long rows = session.shards().list(sql, RowReader::int64).stream().mapToLong(each -> each).sum();
+    if (rows <= budget) {
+      return TraceSample.ALL;
+    }
+    long oneIn = Math.max(Tiers.LARGEST.oneIn(), TraceSample.within(budget, rows).oneIn());
     session
         .shards()
-        .read(
-            session.query(sql, (spans, row) -> new Count(row.int64(), row.int64(), row.int64())),
-            each -> observer.accept(each.spans(), each.first(), each.last()),
-            observer::onIdle);
+        .warn(
+            StoreWarning.Kind.SAMPLED,
+            "This is estimated from one trace in "
+                + oneIn
+                + "; rare values may be missing. A shorter range or a span's name makes it exact.");
+    return new TraceSample(oneIn);
   }
 
   private SpanCursor cursor(Sum sum) {

@@ -3,7 +3,9 @@ package io.meshspan.store.clickhouse;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.StoreWarning;
+import io.meshspan.store.TimeRange;
 import io.meshspan.store.TracePosition;
+import io.meshspan.store.TraceSample;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.model.FragmentMerger;
 import io.meshspan.store.model.Span;
@@ -114,6 +116,9 @@ final class TraceLookup {
             + lows(rows.keySet().stream(), sql)
             + " WHERE "
             + during(extents, sql)
+            + " AND tier IN "
+            + sql.numbers(
+                rows.keySet().stream().map(id -> (long) Tiers.of(id)).collect(Collectors.toSet()))
             // Twice the limit, since the rows may have duplicates.
             + (extents.stream().anyMatch(each -> each.spans > spansPerTrace)
                 ? " LIMIT " + 2L * spansPerTrace + " BY trace_high, trace_low"
@@ -135,6 +140,32 @@ final class TraceLookup {
         ? Optional.of(
             rows.values().stream().filter(each -> !each.isEmpty()).map(this::assemble).toList())
         : Optional.empty();
+  }
+
+  /** Reads the spans of a sample that start in a range. Returns none if {@code onIdle} stops it. */
+  List<Trace> readAll(TimeRange range, TraceSample sample, Supplier<Next> onIdle) {
+    Map<TraceId, List<SpanRows.Row>> rows = new HashMap<>();
+    Sql sql =
+        new Sql()
+            .select(
+                SpanRows.WHOLE
+                    + " FROM "
+                    + session.tables().spans()
+                    + " WHERE "
+                    + SqlCondition.during(range)
+                    + " AND "
+                    + Tiers.where(sample));
+    boolean isComplete =
+        session
+            .shards()
+            .read(
+                session.query(sql, SpanRows::whole),
+                row -> {
+                  rows.computeIfAbsent(row.span().traceId(), any -> new ArrayList<>()).add(row);
+                  return Next.CONTINUE;
+                },
+                onIdle);
+    return isComplete ? rows.values().stream().map(this::assemble).toList() : List.of();
   }
 
   private static String during(Collection<Extent> extents, Sql sql) {

@@ -3,6 +3,7 @@ package io.meshspan.store.clickhouse;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TracePosition;
+import io.meshspan.store.TraceSample;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.clickhouse.TraceLookup.Extent;
@@ -37,6 +38,7 @@ final class TraceScan {
   private final Session session;
   private final TraceLookup lookup;
   private final TraceFilter filter;
+  private final TraceSample sample;
   private final TraceVisitor visitor;
   private final Set<TraceId> seen = new HashSet<>();
   private final Queue<Extent> waiting = new PriorityQueue<>(Comparator.comparing(Extent::position));
@@ -45,10 +47,16 @@ final class TraceScan {
   /** A span that SQL has passed. A fragment may match only together with the others. */
   private record Candidate(Server server, Span span, boolean isIncomplete) {}
 
-  TraceScan(Session session, TraceLookup lookup, TraceFilter filter, TraceVisitor visitor) {
+  TraceScan(
+      Session session,
+      TraceLookup lookup,
+      TraceFilter filter,
+      TraceSample sample,
+      TraceVisitor visitor) {
     this.session = session;
     this.lookup = lookup;
     this.filter = filter;
+    this.sample = sample;
     this.visitor = visitor;
   }
 
@@ -90,6 +98,8 @@ final class TraceScan {
             + session.tables().spans()
             + " WHERE "
             + SqlCondition.during(range)
+            + " AND "
+            + Tiers.where(sample)
             + " AND "
             + (hasFragments ? "(incomplete OR " + condition.where() + ")" : condition.where())
             + " ORDER BY minute DESC, start DESC LIMIT "

@@ -5,6 +5,7 @@
 CREATE TABLE IF NOT EXISTS $prefix.spans (
   batch DateTime64(9, 'UTC') DEFAULT now64(9) CODEC(ZSTD(1)),
   minute Int32 CODEC(LZ4),
+  tier UInt8 CODEC(LZ4),
   mesh LowCardinality(String) CODEC(LZ4),
   service LowCardinality(String) CODEC(LZ4),
   trace_high Int64 CODEC(LZ4),
@@ -28,7 +29,7 @@ CREATE TABLE IF NOT EXISTS $prefix.spans (
   INDEX by_text texts TYPE bloom_filter(0.01) GRANULARITY 4
 ) ENGINE = MergeTree()
 PARTITION BY toStartOfInterval(batch, INTERVAL $hours HOUR)
-ORDER BY (minute, mesh, name, start)
+ORDER BY (minute, tier, mesh, name, start)
 SETTINGS index_granularity = 1024, $settings;
 
 -- When the spans of a trace start; with is_link, the spans that link to it.

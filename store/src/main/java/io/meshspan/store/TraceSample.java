@@ -1,0 +1,40 @@
+package io.meshspan.store;
+
+import io.meshspan.store.model.TraceId;
+
+/**
+ * One trace in so many, chosen by a hash of its id. A sample contains all smaller ones.
+ *
+ * @param oneIn a power of two
+ */
+public record TraceSample(long oneIn) {
+  public static final TraceSample ALL = new TraceSample(1);
+
+  /** The hash is the low half of the id times this, unsigned. Stored rows depend on it. */
+  public static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
+
+  public TraceSample {
+    if (oneIn < 1 || Long.bitCount(oneIn) != 1) {
+      throw new IllegalArgumentException("a sample is one in a power of two, not in " + oneIn);
+    }
+  }
+
+  /** The largest sample of so many spans that is expected to have at most {@code budget}. */
+  public static TraceSample within(long budget, long spans) {
+    long oneIn = (spans - 1) / budget + 1;
+    return oneIn <= 1 ? ALL : new TraceSample(Long.highestOneBit(oneIn - 1) * 2);
+  }
+
+  public boolean isAll() {
+    return oneIn == 1;
+  }
+
+  /** The largest hash in the sample, unsigned. */
+  public long maxHash() {
+    return -1L >>> Long.numberOfTrailingZeros(oneIn);
+  }
+
+  public boolean contains(TraceId id) {
+    return Long.compareUnsigned(id.low() * MULTIPLIER, maxHash()) <= 0;
+  }
+}

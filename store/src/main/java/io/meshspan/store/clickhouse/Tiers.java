@@ -1,0 +1,45 @@
+package io.meshspan.store.clickhouse;
+
+import io.meshspan.store.TraceSample;
+import io.meshspan.store.model.TraceId;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/**
+ * The column {@code tier}, which is in the primary key and keeps the spans of small {@link
+ * TraceSample}s together. A sample is then read without the other spans.
+ */
+final class Tiers {
+  /** Tier n has the traces of the n-th of these samples that no later one has. */
+  private static final List<TraceSample> SAMPLES =
+      LongStream.of(1, 16, 64, 256, 1_024, 16_384).mapToObj(TraceSample::new).toList();
+
+  /** The largest sample that is cheaper to read than all spans. */
+  static final TraceSample LARGEST = SAMPLES.get(1);
+
+  private Tiers() {}
+
+  static int of(TraceId id) {
+    int tier = 0;
+    while (tier + 1 < SAMPLES.size() && SAMPLES.get(tier + 1).contains(id)) {
+      tier++;
+    }
+    return tier;
+  }
+
+  /** A condition that passes the spans of a sample. */
+  static String where(TraceSample sample) {
+    if (sample.isAll()) {
+      return "1";
+    }
+    long tier = SAMPLES.stream().filter(each -> each.oneIn() <= sample.oneIn()).count() - 1;
+    return "tier >= "
+        + tier
+        + (SAMPLES.contains(sample)
+            ? ""
+            : " AND reinterpretAsUInt64(trace_low) * "
+                + Long.toUnsignedString(TraceSample.MULTIPLIER)
+                + " <= "
+                + sample.maxHash());
+  }
+}
