@@ -19,21 +19,20 @@ final class CpuThrottling {
 
   private final List<Path> groups;
   private long nextRead;
+  private long nextSearch;
 
   /** The last counters of the group with the limit; null without one. */
   private Counters last;
 
   private record Counters(Path group, long periods, long nanos) {
-    /** Null if the group has no limit. */
+    /** Null if they cannot be read. */
     static Counters read(Path group) {
       String stat = "\n" + Cgroups.read(group.resolve("cpu.stat"));
       long periods = numberAfter("\nnr_throttled ", stat);
       long micros = numberAfter("\nthrottled_usec ", stat);
       long nanos =
           micros >= 0 ? MICROSECONDS.toNanos(micros) : numberAfter("\nthrottled_time ", stat);
-      return numberAfter("\nnr_periods ", stat) > 0 && periods >= 0 && nanos >= 0
-          ? new Counters(group, periods, nanos)
-          : null;
+      return periods >= 0 && nanos >= 0 ? new Counters(group, periods, nanos) : null;
     }
   }
 
@@ -45,11 +44,17 @@ final class CpuThrottling {
   CpuThrottling(List<Path> groups, long now) {
     this.groups = groups;
     this.nextRead = now;
+    this.nextSearch = now;
+  }
+
+  /** Whether {@link #poll} would read the counters. */
+  boolean isDue(long now) {
+    return now - nextRead >= 0;
   }
 
   /** Like {@link #take}, but reads only now and then while there is no throttling. */
   OptionalLong poll(long now) {
-    if (now - nextRead >= 0) {
+    if (isDue(now)) {
       return take(now);
     }
     return last == null ? OptionalLong.empty() : OptionalLong.of(0);
@@ -58,31 +63,50 @@ final class CpuThrottling {
   /** The nanoseconds of throttling since the last reading; empty if no limit is known. */
   OptionalLong take(long now) {
     Counters before = last;
-    last = before == null ? search() : Counters.read(before.group);
-    if (before == null || last == null) {
-      nextRead = now + (last == null ? SEARCH_INTERVAL : 0);
-      return OptionalLong.empty();
+    last = before == null ? null : Counters.read(before.group);
+    OptionalLong nanos =
+        last == null ? OptionalLong.empty() : OptionalLong.of(throttledBetween(before, last));
+    if (last == null || now - nextSearch >= 0) { // limits can be set and removed at any time
+      search(now);
     }
-    long nanos = last.nanos - before.nanos;
-    if (nanos <= 0) {
-      nextRead = now + QUIET_INTERVAL;
-      return OptionalLong.of(0);
+    if (last == null) {
+      nextRead = nextSearch;
+    } else {
+      nextRead = nanos.isPresent() && nanos.getAsLong() == 0 ? now + QUIET_INTERVAL : now;
     }
-    nextRead = now;
-    // The kernel sums the time over all CPUs, but counts each period once.
-    long period = periodNanos(last.group);
-    long periods = Math.max(1, last.periods - before.periods);
-    return OptionalLong.of(period > 0 && nanos / period >= periods ? periods * period : nanos);
+    return nanos;
   }
 
-  private Counters search() {
+  private static long throttledBetween(Counters before, Counters after) {
+    long nanos = after.nanos - before.nanos;
+    if (nanos <= 0) {
+      return 0;
+    }
+    // The kernel sums the time over all CPUs, but counts each period once.
+    long period = periodNanos(after.group);
+    long periods = Math.max(1, after.periods - before.periods);
+    return period > 0 && nanos / period >= periods ? periods * period : nanos;
+  }
+
+  private void search(long now) {
+    nextSearch = now + SEARCH_INTERVAL;
     for (Path group : groups) {
-      Counters counters = Counters.read(group);
-      if (counters != null) {
-        return counters;
+      if (hasLimit(group)) {
+        last = last != null && last.group.equals(group) ? last : Counters.read(group);
+        return;
       }
     }
-    return null;
+    last = null;
+  }
+
+  /**
+   * The counters do not tell: they are zero until the limit's first period has ended, and stay when
+   * it is removed.
+   */
+  private static boolean hasLimit(Path group) {
+    String quota = Cgroups.read(group.resolve("cpu.max")).replace(' ', '\n');
+    return numberAfter("", quota) > 0
+        || numberAfter("", Cgroups.read(group.resolve("cpu.cfs_quota_us"))) > 0;
   }
 
   private static long periodNanos(Path group) {

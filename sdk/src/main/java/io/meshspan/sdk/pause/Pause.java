@@ -43,13 +43,7 @@ record Pause(
     Map<String, Long> both = new HashMap<>(collections);
     next.collections.forEach((name, time) -> both.merge(name, time, Long::sum));
     return new Pause(
-        start,
-        next.end,
-        stoodStill + next.stoodStill,
-        both,
-        throttled.isEmpty()
-            ? next.throttled
-            : OptionalLong.of(throttled.getAsLong() + next.throttled.orElse(0)));
+        start, next.end, stoodStill + next.stoodStill, both, sum(throttled, next.throttled));
   }
 
   long length() {
@@ -68,6 +62,11 @@ record Pause(
         .filter(each -> each.getValue() >= MIN_COLLECTOR_SHARE * stoodStill)
         .max(Map.Entry.comparingByValue())
         .map(Map.Entry::getKey);
+  }
+
+  /** Empty if both are unknown. */
+  static OptionalLong sum(OptionalLong first, OptionalLong second) {
+    return first.isEmpty() ? second : OptionalLong.of(first.getAsLong() + second.orElse(0));
   }
 
   private static long sum(Map<String, Long> times) {

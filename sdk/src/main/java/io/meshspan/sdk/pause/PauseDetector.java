@@ -22,7 +22,7 @@ public final class PauseDetector implements AutoCloseable {
   private static final long MIN_SLEEP = MILLISECONDS.toNanos(5);
   private static final long MAX_SLEEP = MILLISECONDS.toNanos(100);
 
-  /** If reading the collectors takes longer, another pause has come between. */
+  /** If reading the counters takes longer, another pause has come between. */
   private static final long MAX_READ = MILLISECONDS.toNanos(5);
 
   private static final int MAX_READS = 3;
@@ -89,47 +89,56 @@ public final class PauseDetector implements AutoCloseable {
     private final PauseFilter filter;
     private long woke;
 
+    /** From when the next sleep counts. A pause can also begin while this thread is awake. */
+    private long sleepStart;
+
     Watch(GcActivity gc) {
       this.gc = gc;
+      long now = System.nanoTime();
+      throttling = new CpuThrottling(Cgroups.ofThisProcess(), now);
+      filter = new PauseFilter(threshold, now);
+      var unused = throttling.take(now);
       woke = System.nanoTime();
-      throttling = new CpuThrottling(Cgroups.ofThisProcess(), woke);
-      filter = new PauseFilter(threshold, woke);
-      var unused = throttling.take(woke);
+      sleepStart = woke;
     }
 
     void sleepOnce() {
       long slept = woke;
-      long due = System.nanoTime() + sleep; // the thread's own work is no pause
+      long due = sleepStart + sleep;
       if (!isClosed) {
         DaemonThreads.park(sleep);
       }
       boolean hasCollected = gc.hasTimes();
-      woke = System.nanoTime();
-      if (!isLate(due) && !hasCollected && filter.isEmpty()) {
-        var unused = throttling.poll(woke);
-        return;
+      readClock();
+      if (isLate(due) || hasCollected || !filter.isEmpty() || throttling.isDue(woke)) {
+        filter.add(readPause(slept, due), slept);
       }
-      Map<String, Long> collections = readCollections();
-      OptionalLong throttled = isLate(due) ? throttling.take(woke) : throttling.poll(woke);
-      filter.add(Pause.of(slept, due, woke, collections, throttled), slept);
+    }
+
+    private void readClock() {
+      woke = System.nanoTime();
+      sleepStart = woke;
     }
 
     private boolean isLate(long due) {
       return woke - due >= sleep / 2;
     }
 
-    /** Also sets {@link #woke}, so that the time and the counters cover the same pauses. */
-    private Map<String, Long> readCollections() {
-      Map<String, Long> times = new HashMap<>();
+    /** Reads the clock after the counters, so that both cover the same pauses. */
+    private Pause readPause(long slept, long due) {
+      Map<String, Long> collections = new HashMap<>();
+      OptionalLong throttled = OptionalLong.empty();
       for (int i = 0; i < MAX_READS; i++) {
-        long before = System.nanoTime();
-        gc.takeTimes().forEach((name, time) -> times.merge(name, time, Long::sum));
-        woke = System.nanoTime();
+        long before = woke;
+        gc.takeTimes().forEach((name, time) -> collections.merge(name, time, Long::sum));
+        throttled =
+            Pause.sum(throttled, isLate(due) ? throttling.take(woke) : throttling.poll(woke));
+        readClock();
         if (woke - before < MAX_READ) {
           break;
         }
       }
-      return times;
+      return Pause.of(slept, due, woke, collections, throttled);
     }
 
     void report(boolean isLast) {
@@ -145,6 +154,7 @@ public final class PauseDetector implements AutoCloseable {
       if (isLast || !awaitsCause) {
         record(pause, cause);
         filter.onReported();
+        sleepStart = System.nanoTime(); // loading classes and running span processors is no pause
       }
     }
   }

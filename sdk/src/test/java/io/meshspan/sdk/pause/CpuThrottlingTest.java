@@ -43,6 +43,10 @@ final class CpuThrottlingTest {
             periods, throttled, millis * 1_000));
   }
 
+  private static void removeLimit(Path group) throws IOException {
+    Files.writeString(group.resolve("cpu.max"), "max 100000\n");
+  }
+
   private CpuThrottling started(Path... groups) {
     CpuThrottling throttling = new CpuThrottling(List.of(groups), 0);
     assertThat(throttling.take(0)).isEmpty();
@@ -63,6 +67,7 @@ final class CpuThrottlingTest {
   void version1CountsNanoseconds() throws IOException {
     Path stat = folder.resolve("cpu.stat");
     Files.writeString(folder.resolve("cpu.cfs_period_us"), "100000\n");
+    Files.writeString(folder.resolve("cpu.cfs_quota_us"), "50000\n");
     Files.writeString(stat, "nr_periods 3\nnr_throttled 0\nthrottled_time 0\n");
     CpuThrottling throttling = started(folder);
 
@@ -85,6 +90,7 @@ final class CpuThrottlingTest {
   void theLimitOfAnAncestorCounts() throws IOException {
     Path own = folder.resolve("own");
     writeV2(own, 0, 0, 0);
+    removeLimit(own);
     writeV2(folder, 10, 0, 0);
     CpuThrottling throttling = started(own, folder);
     writeV2(folder, 20, 1, 80);
@@ -93,10 +99,36 @@ final class CpuThrottlingTest {
   }
 
   @Test
-  void withoutALimitOrAReadableFileNothingIsKnown() throws IOException {
+  void theFirstPeriodOfALimitCounts() throws IOException {
     writeV2(folder, 0, 0, 0);
+    CpuThrottling throttling = started(folder);
+    writeV2(folder, 1, 1, 80);
+
+    assertThat(throttling.take(1)).hasValue(80 * MS);
+  }
+
+  @Test
+  void aRemovedLimitDoesNotHideThatOfAnAncestor() throws IOException {
+    Path own = folder.resolve("own");
+    writeV2(own, 10, 0, 0);
+    writeV2(folder, 10, 0, 0);
+    CpuThrottling throttling = started(own, folder);
+    writeV2(own, 11, 1, 20);
+    removeLimit(own);
+    assertThat(throttling.poll(30_000 * MS)).hasValue(20 * MS);
+    writeV2(folder, 20, 1, 80);
+
+    assertThat(throttling.take(30_100 * MS)).hasValue(80 * MS);
+  }
+
+  @Test
+  void withoutALimitOrAReadableFileNothingIsKnown() throws IOException {
+    writeV2(folder, 10, 1, 80);
+    removeLimit(folder);
+    Files.writeString(folder.resolve("cpu.cfs_quota_us"), "-1\n");
     assertThat(started(folder, folder.resolve("missing")).take(1)).isEmpty();
 
+    writeV2(folder, 10, 1, 80);
     Files.writeString(folder.resolve("cpu.stat"), "nr_periods 1\nnr_throttled x\nthrottled_usec");
     assertThat(started(folder).take(1)).isEmpty();
   }
