@@ -5,12 +5,12 @@ import io.meshspan.instrumentation.common.server.PeerConnection;
 import io.meshspan.instrumentation.common.server.PeerLinks;
 import io.meshspan.instrumentation.common.server.Reporter;
 import java.net.SocketTimeoutException;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Tells from the quorum's requests and the followers' fetches which peers this node reaches.
@@ -20,15 +20,22 @@ final class Connections {
   private static final String QUORUM = "quorum";
   private static final String INCOMING = "incoming";
 
+  private static final int CACHED = 256;
+
   /** Kafka fails requests at once while it waits to connect again, for up to a second. */
   private static final long REASON_LASTS = 3 * Reporter.SECOND;
 
   private record Disconnection(LinkReason reason, long time) {}
 
+  private record Incoming(long peerId, PeerConnection connection) {}
+
   private final PeerLinks links;
+  private final IdentityCache<PeerConnection> bySender = new IdentityCache<>(CACHED);
+  private final Incoming[] incoming = new Incoming[CACHED]; // a cache, by the peer's id
   private final Map<String, Disconnection> disconnections = new ConcurrentHashMap<>();
   private final Set<Object> closedSenders =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+  private volatile Class<?> fetchType; // null until the first fetch
 
   Connections(PeerLinks links) {
     this.links = links;
@@ -45,9 +52,18 @@ final class Connections {
 
   /** Kafka itself waits 30 s for an answer, so the request is timed here. */
   void fetching(Object sender, Object request) {
-    long holdMillis =
-        Members.FETCH_WAIT.appliesTo(request) ? Members.FETCH_WAIT.getLong(request) : 0;
-    connectionOf(sender).expect(Duration.ofMillis(holdMillis).toNanos());
+    long holdMillis = isFetch(request) ? Members.FETCH_WAIT.getLong(request) : 0;
+    connectionOf(sender).expect(TimeUnit.MILLISECONDS.toNanos(holdMillis));
+  }
+
+  private boolean isFetch(Object request) {
+    if (request.getClass() != fetchType) {
+      if (!Members.FETCH_WAIT.appliesTo(request)) {
+        return false;
+      }
+      fetchType = request.getClass();
+    }
+    return true;
   }
 
   void fetched(Object sender, Throwable failure) {
@@ -67,8 +83,18 @@ final class Connections {
   void fetchReceived(Object parameters) {
     long peerId = Members.FETCHING_REPLICA.getLong(parameters);
     if (peerId >= 0) { // consumers have negative ids
-      links.connection(peerId, INCOMING).answered();
+      connectionFrom(peerId).answered();
     }
+  }
+
+  private PeerConnection connectionFrom(long peerId) {
+    int slot = (int) (peerId % CACHED);
+    Incoming known = incoming[slot];
+    if (known == null || known.peerId() != peerId) {
+      known = new Incoming(peerId, links.connection(peerId, INCOMING));
+      incoming[slot] = known;
+    }
+    return known.connection();
   }
 
   /** The peer leads none of this broker's partitions any more. */
@@ -97,7 +123,12 @@ final class Connections {
   }
 
   private PeerConnection connectionOf(Object sender) {
-    return links.connection(leaderOf(sender), Members.FETCHER_ID.get(sender));
+    PeerConnection connection = bySender.get(sender);
+    if (connection == null) {
+      connection = links.connection(leaderOf(sender), Members.FETCHER_ID.get(sender));
+      bySender.put(sender, connection);
+    }
+    return connection;
   }
 
   private static long leaderOf(Object sender) {

@@ -7,6 +7,9 @@ import java.util.function.Consumer;
 /**
  * Called by Kafka's instrumented classes. Nothing happens until the quorum's thread has shown which
  * node this is, so Kafka's tools and clients are not traced.
+ *
+ * <p>Hooks that run for every batch or fetch avoid {@link #observe}: its call of a lambda has so
+ * many targets that the JIT compiler does not inline it.
  */
 public final class KafkaHooks {
   private static volatile KafkaNode node;
@@ -65,15 +68,33 @@ public final class KafkaHooks {
 
   /** The information is null if the append failed. */
   public static void onLeaderAppend(Object partition, Object info, long start) {
-    observe(known -> known.replicas().of(partition).appendedAsLeader(info, start));
+    try {
+      if (isTracing()) {
+        node.replicas().of(partition).appendedAsLeader(info, start);
+      }
+    } catch (Throwable e) {
+      failed(e);
+    }
   }
 
   public static void onFollowerAppend(Object partition, Object records, Object info, long start) {
-    observe(known -> known.replicas().of(partition).appendedAsFollower(records, info, start));
+    try {
+      if (isTracing()) {
+        node.replicas().of(partition).appendedAsFollower(records, info, start);
+      }
+    } catch (Throwable e) {
+      failed(e);
+    }
   }
 
   public static void onProgress(Object partition) {
-    observe(known -> known.replicas().progressed(partition));
+    try {
+      if (isTracing()) {
+        node.replicas().progressed(partition);
+      }
+    } catch (Throwable e) {
+      failed(e);
+    }
   }
 
   public static void onSegmentWrite(Object segment, long start) {
@@ -97,16 +118,34 @@ public final class KafkaHooks {
   }
 
   public static void onFetch(Object sender, Object request) {
-    observe(known -> known.connections().fetching(sender, request));
+    try {
+      if (isTracing()) {
+        node.connections().fetching(sender, request);
+      }
+    } catch (Throwable e) {
+      failed(e);
+    }
   }
 
   /** The failure is null if the leader answered. */
   public static void onFetched(Object sender, Throwable failure) {
-    observe(known -> known.connections().fetched(sender, failure));
+    try {
+      if (isTracing()) {
+        node.connections().fetched(sender, failure);
+      }
+    } catch (Throwable e) {
+      failed(e);
+    }
   }
 
   public static void onFetchReceived(Object parameters) {
-    observe(known -> known.connections().fetchReceived(parameters));
+    try {
+      if (isTracing()) {
+        node.connections().fetchReceived(parameters);
+      }
+    } catch (Throwable e) {
+      failed(e);
+    }
   }
 
   public static void onFetcherClosed(Object sender) {
@@ -127,13 +166,20 @@ public final class KafkaHooks {
   }
 
   private static void observe(Consumer<KafkaNode> hook) {
-    KafkaNode known = node;
-    if (known != null && !known.reporter().isStopped()) {
-      try {
-        hook.accept(known);
-      } catch (Throwable e) {
-        known.reporter().failed(e);
+    try {
+      if (isTracing()) {
+        hook.accept(node);
       }
+    } catch (Throwable e) {
+      failed(e);
     }
+  }
+
+  private static boolean isTracing() {
+    return node != null && !node.reporter().isStopped();
+  }
+
+  private static void failed(Throwable e) {
+    node.reporter().failed(e);
   }
 }

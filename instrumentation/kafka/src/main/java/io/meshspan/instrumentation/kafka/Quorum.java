@@ -152,7 +152,7 @@ final class Quorum {
         boolean isAnswer = errorCode.getLong(data) != BROKER_NOT_AVAILABLE;
         connections.quorumRequestEnded(peerId, isAnswer);
         if (isAnswer != hearsLeader
-            && errorCode == Members.FETCH_ERROR
+            && errorCode.equals(Members.FETCH_ERROR)
             && peerId == Members.QUORUM_LEADER.getLong(quorum)) {
           hearsLeader = isAnswer;
           refresh();

@@ -47,6 +47,11 @@ final class Replica {
     return partition == other;
   }
 
+  /** Kafka's object. */
+  Object partition() {
+    return partition;
+  }
+
   PartitionName name() {
     return name;
   }

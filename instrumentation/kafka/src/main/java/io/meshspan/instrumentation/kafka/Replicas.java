@@ -21,6 +21,7 @@ final class Replicas {
   private static final int MAX_PROBES_A_ROUND = 14;
 
   private static final int SLOW_COMMITS_A_ROUND = 2;
+  private static final int CACHED = 4096;
   private static final long ACTIVE_FOR = 120 * Reporter.SECOND;
 
   private final Reporter reporter;
@@ -29,6 +30,7 @@ final class Replicas {
   private final AtomicInteger probes = new AtomicInteger();
   private final Slowest<Commit> slowCommits = new Slowest<>(SLOW_COMMITS_A_ROUND);
   private final Interval review = new Interval(2 * Reporter.SECOND);
+  private volatile IdentityCache<Replica> recent = new IdentityCache<>(CACHED);
   private volatile long periodMillis = 1000;
 
   Replicas(Reporter reporter) {
@@ -37,19 +39,30 @@ final class Replicas {
   }
 
   Replica of(Object partition) {
+    Replica replica = recent.get(partition);
+    return replica != null ? replica : findOrAdd(partition);
+  }
+
+  private Replica findOrAdd(Object partition) {
+    IdentityCache<Replica> cache = recent; // read first, so that a removed replica is not cached
     Replica replica = byPartition.get(partition);
     if (replica == null || !replica.is(partition)) { // partitions of the same name are equal
+      if (replica != null) {
+        cache.remove(replica.partition());
+      }
       replica =
           byPartition.compute(
               partition,
               (key, known) ->
                   known != null && known.is(partition) ? known : new Replica(this, partition));
     }
+    cache.put(partition, replica);
     return replica;
   }
 
   void progressed(Object partition) {
-    Replica replica = byPartition.get(partition);
+    Replica cached = recent.get(partition);
+    Replica replica = cached != null ? cached : byPartition.get(partition);
     if (replica != null) {
       replica.progressed();
     }
@@ -92,7 +105,9 @@ final class Replicas {
     waiting.forEach(replica -> replica.review(spans.now()));
     slowCommits.drain().forEach(commit -> commit.record(spans));
     if (review.isDue(spans.now())) {
-      byPartition.values().removeIf(replica -> replica.isIdleSince(spans.now() - ACTIVE_FOR));
+      if (byPartition.values().removeIf(each -> each.isIdleSince(spans.now() - ACTIVE_FOR))) {
+        recent = new IdentityCache<>(CACHED);
+      }
       periodMillis = periodMillisFor(byPartition.size());
     }
   }

@@ -1,5 +1,9 @@
 package io.meshspan.instrumentation.common.hooks;
 
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.invoke.MutableCallSite;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -11,18 +15,17 @@ import java.util.stream.Stream;
  * Reads a property of a library's objects by reflection, so that one hook fits versions whose types
  * have moved. The property is a method without parameters or, if there is none, a field. It may be
  * private or inherited. Thread-safe.
+ *
+ * <p>The JIT compiler takes a record's components and a call site's target for constants. So an
+ * accessor in a static final field compiles to a plain call.
+ *
+ * @param name of the method or field
+ * @param classNames a version fits if one of these types has the property
+ * @param reader linked at the first read
  */
-public final class Accessor {
-  private static final Object[] NO_ARGUMENTS = {};
-
-  private final String name;
-  private final List<String> classNames;
-  private volatile AccessibleObject member;
-
-  private Accessor(String name, List<String> classNames) {
-    this.name = name;
-    this.classNames = classNames;
-  }
+public record Accessor(String name, List<String> classNames, MutableCallSite reader) {
+  private static final MethodType READ = MethodType.genericMethodType(1);
+  private static final MethodHandle UNLINKED = MethodHandles.identity(Object.class);
 
   /**
    * A property of a class or interface.
@@ -30,7 +33,7 @@ public final class Accessor {
    * @param classNames the names that the type has in the supported versions
    */
   public static Accessor of(String name, String... classNames) {
-    return new Accessor(name, List.of(classNames));
+    return new Accessor(name, List.of(classNames), new MutableCallSite(UNLINKED));
   }
 
   /** The accessors among the static fields of a class. */
@@ -39,20 +42,14 @@ public final class Accessor {
     for (Field field : holder.getDeclaredFields()) {
       if (field.getType() == Accessor.class) {
         field.setAccessible(true);
-        all.add((Accessor) read(field, null));
+        try {
+          all.add((Accessor) field.get(null));
+        } catch (IllegalAccessException e) {
+          throw new IllegalStateException("cannot read " + field, e);
+        }
       }
     }
     return all;
-  }
-
-  /** The name of the method or field. */
-  public String name() {
-    return name;
-  }
-
-  /** A version fits if one of these types has the property. */
-  public List<String> classNames() {
-    return classNames;
   }
 
   /** Whether an object has the type of this property. */
@@ -66,13 +63,12 @@ public final class Accessor {
    * @throws IllegalStateException if the object lacks it, or its method throws
    */
   public Object get(Object target) {
-    AccessibleObject known = member;
-    if (known == null) {
-      known = find(target.getClass());
-      known.setAccessible(true);
-      member = known;
+    try {
+      MethodHandle known = reader.getTarget();
+      return known == UNLINKED ? linkAndRead(target) : (Object) known.invokeExact(target);
+    } catch (Throwable e) {
+      throw new IllegalStateException("cannot read " + this, e);
     }
-    return read(known, target);
   }
 
   /** Reads a property of any integral type. */
@@ -84,14 +80,17 @@ public final class Accessor {
     return (Boolean) get(target);
   }
 
-  private static Object read(AccessibleObject member, Object target) {
-    try {
-      return member instanceof Method method
-          ? method.invoke(target, NO_ARGUMENTS)
-          : ((Field) member).get(target);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot read " + member, e);
-    }
+  /** Threads that race here link the same member. */
+  private Object linkAndRead(Object target) throws Throwable {
+    AccessibleObject member = find(target.getClass());
+    member.setAccessible(true);
+    MethodHandle handle =
+        member instanceof Method method
+            ? MethodHandles.lookup().unreflect(method)
+            : MethodHandles.lookup().unreflectGetter((Field) member);
+    MethodHandle linked = handle.asType(READ);
+    reader.setTarget(linked);
+    return (Object) linked.invokeExact(target);
   }
 
   private AccessibleObject find(Class<?> actual) {
