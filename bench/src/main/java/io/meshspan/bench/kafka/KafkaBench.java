@@ -36,10 +36,7 @@ public final class KafkaBench implements Callable<Integer> {
   private static final int LIGHT_RATE = 1_000;
   private static final int MAX_CREATION_SECONDS = 120;
 
-  /** The share of a broker's processor time below which its JIT compilers have settled. */
-  private static final double SETTLED = 0.02;
-
-  private static final Duration STEP = Duration.ofSeconds(4);
+  private static final Duration STEP = Duration.ofSeconds(2);
 
   /** The agent starts its SDK in the background, which may end after the broker serves. */
   private static final Duration AFTER_START = Duration.ofSeconds(2);
@@ -74,9 +71,7 @@ public final class KafkaBench implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     schedule = isQuick ? Schedule.QUICK : Schedule.FULL;
     jars = KafkaJars.fetch(repository, out);
-    Report report =
-        new Report(
-            rate, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    Report report = new Report(rate, schedule);
     try (Backend started = Backend.start(BackendConfig.onFreePorts())) {
       backend = started;
       agent = List.of(Broker.agentOption(BundledJar.AGENT.find(), backend.otlpHttpPort()));
@@ -136,22 +131,31 @@ public final class KafkaBench implements Callable<Integer> {
       try (OrderTopic topic = OrderTopic.connect(cluster.bootstrapServers())) {
         Report.Flow heavy;
         try (OrderProducer producer = produce(cluster, topic.growTo(FEW_PARTITIONS), rate)) {
-          warmUp(cluster);
-          List<Usage> before = cluster.usage();
           long start = System.nanoTime();
-          heavy = flow(producer, schedule.window());
-          List<Usage> plain = new ArrayList<>(since(before, cluster));
-          double seconds = secondsSince(start);
-          Usage withAgent = plain.remove(traced - 1);
-          report
-              .rounds()
-              .add(new Round(withAgent, plain, seconds, heavy.records(), topic.isBalanced()));
+          sleepUntil(start, schedule.early().start());
+          report.early().add(measure(cluster, topic, producer, traced, schedule.early().length()));
+          sleepUntil(start, schedule.late().start());
+          Round late = measure(cluster, topic, producer, traced, schedule.late().length());
+          report.late().add(late);
+          heavy = late.flow();
         }
         if (traced == schedule.rounds()) {
           countSpans(cluster, topic, heavy, report);
         }
       }
     }
+  }
+
+  private Round measure(
+      Cluster cluster, OrderTopic topic, OrderProducer producer, int traced, Duration window)
+      throws IOException, InterruptedException, ExecutionException {
+    List<Usage> before = cluster.usage();
+    long start = System.nanoTime();
+    Report.Flow flow = flow(producer, window);
+    List<Usage> plain = new ArrayList<>(since(before, cluster));
+    double seconds = secondsSince(start);
+    Usage withAgent = plain.remove(traced - 1);
+    return new Round(withAgent, plain, seconds, flow, topic.isBalanced());
   }
 
   private void countSpans(Cluster cluster, OrderTopic topic, Report.Flow heavy, Report report)
@@ -163,18 +167,6 @@ public final class KafkaBench implements Callable<Integer> {
     report
         .volumes()
         .add(new Report.Volume(many, flow(cluster, many, LIGHT_RATE), flow(cluster, many, rate)));
-  }
-
-  private void warmUp(Cluster cluster) throws IOException, InterruptedException {
-    long end = System.nanoTime() + schedule.maxWarmUp().toNanos();
-    boolean isSettled = false;
-    while (!isSettled && System.nanoTime() < end) {
-      List<Usage> before = cluster.usage();
-      sleep(STEP);
-      isSettled =
-          since(before, cluster).stream()
-              .allMatch(usage -> usage.compilerSeconds() < SETTLED * usage.cpuSeconds());
-    }
   }
 
   private static List<Usage> since(List<Usage> before, Cluster cluster) throws IOException {
@@ -196,12 +188,12 @@ public final class KafkaBench implements Callable<Integer> {
       while (producer.acknowledged() < partitions && secondsSince(start) < MAX_CREATION_SECONDS) {
         sleep(Duration.ofMillis(100));
       }
-      long end = System.nanoTime() + schedule.maxWarmUp().toNanos() / 3;
+      long end = System.nanoTime() + schedule.spans().start().toNanos();
       double reached;
       do {
-        reached = flow(producer, STEP.dividedBy(2)).records() / recordsPerSecond;
+        reached = flow(producer, STEP).records() / recordsPerSecond;
       } while (Math.abs(reached - 1) > 0.05 && System.nanoTime() < end);
-      return flow(producer, schedule.spanWindow());
+      return flow(producer, schedule.spans().length());
     }
   }
 
@@ -231,6 +223,10 @@ public final class KafkaBench implements Callable<Integer> {
 
   private static double secondsSince(long nanoTime) {
     return (System.nanoTime() - nanoTime) / 1e9;
+  }
+
+  private static void sleepUntil(long nanoTime, Duration later) throws InterruptedException {
+    sleep(later.minusNanos(System.nanoTime() - nanoTime));
   }
 
   private static void sleep(Duration time) throws InterruptedException {

@@ -13,10 +13,14 @@ import java.util.stream.Collectors;
  * The results, and whether they meet their targets.
  *
  * @param rate records a second that the heavy load tries to send
+ * @param early the first measurement of each round
+ * @param late the second
  */
 record Report(
     int rate,
-    List<Round> rounds,
+    Schedule schedule,
+    List<Round> early,
+    List<Round> late,
     List<Start> plainStarts,
     List<Start> tracedStarts,
     List<Volume> volumes) {
@@ -27,6 +31,18 @@ record Report(
   private static final double MAX_SPAN_GROWTH = 1.1; // probes and exports vary between windows
   private static final double MIN_SHARE_OF_RATE = 0.98;
   private static final double MIN_SHARE_OF_HEAVY_LOAD = 0.5; // enough to see spans grow
+
+  /** A report without results. */
+  Report(int rate, Schedule schedule) {
+    this(
+        rate,
+        schedule,
+        new ArrayList<>(),
+        new ArrayList<>(),
+        new ArrayList<>(),
+        new ArrayList<>(),
+        new ArrayList<>());
+  }
 
   /** The start of a broker, in seconds. */
   record Start(double wall, double cpu) {}
@@ -41,7 +57,8 @@ record Report(
     List<String> lines = new ArrayList<>();
     lines.add("| a broker's | without the agent | with it | ratio | target | |");
     lines.add("|---|---|---|---|---|---|");
-    lines.add(processorTime());
+    lines.add(processorTime(early, schedule.early()));
+    lines.add(processorTime(late, schedule.late()));
     lines.add(memory());
     lines.add(start("start, wall time", Start::wall));
     lines.add(start("start, processor time", Start::cpu));
@@ -49,39 +66,42 @@ record Report(
     lines.add("| partitions | spans/s at light load | at heavy load | ratio | target | |");
     lines.add("|---|---|---|---|---|---|");
     volumes.forEach(volume -> lines.add(spans(volume)));
-    lines.add("");
-    lines.addAll(details());
+    lines.addAll(details(early, schedule.early()));
+    lines.addAll(details(late, schedule.late()));
     return String.join("\n", lines) + "\n";
   }
 
   /** Each broker has the agent once, so the geometric mean cancels what differs between them. */
-  private double meanRatio(ToDoubleFunction<Usage> value) {
-    return Math.exp(over(round -> Math.log(round.ratio(value))).getAverage());
+  private static double meanRatio(List<Round> rounds, ToDoubleFunction<Usage> value) {
+    return Math.exp(over(rounds, round -> Math.log(round.ratio(value))).getAverage());
   }
 
-  private String processorTime() {
-    double ratio = meanRatio(Usage::cpuSeconds);
-    boolean isRateReached = over(Round::rate).getMin() >= MIN_SHARE_OF_RATE * rate;
+  private String processorTime(List<Round> rounds, Schedule.Window window) {
+    double ratio = meanRatio(rounds, Usage::cpuSeconds);
+    boolean isRateReached = over(rounds, Round::rate).getMin() >= MIN_SHARE_OF_RATE * rate;
     boolean isValid = isRateReached && rounds.stream().allMatch(Round::isBalanced);
     return format(
-        "| processor time at %,.0f records/s | %.0f ms/s | %.0f ms/s | %.3fx | at most 1.02x at %,d"
-            + " | %s%s |",
-        over(Round::rate).getAverage(),
-        over(round -> 1e3 * round.withoutAgent(Usage::cpuSeconds) / round.seconds()).getAverage(),
-        over(round -> 1e3 * round.traced().cpuSeconds() / round.seconds()).getAverage(),
+        "| processor time after %d s, at %,.0f records/s | %.0f ms/s | %.0f ms/s | %.3fx"
+            + " | at most 1.02x at %,d | %s%s |",
+        window.start().toSeconds(),
+        over(rounds, Round::rate).getAverage(),
+        over(rounds, round -> 1e3 * round.withoutAgent(Usage::cpuSeconds) / round.seconds())
+            .getAverage(),
+        over(rounds, round -> 1e3 * round.traced().cpuSeconds() / round.seconds()).getAverage(),
         ratio,
         rate,
         isValid
             ? verdict(ratio <= MAX_CPU_RATIO)
             : "NOT MEASURED: " + (isRateReached ? "leaders or replicas moved" : "rate not reached"),
-        isValid && Math.abs(ratio - MAX_CPU_RATIO) < over(Round::noise).getAverage() - 1
+        isValid && Math.abs(ratio - MAX_CPU_RATIO) < over(rounds, Round::noise).getAverage() - 1
             ? ", by less than the noise"
             : "");
   }
 
   private String memory() {
-    double without = over(round -> round.withoutAgent(Usage::residentBytes)).getAverage() / 1e6;
-    double with = over(round -> (double) round.traced().residentBytes()).getAverage() / 1e6;
+    double without =
+        over(late, round -> round.withoutAgent(Usage::residentBytes)).getAverage() / 1e6;
+    double with = over(late, round -> (double) round.traced().residentBytes()).getAverage() / 1e6;
     return format(
         "| resident memory | %.0f MB | %.0f MB (%+.0f) | %.2fx | at most +50 MB | %s |",
         without,
@@ -125,7 +145,7 @@ record Report(
             : "NOT MEASURED: rate not reached");
   }
 
-  private List<String> details() {
+  private static List<String> details(List<Round> rounds, Schedule.Window window) {
     Map<String, Double> shares = new TreeMap<>();
     for (Round round : rounds) {
       double percentPerSecond = 100 / round.traced().cpuSeconds() / rounds.size();
@@ -134,13 +154,17 @@ record Report(
           .forEach((name, time) -> shares.merge(name, time * percentPerSecond, Double::sum));
     }
     return List.of(
-        "Processor time in each round: " + each("%.3fx", round -> round.ratio(Usage::cpuSeconds)),
-        "Noise, between the two brokers without the agent: " + each("%.3fx", Round::noise),
-        "Records a second: " + each("%.0f", Round::rate),
+        "",
+        "After " + window.start().toSeconds() + " s of load:",
+        "Processor time in each round: "
+            + each(rounds, "%.3fx", round -> round.ratio(Usage::cpuSeconds)),
+        "Noise, between the two brokers without the agent: " + each(rounds, "%.3fx", Round::noise),
+        "Records a second: " + each(rounds, "%.0f", Round::rate),
         format(
             "Without the JIT compilers: %.3fx. They took %s of the traced broker's time.",
-            meanRatio(usage -> usage.cpuSeconds() - usage.compilerSeconds()),
+            meanRatio(rounds, usage -> usage.cpuSeconds() - usage.compilerSeconds()),
             each(
+                rounds,
                 "%.1f %%",
                 round -> 100 * round.traced().compilerSeconds() / round.traced().cpuSeconds())),
         format(
@@ -151,11 +175,11 @@ record Report(
                 .collect(Collectors.joining(", "))));
   }
 
-  private DoubleSummaryStatistics over(ToDoubleFunction<Round> value) {
+  private static DoubleSummaryStatistics over(List<Round> rounds, ToDoubleFunction<Round> value) {
     return rounds.stream().mapToDouble(value).summaryStatistics();
   }
 
-  private String each(String pattern, ToDoubleFunction<Round> value) {
+  private static String each(List<Round> rounds, String pattern, ToDoubleFunction<Round> value) {
     return rounds.stream()
         .map(round -> String.format(Locale.ROOT, pattern, value.applyAsDouble(round)))
         .collect(Collectors.joining(", "));

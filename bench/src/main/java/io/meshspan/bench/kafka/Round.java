@@ -9,10 +9,15 @@ import java.util.function.ToDoubleFunction;
  * One measurement of a cluster in which one broker has the agent.
  *
  * @param plain the two brokers without it
- * @param rate records a second that were acknowledged
  * @param isBalanced whether the leaders were still spread evenly, and all replicas in sync
  */
-record Round(Usage traced, List<Usage> plain, double seconds, double rate, boolean isBalanced) {
+record Round(
+    Usage traced, List<Usage> plain, double seconds, Report.Flow flow, boolean isBalanced) {
+  /** Records a second that were acknowledged. */
+  double rate() {
+    return flow.records();
+  }
+
   /** The traced broker's value over the geometric mean of the others'. */
   double ratio(ToDoubleFunction<Usage> value) {
     return value.applyAsDouble(traced)

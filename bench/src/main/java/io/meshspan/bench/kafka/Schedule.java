@@ -6,13 +6,20 @@ import java.time.Duration;
  * How long the benchmark measures.
  *
  * @param starts how often a broker starts with the agent, and as often without
- * @param maxWarmUp after which a round begins even if the JIT compilers are still busy
- * @param window of a round
- * @param spanWindow of the other counts of spans
+ * @param early a round's first measurement, while the JIT compilers are busy
+ * @param late its second one. On two cores the compilers settle after two to three minutes.
+ * @param spans the other counts of spans, which start earlier once the load is reached
  */
-record Schedule(int starts, int rounds, Duration maxWarmUp, Duration window, Duration spanWindow) {
+record Schedule(int starts, int rounds, Window early, Window late, Window spans) {
   static final Schedule FULL =
-      new Schedule(3, 3, Duration.ofSeconds(60), Duration.ofSeconds(25), Duration.ofSeconds(12));
+      new Schedule(3, 3, Window.of(60, 25), Window.of(180, 45), Window.of(60, 20));
   static final Schedule QUICK =
-      new Schedule(1, 1, Duration.ofSeconds(20), Duration.ofSeconds(10), Duration.ofSeconds(6));
+      new Schedule(1, 1, Window.of(10, 5), Window.of(20, 10), Window.of(6, 6));
+
+  /** A measurement, which starts this long after its load. */
+  record Window(Duration start, Duration length) {
+    static Window of(int startSeconds, int lengthSeconds) {
+      return new Window(Duration.ofSeconds(startSeconds), Duration.ofSeconds(lengthSeconds));
+    }
+  }
 }

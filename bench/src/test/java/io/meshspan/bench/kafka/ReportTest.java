@@ -20,12 +20,15 @@ class ReportTest {
                 i -> new Usage(SECONDS.get(i), Map.of("handler", SECONDS.get(i)), 700_000_000))
             .toList();
     Map<String, Double> threads = Map.of("handler", 0.995 * seconds, "reporter", 0.005 * seconds);
-    return new Round(new Usage(seconds, threads, 760_000_000), plain, 25, rate, true);
+    return new Round(
+        new Usage(seconds, threads, 760_000_000), plain, 25, new Report.Flow(rate, 20), true);
   }
 
   private static String report(double cost, double rate, double heavySpans) {
     return new Report(
             100_000,
+            Schedule.FULL,
+            IntStream.range(0, 3).mapToObj(traced -> round(traced, 1.2, rate)).toList(),
             IntStream.range(0, 3).mapToObj(traced -> round(traced, cost, rate)).toList(),
             List.of(new Report.Start(3, 5), new Report.Start(9, 9), new Report.Start(4, 6)),
             List.of(new Report.Start(5, 8.5)),
@@ -40,6 +43,13 @@ class ReportTest {
     assertThat(report(1.01, 100_000, 20))
         .contains("| 1.010x | at most 1.02x at 100,000 | met, by less than the noise |")
         .contains("The agent's own threads: 0.50 % of the traced broker's time (reporter 0.50 %)");
+  }
+
+  @Test
+  void theWarmUpHasItsOwnRowAndVerdict() {
+    assertThat(report(1.0, 100_000, 20))
+        .containsPattern("processor time after 60 s, .* 1.200x .* MISSED")
+        .containsPattern("processor time after 180 s, .* 1.000x .* met");
   }
 
   @Test
@@ -61,6 +71,6 @@ class ReportTest {
   @Test
   void aLowerRateDoesNotMeetTheTarget() {
     assertThat(report(1.0, 70_000, 20))
-        .contains("processor time at 70,000 records/s", "NOT MEASURED: rate not reached");
+        .contains("at 70,000 records/s", "NOT MEASURED: rate not reached");
   }
 }
