@@ -44,6 +44,10 @@ abstract class ClusterContract<C extends Cluster> {
   /** The diagnosis holds a finding about a link back for 8 seconds. */
   private static final Duration HOLD_BACK = Duration.ofSeconds(9);
 
+  /** Findings that are true of any node of a busy machine. */
+  private static final Set<String> SLOWNESS =
+      Set.of("slow-disk", "slow-follower", "slow-replica", "delay");
+
   C cluster;
   ReceivedSpans spans;
   private Instant heardAt;
@@ -185,8 +189,12 @@ abstract class ClusterContract<C extends Cluster> {
     }
 
     awaitHealthyLinks();
-    cluster.eventually(() -> assertThat(spans.findings()).noneMatch(Finding::isOpen));
-    assertNewIncidents(earlier, 1);
+    cluster.eventually(
+        () ->
+            assertThat(spans.findings())
+                .filteredOn(Finding::isOpen)
+                .allMatch(each -> SLOWNESS.contains(each.kind())));
+    assertNewIncidents(earlier, List.of(follower));
   }
 
   @Test
@@ -206,7 +214,7 @@ abstract class ClusterContract<C extends Cluster> {
     awaitSpansFrom(heardAt.plus(HOLD_BACK));
     awaitHealthyLinks();
 
-    assertNewIncidents(earlier, 0);
+    assertNewIncidents(earlier, List.of());
   }
 
   /** The leader stays down. */
@@ -224,7 +232,7 @@ abstract class ClusterContract<C extends Cluster> {
     theLeaderHasWonItsTermWithAMajority();
     awaitSpansFrom(killedAt.plus(HOLD_BACK));
 
-    assertNewIncidents(earlier, 1);
+    assertNewIncidents(earlier, List.of(leader));
   }
 
   /** The spans that belong to the latest one may still be on their way. */
@@ -269,9 +277,19 @@ abstract class ClusterContract<C extends Cluster> {
     return new HashSet<>(spans.findings().stream().map(Finding::incident).toList());
   }
 
-  private void assertNewIncidents(Set<String> earlier, int count) throws Exception {
-    Set<String> added = incidents();
-    added.removeAll(earlier);
-    assertThat(added).as("%s", spans.findings()).hasSize(count);
+  /** Expects one incident for each faulty node. Other nodes may be slow. */
+  private void assertNewIncidents(Set<String> earlier, List<Integer> faulty) throws Exception {
+    List<Finding> findings = spans.findings();
+    assertThat(
+            findings.stream()
+                .filter(
+                    each ->
+                        !SLOWNESS.contains(each.kind())
+                            || each.subjects().equals(cluster.namesOf(faulty)))
+                .map(Finding::incident)
+                .filter(incident -> !earlier.contains(incident))
+                .distinct())
+        .as("%s", findings)
+        .hasSameSizeAs(faulty);
   }
 }

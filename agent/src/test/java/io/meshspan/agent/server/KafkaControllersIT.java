@@ -44,10 +44,10 @@ class KafkaControllersIT {
                 .extracting(copy -> (String) copy.attributes().get("raft.follower.id"))
                 .isNotEmpty()
                 .isSubsetOf(cluster.namesOf(VOTERS));
+            assertThat(cluster.testBed.spans("replication.status"))
+                .extracting(ReceivedSpans::nodeOf)
+                .hasSameElementsAs(cluster.namesOf(BROKERS));
           });
-      assertThat(cluster.testBed.spans("replication.status"))
-          .extracting(ReceivedSpans::nodeOf)
-          .hasSameElementsAs(cluster.namesOf(BROKERS));
     }
   }
 }

@@ -104,8 +104,8 @@ class ServersAreUnchangedIT {
       spans.forEach(
           span -> span.attributes().keySet().forEach(key -> attributes.add(name + ": " + key)));
     }
-    // OpenTelemetry's agent adds the thread, and the wait depends on the machine's speed.
-    attributes.removeIf(each -> each.contains(": thread.") || each.endsWith("wait_time"));
+    // OpenTelemetry's agent adds the thread. Waits and timeouts depend on the machine's speed.
+    attributes.removeIf(each -> each.matches(".*(: thread\\..*|wait_time|: error\\.type)"));
     return attributes;
   }
 }

@@ -107,8 +107,12 @@ final class ZooKeeperCluster extends Cluster {
 
   /** A client of the running nodes, whose session the ensemble has created. */
   ZooKeeperAdmin connect(int sessionTimeoutMillis) throws IOException {
-    String servers =
-        running().stream().map(id -> address("client", id)).collect(Collectors.joining(","));
+    return connect(running(), sessionTimeoutMillis);
+  }
+
+  /** A client waits for each of its nodes for an equal part of the timeout. */
+  ZooKeeperAdmin connect(List<Integer> ids, int sessionTimeoutMillis) throws IOException {
+    String servers = ids.stream().map(id -> address("client", id)).collect(Collectors.joining(","));
     ZooKeeperAdmin client = new ZooKeeperAdmin(servers, sessionTimeoutMillis, event -> {});
     clients.add(client);
     eventually(() -> assertThat(client.getState().isConnected()).isTrue());

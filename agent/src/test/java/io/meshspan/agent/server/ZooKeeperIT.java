@@ -59,16 +59,16 @@ class ZooKeeperIT extends ClusterContract<ZooKeeperCluster> {
 
   @Test
   void anAbandonedSessionExpiresAndAClosedOneDoesNot() throws Exception {
-    String leader = cluster.nameOf(cluster.awaitLeader().id());
+    int leader = cluster.awaitLeader().id();
 
     cluster.connect(120_000).close();
     cluster.connect(120_000).close();
     // This ends the client without a word to the server.
-    cluster.connect(2000).getTestable().injectSessionExpiration();
+    cluster.connect(List.of(leader), 5000).getTestable().injectSessionExpiration();
 
     cluster.eventually(
         () ->
-            assertThat(spans.of(leader, "raft.session_expiry"))
+            assertThat(spans.of(cluster.nameOf(leader), "raft.session_expiry"))
                 .extracting(expiry -> number(expiry, "raft.sessions.count"))
                 .containsExactly(1L));
   }

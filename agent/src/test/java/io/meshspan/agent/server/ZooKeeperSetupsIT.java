@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.agent.fixture.Application;
 import io.meshspan.agent.fixture.ApplicationProcess;
+import io.meshspan.agent.fixture.ReceivedSpan;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -65,11 +66,13 @@ class ZooKeeperSetupsIT {
 
       String voter = third + ":participant;" + cluster.address("client", 3);
       ZooKeeperAdmin admin = cluster.connect(120_000);
+      List<ReceivedSpan> earlier = cluster.testBed.spans("mesh.link_change");
       // A server that changes its role drops its clients.
       cluster.eventually(() -> admin.reconfigure(voter, null, null, -1, null));
 
       awaitThirdServer(cluster, "follower", Cluster.VOTERS);
       assertThat(cluster.testBed.spans("mesh.link_change"))
+          .filteredOn(change -> !earlier.contains(change)) // a slow start can close links
           .extracting(ReceivedSpans::stateOf)
           .doesNotContain("down closed");
     }

@@ -38,11 +38,12 @@ final class AttachIT {
 
     assertThat(Attachment.run(server.pid(), "detach"))
         .isEqualTo(new Attachment(0, "Meshspan's agent is detached."));
-    assertThat(testBed.spans("mesh.node_stop")).hasSize(1);
+    long detached = testBed.awaitSpan("mesh.node_stop").startEpochNanos();
     assertThat(server.ask("hooked-classes")).isEqualTo("0");
-    await().untilAsserted(() -> assertThat(server.ask("threads")).doesNotContain("meshspan"));
+    await()
+        .atMost(TestBed.TIMEOUT)
+        .untilAsserted(() -> assertThat(server.ask("threads")).doesNotContain("meshspan"));
 
-    long detached = testBed.spans("mesh.node_stop").get(0).startEpochNanos();
     Attachment attached = Attachment.run(server.pid(), "OTEL_SERVICE_NAME=east,west");
     assertThat(attached.status()).as(attached.output()).isZero();
     assertThat(attached.output())
@@ -51,6 +52,7 @@ final class AttachIT {
     assertThat(Attachment.run(server.pid()).output()).contains("already attached");
 
     server.terminate();
+    testBed.awaitSpan("mesh.node_stop", span -> span.startEpochNanos() > detached);
     assertThat(testBed.spans("mesh.node_stop"))
         .extracting(span -> span.resource().get("service.name"))
         .containsExactly("Coordinator", "east,west");

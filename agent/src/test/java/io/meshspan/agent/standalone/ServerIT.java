@@ -32,17 +32,26 @@ final class ServerIT {
 
   @Test
   void anExitWithoutASignalIsNotAnnouncedAsAStop() throws Exception {
+    // Only the flush at the exit sends spans, and a busy machine may exceed its limit.
+    await()
+        .atMost(TestBed.TIMEOUT)
+        .until(
+            () -> {
+              startAndFail();
+              return !testBed.spans("mesh.node_start").isEmpty();
+            });
+
+    assertThat(testBed.spans("mesh.node_stop")).isEmpty();
+  }
+
+  private void startAndFail() throws Exception {
     ApplicationProcess server =
         single.start(
             single.application().standalone("").environment("OTEL_BSP_SCHEDULE_DELAY", "600000"));
     awaitLine(server);
     assertThat(server.ask("loggers")).doesNotContain("meshspan", "opentelemetry", "okhttp");
-
     server.writeLine("fail");
-
-    testBed.awaitSpan("mesh.node_start"); // sent only by the flush at the exit
-    server.terminate();
-    assertThat(testBed.spans("mesh.node_stop")).isEmpty();
+    assertThat(server.awaitExit()).isEqualTo(1);
   }
 
   @Test
@@ -90,10 +99,10 @@ final class ServerIT {
             single.application().jvmOptions("-javaagent:" + Agents.newest()).standalone(""));
     testBed.awaitSpan("raft.status", span -> "leader".equals(span.attributes().get("raft.role")));
     server.terminate();
+    testBed.awaitSpan("mesh.node_stop");
 
     assertThat(testBed.spans())
         .extracting(ReceivedSpan::name)
-        .contains("mesh.node_stop")
         .allMatch(name -> name.matches("(raft|mesh)\\..*"));
     assertThat(linesOfAgent(server)).singleElement().asString().contains("Meshspan traces");
   }

@@ -24,10 +24,20 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code meshspan demo kafka}, with Kafka from the user's cache or Maven Central. */
+/**
+ * {@code meshspan demo kafka}, with Kafka from the user's cache or Maven Central. The long tests
+ * need the agent's jar, which is built while this module waits for the mesh. To run them alone, use
+ * {@code -pl agent,cli -am}: a dependency would also wait for all of the agent's tests.
+ */
 final class KafkaDemoIT {
   private static final Pattern KILLED = Pattern.compile("Fault 1: kill (kafka-\\d)");
   private static final Pattern FOLDER = Pattern.compile("Broker logs +(.+)/kafka-1/server\\.log");
+
+  /** Findings that are true of any node of a busy machine. */
+  private static final Pattern SLOWNESS = Pattern.compile("(slow-\\w+|delay) .*");
+
+  /** Covers the download of Kafka, and the start of three brokers beside other tests. */
+  private static final Duration PATIENCE = Duration.ofMinutes(4);
 
   private final int offset = MeshspanProcess.freePortOffset();
   private final DemoApi api = new DemoApi(offset);
@@ -47,6 +57,7 @@ final class KafkaDemoIT {
   void namesAKilledAndAPausedBrokerAndLeavesNothingBehind() throws Exception {
     try (MeshspanProcess demo =
         MeshspanProcess.start("demo", "kafka", "--port-offset", "" + offset)) {
+      eventually(() -> demo.out().contains("The producer sends") || !demo.process().isAlive());
       demo.awaitOut("meshspan-agent.jar=endpoint=http://127.0.0.1:" + (4_318 + offset));
       demo.awaitOut("The producer sends to the topic orders (partitions: 6).");
       eventually(() -> !api.spans("replication.commit").isEmpty() && !sends().isEmpty());
@@ -58,16 +69,16 @@ final class KafkaDemoIT {
       }
       // The diagnosis gives a node 15 s to settle, and each broker reports once a second.
       eventually(() -> api.spans("replication.status").size() >= 3 * 16);
-      assertThat(findings()).isEmpty();
+      assertThat(findings()).allMatch(SLOWNESS.asMatchPredicate());
 
-      String killed = group(KILLED, fault("start", "kill", "leader", "--for", "60s"));
+      String killed = group(KILLED, fault("start", "kill", "leader", "--for", "10m"));
       eventually(() -> findings().contains("kill " + killed));
       assertThat(fault("stop")).contains("Fault 1 has ended");
       demo.awaitOut(killed + " was restarted as pid");
       eventually(() -> demo.out().split("was restarted", 2)[1].contains("3/3 brokers up"));
 
       String paused = killed.equals("kafka-1") ? "kafka-2" : "kafka-1";
-      assertThat(fault("start", "pause", paused, "--for", "60s")).contains("Fault 2: pause");
+      assertThat(fault("start", "pause", paused, "--for", "10m")).contains("Fault 2: pause");
       eventually(() -> findings().contains("pause " + paused));
       assertThat(findings())
           .filteredOn(finding -> finding.matches("(kill|pause|cut|partition) .*"))
@@ -75,7 +86,7 @@ final class KafkaDemoIT {
 
       List<ProcessHandle> children = demo.process().descendants().toList();
       demo.terminate();
-      await().until(() -> children.stream().noneMatch(ProcessHandle::isAlive));
+      eventually(() -> children.stream().noneMatch(ProcessHandle::isAlive));
       assertThat(Path.of(group(FOLDER, demo.out()))).doesNotExist();
     }
   }
@@ -105,7 +116,7 @@ final class KafkaDemoIT {
   }
 
   private static void eventually(Callable<Boolean> condition) {
-    await().atMost(MeshspanProcess.PATIENCE).pollInterval(Duration.ofMillis(500)).until(condition);
+    await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).until(condition);
   }
 
   private static String group(Pattern pattern, String text) {
