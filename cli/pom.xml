@@ -154,17 +154,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>soak</id>
-      <dependencies>
-        <dependency>
-          <!-- Only its jar, which the Kafka demo gives to the brokers: built before. -->
-          <groupId>io.meshspan</groupId><artifactId>meshspan-agent-extension</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -25,4 +25,15 @@
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- One long test computes, so optimised code pays; another waits meanwhile. -->
+      <id>soak</id>
+      <properties>
+        <test.forks>2</test.forks>
+        <test.jvm>-XX:+UseSerialGC</test.jvm>
+      </properties>
+    </profile>
+  </profiles>
 </project>
