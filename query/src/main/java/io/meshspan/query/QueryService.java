@@ -4,11 +4,11 @@ import io.meshspan.query.calls.CallCollector;
 import io.meshspan.query.calls.CallFilter;
 import io.meshspan.query.calls.CallSeries;
 import io.meshspan.query.calls.ChartSteps;
-import io.meshspan.query.names.RenamedAttributes;
 import io.meshspan.query.nodes.NodeDirectory;
 import io.meshspan.query.nodes.ResourcePredicates;
 import io.meshspan.query.traceql.plan.SpanAccess;
 import io.meshspan.store.AttributeKey;
+import io.meshspan.store.CallObserver;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.Operation;
 import io.meshspan.store.SpanGrouping;
@@ -29,13 +29,11 @@ import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.node.MeshId;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** Entry point for queries. Thread-safe, except for instances returned by {@link #askedBy}. */
@@ -193,48 +191,7 @@ public final class QueryService implements SpanAccess {
   public Completeness search(
       TraceQuery query, SpanFilter filter, TraceLimit limit, TraceReader reader)
       throws IOException {
-    Deadline deadline = new Deadline(scanTime);
-    Completeness[] completeness = {Completeness.COMPLETE};
-    BooleanSupplier hasTime =
-        () -> {
-          completeness[0] = deadline.isExpired() ? Completeness.OUT_OF_TIME : completeness[0];
-          return completeness[0] != Completeness.OUT_OF_TIME;
-        };
-    try {
-      scan(
-          new TraceFilter(
-              query.range(),
-              RenamedAttributes.byEveryName(query.predicate().and(filter.required()))),
-          TraceVisitor.asLongAs(
-              hasTime,
-              trace -> {
-                if (!filter.matchesSpanOf(trace, query.range())) {
-                  return hasTime.getAsBoolean()
-                      ? TraceVisitor.Next.CONTINUE
-                      : TraceVisitor.Next.STOP;
-                }
-                TraceLimit.Choice choice = limit.next(trace);
-                if (choice == TraceLimit.Choice.SHOW) {
-                  deadline.pauseDuring(() -> read(trace, reader));
-                  return TraceVisitor.Next.CONTINUE;
-                }
-                completeness[0] = Completeness.LIMITED;
-                return choice == TraceLimit.Choice.STOP
-                    ? TraceVisitor.Next.STOP
-                    : TraceVisitor.Next.CONTINUE;
-              }));
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
-    }
-    return completeness[0];
-  }
-
-  private static void read(Trace trace, TraceReader reader) {
-    try {
-      reader.read(trace);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new TraceSearch(query, filter, limit, reader, new Deadline(scanTime)).run(this);
   }
 
   /** Passes all matching traces to the visitor, newest start first. */
@@ -451,14 +408,29 @@ public final class QueryService implements SpanAccess {
    */
   public Dependencies dependencies(TimeRange range) {
     DependencyCounter count = new DependencyCounter(new Deadline(scanTime));
-    store.calls(range, context().checkingCalls(count));
+    readCalls(range, count);
     return count.result();
+  }
+
+  /** The spans of a remote store are joined in this process, which needs a memory permit. */
+  private void readCalls(TimeRange range, CallObserver observer) {
+    QueryContext current = context();
+    if (!store.isRemote()) {
+      store.calls(range, current.checkingCalls(observer));
+      return;
+    }
+    current.enter();
+    try {
+      store.calls(range, current.checkingCalls(observer));
+    } finally {
+      current.leave();
+    }
   }
 
   /** Counts calls between processes, within the time limit. */
   public InstanceCalls callsBetweenInstances(TimeRange range) {
     InstanceCallCounter count = new InstanceCallCounter(new Deadline(scanTime), nodes);
-    store.calls(range, context().checkingCalls(count));
+    readCalls(range, count);
     return count.result(mesh);
   }
 

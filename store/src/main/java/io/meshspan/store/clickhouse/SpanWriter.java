@@ -35,6 +35,9 @@ final class SpanWriter implements AutoCloseable {
   /** How often a writer looks whether its server is up again. */
   private static final long RECHECK_NANOS = Duration.ofMillis(200).toNanos();
 
+  /** Senders retry within this time. A later copy is stored, since the first may be gone. */
+  private static final long RESEND_NANOS = Duration.ofMinutes(5).toNanos();
+
   private static final int MAX_INSERT_BYTES = 32 << 20;
   private static final int MAX_KNOWN_ENTRIES = 200_000;
   private static final int MAX_FINGERPRINTS = 20_000;
@@ -48,13 +51,19 @@ final class SpanWriter implements AutoCloseable {
   /** Writers without an insert; the one that has waited longest is first. */
   private final Set<Server> idle = new LinkedHashSet<>();
 
-  private final Map<Long, CompletableFuture<Boolean>> recent = new LinkedHashMap<>();
+  private final Map<Long, Sent> recent = new LinkedHashMap<>();
   private final Map<Thread, Long> waitingSince = new ConcurrentHashMap<>();
   private long nextInsertNanos = System.nanoTime();
   private boolean isClosed;
 
   /** Why the last batch was refused, until one is stored. */
   private volatile Optional<Refusal> refusal = Optional.empty();
+
+  private record Sent(CompletableFuture<Boolean> isStored, long atNanos) {
+    boolean covers(long nowNanos) {
+      return isStored.getNow(true) && nowNanos - atNanos < RESEND_NANOS;
+    }
+  }
 
   private record Refusal(String message, long atNanos) {}
 
@@ -86,11 +95,11 @@ final class SpanWriter implements AutoCloseable {
       if (isClosed) {
         return Outcome.CLOSED;
       }
-      isStored = recent.get(fingerprint);
-      isDuplicate = isStored != null && isStored.getNow(true);
+      Sent earlier = recent.get(fingerprint);
+      isDuplicate = earlier != null && earlier.covers(System.nanoTime());
+      isStored = isDuplicate ? earlier.isStored() : new CompletableFuture<>();
       if (!isDuplicate) {
-        isStored = new CompletableFuture<>();
-        recent.put(fingerprint, isStored);
+        recent.put(fingerprint, new Sent(isStored, System.nanoTime()));
         if (recent.size() > MAX_FINGERPRINTS) {
           recent.remove(recent.keySet().iterator().next());
         }

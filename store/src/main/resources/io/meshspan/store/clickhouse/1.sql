@@ -47,13 +47,13 @@ ORDER BY (is_link, trace_low)
 SETTINGS index_granularity = 512, $settings;
 
 CREATE MATERIALIZED VIEW IF NOT EXISTS $prefix.to_traces TO $prefix.traces AS
-SELECT arrival, number > 0 AS is_link,
-  if(is_link, links[number], low) AS trace_low, if(is_link, 0, high) AS trace_high,
+SELECT arrival, number > 1 AS is_link, low AS trace_low, if(is_link, 0, high) AS trace_high,
   min(start) AS first, max(start) - first AS length, toUInt32(count()) AS spans
 FROM (
-  SELECT toStartOfInterval(batch, INTERVAL $hours HOUR) AS arrival, minute, start, links,
-    trace_low AS low, trace_high AS high, arrayJoin(range(length(links) + 1)) AS number
+  SELECT toStartOfInterval(batch, INTERVAL $hours HOUR) AS arrival, minute, start,
+    trace_high AS high, arrayPushFront(links, trace_low) AS lows
   FROM $prefix.spans)
+ARRAY JOIN lows AS low, arrayEnumerate(lows) AS number
 GROUP BY arrival, minute, is_link, trace_low, trace_high;
 
 -- Counts and durations by minute; bucket is that of SpanRollup.

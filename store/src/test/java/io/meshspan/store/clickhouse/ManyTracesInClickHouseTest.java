@@ -3,6 +3,7 @@ package io.meshspan.store.clickhouse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.store.AppendOutcome;
+import io.meshspan.store.IncomingLink;
 import io.meshspan.store.SameAnswers;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanStore;
@@ -11,6 +12,7 @@ import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
 import io.meshspan.store.memory.MemoryStore;
 import io.meshspan.store.memory.StoreLimits;
+import io.meshspan.store.model.Link;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
@@ -21,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -90,6 +93,21 @@ final class ManyTracesInClickHouseTest {
       assertThat(warnings).extracting(StoreWarning::kind).containsOnly(StoreWarning.Kind.SAMPLED);
       assertThat(store.counts().spans()).isEqualTo(320_000);
       assertThat(store.counts().traces()).isBetween(155_000L, 165_000L);
+    }
+  }
+
+  @Test
+  void aSpanWithVeryManyLinksIsStoredAndFoundByEach() {
+    List<Link> links =
+        IntStream.range(0, 50_000)
+            .mapToObj(i -> Link.to(new TraceId(2, i), new SpanId(1)))
+            .toList();
+    Span span = Span.builder(new TraceId(1, 1), new SpanId(1), "batch").links(links).build();
+    try (SpanStore store = ClickHouseStore.open(TestClickHouse.shared().newDatabase())) {
+      assertThat(store.append(List.of(span))).isInstanceOf(AppendOutcome.Stored.class);
+      assertThat(store.linksTo(Set.of(new TraceId(2, 49_999))))
+          .extracting(IncomingLink::name)
+          .containsExactly("batch");
     }
   }
 
