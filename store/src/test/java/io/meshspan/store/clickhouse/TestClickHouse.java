@@ -12,11 +12,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Real shards of ClickHouse for tests. Where it cannot be installed, a test is skipped with the
- * reason; with {@code MESHSPAN_TEST_CLICKHOUSE=required} it fails, and with {@code off} nothing is
+ * reason; with {@code TEST_CLICKHOUSE=required} it fails, and with {@code off} nothing is
  * downloaded.
  */
 public final class TestClickHouse implements AutoCloseable {
-  private static final String MODE = System.getenv().getOrDefault("MESHSPAN_TEST_CLICKHOUSE", "");
+  private static final String MODE = System.getenv().getOrDefault("TEST_CLICKHOUSE", "");
   private static final AtomicInteger DATABASES = new AtomicInteger();
   private static final List<TestClickHouse> SHARED = new ArrayList<>();
   private static final List<String> INSTALL_ERRORS = new ArrayList<>();
@@ -52,7 +52,7 @@ public final class TestClickHouse implements AutoCloseable {
 
   private static synchronized void assumeInstalled() {
     if (MODE.equals("off")) {
-      abort("Tests of ClickHouse are off: unset MESHSPAN_TEST_CLICKHOUSE.");
+      abort("Tests of ClickHouse are off: unset TEST_CLICKHOUSE.");
     }
     try {
       if (INSTALL_ERRORS.isEmpty()) {
