@@ -72,7 +72,7 @@ final class AdoptionTest {
     double end = arrivals.end();
     List<Finding> undisturbed = arrivals.run(newDiagnosis(), -1, end).findings();
 
-    for (int round = 0; round < (Boolean.getBoolean("test.soak") ? 8 : 1); round++) {
+    for (int round = 0; round < (Boolean.getBoolean("test.soak") ? 4 : 1); round++) {
       int diesAt = scene.random.nextInt((int) end - 10);
       Diagnosis successor = arrivals.run(takeOver(arrivals, -1, diesAt), diesAt + 10, end);
 

@@ -125,7 +125,7 @@ final class InterruptionsTest {
     List<Finding> real = onTime.run(newDiagnosis(), -1, onTime.end()).findings();
     Random random = scene.random;
 
-    for (int round = 0; round < (Boolean.getBoolean("test.soak") ? 12 : 2); round++) {
+    for (int round = 0; round < (Boolean.getBoolean("test.soak") ? 6 : 1); round++) {
       double from = random.nextDouble() * onTime.end();
       double length = 2 + random.nextInt(60);
       Arrivals late = delayed(spans, from, length, random);

@@ -1,6 +1,8 @@
 package io.meshspan.backend.page;
 
+import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.api.findings.FailedCycle;
+import io.meshspan.store.clickhouse.TestClickHouse;
 import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,24 @@ class DiagnosisPageTest {
       person.hasNoComplaintFromTheBrowser();
       person.opens("/diagnosis?range=soon");
       person.seesNoMore("autonomic loop");
+    }
+  }
+
+  @Test
+  @Tag("soak")
+  void withoutItsStoreTheDiagnosisSaysThatItIsBlind() {
+    try (TestClickHouse clickHouse = TestClickHouse.start(1);
+        PageUnderTest page =
+            PageUnderTest.on(
+                BackendConfig.onFreePorts().withClickHouse(clickHouse.newDatabase()))) {
+      Person person = new Person(page::url, chromium);
+      person.opens("/diagnosis");
+      person.sees("No nodes to watch");
+
+      clickHouse.shard(0).kill();
+
+      person.sees("The diagnosis is not up to date");
+      person.sees("this backend has not reached its store");
     }
   }
 }
