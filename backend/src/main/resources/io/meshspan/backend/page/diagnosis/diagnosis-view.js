@@ -159,7 +159,9 @@ class DiagnosisView extends LitElement {
   /** @param {Loaded} loaded */
   content(loaded) {
     const {all, coverage, kinds} = loaded;
-    return html`${all.length === 0 ? this.nothing(coverage) : this.list(loaded)} ${notWatched(coverage)}
+    const isUrgent = all.length > 0 && isOutOfDate(coverage);
+    return html`${isUrgent ? notWatched(coverage) : ''} ${all.length === 0 ? this.nothing(coverage) : this.list(loaded)}
+    ${isUrgent ? '' : notWatched(coverage)}
     ${silenceList(loaded.silences, kinds, ({id}) =>
       this.act(removeSilence(id), 'The silence is removed.', 'The silence was not removed.'),
     )}`;
