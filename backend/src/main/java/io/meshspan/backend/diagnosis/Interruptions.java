@@ -16,11 +16,8 @@ final class Interruptions {
   /** Longer than the rules can be behind. */
   private static final long KEPT = 10 * MINUTE;
 
-  /** A fault is noticed this late. */
-  private static final long BEFORE_CHANGE = 2 * SECOND;
-
-  /** Inserts wait for a shard that does not answer, and senders for their backend. */
-  private static final long AFTER_CHANGE = 8 * SECOND;
+  /** A change is noticed this late, and other backends hear of it this much later. */
+  private static final long AROUND_CHANGE = 2 * SECOND;
 
   /** Ends by beginnings; they do not overlap. */
   private final TreeMap<Long, Long> intervals = new TreeMap<>();
@@ -42,7 +39,7 @@ final class Interruptions {
 
   /** A shard has gone or come back, or this backend has stopped or begun to store spans. */
   void addChange(long now) {
-    addOwn(now - BEFORE_CHANGE, now + AFTER_CHANGE);
+    addOwn(now - AROUND_CHANGE, now + AROUND_CHANGE);
   }
 
   /** Ignores an interval that is empty. */

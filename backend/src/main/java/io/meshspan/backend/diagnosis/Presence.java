@@ -72,6 +72,9 @@ final class Presence {
     if (isStoring != wasStoring) {
       interruptions.addChange(now);
     }
+    if (wasStoring && !isStoring) {
+      interruptions.addOwn(now, now + Members.TIMEOUT); // until a load balancer has noticed
+    }
     wasStoring = isStoring;
     long delay = writeDelay.get().toNanos();
     if (delay > SLOW_WRITE) {

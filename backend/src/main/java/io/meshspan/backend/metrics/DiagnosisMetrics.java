@@ -49,7 +49,7 @@ final class DiagnosisMetrics {
   void register() {
     gauge(
         "meshspan_diagnosis_speaker",
-        "1 if this backend reports its own findings and sends the alerts, 0 if another one does.",
+        "Whether this backend reports its own findings and sends the alerts: 1 or 0.",
         List.of(),
         series -> series.set(diagnosis.isSpeaker() ? 1 : 0));
     registerFindings();

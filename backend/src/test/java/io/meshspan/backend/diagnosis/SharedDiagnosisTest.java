@@ -278,7 +278,7 @@ final class SharedDiagnosisTest {
     awaitRequests(nodes, 30);
 
     clickHouse.shard(0).kill();
-    eventually(() -> assertThat(blindSpots(other)).contains("interrupted"));
+    awaitRequests(nodes, 35); // a node is missed late in its first 15 s
     eventually(() -> assertThat(blindSpots(other)).isEmpty());
     nodes.kill("baku");
 
