@@ -1,0 +1,107 @@
+package io.meshspan.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.meshspan.backend.Backend;
+import io.meshspan.backend.BackendConfig;
+import io.meshspan.store.clickhouse.ClickHouseProcess;
+import io.meshspan.store.clickhouse.TestClickHouse;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The manual's way from a data directory to ClickHouse, with a user who has only the rights that it
+ * lists.
+ */
+final class ClickHouseIT {
+  private static final Path JAR = Path.of("target", "meshspan.jar");
+
+  @TempDir Path folder;
+
+  private String[] up(TestClickHouse shards, String password, int offset) throws IOException {
+    Path file = Files.createTempFile(folder, "password", "");
+    Files.writeString(file, password + "\n");
+    return new String[] {
+      "up",
+      "--store=clickhouse=" + shards.urls().get(0) + "," + shards.urls().get(1),
+      "--store-database=limited_" + offset,
+      "--store-user=" + ClickHouseProcess.USER,
+      "--store-password-file=" + file,
+      "--keep-for=36h",
+      "--port-offset=" + offset
+    };
+  }
+
+  private List<String> exported(String page) throws IOException {
+    Path file = folder.resolve("traces.jsonl");
+    CommandOutput output = CommandOutput.of("export", "--all", "--endpoint", page, file.toString());
+    assertThat(output.exitCode()).as(output.text()).isZero();
+    return Files.readAllLines(file);
+  }
+
+  @Test
+  void aWrongPasswordIsOneLineWithoutIt() throws IOException {
+    CommandOutput output =
+        CommandOutput.of(
+            up(TestClickHouse.shared(), "not-this-one", MeshspanProcess.freePortOffset()));
+
+    assertThat(output.exitCode()).isOne();
+    assertThat(output.text())
+        .contains("rejects the user meshspan")
+        .doesNotContain("not-this-one", "\tat ");
+  }
+
+  @Test
+  void aPipeMovesAllSpansOfADirectory() throws Exception {
+    TestClickHouse shards = TestClickHouse.shared();
+    int offset = MeshspanProcess.freePortOffset();
+    try (MeshspanProcess up =
+            MeshspanProcess.start(up(shards, ClickHouseProcess.PASSWORD, offset));
+        Backend old = Backend.start(BackendConfig.onFreePorts().withData(folder.resolve("data")))) {
+      CommandOutput load =
+          CommandOutput.of(
+              "load",
+              "--endpoint",
+              "http://localhost:" + old.otlpGrpcPort(),
+              "--rate",
+              "5000",
+              "--for",
+              "1s");
+      assertThat(load.exitCode()).as(load.text()).isZero();
+      assertThat(up.awaitOut("Ctrl-C").out())
+          .contains(
+              "Spans are stored for 36 h in ClickHouse, database limited_"
+                  + offset
+                  + ", at "
+                  + shards.urls().get(0))
+          .doesNotContain(ClickHouseProcess.PASSWORD);
+
+      String oldPage = "http://localhost:" + old.queryPort();
+      List<Process> pipe =
+          ProcessBuilder.startPipeline(
+              List.of(
+                  command("export", "--all", "--endpoint", oldPage, "-"),
+                  command("import", "--endpoint", "http://localhost:" + (4318 + offset), "-")));
+      for (Process each : pipe) {
+        assertThat(each.waitFor(MeshspanProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        assertThat(each.exitValue()).as(Files.readString(folder.resolve("errors"))).isZero();
+      }
+
+      List<String> expected = exported(oldPage);
+      assertThat(expected).isNotEmpty();
+      assertThat(new HashSet<>(exported("http://localhost:" + (16686 + offset))))
+          .isEqualTo(new HashSet<>(expected));
+    }
+  }
+
+  private ProcessBuilder command(String... arguments) {
+    return new ProcessBuilder(MeshspanProcess.command(JAR, List.of(), arguments))
+        .redirectError(ProcessBuilder.Redirect.appendTo(folder.resolve("errors").toFile()));
+  }
+}
