@@ -384,9 +384,10 @@ class ModelTest {
                     + " signals = []; const loader = new m.Loader(host, signal => {"
                     + " signals.push(signal); return new Promise(done => setTimeout(done, 20,"
                     + " signals.length)); }); loader.run(); await loader.run(); const second ="
-                    + " loader.value; loader.run(); loader.hostDisconnected(); return"
-                    + " [...signals.map(signal => signal.aborted), second]; })()"))
-        .isEqualTo(List.of(true, false, true, 2L));
+                    + " loader.value; loader.run(); const aborted = () => signals.map(signal =>"
+                    + " signal.aborted); const before = aborted(); loader.hostDisconnected();"
+                    + " return [before, aborted(), second]; })()"))
+        .isEqualTo(List.of(List.of(true, false, false), List.of(true, true, true), 2L));
   }
 
   private static String span(String id, String parent, long start) {
