@@ -1,6 +1,5 @@
 package io.meshspan.store.clickhouse;
 
-import java.util.Set;
 import io.meshspan.store.SpanFeed;
 import io.meshspan.store.StoreUnavailableException;
 import io.meshspan.store.StoreWarning;
@@ -11,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
