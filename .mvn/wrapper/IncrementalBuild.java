@@ -18,17 +18,48 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Builds the jars that a meshspan command needs, where one is missing or older than its sources; run by both
- * launchers. Arguments: the source folder, then the command's own.
+ * Builds the jars that a meshspan command needs, where one is missing or older than its sources;
+ * run by both launchers. Arguments: the source folder, then the command's own.
  */
 final class IncrementalBuild {
   private static final List<String> COMMAND =
-      List.of("pom.xml", ".mvn", "conventions", "codegen", "log", "api", "sdk", "store", "diagnosis", "backend", "cli");
+      List.of(
+          "pom.xml",
+          ".mvn",
+          "conventions",
+          "codegen",
+          "log",
+          "api",
+          "sdk",
+          "store",
+          "query",
+          "diagnosis",
+          "backend",
+          "cli");
   private static final List<String> MESH =
-      List.of("pom.xml", ".mvn", "conventions", "codegen", "log", "api", "sdk", "instrumentation", "mesh");
+      List.of(
+          "pom.xml",
+          ".mvn",
+          "conventions",
+          "codegen",
+          "log",
+          "api",
+          "sdk",
+          "instrumentation",
+          "mesh");
   private static final List<String> AGENT =
-      List.of("pom.xml", ".mvn", "conventions", "codegen", "log", "api", "sdk", "instrumentation", "agent");
-  private static final Pattern MODULE = Pattern.compile("\\[INFO] Building (\\S+) .*\\[(\\d+/\\d+)]");
+      List.of(
+          "pom.xml",
+          ".mvn",
+          "conventions",
+          "codegen",
+          "log",
+          "api",
+          "sdk",
+          "instrumentation",
+          "agent");
+  private static final Pattern MODULE =
+      Pattern.compile("\\[INFO] Building (\\S+) .*\\[(\\d+/\\d+)]");
   private static final Pattern COLOUR = Pattern.compile("\\x1b\\[[0-9;]*m");
   private static final int MOST_ERRORS = 20;
 
@@ -39,7 +70,8 @@ final class IncrementalBuild {
         !Collections.disjoint(command, List.of("demo", "node", "identity"))
             && Collections.indexOfSubList(command, List.of("demo", "kafka")) < 0;
     boolean needsAgent =
-        !Collections.disjoint(command, List.of("attach", "detach")) || command.containsAll(List.of("demo", "kafka"));
+        !Collections.disjoint(command, List.of("attach", "detach"))
+            || command.containsAll(List.of("demo", "kafka"));
     List<String> others = new ArrayList<>();
     if (needsMesh && isStale(home, "mesh/target/meshspan-mesh.jar", MESH)) {
       others.add("mesh");
@@ -48,7 +80,10 @@ final class IncrementalBuild {
       others.add("agent");
     }
     if (!others.isEmpty()) { // modules that all need are built once
-      build(home, "cli," + String.join(",", others), "the command and the " + String.join(" and the ", others));
+      build(
+          home,
+          "cli," + String.join(",", others),
+          "the command and the " + String.join(" and the ", others));
     } else if (isStale(home, "cli/target/meshspan.jar", COMMAND)) {
       build(home, "cli", "the command");
     }
@@ -66,7 +101,9 @@ final class IncrementalBuild {
           new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-              return folder.endsWith("target") ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+              return folder.endsWith("target")
+                  ? FileVisitResult.SKIP_SUBTREE
+                  : FileVisitResult.CONTINUE;
             }
 
             @Override
@@ -82,17 +119,32 @@ final class IncrementalBuild {
     return !newer.isEmpty();
   }
 
-  /** Shows a line for each module as Maven comes to it; everything else only when the build fails. */
+  /**
+   * Shows a line for each module as Maven comes to it; everything else only when the build fails.
+   */
   private static void build(Path home, String modules, String what) throws Exception {
     System.err.println(
-        "meshspan: building " + what + " (the first time this fetches its libraries and takes a few minutes)");
+        "meshspan: building "
+            + what
+            + " (the first time this fetches its libraries and takes a few minutes)");
     Path log = home.resolve("target").resolve("meshspan-build.log");
     Files.createDirectories(log.getParent());
-    Files.deleteIfExists(home.resolve("target/launcher/IncrementalBuild.class")); // may be older than this source
+    Files.deleteIfExists(
+        home.resolve("target/launcher/IncrementalBuild.class")); // may be older than this source
     List<String> maven =
-        new ArrayList<>(File.separatorChar == '\\' ? List.of("cmd", "/c", "mvnw.cmd") : List.of("./mvnw"));
-    maven.addAll(List.of("--batch-mode", "--no-transfer-progress", "-pl", modules, "-am", "package", "-DskipTests"));
-    Process build = new ProcessBuilder(maven).directory(home.toFile()).redirectErrorStream(true).start();
+        new ArrayList<>(
+            File.separatorChar == '\\' ? List.of("cmd", "/c", "mvnw.cmd") : List.of("./mvnw"));
+    maven.addAll(
+        List.of(
+            "--batch-mode",
+            "--no-transfer-progress",
+            "-pl",
+            modules,
+            "-am",
+            "package",
+            "-DskipTests"));
+    Process build =
+        new ProcessBuilder(maven).directory(home.toFile()).redirectErrorStream(true).start();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> end(build)));
     build.getOutputStream().close();
     List<String> errors = new ArrayList<>();

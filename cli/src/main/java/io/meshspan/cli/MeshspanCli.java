@@ -72,13 +72,20 @@ public final class MeshspanCli implements Runnable {
 
   MeshspanCli() {}
 
+  /** Reading the options of all other commands would take a sixth of the backend's start. */
+  @Command(name = "meshspan", subcommands = UpCommand.class)
+  private static final class OnlyUp {}
+
   /** Exit codes: 0 success, 1 failure, 2 invalid command line. */
   public static void main(String[] arguments) {
     System.exit(run(arguments));
   }
 
   static int run(String... arguments) {
-    CommandLine commands = new CommandLine(new MeshspanCli());
+    CommandLine commands =
+        arguments.length > 0 && arguments[0].equals("up")
+            ? new CommandLine(new OnlyUp())
+            : new CommandLine(new MeshspanCli());
     commands.setParameterExceptionHandler(MeshspanCli::reportInvalid);
     commands.setExecutionExceptionHandler(MeshspanCli::reportFailure);
     commands.setUsageHelpAutoWidth(false);

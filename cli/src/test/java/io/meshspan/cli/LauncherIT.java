@@ -1,12 +1,15 @@
 package io.meshspan.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -119,6 +122,48 @@ final class LauncherIT {
       assertThat(launcher.out()).contains("stored in " + folder.toRealPath().resolve("spans"));
       assertThat(folder.resolve("spans")).isDirectory();
     }
+  }
+
+  @Test
+  void theFirstBackendWritesAnArchiveOfClassesForLaterCommands() throws Exception {
+    Path lib = Files.createDirectory(folder.resolve("lib"));
+    Path jar = Files.copy(Path.of("target", "meshspan.jar"), lib.resolve("meshspan.jar"));
+    Files.copy(SCRIPT.resolveSibling("meshspan.flags"), lib.resolve("meshspan.flags"));
+    Files.copy(SCRIPT, Files.createDirectory(folder.resolve("bin")).resolve("meshspan"));
+    File cache = folder.resolve("cache/meshspan/class-data").toFile();
+    try (MeshspanProcess up =
+        installed("up", "--port-offset", "" + MeshspanProcess.freePortOffset())) {
+      up.awaitOut("Press Ctrl-C to stop");
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .untilAsserted(
+              () -> assertThat(cache.list()).singleElement().asString().endsWith(".jsa"));
+    }
+
+    assertThat(sourceOfMainClass()).contains("shared objects file");
+    Files.setLastModifiedTime(jar, FileTime.fromMillis(0)); // as an upgrade may leave it
+    assertThat(sourceOfMainClass()).endsWith("meshspan.jar");
+  }
+
+  private String sourceOfMainClass() throws Exception {
+    try (MeshspanProcess version = installed("--version")) {
+      assertThat(version.awaitEnd()).as(version.err()).isZero();
+      assertThat(version.out().lines()).singleElement().asString().contains("0.1.0");
+    }
+    return Files.readAllLines(folder.resolve("classes.log")).stream()
+        .filter(line -> line.contains("io.meshspan.cli.MeshspanCli source"))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private MeshspanProcess installed(String... arguments) {
+    ProcessBuilder builder =
+        new ProcessBuilder("/bin/sh", "bin/meshspan").directory(folder.toFile());
+    builder.command().addAll(List.of(arguments));
+    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    builder.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
+    builder.environment().put("JAVA_TOOL_OPTIONS", "-Xlog:class+load:file=classes.log");
+    return MeshspanProcess.start(builder);
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.meshspan.backend.Ports;
 import io.meshspan.backend.access.Access;
 import io.meshspan.backend.page.TraceLink;
 import io.meshspan.backend.sampling.SamplingStrategies;
+import io.meshspan.cli.command.ClassArchive;
 import io.meshspan.cli.command.HeapTrimmer;
 import io.meshspan.cli.command.PortOffset;
 import io.meshspan.cli.command.UserErrorException;
@@ -90,6 +91,7 @@ public final class UpCommand implements Callable<Integer> {
     Access access = accessOptions.access();
     BackendConfig config = config(access);
     HeapTrimmer.enable();
+    ClassArchive.writeIfRequested();
     Backend backend = Backend.start(config);
     Runtime.getRuntime().addShutdownHook(new Thread(backend::close, "meshspan-stop"));
     new StartupMessage(out, access).print(backend);
