@@ -11,11 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -30,8 +32,11 @@ public final class BackendBench implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(names = "--rate", defaultValue = "20000")
-  private int rate;
+  @Option(names = "--rate", defaultValue = "20000", split = ",")
+  private List<Integer> rates;
+
+  @Option(names = "--protocol", defaultValue = "grpc")
+  private BackendUnderTest.Protocol protocol;
 
   @Option(names = "--for", defaultValue = "60s", converter = DurationConverter.class)
   private Duration runTime;
@@ -61,25 +66,26 @@ public final class BackendBench implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     ObjectNode report = new ObjectMapper().createObjectNode();
-    report.put("rate", rate).put("seconds", runTime.toSeconds());
-    report.put("warmUpSeconds", warmUpTime.toSeconds());
-    List<BackendResult> results = new ArrayList<>();
-    for (BackendUnderTest backend : backends()) {
-      System.out.printf(
-          "%s: %d spans per second for %d s, after a warm-up of %d s%n",
-          backend.name(), rate, runTime.toSeconds(), warmUpTime.toSeconds());
-      Path parent = Path.of(System.getProperty("java.io.tmpdir"));
-      try (TemporaryDirectory directory = TemporaryDirectory.create(parent)) {
-        BackendResult result = measure(backend, directory.path());
-        results.add(result);
-        report.withArray("backends").add(result.json());
+    report.put("seconds", runTime.toSeconds()).put("warmUpSeconds", warmUpTime.toSeconds());
+    List<BackendUnderTest> backends = backends();
+    for (int rate : rates) {
+      List<BackendResult> results = new ArrayList<>();
+      for (BackendUnderTest backend : backends) {
+        System.out.printf(
+            "%s: %d spans per second for %d s, after a warm-up of %d s%n",
+            backend.name(), rate, runTime.toSeconds(), warmUpTime.toSeconds());
+        Path parent = Path.of(System.getProperty("java.io.tmpdir"));
+        try (TemporaryDirectory directory = TemporaryDirectory.create(parent)) {
+          BackendResult result = measure(backend, rate, directory.path());
+          results.add(result);
+          report.withArray("backends").add(result.json().put("rate", rate));
+        }
+        if (json != null) { // after each backend, since a later one may fail
+          Files.writeString(json, report.toPrettyString() + "\n");
+        }
       }
-      if (json != null) { // after each backend, since a later one may fail
-        Files.writeString(json, report.toPrettyString() + "\n");
-      }
+      System.out.printf("%n%s%n", Ratios.of(results));
     }
-    System.out.println();
-    System.out.print(Ratios.of(results));
     return 0;
   }
 
@@ -92,32 +98,42 @@ public final class BackendBench implements Callable<Integer> {
       backends.add(new MeshspanBackend(durability.name().toLowerCase(Locale.ROOT), "Meshspan"));
     }
     if (peers != null) {
-      Path jaeger = peers.resolve("jaeger").toAbsolutePath();
-      Path tempo = peers.resolve("tempo").toAbsolutePath();
-      if (!Files.isExecutable(jaeger) && !Files.isExecutable(tempo)) {
-        throw new ParameterException(
-            spec.commandLine(), "--peers: no executable jaeger or tempo in " + peers);
-      }
-      if (Files.isExecutable(tempo)) {
-        backends.add(new TempoBackend(tempo));
-      }
-      if (Files.isExecutable(jaeger)) {
-        backends.add(new JaegerBackend(jaeger));
-      }
+      backends.addAll(peers());
     }
     return backends;
   }
 
-  private BackendResult measure(BackendUnderTest backend, Path directory)
+  /** Those that receive the protocol. */
+  private List<BackendUnderTest> peers() {
+    Map<String, Function<Path, BackendUnderTest>> known =
+        protocol == BackendUnderTest.Protocol.GRPC
+            ? Map.of("tempo", TempoBackend::new, "jaeger", JaegerBackend::new)
+            : Map.of("victoria-traces", VictoriaTracesBackend::new);
+    List<String> names = known.keySet().stream().sorted(Comparator.reverseOrder()).toList();
+    List<BackendUnderTest> found =
+        names.stream()
+            .filter(name -> Files.isExecutable(peers.resolve(name)))
+            .map(name -> known.get(name).apply(peers.resolve(name).toAbsolutePath()))
+            .toList();
+    if (found.isEmpty()) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--peers: no executable %s in %s; victoria-traces needs --protocol http, the others grpc"
+              .formatted(String.join(" or ", names), peers));
+    }
+    return found;
+  }
+
+  private BackendResult measure(BackendUnderTest backend, int rate, Path directory)
       throws IOException, InterruptedException {
     Path data = Files.createDirectory(directory.resolve("data"));
     BackendUnderTest.Launch launch = backend.launch(data);
     try (BackendProcess process = BackendProcess.start(launch, directory.resolve("backend.log"))) {
-      JsonNode warmUp = load(launch.otlpPort(), WARM_UP_SEED, warmUpTime, directory);
+      JsonNode warmUp = load(launch, rate, WARM_UP_SEED, warmUpTime, directory);
       long warmUpSpans = awaitSpans(launch.received(), warmUp.path("exported").longValue());
       double cpuBefore = process.cpuSeconds();
       QueryRunner queries = QueryRunner.start(isWithoutQueries ? List.of() : launch.queries());
-      JsonNode load = load(launch.otlpPort(), SEED, runTime, directory);
+      JsonNode load = load(launch, rate, SEED, runTime, directory);
       Map<String, QueryTimings> timings = queries.stop();
       if (queries.failures() > 0) {
         System.out.println("  first failed query: " + queries.firstFailure());
@@ -143,13 +159,15 @@ public final class BackendBench implements Callable<Integer> {
   }
 
   /** Returns the report of {@code meshspan load}. The same seed creates the same spans. */
-  private JsonNode load(int port, long seed, Duration time, Path directory)
+  private JsonNode load(
+      BackendUnderTest.Launch launch, int rate, long seed, Duration time, Path directory)
       throws IOException, InterruptedException {
     Path report = directory.resolve("load.json");
     Path log = directory.resolve("load.log");
     Files.deleteIfExists(report);
     List<String> arguments = new ArrayList<>(List.of("load"));
-    arguments.addAll(List.of("--endpoint", "http://127.0.0.1:" + port, "--seed", "" + seed));
+    arguments.addAll(List.of("--endpoint", launch.otlp().get(protocol), "--seed", "" + seed));
+    arguments.addAll(List.of("--protocol", protocol.name().toLowerCase(Locale.ROOT)));
     arguments.addAll(List.of("--rate", "" + rate, "--for", time.toSeconds() + "s"));
     arguments.addAll(List.of("--report", report.toString()));
     Process load =

@@ -15,6 +15,7 @@ final class BackendProcess implements AutoCloseable {
       Pattern.compile("^VmHWM:\\s+(\\d+) kB$", Pattern.MULTILINE);
 
   private final Process process;
+  private double startSeconds;
 
   private BackendProcess(Process process) {
     this.process = process;
@@ -23,6 +24,7 @@ final class BackendProcess implements AutoCloseable {
   /** Starts the backend and waits until it is ready. */
   static BackendProcess start(BackendUnderTest.Launch launch, Path log)
       throws IOException, InterruptedException {
+    long started = System.nanoTime();
     Process process =
         launch.process().redirectErrorStream(true).redirectOutput(log.toFile()).start();
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
@@ -33,8 +35,9 @@ final class BackendProcess implements AutoCloseable {
         backend.close();
         throw new IOException("the backend did not start:\n" + Files.readString(log));
       }
-      TimeUnit.MILLISECONDS.sleep(100);
+      TimeUnit.MILLISECONDS.sleep(10);
     }
+    backend.startSeconds = (double) (System.nanoTime() - started) / 1e9;
     return backend;
   }
 
@@ -44,6 +47,11 @@ final class BackendProcess implements AutoCloseable {
     } catch (IOException e) {
       return false; // not yet
     }
+  }
+
+  /** From the start of the process until it answered. */
+  double startSeconds() {
+    return startSeconds;
   }
 
   double cpuSeconds() {

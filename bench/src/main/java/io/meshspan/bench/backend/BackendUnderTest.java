@@ -6,6 +6,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** A backend that can be put under load. */
 interface BackendUnderTest {
@@ -24,17 +25,31 @@ interface BackendUnderTest {
   /**
    * A configured backend.
    *
-   * @param otlpPort the port for OTLP/gRPC
+   * @param otlp the URL for each protocol of OTLP that it receives
    * @param url where its HTTP API is
    * @param readyUrl a URL that returns 200 when the backend takes and shows spans
    */
   record Launch(
       ProcessBuilder process,
-      int otlpPort,
+      Map<Protocol, String> otlp,
       String url,
       String readyUrl,
       SpanCounter received,
       List<BenchQuery> queries) {}
+
+  /** The transports of OTLP. */
+  enum Protocol {
+    GRPC,
+    HTTP
+  }
+
+  static Map<Protocol, String> otlp(int grpcPort, int httpPort) {
+    return Map.of(
+        Protocol.GRPC,
+        "http://127.0.0.1:" + grpcPort,
+        Protocol.HTTP,
+        "http://127.0.0.1:" + httpPort);
+  }
 
   static List<Integer> freePorts(int count) throws IOException {
     List<ServerSocket> sockets = new ArrayList<>();

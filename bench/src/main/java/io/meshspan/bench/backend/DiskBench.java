@@ -46,8 +46,8 @@ public final class DiskBench implements Callable<Integer> {
     Path data = Files.createDirectory(directory.resolve("data"));
     BackendUnderTest.Launch launch = backend.launch(data);
     try (BackendProcess process = BackendProcess.start(launch, directory.resolve("backend.log"))) {
-      int otlpHttpPort = launch.otlpPort() + 1;
-      importFile(file, otlpHttpPort, directory.resolve("import.log"));
+      importFile(
+          file, launch.otlp().get(BackendUnderTest.Protocol.HTTP), directory.resolve("import.log"));
       long spans = launch.received().read();
       backend.flushAndStop(launch, process, data);
       double bytes = DiskUsage.of(backend, data).kept();
@@ -56,11 +56,10 @@ public final class DiskBench implements Callable<Integer> {
     }
   }
 
-  private static void importFile(Path file, int port, Path log)
+  private static void importFile(Path file, String endpoint, Path log)
       throws IOException, InterruptedException {
     Process process =
-        JavaProcess.meshspan(
-                List.of("import", "--endpoint", "http://127.0.0.1:" + port, file.toString()))
+        JavaProcess.meshspan(List.of("import", "--endpoint", endpoint, file.toString()))
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();

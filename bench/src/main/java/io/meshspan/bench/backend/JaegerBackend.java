@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** Jaeger 2 with Badger on disk, configured like its own example. */
 record JaegerBackend(Path executable) implements BackendUnderTest {
@@ -57,7 +58,7 @@ record JaegerBackend(Path executable) implements BackendUnderTest {
     String base = "http://127.0.0.1:" + query;
     return new Launch(
         new ProcessBuilder(executable.toString(), "--config", config.toString()),
-        otlp,
+        Map.of(Protocol.GRPC, "http://127.0.0.1:" + otlp),
         base,
         base + "/api/services",
         new SpanCounter(

@@ -23,7 +23,7 @@ record MeshspanBackend(String durability, String name) implements BackendUnderTe
     arguments.addAll(List.of("--durability", durability));
     return new Launch(
         JavaProcess.meshspan(arguments),
-        4_317 + offset,
+        BackendUnderTest.otlp(4_317 + offset, 4_318 + offset),
         jaeger,
         jaeger + "/api/services",
         new SpanCounter(jaeger + "/api/meshspan/status", "\"spansHeld\":\\s*(\\d+)"),

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Tempo 3 as one process with local blocks. */
@@ -62,7 +63,7 @@ record TempoBackend(Path executable) implements BackendUnderTest {
     queries.add(0, new BenchQuery(BenchQuery.TRACE_BY_ID, base + "/api/v2/traces/{traceId}"));
     return new Launch(
         new ProcessBuilder(executable.toString(), "-config.file=" + config),
-        otlp,
+        Map.of(Protocol.GRPC, "http://127.0.0.1:" + otlp),
         base,
         base + "/ready",
         metric(base, "tempo_distributor_spans_received_total"),

@@ -7,6 +7,7 @@ import io.meshspan.query.series.SeriesLimits;
 import io.meshspan.query.series.TimeGrid;
 import io.meshspan.query.traceql.MetricsEvaluator;
 import io.meshspan.query.traceql.MetricsQuery;
+import io.meshspan.query.traceql.TraceQl;
 import io.meshspan.store.SeriesKey;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanProjection;
@@ -81,9 +82,21 @@ final class StoreQueries {
         "Q4h TraceQL: count by an attribute, a day by 20 s",
         5,
         () -> metrics("{} | count_over_time() by (span.mesh.message.type)", 20));
+    measure(
+        "Q4i TraceQL: p99 by an attribute, a day by minutes",
+        5,
+        () -> metrics("{} | quantile_over_time(duration, 0.99) by (span.mesh.message.type)", 60));
     measure("Q5a services and operations", 100, () -> store.services().forEach(store::operations));
     measure("Q5b attribute keys, all", 20, () -> check(!store.keys(TimeRange.ALWAYS).isEmpty()));
     measure("Q5c calls between services, all", 10, this::calls);
+    measure(
+        "Q6a TraceQL: A >> B, in different traces",
+        5,
+        () -> findNothing("{ name = \"raft.log_replicate\" } >> { name = \"crdt.merge\" }"));
+    measure(
+        "Q6b TraceQL: A >> B, the wrong way round",
+        5,
+        () -> findNothing("{ name = \"mape_k.monitor\" } >> { name = \"mape_k.cycle\" }"));
     return times;
   }
 
@@ -162,14 +175,19 @@ final class StoreQueries {
     check(!run.result().series().isEmpty());
   }
 
+  private void findNothing(String text) {
+    TraceQl query = TraceQl.parse(text);
+    QueryService.of(store)
+        .scan(
+            TimeRange.ALWAYS,
+            query.requiredPredicate(),
+            trace -> {
+              check(query.match(trace).isEmpty());
+              return Next.CONTINUE;
+            });
+  }
+
   private void calls() {
-    Map<String, long[]> byCaller = new HashMap<>();
-    store.calls(
-        TimeRange.ALWAYS,
-        (caller, callee) -> {
-          byCaller.computeIfAbsent(caller, any -> new long[1])[0]++;
-          return Next.CONTINUE;
-        });
-    check(!byCaller.isEmpty());
+    check(!QueryService.of(store).dependencies(TimeRange.ALWAYS).sorted().isEmpty());
   }
 }
