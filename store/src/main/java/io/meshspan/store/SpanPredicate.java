@@ -229,6 +229,28 @@ public sealed interface SpanPredicate {
     }
   }
 
+  /**
+   * The spans that pass {@code self}, with a hint for scans of traces: the caller needs only those
+   * that have a relative which passes {@code relative}. A store may skip the others.
+   */
+  record WithRelative(SpanPredicate self, Relation relation, SpanPredicate relative)
+      implements SpanPredicate {
+    @Override
+    public boolean test(Span span) {
+      return self.test(span);
+    }
+  }
+
+  /** What a relative is to a span. */
+  enum Relation {
+    PARENT,
+    CHILD,
+    ANCESTOR,
+    DESCENDANT,
+    /** Any span of the trace, including the span itself. */
+    SAME_TRACE
+  }
+
   /** Which part of a span has an attribute. */
   enum Place {
     SPAN,

@@ -4,8 +4,16 @@ import java.util.Arrays;
 
 /** A growing byte array. Not thread-safe. */
 public class ByteWriter {
-  private byte[] bytes = new byte[256];
+  private byte[] bytes;
   private int size;
+
+  public ByteWriter() {
+    this(256);
+  }
+
+  public ByteWriter(int capacity) {
+    this.bytes = new byte[capacity];
+  }
 
   public final byte[] toBytes() {
     return Arrays.copyOf(bytes, size);

@@ -81,6 +81,9 @@ record SqlCondition(
   }
 
   private static Stream<SpanPredicate> conjuncts(SpanPredicate predicate) {
+    if (predicate instanceof SpanPredicate.WithRelative related) {
+      return conjuncts(related.self());
+    }
     return predicate instanceof SpanPredicate.All all
         ? all.of().stream().flatMap(SqlCondition::conjuncts)
         : Stream.of(predicate);
@@ -126,6 +129,8 @@ record SqlCondition(
         return all(all.of().stream().map(this::translate).toList());
       } else if (predicate instanceof SpanPredicate.Any any) {
         return any(any.of().stream().map(this::translate).toList());
+      } else if (predicate instanceof SpanPredicate.WithRelative related) {
+        return translate(related.self());
       } else if (predicate instanceof SpanPredicate.OnName name) {
         return names(name.accepts());
       } else if (predicate instanceof SpanPredicate.OnService service) {

@@ -22,12 +22,16 @@ final class BatchWriter extends ByteWriter {
   static final byte CODEC = 0;
   static final int HEADER_BYTES = 2;
 
-  private final Map<String, Integer> strings = new HashMap<>();
+  private final Map<String, Integer> strings;
   private final Map<Scope, Integer> scopes = new HashMap<>();
   private final Map<Resource, Integer> resources = new HashMap<>();
   private int level;
 
-  private BatchWriter() {}
+  /** Starts with the room that typical spans need. */
+  private BatchWriter(int spans) {
+    super(HEADER_BYTES + Math.min(spans, 8_192) * 128);
+    this.strings = new HashMap<>(Math.min(spans, 8_192) * 2);
+  }
 
   /** The body of a frame; several if the batch exceeds the maximum length. */
   static List<byte[]> bodies(List<Span> batch) {
@@ -49,7 +53,7 @@ final class BatchWriter extends ByteWriter {
   }
 
   private static byte[] write(List<Span> batch) {
-    BatchWriter out = new BatchWriter();
+    BatchWriter out = new BatchWriter(batch.size());
     out.int8(VERSION);
     out.int8(CODEC);
     out.varint(batch.size());
@@ -90,11 +94,12 @@ final class BatchWriter extends ByteWriter {
   }
 
   private void string(String text) {
-    Integer known = strings.putIfAbsent(text, strings.size() + 1);
+    Integer known = strings.get(text);
     if (known != null) {
       varint(known);
       return;
     }
+    strings.put(text, strings.size() + 1);
     varint(0);
     int length = text.length();
     boolean isUtf16 = isUtf16(text);

@@ -5,6 +5,7 @@ import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
+import io.meshspan.store.segment.BlockCache;
 import io.meshspan.store.segment.CalleeObserver;
 import io.meshspan.store.segment.TraceSource;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ import java.util.Set;
 final class CallerLookup implements CalleeObserver {
   private final List<TraceSource> sources;
   private final CallObserver observer;
+  private final BlockCache cache = new BlockCache();
   private Optional<TraceId> last = Optional.empty();
   private final Map<SpanId, Set<String>> callers = new HashMap<>();
 
@@ -34,7 +36,7 @@ final class CallerLookup implements CalleeObserver {
     if (!last.equals(Optional.of(trace))) {
       callers.clear();
       for (TraceSource source : sources) {
-        source.resourcesOf(trace, this::add);
+        source.resourcesOf(trace, cache, this::add);
       }
       last = Optional.of(trace);
     }

@@ -2,6 +2,7 @@ package io.meshspan.store.disk;
 
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.TraceId;
+import io.meshspan.store.segment.BlockCache;
 import io.meshspan.store.segment.Segment;
 import io.meshspan.store.segment.SegmentHistory;
 import io.meshspan.store.segment.SegmentWriter;
@@ -157,16 +158,17 @@ final class Compaction {
     PriorityQueue<Turn> turns =
         new PriorityQueue<>(Comparator.comparing((Turn turn) -> turn.part.position()).reversed());
     parts.forEach(part -> addNext(part.oldestFirst(), turns));
+    BlockCache cache = new BlockCache();
     Set<TraceId> inSeveral = new HashSet<>();
     while (!turns.isEmpty()) {
       Turn turn = turns.poll();
       TraceId id = turn.part.id();
       List<Span> spans = turn.part.spans().get();
       addNext(turn.rest, turns);
-      if (parts.stream().mapToInt(each -> each.partsOf(id)).sum() == 1) {
+      if (TraceParts.count(parts, id) == 1) {
         writer.add(id, spans);
       } else if (inSeveral.add(id)) {
-        writer.add(id, TraceParts.join(parts, id));
+        writer.add(id, TraceParts.join(parts, id, cache));
       }
     }
     if (parts.stream().anyMatch(each -> !each.damagedBlocks().isEmpty())) {

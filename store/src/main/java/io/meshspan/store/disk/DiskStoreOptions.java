@@ -32,12 +32,12 @@ public record DiskStoreOptions(
     }
   }
 
-  /** Syncs every batch; memtables of 131,072 spans or an eighth of the JVM's maximum heap. */
+  /** Syncs every batch; memtables of 65,536 spans or an eighth of the JVM's maximum heap. */
   public static DiskStoreOptions standard() {
     long share = Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 8);
     long headBytes = Math.min(share, MAX_MEMTABLE_BYTES);
     return new DiskStoreOptions(
-        100_000, new Durability.Sync(), Retention.standard(), 1 << 17, headBytes);
+        100_000, new Durability.Sync(), Retention.standard(), 1 << 16, headBytes);
   }
 
   public DiskStoreOptions with(Durability other) {

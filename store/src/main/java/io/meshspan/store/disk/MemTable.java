@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toList;
 
 import io.meshspan.store.AppendOutcome;
 import io.meshspan.store.AttributeKey;
+import io.meshspan.store.CallObserver;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.Operation;
 import io.meshspan.store.SpanObserver;
@@ -20,6 +21,7 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanHeapUsage;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
+import io.meshspan.store.segment.BlockCache;
 import io.meshspan.store.segment.CalleeObserver;
 import io.meshspan.store.segment.Segment.ServiceOperation;
 import io.meshspan.store.segment.TracePart;
@@ -42,6 +44,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -57,6 +60,7 @@ final class MemTable implements TraceSource {
   private final Map<TraceId, MemTableTrace> byId = new ConcurrentHashMap<>();
   private final Set<ServiceOperation> operations = ConcurrentHashMap.newKeySet();
   private final MemTableRollups rollups = new MemTableRollups();
+  private final TextIndex texts = new TextIndex();
   private final int spansPerTrace;
 
   /** Traces without spans here: all that came were duplicates or beyond the limit. */
@@ -95,15 +99,17 @@ final class MemTable implements TraceSource {
     List<Span> added = new ArrayList<>(batch.size());
     int rejected = 0;
     FragmentMerger merger = new FragmentMerger();
+    BlockCache cache = new BlockCache();
     for (Map.Entry<TraceId, List<Span>> entry : byTrace.entrySet()) {
       MemTableTrace known = byId.get(entry.getKey());
-      MemTableTrace trace = known == null ? begin(entry.getKey(), elsewhere) : known;
+      MemTableTrace trace = known == null ? begin(entry.getKey(), elsewhere, cache) : known;
       List<Span> fragments = new ArrayList<>(0);
       for (Span span : entry.getValue()) {
         if (span.fragment().isPresent()) {
           fragments.add(span);
         } else if (trace.isNew(span)) {
           if (trace.knownSpans() < spansPerTrace) {
+            texts.add(span, trace.texts());
             trace.add(span);
             weigh(span);
             added.add(span);
@@ -131,6 +137,7 @@ final class MemTable implements TraceSource {
     List<Span> stored = trace.withIdsOf(fragments, () -> TraceParts.join(elsewhere, trace.id()));
     FragmentMerger.Change change =
         merger.merge(stored, fragments, spansPerTrace - trace.knownSpans());
+    change.written().forEach(span -> texts.add(span, trace.texts()));
     trace.apply(change);
     change.written().forEach(this::weigh);
     if (!change.replaced().isEmpty()) {
@@ -145,12 +152,13 @@ final class MemTable implements TraceSource {
     }
   }
 
-  private MemTableTrace begin(TraceId id, Collection<? extends TraceSource> elsewhere) {
+  private MemTableTrace begin(
+      TraceId id, Collection<? extends TraceSource> elsewhere, BlockCache cache) {
     MemTableTrace empty = emptyTraces.get(id);
     if (empty != null) {
       return empty;
     }
-    List<Span> spansElsewhere = TraceParts.join(elsewhere, id);
+    List<Span> spansElsewhere = TraceParts.join(elsewhere, id, cache);
     MemTableTrace trace = new MemTableTrace(id, spansElsewhere);
     if (!spansElsewhere.isEmpty()) {
       emptyTraces.put(id, trace);
@@ -271,7 +279,7 @@ final class MemTable implements TraceSource {
   }
 
   @Override
-  public void resourcesOf(TraceId id, BiConsumer<SpanId, Resource> to) {
+  public void resourcesOf(TraceId id, BlockCache cache, BiConsumer<SpanId, Resource> to) {
     MemTableTrace trace = byId.get(id);
     if (trace != null) {
       trace.visible().forEach(span -> to.accept(span.spanId(), span.resource()));
@@ -279,18 +287,22 @@ final class MemTable implements TraceSource {
   }
 
   @Override
-  public Iterator<TracePart> newestFirst(TraceFilter filter, BooleanSupplier shouldContinue) {
+  public Iterator<TracePart> newestFirst(
+      TraceFilter filter, Predicate<TraceId> isElsewhere, BooleanSupplier shouldContinue) {
     TracePosition newest =
         new TracePosition(
             filter.range().endEpochNanos(), new TraceId(Long.MIN_VALUE, Long.MIN_VALUE));
     // The scan may have seen later traces already, in other sources.
     long begun = traces;
-    return newestFirst.tailMap(newest).values().stream()
-        .takeWhile(trace -> shouldContinue.getAsBoolean())
-        .filter(trace -> trace.number() < begun && trace.mayHaveSpanIn(filter.range()))
-        .filter(trace -> trace.matches(filter))
-        .map(MemTableTrace::part)
-        .iterator();
+    Predicate<TextSignature> required = texts.requiredBy(filter.predicate());
+    return new MemTableScan(
+        newestFirst.tailMap(newest).values().iterator(),
+        trace ->
+            trace.number() < begun
+                && trace.mayHaveSpanIn(filter.range())
+                && required.test(trace.texts())
+                && trace.matches(filter),
+        shouldContinue);
   }
 
   /** By first start, equal ones by descending id: in the order of a segment. */
@@ -314,9 +326,9 @@ final class MemTable implements TraceSource {
     return Next.CONTINUE;
   }
 
-  Next calls(TimeRange range, CalleeObserver observer) {
+  Next calls(TimeRange range, CallObserver known, CalleeObserver unresolved) {
     for (MemTableTrace trace : byId.values()) {
-      if (trace.mayHaveSpanIn(range) && trace.calls(range, observer) == Next.STOP) {
+      if (trace.mayHaveSpanIn(range) && trace.calls(range, known, unresolved) == Next.STOP) {
         return Next.STOP;
       }
     }

@@ -1,5 +1,6 @@
 package io.meshspan.store.disk;
 
+import io.meshspan.store.CallObserver;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanProjection;
@@ -28,8 +29,12 @@ import java.util.stream.IntStream;
 
 /** The spans of a trace in a memtable. One writer at a time, many readers. */
 final class MemTableTrace {
+  /** In larger traces, a linear search for each parent is slower than a map. */
+  private static final int MAX_SEARCHED_SPANS = 64;
+
   private final TraceId id;
   private final List<Span.Identity> elsewhere;
+  private final TextSignature texts = new TextSignature();
   private long number;
 
   // Only for the writer.
@@ -65,6 +70,11 @@ final class MemTableTrace {
 
   TraceId id() {
     return id;
+  }
+
+  /** Covers all spans that were published before. */
+  TextSignature texts() {
+    return texts;
   }
 
   boolean isEmpty() {
@@ -228,16 +238,42 @@ final class MemTableTrace {
     return false;
   }
 
-  /** Passes on the spans that start in the range and have a parent. */
-  Next calls(TimeRange range, CalleeObserver observer) {
-    for (Span span : visible()) {
-      if (span.parent().isPresent()
-          && range.contains(span.startEpochNanos())
-          && observer.see(id, span.parent().get(), span.resource()) == Next.STOP) {
-        return Next.STOP;
+  /**
+   * Passes on the spans that start in the range and have a parent.
+   *
+   * @param known receives calls whose caller is known
+   * @param unresolved receives all others
+   */
+  Next calls(TimeRange range, CallObserver known, CalleeObserver unresolved) {
+    List<Span> spans = visible();
+    boolean isSimple = elsewhere.isEmpty() && spans.size() <= MAX_SEARCHED_SPANS;
+    for (Span span : spans) {
+      if (span.parent().isPresent() && range.contains(span.startEpochNanos())) {
+        Span parent = isSimple ? onlyWithId(spans, span.parent().get()) : null;
+        Next next =
+            parent == null
+                ? unresolved.see(id, span.parent().get(), span.resource())
+                : known.accept(known.nameOf(parent.resource()), known.nameOf(span.resource()));
+        if (next == Next.STOP) {
+          return Next.STOP;
+        }
       }
     }
     return Next.CONTINUE;
+  }
+
+  /** Null unless exactly one span has this id. */
+  private static Span onlyWithId(List<Span> spans, SpanId id) {
+    Span found = null;
+    for (Span span : spans) {
+      if (span.spanId().bits() == id.bits()) {
+        if (found != null) {
+          return null;
+        }
+        found = span;
+      }
+    }
+    return found;
   }
 
   Next observe(SpanProjection projection, SpanObserver observer) {

@@ -6,6 +6,7 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanVersions;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
+import io.meshspan.store.segment.BlockCache;
 import io.meshspan.store.segment.TracePart;
 import io.meshspan.store.segment.TraceSource;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ final class MergingScan {
   private final List<TraceSource> sources;
   private final PriorityQueue<Turn> turns =
       new PriorityQueue<>(Comparator.comparing((Turn turn) -> turn.part.position()));
+  private final BlockCache cache = new BlockCache();
   private final Set<TraceId> mayRepeat = new HashSet<>();
 
   private MergingScan(List<TraceSource> sources) {
@@ -38,9 +40,19 @@ final class MergingScan {
     MergingScan scan = new MergingScan(view.sources());
     BooleanSupplier shouldContinue = () -> visitor.onIdle() == TraceVisitor.Next.CONTINUE;
     for (TraceSource source : scan.sources) {
-      scan.nextOf(source.newestFirst(filter, shouldContinue), source);
+      scan.nextOf(
+          source.newestFirst(filter, id -> scan.isElsewhere(id, source), shouldContinue), source);
     }
     scan.run(filter, visitor);
+  }
+
+  private boolean isElsewhere(TraceId id, TraceSource here) {
+    for (TraceSource source : sources) {
+      if (source != here && source.partsOf(id) > 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void nextOf(Iterator<TracePart> rest, TraceSource source) {
@@ -80,14 +92,14 @@ final class MergingScan {
     if (turn.source == sources.get(0)) {
       mayRepeat.add(id);
     }
-    if (sources.stream().mapToInt(source -> source.partsOf(id)).sum() <= 1) {
+    if (TraceParts.count(sources, id) <= 1) {
       return here;
     }
     mayRepeat.add(id);
     List<Span> all = new ArrayList<>();
     for (TraceSource source : sources) {
       boolean isAllOfIt = source == turn.source && source.partsOf(id) == 1;
-      all.addAll(isAllOfIt ? here : source.spansOf(id));
+      all.addAll(isAllOfIt ? here : source.spansOf(id, cache));
     }
     SpanVersions.removeReplaced(all);
     all.sort(Trace.BY_START);

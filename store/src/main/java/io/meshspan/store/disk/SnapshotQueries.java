@@ -84,7 +84,7 @@ abstract class SnapshotQueries implements SpanStore {
     Snapshot now = snapshot();
     CallerLookup callers = new CallerLookup(now.sources(), observer);
     for (MemTable memTable : now.memTables()) {
-      if (memTable.calls(range, callers) == TraceVisitor.Next.STOP) {
+      if (memTable.calls(range, observer, callers) == TraceVisitor.Next.STOP) {
         return;
       }
     }

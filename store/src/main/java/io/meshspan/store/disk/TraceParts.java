@@ -4,6 +4,7 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanVersions;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
+import io.meshspan.store.segment.BlockCache;
 import io.meshspan.store.segment.TraceSource;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -15,12 +16,26 @@ import java.util.function.Predicate;
 final class TraceParts {
   private TraceParts() {}
 
+  /** The number of parts of a trace in these sources. */
+  static int count(List<? extends TraceSource> sources, TraceId id) {
+    int parts = 0;
+    for (TraceSource source : sources) {
+      parts += source.partsOf(id);
+    }
+    return parts;
+  }
+
   /** The latest version of each span in these sources, in the order of their start. */
   static List<Span> join(Collection<? extends TraceSource> sources, TraceId id) {
+    return join(sources, id, new BlockCache());
+  }
+
+  /** The same, for a caller that reads many traces. */
+  static List<Span> join(Collection<? extends TraceSource> sources, TraceId id, BlockCache cache) {
     List<Span> spans = new ArrayList<>();
     int found = 0;
     for (TraceSource source : sources) {
-      found += spans.addAll(source.spansOf(id)) ? 1 : 0;
+      found += spans.addAll(source.spansOf(id, cache)) ? 1 : 0;
     }
     if (found > 1) {
       SpanVersions.removeReplaced(spans);

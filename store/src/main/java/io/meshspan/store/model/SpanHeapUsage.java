@@ -35,7 +35,7 @@ public final class SpanHeapUsage {
 
   /** The usage of the resource and the scope. */
   public static long ofShared(Span span) {
-    return of(span.resource().attributes()) + of(span.scope().attributes());
+    return span.resource().heapUsage() + of(span.scope().attributes());
   }
 
   public static long of(List<Attribute> attributes) {

@@ -2,6 +2,8 @@ package io.meshspan.store.segment;
 
 import io.meshspan.store.bytes.ByteReader;
 import io.meshspan.store.bytes.ByteWriter;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /** Numbers of different widths without gaps, lowest bit first. */
@@ -46,7 +48,11 @@ final class BitPackedArray {
   static BitPackedArray read(ByteReader in) {
     byte[] bytes = in.raw(in.varint());
     long[] words = new long[bytes.length / 8 + 2];
-    for (int i = 0; i < bytes.length; i++) {
+    ByteBuffer.wrap(bytes)
+        .order(ByteOrder.LITTLE_ENDIAN)
+        .asLongBuffer()
+        .get(words, 0, bytes.length / 8);
+    for (int i = bytes.length & ~7; i < bytes.length; i++) {
       words[i >>> 3] |= (bytes[i] & 0xFFL) << ((i & 7) << 3);
     }
     return new BitPackedArray(words, 0);

@@ -3,13 +3,18 @@ package io.meshspan.store.segment;
 import io.meshspan.store.bytes.ByteReader;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.function.ObjLongConsumer;
 
 /** The columns of one block, which are decoded when they are needed. Not thread-safe. */
 final class Block {
+  /** In {@link #parentRows}: the span has no parent. */
+  static final int NO_PARENT = -1;
+
+  /** In {@link #parentRows}: the parent is in another part, or several rows have its id. */
+  static final int FOREIGN_PARENT = -2;
+
   private static final long[] NO_NUMBERS = {};
   private static final int MAX_VALUES = 1 << 26;
 
@@ -22,10 +27,14 @@ final class Block {
   private final int[] ids;
   private final int[] counts;
   private final int[] offsets;
-  private final Map<Integer, long[]> numbers = new HashMap<>();
-  private final Map<Integer, StringColumn> texts = new HashMap<>();
+
+  // What is decoded already: by id for the sections of all rows, by index for the columns.
+  private final long[][] numbersById = new long[Section.FIRST_COLUMN][];
+  private final long[][] numbers;
+  private final StringColumn[] texts;
   private long[] starts;
   private int[] firstRows;
+  private int[] parentRows;
 
   Block(BlockIndex.Entry entry, ByteBuffer bytes, SegmentTables tables, Deflation deflation) {
     this.entry = entry;
@@ -40,6 +49,8 @@ final class Block {
     this.ids = new int[sections];
     this.counts = new int[sections];
     this.offsets = new int[sections + 1];
+    this.numbers = new long[sections][];
+    this.texts = new StringColumn[sections];
     for (int i = 0; i < sections; i++) {
       ids[i] = (int) in.varint();
       counts[i] = in.upTo(MAX_VALUES);
@@ -123,14 +134,24 @@ final class Block {
 
   /** The numbers of a section or column; none if the block lacks it. */
   long[] numbers(int section) {
-    long[] known = numbers.get(section);
-    if (known != null) {
-      return known;
+    if (section >= Section.FIRST_COLUMN) {
+      return decoded(section);
     }
+    if (numbersById[section] == null) {
+      numbersById[section] = decoded(section);
+    }
+    return numbersById[section];
+  }
+
+  private long[] decoded(int section) {
     int index = find(section);
-    long[] read = index < 0 ? NO_NUMBERS : read(section, index);
-    numbers.put(section, read);
-    return read;
+    if (index < 0) {
+      return NO_NUMBERS;
+    }
+    if (numbers[index] == null) {
+      numbers[index] = read(section, index);
+    }
+    return numbers[index];
   }
 
   private long[] read(int section, int index) {
@@ -142,9 +163,7 @@ final class Block {
       return IntegerColumn.read(in, counts[index], deflation);
     }
     long[] raw = new long[counts[index]];
-    for (int i = 0; i < raw.length; i++) {
-      raw[i] = in.int64();
-    }
+    in.view((long) raw.length * Long.BYTES).asLongBuffer().get(raw);
     return raw;
   }
 
@@ -161,14 +180,14 @@ final class Block {
 
   /** The strings of a section or column. */
   StringColumn texts(int section) {
-    return texts.computeIfAbsent(section, this::readTexts);
-  }
-
-  private StringColumn readTexts(int section) {
     int index = find(section);
-    return index < 0
-        ? new StringColumn(List.of(), NO_NUMBERS)
-        : StringColumn.read(section(index), counts[index], tables.strings(), deflation);
+    if (index < 0) {
+      return new StringColumn(List.of(), NO_NUMBERS);
+    }
+    if (texts[index] == null) {
+      texts[index] = StringColumn.read(section(index), counts[index], tables.strings(), deflation);
+    }
+    return texts[index];
   }
 
   /** The first row of each trace, followed by the number of rows. */
@@ -204,6 +223,25 @@ final class Block {
       starts = absolute;
     }
     return starts;
+  }
+
+  /** The row of each row's parent, {@link #NO_PARENT} or {@link #FOREIGN_PARENT}. */
+  int[] parentRows() {
+    if (parentRows == null) {
+      long[] distances = numbers(Section.PARENTS);
+      int[] parents = new int[rows];
+      int next = 0;
+      for (int row = 0; row < rows; row++) {
+        if (shape(row).has(SpanShape.HAS_PARENT)) {
+          int distance = (int) distances[next++];
+          parents[row] = distance == 0 ? FOREIGN_PARENT : Objects.checkIndex(row - distance, rows);
+        } else {
+          parents[row] = NO_PARENT;
+        }
+      }
+      parentRows = parents;
+    }
+    return parentRows;
   }
 
   SpanShape shape(int row) {

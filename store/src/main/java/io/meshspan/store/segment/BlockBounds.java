@@ -28,6 +28,10 @@ record BlockBounds(
     return mostStart >= range.startEpochNanos() && leastStart <= range.endEpochNanos();
   }
 
+  boolean isWithin(TimeRange range) {
+    return range.contains(leastStart) && range.contains(mostStart);
+  }
+
   BlockBounds endingWith(long traceStart) {
     return new BlockBounds(leastStart, mostStart, mostDuration, traceStart, hasLinks);
   }

@@ -7,19 +7,22 @@ import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 
 /** Decodes the traces of one block. Not thread-safe. */
 final class BlockTraces {
-  /** From this many requests on, decoding the whole block is cheaper. */
+  /** After so many requests for an earlier trace, decoding the whole block is cheaper. */
   private static final int MAKE_ALL_FROM = 8;
 
   private final Segment segment;
   private final Block block;
   private final int[] firstRows;
-  private int requests;
+  private int restarts;
   private List<List<Span>> made;
+  private RowReader reader;
 
   BlockTraces(Segment segment, Block block) {
     this.segment = segment;
@@ -48,14 +51,13 @@ final class BlockTraces {
 
   /** The spans of the trace with this index in the block. */
   List<Span> spans(int trace) {
-    requests++;
-    if (made == null && requests >= MAKE_ALL_FROM) {
-      made = makeAll();
+    if (made == null && (reader == null || reader.row() > firstRows[trace])) {
+      made = ++restarts >= MAKE_ALL_FROM ? makeAll() : null;
+      reader = new RowReader(block, segment::traceId);
     }
     if (made != null) {
       return made.get(trace);
     }
-    RowReader reader = new RowReader(block, segment::traceId);
     while (reader.row() < firstRows[trace]) {
       reader.skip();
     }
@@ -80,12 +82,15 @@ final class BlockTraces {
   }
 
   List<List<Span>> makeAll() {
-    RowReader reader = new RowReader(block, segment::traceId);
     List<List<Span>> all = new ArrayList<>(block.traces());
-    for (int trace = 0; trace < block.traces(); trace++) {
-      all.add(read(reader, trace));
-    }
+    inOrder().forEachRemaining(all::add);
     return all;
+  }
+
+  /** Decodes each trace when it is reached. */
+  Iterator<List<Span>> inOrder() {
+    RowReader reader = new RowReader(block, segment::traceId);
+    return IntStream.range(0, block.traces()).mapToObj(trace -> read(reader, trace)).iterator();
   }
 
   private List<Span> read(RowReader reader, int trace) {

@@ -9,51 +9,54 @@ import java.util.BitSet;
 
 /** Finds the calls between services in the columns of a segment. */
 final class CallRows {
-  private CallRows() {}
+  private final Segment segment;
+  private final TimeRange range;
+  private final CallSums sums;
+  private final CalleeObserver unresolved;
+
+  private CallRows(Segment segment, TimeRange range, CallSums sums, CalleeObserver unresolved) {
+    this.segment = segment;
+    this.range = range;
+    this.sums = sums;
+    this.unresolved = unresolved;
+  }
 
   static Next show(
       Segment segment, TimeRange range, CallObserver known, CalleeObserver unresolved) {
+    CallSums sums = new CallSums(known);
+    CallRows rows = new CallRows(segment, range, sums, unresolved);
     for (Block block : segment.blocks(bounds -> bounds.overlap(range))) {
-      if (show(segment, block, range, known, unresolved) == Next.STOP) {
+      if (rows.add(block) == Next.STOP || sums.flush() == Next.STOP) {
         return Next.STOP;
       }
     }
     return Next.CONTINUE;
   }
 
-  private static Next show(
-      Segment segment,
-      Block block,
-      TimeRange range,
-      CallObserver known,
-      CalleeObserver unresolved) {
-    BlockTraces traces = new BlockTraces(segment, block);
-    long[] starts = block.starts();
-    long[] parents = block.numbers(Section.PARENTS);
-    long[] foreign = block.numbers(Section.FOREIGN_PARENTS);
+  private Next add(Block block) {
+    int[] parents = block.parentRows();
+    boolean isInRange = block.bounds().isWithin(range);
     BitSet hidden = segment.hiddenRows(block);
-    int nextParent = 0;
     int nextForeign = 0;
-    for (int row = 0; row < starts.length; row++) {
-      if (!block.shape(row).has(SpanShape.HAS_PARENT)) {
+    for (int row = 0; row < parents.length; row++) {
+      int parent = parents[row];
+      int foreign = parent == Block.FOREIGN_PARENT ? nextForeign++ : -1;
+      if (parent == Block.NO_PARENT
+          || hidden.get(row)
+          || !(isInRange || range.contains(block.starts()[row]))) {
         continue;
       }
-      int distance = (int) parents[nextParent++];
-      long parent = distance == 0 ? foreign[nextForeign++] : 0;
-      if (!range.contains(starts[row]) || hidden.get(row)) {
+      if (foreign < 0 && !hidden.get(parent)) {
+        sums.add(block.shape(parent), block.shape(row));
         continue;
       }
-      if (hidden.get(row - distance)) {
-        parent = block.numbers(Section.SPAN_IDS)[row - distance];
-        distance = 0;
-      }
+      long id =
+          foreign < 0
+              ? block.numbers(Section.SPAN_IDS)[parent]
+              : block.numbers(Section.FOREIGN_PARENTS)[foreign];
+      BlockTraces traces = new BlockTraces(segment, block);
       Resource callee = block.shape(row).resource();
-      Next next =
-          distance == 0
-              ? unresolved.see(traces.id(traces.traceOf(row)), new SpanId(parent), callee)
-              : known.accept(
-                  known.nameOf(block.shape(row - distance).resource()), known.nameOf(callee));
-      if (next == Next.STOP) {
+      if (unresolved.see(traces.id(traces.traceOf(row)), new SpanId(id), callee) == Next.STOP) {
         return Next.STOP;
       }
     }

@@ -19,8 +19,8 @@ final class ColumnsWriter {
 
   private final SegmentTablesWriter tables;
   private final Deflation deflation;
-  private final TreeMap<Integer, LongList> numbers = new TreeMap<>();
-  private final TreeMap<Integer, List<String>> texts = new TreeMap<>();
+  private final Map<Integer, LongList> numbers = new HashMap<>();
+  private final Map<Integer, List<String>> texts = new HashMap<>();
   private final LongList textHashes = new LongList();
 
   ColumnsWriter(SegmentTablesWriter tables, Deflation deflation) {
@@ -54,14 +54,15 @@ final class ColumnsWriter {
     textHashes.clear();
     TreeMap<Integer, ByteWriter> written = new TreeMap<>();
     Map<Integer, long[]> strings = new HashMap<>();
-    texts.forEach(
-        (column, values) -> {
-          ByteWriter out = new ByteWriter();
-          StringColumn ofValues = StringColumn.write(values, tables, deflation, out);
-          strings.put(column, ofValues.codes());
-          addHashes(tables.column(column), ofValues.entries());
-          written.put(column, out);
-        });
+    new TreeMap<>(texts)
+        .forEach(
+            (column, values) -> {
+              ByteWriter out = new ByteWriter();
+              StringColumn ofValues = StringColumn.write(values, tables, deflation, out);
+              strings.put(column, ofValues.codes());
+              addHashes(tables.column(column), ofValues.entries());
+              written.put(column, out);
+            });
     numbers.forEach((column, values) -> written.put(column, write(column, shapes, strings)));
     written.forEach((column, out) -> to.add(Section.FIRST_COLUMN + column, count(column), out));
     numbers.clear();

@@ -31,11 +31,24 @@ interface CompiledPredicate {
     return true;
   }
 
-  static CompiledPredicate of(SpanPredicate test, SegmentTables tables) {
+  /** Tells whether a trace of a block has no spans anywhere else. */
+  interface WholeTraces {
+    WholeTraces NONE = (block, trace) -> false;
+
+    boolean contains(Block block, int trace);
+  }
+
+  static CompiledPredicate of(SpanPredicate test, SegmentTables tables, WholeTraces whole) {
     if (test instanceof SpanPredicate.All all) {
-      return new AllOf(all.of().stream().map(each -> of(each, tables)).toList());
+      return new AllOf(all.of().stream().map(each -> of(each, tables, whole)).toList());
     } else if (test instanceof SpanPredicate.Any any) {
-      return new AnyOf(any.of().stream().map(each -> of(each, tables)).toList());
+      return new AnyOf(any.of().stream().map(each -> of(each, tables, whole)).toList());
+    } else if (test instanceof SpanPredicate.WithRelative related) {
+      return new RelativePredicate(
+          of(related.self(), tables, whole),
+          related.relation(),
+          of(related.relative(), tables, whole),
+          whole);
     } else if (test instanceof SpanPredicate.OnName name) {
       return shapes(tables, shape -> name.accepts().test(shape.name()));
     } else if (test instanceof SpanPredicate.OnService service) {
@@ -72,7 +85,9 @@ interface CompiledPredicate {
   private static BitSet rows(long[] values, LongPredicate accepts) {
     BitSet rows = new BitSet(values.length);
     for (int row = 0; row < values.length; row++) {
-      rows.set(row, accepts.test(values[row]));
+      if (accepts.test(values[row])) {
+        rows.set(row);
+      }
     }
     return rows;
   }

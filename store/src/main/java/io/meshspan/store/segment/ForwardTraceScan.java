@@ -1,6 +1,7 @@
 package io.meshspan.store.segment;
 
 import io.meshspan.store.model.Span;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -10,7 +11,7 @@ final class ForwardTraceScan implements Iterator<TracePart> {
   private final Segment segment;
   private final Iterator<Block> blocks;
   private BlockTraces traces;
-  private List<List<Span>> spans = List.of();
+  private Iterator<List<Span>> spans = Collections.emptyIterator();
   private int nextTrace;
 
   ForwardTraceScan(Segment segment) {
@@ -20,12 +21,12 @@ final class ForwardTraceScan implements Iterator<TracePart> {
 
   @Override
   public boolean hasNext() {
-    while (nextTrace == spans.size() && blocks.hasNext()) {
+    while (!spans.hasNext() && blocks.hasNext()) {
       traces = new BlockTraces(segment, blocks.next());
-      spans = traces.makeAll();
+      spans = traces.inOrder();
       nextTrace = 0;
     }
-    return nextTrace < spans.size();
+    return spans.hasNext();
   }
 
   @Override
@@ -34,7 +35,7 @@ final class ForwardTraceScan implements Iterator<TracePart> {
       throw new NoSuchElementException("no trace is left");
     }
     int trace = nextTrace++;
-    List<Span> of = spans.get(trace);
+    List<Span> of = spans.next();
     return new TracePart(traces.id(trace), traces.start(trace), () -> of);
   }
 }

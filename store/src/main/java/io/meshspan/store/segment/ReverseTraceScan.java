@@ -1,10 +1,12 @@
 package io.meshspan.store.segment;
 
 import io.meshspan.store.TraceFilter;
+import io.meshspan.store.model.TraceId;
 import java.util.BitSet;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** Reads the traces of a segment that may match a filter, newest first. */
 final class ReverseTraceScan implements Iterator<TracePart> {
@@ -17,12 +19,29 @@ final class ReverseTraceScan implements Iterator<TracePart> {
   private BitSet matching = new BitSet();
   private int nextTrace = -1;
 
-  ReverseTraceScan(Segment segment, TraceFilter filter, BooleanSupplier shouldContinue) {
+  ReverseTraceScan(
+      Segment segment,
+      TraceFilter filter,
+      Predicate<TraceId> isElsewhere,
+      BooleanSupplier shouldContinue) {
     this.segment = segment;
     this.shouldContinue = shouldContinue;
     this.tables = segment.tables();
-    this.filter = new RowFilter(segment, tables, filter.range(), filter.predicate());
+    this.filter =
+        new RowFilter(
+            segment,
+            tables,
+            filter.range(),
+            filter.predicate(),
+            (block, trace) -> isWhole(segment, block, trace, isElsewhere));
     this.nextBlock = segment.index().entries().size() - 1;
+  }
+
+  private static boolean isWhole(
+      Segment segment, Block block, int trace, Predicate<TraceId> isElsewhere) {
+    TraceId id = segment.traceId(block.firstTrace() + trace);
+    boolean mayContinueHere = trace == 0 || trace == block.traces() - 1;
+    return !(mayContinueHere && segment.partsOf(id) > 1) && !isElsewhere.test(id);
   }
 
   @Override

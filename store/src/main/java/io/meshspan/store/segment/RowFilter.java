@@ -11,11 +11,16 @@ final class RowFilter {
   private final CompiledPredicate predicate;
   private final CompiledPredicate inRange;
 
-  RowFilter(Segment segment, SegmentTables tables, TimeRange range, SpanPredicate predicate) {
+  RowFilter(
+      Segment segment,
+      SegmentTables tables,
+      TimeRange range,
+      SpanPredicate predicate,
+      CompiledPredicate.WholeTraces whole) {
     this.segment = segment;
     this.range = range;
-    this.predicate = CompiledPredicate.of(predicate, tables);
-    this.inRange = CompiledPredicate.of(new SpanPredicate.OnStart(range), tables);
+    this.predicate = CompiledPredicate.of(predicate, tables, whole);
+    this.inRange = CompiledPredicate.of(new SpanPredicate.OnStart(range), tables, whole);
   }
 
   /** Whether a block may have matching rows, without reading it. */
@@ -27,9 +32,7 @@ final class RowFilter {
 
   BitSet rows(Block block) {
     BitSet rows = predicate.rows(block);
-    BlockBounds bounds = block.bounds();
-    boolean isInRange = range.contains(bounds.leastStart()) && range.contains(bounds.mostStart());
-    if (!rows.isEmpty() && !isInRange) {
+    if (!rows.isEmpty() && !block.bounds().isWithin(range)) {
       rows.and(inRange.rows(block));
     }
     rows.andNot(segment.hiddenRows(block));

@@ -239,19 +239,31 @@ public final class Segment implements TraceSource {
 
   @Override
   public List<Span> spansOf(TraceId id) {
+    return spansOf(id, new BlockCache());
+  }
+
+  @Override
+  public List<Span> spansOf(TraceId id, BlockCache cache) {
+    if (partsOf(id) == 0) {
+      return List.of();
+    }
     List<Span> spans = new ArrayList<>();
-    forEachPart(id, (traces, trace) -> spans.addAll(traces.spans(trace)));
+    forEachPart(id, cache, (traces, trace) -> spans.addAll(traces.spans(trace)));
     return spans;
   }
 
-  private void forEachPart(TraceId id, BiConsumer<BlockTraces, Integer> action) {
+  private void forEachPart(TraceId id, BlockCache cache, BiConsumer<BlockTraces, Integer> action) {
     for (int part : parts.of(id)) {
+      int block = index.blockOf(part);
+      int trace = part - index.entries().get(block).firstTrace();
       guard.run(
           () ->
-              block(index.blockOf(part), tables())
-                  .ifPresent(
-                      block ->
-                          action.accept(new BlockTraces(this, block), part - block.firstTrace())));
+              cache
+                  .get(
+                      this,
+                      block,
+                      () -> block(block, tables()).map(read -> new BlockTraces(this, read)))
+                  .ifPresent(traces -> action.accept(traces, trace)));
     }
   }
 
@@ -287,13 +299,14 @@ public final class Segment implements TraceSource {
   }
 
   @Override
-  public void resourcesOf(TraceId id, BiConsumer<SpanId, Resource> to) {
-    forEachPart(id, (traces, trace) -> traces.resources(trace, to));
+  public void resourcesOf(TraceId id, BlockCache cache, BiConsumer<SpanId, Resource> to) {
+    forEachPart(id, cache, (traces, trace) -> traces.resources(trace, to));
   }
 
   @Override
-  public Iterator<TracePart> newestFirst(TraceFilter filter, BooleanSupplier shouldContinue) {
-    return guard.scan(new ReverseTraceScan(this, filter, shouldContinue));
+  public Iterator<TracePart> newestFirst(
+      TraceFilter filter, Predicate<TraceId> isElsewhere, BooleanSupplier shouldContinue) {
+    return guard.scan(new ReverseTraceScan(this, filter, isElsewhere, shouldContinue));
   }
 
   /** All traces, by the start of their first span here. */

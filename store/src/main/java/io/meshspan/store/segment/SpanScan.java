@@ -11,7 +11,13 @@ final class SpanScan {
 
   static Next run(Segment segment, SpanProjection projection, SpanObserver observer) {
     SegmentTables tables = segment.tables();
-    RowFilter filter = new RowFilter(segment, tables, projection.range(), projection.predicate());
+    RowFilter filter =
+        new RowFilter(
+            segment,
+            tables,
+            projection.range(),
+            projection.predicate(),
+            CompiledPredicate.WholeTraces.NONE);
     RowCursor cursor = new RowCursor(segment, tables, projection.keys());
     for (int number = 0; number < segment.index().entries().size(); number++) {
       if (filter.mayMatch(number)) {

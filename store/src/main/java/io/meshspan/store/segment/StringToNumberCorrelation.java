@@ -13,6 +13,7 @@ import java.util.Arrays;
  */
 final class StringToNumberCorrelation {
   private static final int ITSELF = -1;
+  private static final int CACHED_SHAPES = 512;
 
   // For each number, the index of the one that predicts it.
   private final int[] firstAlike;
@@ -76,12 +77,21 @@ final class StringToNumberCorrelation {
   static int[] resources(long[] shapes, int column, int count, Shapes known) {
     int[] resources = new int[count];
     int next = 0;
+    // The occurrences of the shapes that were seen last.
+    int[] cachedShapes = new int[CACHED_SHAPES];
+    int[] cachedTimes = new int[CACHED_SHAPES];
+    Arrays.fill(cachedShapes, -1);
     for (int row = 0; row < shapes.length; row++) {
       int shape = (int) shapes[row];
-      // Shortcut for attributes that every span has.
-      int times = count == shapes.length ? 1 : known.occurrences(shape, column);
-      Arrays.fill(resources, next, next + times, known.resourceOf(shape));
-      next += times;
+      int slot = shape & (CACHED_SHAPES - 1);
+      if (cachedShapes[slot] != shape) {
+        cachedShapes[slot] = shape;
+        // Shortcut for attributes that every span has.
+        cachedTimes[slot] = count == shapes.length ? 1 : known.occurrences(shape, column);
+      }
+      for (int left = cachedTimes[slot]; left > 0; left--) {
+        resources[next++] = known.resourceOf(shape);
+      }
     }
     return resources;
   }

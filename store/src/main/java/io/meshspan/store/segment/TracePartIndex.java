@@ -27,12 +27,15 @@ final class TracePartIndex {
   private final int count;
   private final ByteBuffer order;
   private final int width;
+  private final TraceIdFilter filter;
 
   TracePartIndex(ByteBuffer ids, ByteBuffer order) {
     this.ids = ids;
     this.count = ids.limit() / ID_BYTES;
     this.order = order;
     this.width = order.get(0);
+    int filterAt = Math.toIntExact(1 + (((long) count * width + 7) >>> 3) + PADDING_BYTES);
+    this.filter = new TraceIdFilter(order.slice(filterAt, order.limit() - filterAt));
   }
 
   /** Throws a runtime exception unless it has this many parts, and all can be read. */
@@ -59,7 +62,11 @@ final class TracePartIndex {
 
   /** The parts of a trace, ascending. */
   List<Integer> of(TraceId id) {
-    long hash = hash(id.high(), id.low()) >>> (64 - HASH_BITS);
+    long fullHash = hash(id.high(), id.low());
+    if (!filter.mayContain(fullHash)) {
+      return List.of();
+    }
+    long hash = fullHash >>> (64 - HASH_BITS);
     List<Integer> parts = null;
     int place = firstAtLeast(hash, count, this::hashAt);
     for (; place < count && hashAt(place) == hash; place++) {

@@ -73,7 +73,10 @@ final class TracePartNumbers {
     return out.toBytes();
   }
 
-  /** The numbers of all parts by hash, each in as many bits as the highest takes. */
+  /**
+   * The numbers of all parts by hash, each in as many bits as the highest takes; then the filter of
+   * their ids.
+   */
   byte[] order() {
     long[] sorted = hashes.toArray();
     Arrays.sort(sorted);
@@ -82,6 +85,7 @@ final class TracePartNumbers {
     out.int8(width);
     out.packed(sorted, sorted.length, width);
     out.raw(new byte[TracePartIndex.PADDING_BYTES], 0, TracePartIndex.PADDING_BYTES);
+    TraceIdFilter.write(ids, out);
     return out.toBytes();
   }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** A segment or memtable. A trace may have parts in several sources. */
 public interface TraceSource {
@@ -19,6 +20,11 @@ public interface TraceSource {
 
   /** The spans of this trace in this source, including hidden ones, in the order of their start. */
   List<Span> spansOf(TraceId id);
+
+  /** The same, for a caller that reads many traces. */
+  default List<Span> spansOf(TraceId id, BlockCache cache) {
+    return spansOf(id);
+  }
 
   /**
    * Sets which spans of a trace have a newer version in another source. Counts, sums and scans of
@@ -32,13 +38,15 @@ public interface TraceSource {
   Set<TraceId> tracesWithHiddenSpans();
 
   /** Passes on the id and resource of each span of this trace. */
-  void resourcesOf(TraceId id, BiConsumer<SpanId, Resource> to);
+  void resourcesOf(TraceId id, BlockCache cache, BiConsumer<SpanId, Resource> to);
 
   /**
    * All parts with a matching span, and possibly others, by the start of their first span here,
    * newest first. A trace may occur more than once.
    *
+   * @param isElsewhere whether another source has spans of a trace
    * @param shouldContinue ends the iteration once it returns false
    */
-  Iterator<TracePart> newestFirst(TraceFilter filter, BooleanSupplier shouldContinue);
+  Iterator<TracePart> newestFirst(
+      TraceFilter filter, Predicate<TraceId> isElsewhere, BooleanSupplier shouldContinue);
 }

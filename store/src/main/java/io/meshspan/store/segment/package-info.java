@@ -108,7 +108,8 @@
  * entry   := length:varint crc:int32 rows:varint traces:varint leastStart:varint (mostStart - leastStart):varint mostDuration:varint
  *            lastTraceStart:varint hasLinks:int8 filterLength:varint; blocks follow each other from byte 5 on
  * traceIds := 16 bytes for each part, in order
- * partOrder := width:int8 packed (the number of each part, by the highest 38 bits of its trace id's hash, then by itself) 4 bytes of zeros;
+ * partOrder := width:int8 packed (the number of each part, by the highest 38 bits of its trace id's hash, then by itself) 4 bytes of zeros,
+ *            then (word:int64)* to the end of the section: a {@code TraceIdFilter}, which may be absent;
  *            {@code TracePartIndex} has the hash function
  * rollUps := there:int8 tallies:varint durations:varint integers[9]: minute, service, name, kind, status, spans, nanoseconds,
  *            (first &lt;&lt; 8 | end) element of its durations, and all durations one after the other

@@ -53,6 +53,7 @@ final class InvalidSegmentTest {
             () ->
                 segment.resourcesOf(
                     SeedSpans.TRACE,
+                    new BlockCache(),
                     (id, resource) -> {
                       throw failure;
                     }))

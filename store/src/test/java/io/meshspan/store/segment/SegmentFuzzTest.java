@@ -51,7 +51,7 @@ final class SegmentFuzzTest extends FuzzTarget {
           segment -> segment.oldestFirst().forEachRemaining(part -> segment.partsOf(part.id())),
           segment ->
               segment
-                  .newestFirst(new TraceFilter(RANGE, PREDICATE), () -> true)
+                  .newestFirst(new TraceFilter(RANGE, PREDICATE), id -> false, () -> true)
                   .forEachRemaining(
                       part -> {
                         var unused = part.spans().get();
@@ -61,7 +61,7 @@ final class SegmentFuzzTest extends FuzzTarget {
                   new SpanProjection(RANGE, PREDICATE, List.of("k")), SegmentFuzzTest::read),
           segment -> {
             segment.calls(RANGE, (from, to) -> Next.CONTINUE, (trace, parent, to) -> Next.CONTINUE);
-            segment.resourcesOf(SeedSpans.TRACE, (id, resource) -> {});
+            segment.resourcesOf(SeedSpans.TRACE, new BlockCache(), (id, resource) -> {});
           },
           segment -> {
             segment.addKeys(RANGE, new HashSet<>());

@@ -16,10 +16,16 @@ final class MessageBuffer {
   private final int maxBytes;
   private byte[] bytes = {};
   private int size;
+  private long expectedBytes;
 
   MessageBuffer(Reservation reservation, int maxBytes) {
     this.reservation = reservation;
     this.maxBytes = maxBytes;
+  }
+
+  /** Saves copies if the content has this length in the end. It is not reserved in advance. */
+  void expect(long length) {
+    expectedBytes = length;
   }
 
   void append(ByteBuffer data) throws RejectedMessageException {
@@ -67,7 +73,9 @@ final class MessageBuffer {
     int end = (int) Math.min(size + wanted, maxBytes + 1L);
     reservation.growTo(end);
     if (end > bytes.length) {
-      bytes = Arrays.copyOf(bytes, (int) Math.min(Math.max(end, 2L * bytes.length), maxBytes + 1L));
+      boolean isNear = end <= expectedBytes && expectedBytes <= 4L * end;
+      long capacity = isNear ? expectedBytes : Math.max(end, 2L * bytes.length);
+      bytes = Arrays.copyOf(bytes, (int) Math.min(capacity, maxBytes + 1L));
     }
     return end - size;
   }

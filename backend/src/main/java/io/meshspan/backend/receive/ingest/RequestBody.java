@@ -27,6 +27,7 @@ final class RequestBody implements Subscriber<HttpObject> {
     this.declaredBytes = declaredBytes;
     this.maxBytes = maxBytes;
     this.buffer = new MessageBuffer(reservation, maxBytes);
+    buffer.expect(declaredBytes);
   }
 
   /** Completes at the end of the request; fails if the client disconnects or times out. */

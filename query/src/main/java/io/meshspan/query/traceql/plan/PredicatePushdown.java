@@ -15,6 +15,7 @@ import io.meshspan.query.traceql.evaluate.ExpressionEvaluator;
 import io.meshspan.query.traceql.evaluate.FieldResolver;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanPredicate.Place;
+import io.meshspan.store.SpanPredicate.Relation;
 import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.Status;
@@ -120,8 +121,26 @@ public final class PredicatePushdown {
       return either(left, right);
     }
     // Both sides must match, usually on two spans. A negated operator requires only the right side.
-    boolean isNegated = joined.operator().startsWith("!");
-    return isNegated || left.equals(ANY) ? right : left;
+    if (joined.operator().startsWith("!") || left.equals(ANY)) {
+      return right;
+    }
+    return right.equals(ANY) ? left : new SpanPredicate.WithRelative(left, relation(joined), right);
+  }
+
+  /** What the span of the right predicate is to that of the left one. */
+  private static Relation relation(SpansetExpression.Joined joined) {
+    // The predicate of a longer expression may be about other spans than those that it selects.
+    if (!(joined.left() instanceof SpansetExpression.Filter
+        && joined.right() instanceof SpansetExpression.Filter)) {
+      return Relation.SAME_TRACE;
+    }
+    return switch (joined.operator()) {
+      case ">", "&>" -> Relation.CHILD;
+      case "<", "&<" -> Relation.PARENT;
+      case ">>", "&>>" -> Relation.DESCENDANT;
+      case "<<", "&<<" -> Relation.ANCESTOR;
+      default -> Relation.SAME_TRACE;
+    };
   }
 
   private static SpanPredicate either(SpanPredicate left, SpanPredicate right) {
