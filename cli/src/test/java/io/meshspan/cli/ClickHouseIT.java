@@ -1,5 +1,13 @@
 package io.meshspan.cli;
 
+import java.net.URI;
+import com.linecorp.armeria.client.WebClient;
+import com.linecorp.armeria.common.HttpHeaderNames;
+import com.linecorp.armeria.common.HttpResponse;
+import com.linecorp.armeria.common.SessionProtocol;
+import com.linecorp.armeria.common.TlsKeyPair;
+import com.linecorp.armeria.server.Server;
+import java.util.Base64;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.backend.Backend;
@@ -55,6 +63,65 @@ final class ClickHouseIT {
     assertThat(output.text())
         .contains("rejects the user meshspan")
         .doesNotContain("not-this-one", "\tat ");
+  }
+
+  @Test
+  void aServerBehindTlsNeedsItsCertificate() throws Exception {
+    TlsKeyPair keys = TlsKeyPair.ofSelfSigned("localhost");
+    Path certificate =
+        Files.writeString(
+            folder.resolve("ca.pem"),
+            "-----BEGIN CERTIFICATE-----\n%s\n-----END CERTIFICATE-----\n"
+                .formatted(
+                    Base64.getMimeEncoder()
+                        .encodeToString(keys.certificateChain().get(0).getEncoded())));
+    try (Server proxy = tlsProxy(keys, TestClickHouse.shared().urls().get(0))) {
+      int offset = MeshspanProcess.freePortOffset();
+      String store = "--store=clickhouse=https://localhost:" + proxy.activeLocalPort();
+      String database = "--store-database=secure_" + offset;
+
+      CommandOutput untrusted = CommandOutput.of("up", store, database, "--port-offset=" + offset);
+      assertThat(untrusted.exitCode()).isOne();
+      assertThat(untrusted.text()).contains("certificate that is not trusted");
+
+      try (MeshspanProcess up =
+          MeshspanProcess.start(
+              "up", store, database, "--port-offset=" + offset, "--store-ca-cert=" + certificate)) {
+        up.awaitOut("Ctrl-C");
+        CommandOutput check =
+            CommandOutput.of(
+                "check",
+                "http://localhost:" + (4317 + offset),
+                "--query",
+                "http://localhost:" + (16686 + offset));
+        assertThat(check.exitCode()).as(check.text()).isZero();
+      }
+    }
+  }
+
+  private static Server tlsProxy(TlsKeyPair keys, URI shard) {
+    WebClient client = WebClient.of("h1c://" + shard.getAuthority());
+    Server proxy =
+        Server.builder()
+            .localPort(0, SessionProtocol.HTTPS)
+            .tls(keys)
+            .serviceUnder(
+                "/",
+                (context, request) ->
+                    HttpResponse.of(
+                        request
+                            .aggregate()
+                            .thenApply(
+                                whole ->
+                                    client.execute(
+                                        whole.headers().toBuilder()
+                                            .removeAndThen(HttpHeaderNames.SCHEME)
+                                            .removeAndThen(HttpHeaderNames.AUTHORITY)
+                                            .build(),
+                                        whole.content()))))
+            .build();
+    proxy.start().join();
+    return proxy;
   }
 
   @Test
