@@ -1,25 +1,26 @@
 package io.meshspan.cli;
 
-import java.net.URI;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.linecorp.armeria.client.WebClient;
 import com.linecorp.armeria.common.HttpHeaderNames;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.SessionProtocol;
 import com.linecorp.armeria.common.TlsKeyPair;
 import com.linecorp.armeria.server.Server;
-import java.util.Base64;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.store.clickhouse.ClickHouseProcess;
 import io.meshspan.store.clickhouse.TestClickHouse;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +67,7 @@ final class ClickHouseIT {
   }
 
   @Test
+  @Tag("soak")
   void aServerBehindTlsNeedsItsCertificate() throws Exception {
     TlsKeyPair keys = TlsKeyPair.ofSelfSigned("localhost");
     Path certificate =

@@ -39,6 +39,7 @@ final class IncrementalBuildTest {
             "api",
             "sdk",
             "store",
+            "query",
             "diagnosis",
             "backend",
             "agent",

@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -125,6 +126,7 @@ final class LauncherIT {
   }
 
   @Test
+  @Tag("soak")
   void theFirstBackendWritesAnArchiveOfClassesForLaterCommands() throws Exception {
     Path lib = Files.createDirectory(folder.resolve("lib"));
     Path jar = Files.copy(Path.of("target", "meshspan.jar"), lib.resolve("meshspan.jar"));

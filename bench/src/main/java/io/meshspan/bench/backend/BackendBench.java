@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -109,7 +108,7 @@ public final class BackendBench implements Callable<Integer> {
         protocol == BackendUnderTest.Protocol.GRPC
             ? Map.of("tempo", TempoBackend::new, "jaeger", JaegerBackend::new)
             : Map.of("victoria-traces", VictoriaTracesBackend::new);
-    List<String> names = known.keySet().stream().sorted(Comparator.reverseOrder()).toList();
+    List<String> names = known.keySet().stream().sorted().toList();
     List<BackendUnderTest> found =
         names.stream()
             .filter(name -> Files.isExecutable(peers.resolve(name)))

@@ -101,7 +101,9 @@ public final class ExportCommand implements Callable<Integer> {
     checkOptions();
     RemoteBackend backend = query.connect();
     try (AtomicFile output = AtomicFile.begin(file)) {
-      try (TraceFile out = format.open(new ExportProgress(output.out(), spec.commandLine().getErr(), System::nanoTime))) {
+      try (TraceFile out =
+          format.open(
+              new ExportProgress(output.out(), spec.commandLine().getErr(), System::nanoTime))) {
         writeAll(backend, out);
         out.finish();
       }
