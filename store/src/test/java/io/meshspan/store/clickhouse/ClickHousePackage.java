@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 
 /** ClickHouse's engine from its makers' Python package, installed once in the user's cache. */
 final class ClickHousePackage {
@@ -22,8 +23,9 @@ final class ClickHousePackage {
   static synchronized Path install() throws IOException {
     Path cache =
         Path.of(
-            System.getenv()
-                .getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache"),
+            Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
+                .filter(path -> !path.isEmpty())
+                .orElse(System.getProperty("user.home") + "/.cache"),
             "meshspan");
     Path folder = cache.resolve("chdb-core-" + VERSION);
     Files.createDirectories(cache);
