@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Predicate;
 
 /** Entry point for queries. Thread-safe, except for instances returned by {@link #askedBy}. */
@@ -281,18 +282,29 @@ public final class QueryService implements SpanAccess {
   }
 
   @Override
-  public List<SpanRollup> rollups(TimeRange range) {
-    return mesh.isEmpty() ? store.rollups(range) : sumSpans(range, name -> true);
+  public Optional<List<SpanRollup>> rollups(TimeRange range, int most) {
+    return mesh.isEmpty()
+        ? store.rollups(range, most)
+        : Optional.of(sumSpans(range, name -> true, SpanRollups.upTo(most + 1)))
+            .filter(all -> all.size() <= most);
+  }
+
+  /** The sums of the spans with some names, without their names and kinds. */
+  public List<SpanRollup> rollupsByService(TimeRange range, Predicate<String> names) {
+    return mesh.isEmpty()
+        ? store.rollupsByService(range, names)
+        : sumSpans(range, names, SpanRollups.byService(name -> true));
   }
 
   /** The sums of the spans with some names, without their services and kinds. */
   public List<SpanRollup> rollupsByName(TimeRange range, Predicate<String> names) {
-    return mesh.isEmpty() ? store.rollupsByName(range, names) : sumSpans(range, names);
+    return mesh.isEmpty()
+        ? store.rollupsByName(range, names)
+        : sumSpans(range, names, SpanRollups.byName());
   }
 
   /** The store's sums do not tell meshes apart. */
-  private List<SpanRollup> sumSpans(TimeRange range, Predicate<String> names) {
-    SpanRollups sums = new SpanRollups();
+  private List<SpanRollup> sumSpans(TimeRange range, Predicate<String> names, SpanRollups sums) {
     sum(
         SpanProjection.of(range, new SpanPredicate.OnName(names)),
         SpanGrouping.AS_ROLLUPS,
@@ -394,6 +406,11 @@ public final class QueryService implements SpanAccess {
   /** Returns the operations of a service, sorted by name. */
   public List<Operation> operations(String service) {
     return store.operations(service);
+  }
+
+  /** Returns the operations of all services, sorted. */
+  public SortedMap<String, List<Operation>> operationsByService() {
+    return store.operationsByService();
   }
 
   /** Counts spans and errors by family, within the time limit. */

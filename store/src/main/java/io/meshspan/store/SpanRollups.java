@@ -9,19 +9,47 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Sums spans by minute and series. Not thread-safe. */
 public final class SpanRollups {
   private final TreeMap<Long, Map<Key, Sum>> byMinute = new TreeMap<>();
-  private final Map<Key, Key> merged = new HashMap<>();
-  private boolean isByName;
+  private final UnaryOperator<Key> merging;
+  private final Predicate<String> names;
+  private final int maxSize;
+  private final Sum ignored = new Sum();
   private int size;
+
+  public SpanRollups() {
+    this(key -> key, name -> true, Integer.MAX_VALUE);
+  }
+
+  private SpanRollups(UnaryOperator<Key> merging, Predicate<String> names, int maxSize) {
+    this.merging = merging;
+    this.names = names;
+    this.maxSize = maxSize;
+  }
+
+  /** Ignores the spans that would add another sum to so many. */
+  public static SpanRollups upTo(int maxSize) {
+    return new SpanRollups(key -> key, name -> true, maxSize);
+  }
 
   /** Sums up services and kinds. */
   public static SpanRollups byName() {
-    SpanRollups sums = new SpanRollups();
-    sums.isByName = true;
-    return sums;
+    return new SpanRollups(
+        key -> new Key("", key.name, SpanKind.UNSPECIFIED, key.status),
+        name -> true,
+        Integer.MAX_VALUE);
+  }
+
+  /** Sums up names and kinds, of the spans with some names. */
+  public static SpanRollups byService(Predicate<String> names) {
+    return new SpanRollups(
+        key -> new Key(key.service, "", SpanKind.UNSPECIFIED, key.status),
+        names,
+        Integer.MAX_VALUE);
   }
 
   public void add(SpanRollup other) {
@@ -51,14 +79,15 @@ public final class SpanRollups {
   }
 
   private Sum sumOf(Key given, long minute) {
-    Key key =
-        isByName
-            ? merged.computeIfAbsent(
-                given, any -> new Key("", given.name(), SpanKind.UNSPECIFIED, given.status()))
-            : given;
+    if (!names.test(given.name)) {
+      return ignored;
+    }
+    Key key = merging.apply(given);
     Map<Key, Sum> ofMinute = byMinute.computeIfAbsent(minute, any -> new HashMap<>());
     Sum sum = ofMinute.get(key);
-    if (sum == null) {
+    if (sum == null && size == maxSize) {
+      return ignored;
+    } else if (sum == null) {
       sum = new Sum();
       ofMinute.put(key, sum);
       size++;

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -79,7 +81,7 @@ public interface SpanStore extends AutoCloseable {
   /**
    * Like {@link #observe}, but the store may pass one span for several of a group; see {@link
    * SpanCursor#count}. A group may occur several times. A remote store may estimate the sums from a
-   * sample, with a warning.
+   * sample, with a warning. The predicate may be tested on other threads, one at a time.
    */
   default void sum(SpanProjection projection, SpanGrouping grouping, SpanObserver observer) {
     observe(projection, observer);
@@ -132,11 +134,31 @@ public interface SpanStore extends AutoCloseable {
   /** The operations of a service, sorted by name and kind. */
   List<Operation> operations(String service);
 
+  /** The {@link #operations} of all services. */
+  default SortedMap<String, List<Operation>> operationsByService() {
+    SortedMap<String, List<Operation>> all = new TreeMap<>();
+    services().forEach(service -> all.put(service, operations(service)));
+    return all;
+  }
+
   /** The links from stored spans to these traces, which may be unknown. */
   List<IncomingLink> linksTo(Set<TraceId> ids);
 
   /** The sums of spans that started in the range. A minute and series may occur several times. */
   List<SpanRollup> rollups(TimeRange range);
+
+  /** The same, or empty if they are more than so many, as with 100,000 operations. */
+  default Optional<List<SpanRollup>> rollups(TimeRange range, int most) {
+    return Optional.of(rollups(range)).filter(all -> all.size() <= most);
+  }
+
+  /**
+   * The sums of the spans with some names by service. Names and kinds may be summed up, so those
+   * fields say nothing.
+   */
+  default List<SpanRollup> rollupsByService(TimeRange range, Predicate<String> names) {
+    return rollups(range).stream().filter(each -> names.test(each.name())).toList();
+  }
 
   /**
    * The sums of the spans with some names, much faster for long ranges. Services and kinds may be

@@ -65,11 +65,17 @@ public final class SameAnswers {
     assertThat(store.linksTo(ids)).containsExactlyInAnyOrderElementsOf(model.linksTo(ids));
     assertThat(store.services()).isEqualTo(model.services());
     assertThat(store.operations("node-1")).isEqualTo(model.operations("node-1"));
+    assertThat(store.operationsByService()).isEqualTo(model.operationsByService());
     TimeRange range = history.range();
     assertThat(store.countByName(range)).isEqualTo(model.countByName(range));
     assertThat(store.keys(range)).containsAll(model.keys(range));
     assertThat(model.keys(TimeRange.ALWAYS)).containsAll(store.keys(range));
     assertThat(summed(store.rollups(range))).isEqualTo(summed(model.rollups(range)));
+    assertThat(summed(byService(store, range))).isEqualTo(summed(byService(model, range)));
+    int distinct = summed(model.rollups(range)).size();
+    if (distinct > 0) {
+      assertThat(store.rollups(range, distinct - 1)).isEmpty();
+    }
     assertThat(summed(byName(store, range))).isEqualTo(summed(byName(model, range)));
     assertThat(store.counts().spans()).isEqualTo(model.counts().spans());
   }
@@ -77,6 +83,12 @@ public final class SameAnswers {
   private static List<SpanRollup> byName(SpanStore of, TimeRange range) {
     SpanRollups sums = SpanRollups.byName();
     of.rollupsByName(range, name -> name.hashCode() % 3 != 0).forEach(sums::add);
+    return sums.toList();
+  }
+
+  private static List<SpanRollup> byService(SpanStore of, TimeRange range) {
+    SpanRollups sums = SpanRollups.byService(name -> true);
+    of.rollupsByService(range, name -> name.hashCode() % 3 != 0).forEach(sums::add);
     return sums.toList();
   }
 

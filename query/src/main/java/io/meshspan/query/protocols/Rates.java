@@ -85,7 +85,7 @@ public record Rates(long start, long stepNanos, long readFrom, Map<String, Step[
     List<SpanRollup> rollups =
         by == By.FAMILY
             ? queries.rollupsByName(read, isWanted)
-            : queries.rollups(read).stream().filter(each -> isWanted.test(each.name())).toList();
+            : queries.rollupsByService(read, isWanted);
     for (SpanRollup each : rollups) {
       String name = by == By.FAMILY ? familyOf.apply(each.name()) : each.service();
       Step[] steps =

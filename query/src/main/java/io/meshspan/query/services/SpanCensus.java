@@ -25,11 +25,17 @@ final class SpanCensus implements SpanObserver {
   private final long[][] starts;
   private final SplittableRandom random = new SplittableRandom(1);
   private long calls;
+
+  // Most spans start in the step of the span before.
+  private int step;
+  private TimeRange current;
+
   private boolean isOutOfTime;
 
   private SpanCensus(Steps steps, Deadline deadline) {
     this.steps = steps;
     this.deadline = deadline;
+    this.current = steps.at(0);
     this.counts = new long[steps.count()];
     this.starts = new long[steps.count()][RESERVOIR];
   }
@@ -45,7 +51,10 @@ final class SpanCensus implements SpanObserver {
   @Override
   public Next accept(SpanCursor span) {
     long start = span.startEpochNanos();
-    int step = steps.indexOf(start);
+    if (!current.contains(start)) {
+      step = steps.indexOf(start);
+      current = steps.at(step);
+    }
     long seen = counts[step]++;
     long slot = seen < RESERVOIR ? seen : random.nextLong(seen + 1);
     if (slot < RESERVOIR) {

@@ -30,6 +30,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -244,8 +246,20 @@ public final class ClickHouseStore implements SpanStore {
 
   @Override
   public List<Operation> operations(String service) {
-    return operations()
-        .filter(each -> each.body().equals(service))
+    return sorted(operations().filter(each -> each.body().equals(service)).toList());
+  }
+
+  @Override
+  public SortedMap<String, List<Operation>> operationsByService() {
+    SortedMap<String, List<Operation>> all = new TreeMap<>();
+    operations()
+        .collect(Collectors.groupingBy(CatalogEntry::body))
+        .forEach((service, entries) -> all.put(service, sorted(entries)));
+    return all;
+  }
+
+  private static List<Operation> sorted(List<CatalogEntry> operations) {
+    return operations.stream()
         .map(each -> new Operation(each.name(), EnumCodes.KINDS.get((int) each.id())))
         .sorted(Comparator.comparing(Operation::name).thenComparing(Operation::kind))
         .toList();

@@ -10,7 +10,6 @@ import io.meshspan.store.segment.CalleeObserver;
 import io.meshspan.store.segment.TraceSource;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,23 +18,27 @@ import java.util.Set;
  * Finds the callers of spans whose parent is elsewhere. Queries for the same trace mostly follow
  * each other.
  */
-final class CallerLookup implements CalleeObserver {
-  private final List<TraceSource> sources;
+final class CallerLookup {
+  private final TraceLocator locator;
   private final CallObserver observer;
   private final BlockCache cache = new BlockCache();
   private Optional<TraceId> last = Optional.empty();
   private final Map<SpanId, Set<String>> callers = new HashMap<>();
 
-  CallerLookup(List<TraceSource> sources, CallObserver observer) {
-    this.sources = sources;
+  CallerLookup(Snapshot snapshot, CallObserver observer) {
+    this.locator = new TraceLocator(snapshot);
     this.observer = observer;
   }
 
-  @Override
-  public Next see(TraceId trace, SpanId parent, Resource callee) {
+  /** For the spans of a source. */
+  CalleeObserver of(TraceSource here) {
+    return (trace, parent, callee) -> see(here, trace, parent, callee);
+  }
+
+  private Next see(TraceSource here, TraceId trace, SpanId parent, Resource callee) {
     if (!last.equals(Optional.of(trace))) {
       callers.clear();
-      for (TraceSource source : sources) {
+      for (TraceSource source : locator.sourcesOf(trace, here)) {
         source.resourcesOf(trace, cache, this::add);
       }
       last = Optional.of(trace);

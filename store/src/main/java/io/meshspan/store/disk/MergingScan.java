@@ -9,14 +9,17 @@ import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.BlockCache;
 import io.meshspan.store.segment.TracePart;
 import io.meshspan.store.segment.TraceSource;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Merges the parts of traces from all sources and visits complete traces, newest first. A source
@@ -26,28 +29,47 @@ final class MergingScan {
   /** Marks a complete trace that was put back. */
   private static final Iterator<TracePart> COMPLETE = List.<TracePart>of().iterator();
 
-  private final List<TraceSource> sources;
+  private final TraceSource active;
+  private final TraceLocator locator;
+  private final Queue<TraceSource> unopened;
   private final PriorityQueue<Turn> turns =
       new PriorityQueue<>(Comparator.comparing((Turn turn) -> turn.part.position()));
   private final BlockCache cache = new BlockCache();
   private final Set<TraceId> mayRepeat = new HashSet<>();
 
-  private MergingScan(List<TraceSource> sources) {
-    this.sources = sources;
+  private MergingScan(Snapshot view) {
+    this.active = view.active();
+    this.locator = new TraceLocator(view);
+    this.unopened =
+        view.sources().stream()
+            .sorted(Comparator.comparingLong(TraceSource::latestPartStart).reversed())
+            .collect(Collectors.toCollection(ArrayDeque::new));
   }
 
   static void run(Snapshot view, TraceFilter filter, TraceVisitor visitor) {
-    MergingScan scan = new MergingScan(view.sources());
+    new MergingScan(view).run(filter, visitor);
+  }
+
+  /**
+   * Opens the sources that may have the next part, so that a search that ends early does not read
+   * older segments.
+   */
+  private boolean hasNext(TraceFilter filter, TraceVisitor visitor) {
     BooleanSupplier shouldContinue = () -> visitor.onIdle() == TraceVisitor.Next.CONTINUE;
-    for (TraceSource source : scan.sources) {
-      scan.nextOf(
-          source.newestFirst(filter, id -> scan.isElsewhere(id, source), shouldContinue), source);
+    while (!unopened.isEmpty()
+        && (turns.isEmpty()
+            || unopened.peek().latestPartStart() >= turns.peek().part.startEpochNanos())) {
+      if (!shouldContinue.getAsBoolean()) {
+        return false;
+      }
+      TraceSource source = unopened.remove();
+      nextOf(source.newestFirst(filter, id -> isElsewhere(id, source), shouldContinue), source);
     }
-    scan.run(filter, visitor);
+    return !turns.isEmpty() && shouldContinue.getAsBoolean();
   }
 
   private boolean isElsewhere(TraceId id, TraceSource here) {
-    for (TraceSource source : sources) {
+    for (TraceSource source : locator.sourcesOf(id, here)) {
       if (source != here && source.partsOf(id) > 0) {
         return true;
       }
@@ -62,7 +84,7 @@ final class MergingScan {
   }
 
   private void run(TraceFilter filter, TraceVisitor visitor) {
-    while (!turns.isEmpty() && visitor.onIdle() == TraceVisitor.Next.CONTINUE) {
+    while (hasNext(filter, visitor)) {
       Turn turn = turns.poll();
       if (turn.isComplete()) {
         if (show(turn.part.id(), turn.part.spans().get(), filter, visitor)) {
@@ -89,9 +111,10 @@ final class MergingScan {
     TraceId id = turn.part.id();
     List<Span> here = turn.part.spans().get();
     // A new earlier span moves a trace of the active memtable behind its current position.
-    if (turn.source == sources.get(0)) {
+    if (turn.source == active) {
       mayRepeat.add(id);
     }
+    List<TraceSource> sources = locator.sourcesOf(id, turn.source);
     if (TraceParts.count(sources, id) <= 1) {
       return here;
     }

@@ -4,6 +4,7 @@ import io.meshspan.store.AttributeKey;
 import io.meshspan.store.CallObserver;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.Operation;
+import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanProjection;
 import io.meshspan.store.SpanRollup;
@@ -15,10 +16,10 @@ import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
+import io.meshspan.store.segment.CallSums;
 import io.meshspan.store.segment.Segment;
-import io.meshspan.store.segment.Segment.ServiceOperation;
+import io.meshspan.store.segment.SummedRows;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -27,14 +28,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
+import java.util.SortedMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /** Answers queries from a store's current snapshot. */
 abstract class SnapshotQueries implements SpanStore {
+  private final OperationCatalog operations = new OperationCatalog();
+
   abstract Snapshot snapshot();
 
   @Override
@@ -80,19 +82,32 @@ abstract class SnapshotQueries implements SpanStore {
   }
 
   @Override
+  public void sum(SpanProjection projection, SpanGrouping grouping, SpanObserver observer) {
+    Snapshot now = snapshot();
+    for (MemTable memTable : now.memTables()) {
+      if (memTable.observe(projection, observer) == TraceVisitor.Next.STOP) {
+        return;
+      }
+    }
+    OrderedTasks.run(
+        now.segments(),
+        segment -> SummedRows.tasks(segment, projection, grouping),
+        rows -> rows.passTo(observer));
+  }
+
+  @Override
   public void calls(TimeRange range, CallObserver observer) {
     Snapshot now = snapshot();
-    CallerLookup callers = new CallerLookup(now.sources(), observer);
+    CallerLookup callers = new CallerLookup(now, observer);
     for (MemTable memTable : now.memTables()) {
-      if (memTable.calls(range, observer, callers) == TraceVisitor.Next.STOP) {
+      if (memTable.calls(range, observer, callers.of(memTable)) == TraceVisitor.Next.STOP) {
         return;
       }
     }
-    for (Segment segment : now.segments()) {
-      if (segment.calls(range, observer, callers) == TraceVisitor.Next.STOP) {
-        return;
-      }
-    }
+    OrderedTasks.run(
+        now.segments(),
+        segment -> CallSums.tasks(segment, range),
+        sums -> sums.passTo(observer, callers.of(sums.segment())));
   }
 
   @Override
@@ -106,26 +121,19 @@ abstract class SnapshotQueries implements SpanStore {
     return keys;
   }
 
-  private Set<ServiceOperation> allOperations() {
-    Snapshot now = snapshot();
-    Set<ServiceOperation> all = new HashSet<>();
-    now.memTables().forEach(memTable -> all.addAll(memTable.operations()));
-    now.segments().forEach(segment -> all.addAll(segment.operations()));
-    return all;
-  }
-
   @Override
   public List<String> services() {
-    return allOperations().stream().map(ServiceOperation::service).distinct().sorted().toList();
+    return operations.services(snapshot());
   }
 
   @Override
   public List<Operation> operations(String service) {
-    return allOperations().stream()
-        .filter(each -> each.service().equals(service))
-        .map(ServiceOperation::operation)
-        .sorted(Comparator.comparing(Operation::name).thenComparing(Operation::kind))
-        .toList();
+    return operations.of(snapshot(), service::equals).getOrDefault(service, List.of());
+  }
+
+  @Override
+  public SortedMap<String, List<Operation>> operationsByService() {
+    return operations.of(snapshot(), service -> true);
   }
 
   @Override
@@ -139,86 +147,37 @@ abstract class SnapshotQueries implements SpanStore {
 
   @Override
   public List<SpanRollup> rollups(TimeRange range) {
-    return rollups(range, Segment::rollups);
+    return rollups(range, Integer.MAX_VALUE - 1).orElseThrow();
+  }
+
+  @Override
+  public Optional<List<SpanRollup>> rollups(TimeRange range, int most) {
+    List<SpanRollup> stored = new ArrayList<>();
+    SpanRollups others = SpanRollups.upTo(most + 1);
+    BooleanSupplier areFew = () -> stored.size() + others.size() <= most;
+    new RollupScan(range, stored::add, others).run(snapshot(), Segment::rollups, areFew);
+    if (!areFew.getAsBoolean()) {
+      return Optional.empty();
+    }
+    stored.addAll(others.toList());
+    return Optional.of(stored);
+  }
+
+  @Override
+  public List<SpanRollup> rollupsByService(TimeRange range, Predicate<String> names) {
+    SpanRollups sums = SpanRollups.byService(names);
+    new RollupScan(range, sums::add, sums).run(snapshot(), Segment::rollups, () -> true);
+    return sums.toList();
   }
 
   @Override
   public List<SpanRollup> rollupsByName(TimeRange range, Predicate<String> names) {
-    List<SpanRollup> all = rollups(range, Segment::rollupsByName);
+    List<SpanRollup> all = new ArrayList<>();
+    SpanRollups others = SpanRollups.byName();
+    new RollupScan(range, all::add, others).run(snapshot(), Segment::rollupsByName, () -> true);
+    all.addAll(others.toList());
     Map<String, Boolean> isAccepted = new HashMap<>();
     all.removeIf(each -> !isAccepted.computeIfAbsent(each.name(), names::test));
     return all;
-  }
-
-  private List<SpanRollup> rollups(
-      TimeRange range, Function<Segment, Optional<List<SpanRollup>>> stored) {
-    Snapshot now = snapshot();
-    List<SpanRollup> all = new ArrayList<>();
-    for (MemTable memTable : now.memTables()) {
-      memTable
-          .rollups()
-          .ifPresentOrElse(
-              state ->
-                  addRollups(
-                      memTable::rollUp,
-                      () -> Optional.of(state.sums()),
-                      state.starts(),
-                      range,
-                      all),
-              () -> addBySpans(memTable::rollUp, range, all));
-    }
-    for (Segment segment : now.segments()) {
-      segment
-          .starts()
-          .ifPresent(
-              starts ->
-                  addRollups(segment::rollUp, () -> stored.apply(segment), starts, range, all));
-    }
-    return all;
-  }
-
-  /** Uses a source's roll-ups for complete minutes, and its spans for the ends of the range. */
-  private static void addRollups(
-      BiConsumer<TimeRange, SpanRollups> rollUp,
-      Supplier<Optional<List<SpanRollup>>> stored,
-      TimeRange starts,
-      TimeRange range,
-      List<SpanRollup> to) {
-    if (starts.endEpochNanos() < range.startEpochNanos()
-        || starts.startEpochNanos() > range.endEpochNanos()) {
-      return;
-    }
-    long from = Math.max(starts.startEpochNanos(), range.startEpochNanos());
-    long last = Math.min(starts.endEpochNanos(), range.endEpochNanos());
-    boolean coversStart = range.startEpochNanos() <= starts.startEpochNanos();
-    boolean coversEnd = range.endEpochNanos() >= starts.endEpochNanos();
-    long firstMinute = coversStart ? SpanRollup.minuteOf(from) : SpanRollup.minuteOf(from - 1) + 1;
-    long lastMinute = coversEnd ? SpanRollup.minuteOf(last) : SpanRollup.minuteOf(last + 1) - 1;
-    Optional<List<SpanRollup>> minutes =
-        firstMinute <= lastMinute ? stored.get() : Optional.empty();
-    if (minutes.isEmpty()) {
-      addBySpans(rollUp, new TimeRange(from, last), to);
-      return;
-    }
-    for (SpanRollup rollup : minutes.get()) {
-      if (rollup.epochMinute() >= firstMinute && rollup.epochMinute() <= lastMinute) {
-        to.add(rollup);
-      }
-    }
-    long endBefore = firstMinute * SpanRollup.MINUTE_NANOS;
-    if (!coversStart && endBefore >= from) {
-      addBySpans(rollUp, new TimeRange(from, endBefore), to);
-    }
-    long startAfter = (lastMinute + 1) * SpanRollup.MINUTE_NANOS + 1;
-    if (!coversEnd && startAfter <= last) {
-      addBySpans(rollUp, new TimeRange(startAfter, last), to);
-    }
-  }
-
-  private static void addBySpans(
-      BiConsumer<TimeRange, SpanRollups> rollUp, TimeRange range, List<SpanRollup> to) {
-    SpanRollups sums = new SpanRollups();
-    rollUp.accept(range, sums);
-    to.addAll(sums.toList());
   }
 }

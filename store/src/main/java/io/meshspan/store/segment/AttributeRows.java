@@ -4,15 +4,18 @@ import io.meshspan.store.SpanPredicate.Place;
 import io.meshspan.store.model.AttributeValue;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 
 /** The values of one key in the rows of a block, read in ascending order. */
 final class AttributeRows {
   private static final int NONE = -1;
 
   private final SegmentTables tables;
-  // The columns of the key. For each shape: the first of them that it has, and how often it has
+  // The columns of the key. For each layout: the first of them that it has, and how often it has
   // each.
   private final List<Integer> columns = new ArrayList<>();
   private final int[] columnOf;
@@ -21,7 +24,7 @@ final class AttributeRows {
   private final int[] next;
   private final List<List<Optional<AttributeValue>>> entries = new ArrayList<>();
   private Block block;
-  private long[] shapes = {};
+  private int[] layouts = {};
   private int row;
 
   AttributeRows(String key, SegmentTables tables) {
@@ -34,30 +37,30 @@ final class AttributeRows {
       }
     }
     next = new int[columns.size()];
-    columnOf = new int[tables.shapes().size()];
-    timesOf = new int[tables.shapes().size()][];
+    columnOf = new int[tables.layouts().size()];
+    timesOf = new int[tables.layouts().size()][];
     Arrays.fill(columnOf, NONE);
-    for (int shape = 0; shape < columnOf.length; shape++) {
-      for (int number : tables.shapes().get(shape).columns()) {
+    for (int layout = 0; layout < columnOf.length; layout++) {
+      for (int number : tables.layouts().get(layout)) {
         int column = columns.indexOf(number);
         if (column != NONE) {
-          add(column, shape);
+          add(column, layout);
         }
       }
     }
   }
 
-  private void add(int column, int shape) {
-    if (columnOf[shape] == NONE) {
-      columnOf[shape] = column;
-      timesOf[shape] = new int[columns.size()];
+  private void add(int column, int layout) {
+    if (columnOf[layout] == NONE) {
+      columnOf[layout] = column;
+      timesOf[layout] = new int[columns.size()];
     }
-    timesOf[shape][column]++;
+    timesOf[layout][column]++;
   }
 
   void enter(Block entered) {
     block = entered;
-    shapes = entered.numbers(Section.SHAPES);
+    layouts = entered.layouts();
     row = 0;
     Arrays.fill(next, 0);
     for (int i = 0; i < entries.size(); i++) {
@@ -65,17 +68,33 @@ final class AttributeRows {
     }
   }
 
+  /** Numbers the values of some rows of a block. The result is indexed by row. */
+  int[] numbers(Block of, BitSet rows, ToIntFunction<Optional<AttributeValue>> numbering) {
+    enter(of);
+    int[] numbers = new int[layouts.length];
+    int absent = numbering.applyAsInt(Optional.empty());
+    // Equal strings of a block are the same object.
+    IdentityHashMap<Optional<AttributeValue>, Integer> known = new IdentityHashMap<>();
+    for (int at = rows.nextSetBit(0); at >= 0; at = rows.nextSetBit(at + 1)) {
+      numbers[at] =
+          columnOf[layouts[at]] == NONE
+              ? absent
+              : known.computeIfAbsent(at(at), numbering::applyAsInt);
+    }
+    return numbers;
+  }
+
   /** The value at a row, which must not precede the one of the last call. */
   Optional<AttributeValue> at(int target) {
     for (; row < target; row++) {
-      int[] times = timesOf[(int) shapes[row]];
+      int[] times = timesOf[layouts[row]];
       if (times != null) {
         for (int i = 0; i < next.length; i++) {
           next[i] += times[i];
         }
       }
     }
-    int column = columnOf[(int) shapes[target]];
+    int column = columnOf[layouts[target]];
     return column == NONE ? Optional.empty() : value(column);
   }
 

@@ -35,6 +35,7 @@ final class Block {
   private long[] starts;
   private int[] firstRows;
   private int[] parentRows;
+  private int[] layouts;
 
   Block(BlockIndex.Entry entry, ByteBuffer bytes, SegmentTables tables, Deflation deflation) {
     this.entry = entry;
@@ -242,6 +243,19 @@ final class Block {
       parentRows = parents;
     }
     return parentRows;
+  }
+
+  /** The {@link SpanShape#layout} of each row. */
+  int[] layouts() {
+    if (layouts == null) {
+      long[] shapes = numbers(Section.SHAPES);
+      int[] all = new int[rows];
+      for (int row = 0; row < rows; row++) {
+        all[row] = tables.shapes().get((int) shapes[row]).layout();
+      }
+      layouts = all;
+    }
+    return layouts;
   }
 
   SpanShape shape(int row) {

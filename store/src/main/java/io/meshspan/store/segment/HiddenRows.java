@@ -35,6 +35,9 @@ final class HiddenRows {
 
   BitSet of(Block block) {
     BitSet hidden = new BitSet();
+    if (count == 0) {
+      return hidden;
+    }
     for (int[] rows :
         byPart.subMap(block.firstTrace(), block.firstTrace() + block.traces()).values()) {
       Arrays.stream(rows).forEach(hidden::set);

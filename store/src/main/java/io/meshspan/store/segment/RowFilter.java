@@ -9,6 +9,7 @@ final class RowFilter {
   private final Segment segment;
   private final TimeRange range;
   private final CompiledPredicate predicate;
+  private final boolean matchesNothing;
   private final CompiledPredicate inRange;
 
   RowFilter(
@@ -20,12 +21,13 @@ final class RowFilter {
     this.segment = segment;
     this.range = range;
     this.predicate = CompiledPredicate.of(predicate, tables, whole);
+    this.matchesNothing = this.predicate.matchesNothing();
     this.inRange = CompiledPredicate.of(new SpanPredicate.OnStart(range), tables, whole);
   }
 
   /** Whether a block may have matching rows, without reading it. */
   boolean mayMatch(int block) {
-    return !predicate.matchesNothing()
+    return !matchesNothing
         && segment.index().entries().get(block).bounds().overlap(range)
         && predicate.mayMatch(segment.textFilter(block));
   }

@@ -1,7 +1,6 @@
 package io.meshspan.store.segment;
 
 import io.meshspan.store.AttributeKey;
-import io.meshspan.store.CallObserver;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.Operation;
 import io.meshspan.store.SpanObserver;
@@ -23,8 +22,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -52,6 +51,7 @@ public final class Segment implements TraceSource {
   private final ByteBuffer[] sections;
   private final BlockIndex index;
   private final TracePartIndex parts;
+  private final TraceIdFilter linkTargets;
   private final NameRollups nameRollups = new NameRollups();
   private final CorruptionDetector guard = new CorruptionDetector(this);
   private final Deflation deflation = new Deflation();
@@ -59,6 +59,7 @@ public final class Segment implements TraceSource {
   private final BitSet damaged = new BitSet();
   private SoftReference<SegmentTables> tables = new SoftReference<>(null);
   private final HiddenRows hidden = new HiddenRows();
+  private final SoftCache<BlockRun, CallSums> callsOfRuns = new SoftCache<>(hidden::version);
   private volatile VisibleShapes visibleShapes = new VisibleShapes(-1, new BitSet());
 
   private Segment(Path path, long number, ByteBuffer bytes, ByteBuffer[] sections) {
@@ -77,6 +78,9 @@ public final class Segment implements TraceSource {
       Objects.checkFromToIndex(
           entry.bounds().leastStart(), entry.bounds().mostStart(), Long.MAX_VALUE);
     }
+    ByteBuffer filters = sections[SegmentFormat.TEXT_FILTERS];
+    int afterBlocks = index.entries().stream().mapToInt(BlockIndex.Entry::filterLength).sum();
+    this.linkTargets = new TraceIdFilter(filters.slice(afterBlocks, filters.limit() - afterBlocks));
   }
 
   /**
@@ -172,6 +176,14 @@ public final class Segment implements TraceSource {
     return index;
   }
 
+  CorruptionDetector guard() {
+    return guard;
+  }
+
+  SoftCache<BlockRun, CallSums> callsOfRuns() {
+    return callsOfRuns;
+  }
+
   SegmentTables tables() {
     synchronized (deflation) {
       SegmentTables read = tables.get();
@@ -214,11 +226,10 @@ public final class Segment implements TraceSource {
 
   /** The undamaged blocks with such bounds; each is read when it is reached. */
   Iterable<Block> blocks(Predicate<BlockBounds> bounds) {
-    SegmentTables shared = tables();
     return () ->
         index.entries().stream()
             .filter(entry -> bounds.test(entry.bounds()))
-            .flatMap(entry -> block(entry.number(), shared).stream())
+            .flatMap(entry -> block(entry.number(), tables()).stream())
             .iterator();
   }
 
@@ -226,6 +237,11 @@ public final class Segment implements TraceSource {
     BlockIndex.Entry entry = index.entries().get(block);
     return new StringFilter(
         sections[SegmentFormat.TEXT_FILTERS].slice(entry.filterOffset(), entry.filterLength()));
+  }
+
+  /** The number of parts of traces. */
+  public int parts() {
+    return index.parts();
   }
 
   TraceId traceId(int part) {
@@ -304,8 +320,17 @@ public final class Segment implements TraceSource {
   }
 
   @Override
+  public long latestPartStart() {
+    List<BlockIndex.Entry> blocks = index.entries();
+    return blocks.isEmpty() ? 0 : blocks.get(blocks.size() - 1).bounds().lastTraceStart();
+  }
+
+  @Override
   public Iterator<TracePart> newestFirst(
       TraceFilter filter, Predicate<TraceId> isElsewhere, BooleanSupplier shouldContinue) {
+    if (!starts().map(filter.range()::overlaps).orElse(false)) {
+      return Collections.emptyIterator();
+    }
     return guard.scan(new ReverseTraceScan(this, filter, isElsewhere, shouldContinue));
   }
 
@@ -317,16 +342,6 @@ public final class Segment implements TraceSource {
   /** Passes matching spans to an observer, in any order. */
   public TraceVisitor.Next observe(SpanProjection projection, SpanObserver observer) {
     return guard.get(() -> SpanScan.run(this, projection, observer));
-  }
-
-  /**
-   * Passes on the calls of spans that start in the range.
-   *
-   * @param known receives calls whose caller is known
-   * @param unresolved receives calls whose caller is in another part or source
-   */
-  public TraceVisitor.Next calls(TimeRange range, CallObserver known, CalleeObserver unresolved) {
-    return guard.get(() -> CallRows.show(this, range, known, unresolved));
   }
 
   /** Adds the keys of spans that start in the range, and possibly of others in their blocks. */
@@ -372,43 +387,7 @@ public final class Segment implements TraceSource {
 
   /** The links to these traces. */
   public List<IncomingLink> linksTo(Set<TraceId> ids) {
-    List<IncomingLink> found = new ArrayList<>();
-    long[] lows = ids.stream().mapToLong(TraceId::low).sorted().toArray();
-    forEachBlock(
-        BlockBounds::hasLinks,
-        block -> {
-          if (pointsInside(ids, block) || mayPointOutside(lows, block)) {
-            new BlockTraces(this, block)
-                .all()
-                .forEach(span -> found.addAll(IncomingLink.of(span, ids)));
-          }
-        });
-    return found;
-  }
-
-  private boolean pointsInside(Set<TraceId> ids, Block block) {
-    for (TraceId id : ids) {
-      for (int part : parts.of(id)) {
-        long reference = LinkTarget.reference(block.firstTrace(), part);
-        for (long each : block.numbers(Section.LINK_TRACES)) {
-          if (each == reference) {
-            return true;
-          }
-        }
-      }
-    }
-    return false;
-  }
-
-  /** Compares the sorted low halves of trace IDs. */
-  private static boolean mayPointOutside(long[] lows, Block block) {
-    long[] foreign = block.numbers(Section.LINK_FOREIGN_TRACES);
-    for (int i = 1; i < foreign.length; i += 2) {
-      if (Arrays.binarySearch(lows, foreign[i]) >= 0) {
-        return true;
-      }
-    }
-    return false;
+    return guard.get(() -> LinkScan.run(this, parts, linkTargets, ids));
   }
 
   /**

@@ -8,12 +8,15 @@ import io.meshspan.store.model.Scope;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
  * What the spans of a segment share; {@link SegmentTablesWriter} writes it.
  *
+ * @param layouts the distinct lists of columns that the shapes have
  * @param partShapes of events and links
  * @param widestShape the most attributes of a span, event or link
  */
@@ -21,6 +24,7 @@ record SegmentTables(
     List<String> strings,
     List<Column> columns,
     List<SpanShape> shapes,
+    List<List<Integer>> layouts,
     List<EventShape> partShapes,
     int widestShape)
     implements StringToNumberCorrelation.Shapes {
@@ -52,7 +56,15 @@ record SegmentTables(
     ByteBuffer deflated = in.view(in.varint());
     ByteReader described = new ByteReader(ByteBuffer.wrap(deflation.inflate(deflated, rawLength)));
     List<SpanShape> shapes = new ArrayList<>();
+    // 100,000 operations have a handful of layouts.
+    Map<List<Integer>, Integer> layoutNumbers = new HashMap<>();
+    List<List<Integer>> layouts = new ArrayList<>();
     for (int[] numbers : shapes(described)) {
+      List<Integer> ofShape = columns(numbers, 7, columnCount);
+      int layout = layoutNumbers.computeIfAbsent(ofShape, any -> layouts.size());
+      if (layout == layouts.size()) {
+        layouts.add(List.copyOf(ofShape));
+      }
       shapes.add(
           new SpanShape(
               strings.get(numbers[0]),
@@ -63,7 +75,8 @@ record SegmentTables(
               scopes.get(numbers[4]),
               numbers[5],
               numbers[6],
-              columns(numbers, 7, columnCount)));
+              layout,
+              layouts.get(layout)));
     }
     List<EventShape> partShapes = new ArrayList<>();
     for (int[] numbers : shapes(described)) {
@@ -77,7 +90,7 @@ record SegmentTables(
     for (EventShape shape : partShapes) {
       widest = Math.max(widest, shape.columns().size());
     }
-    return new SegmentTables(strings, columns, shapes, partShapes, widest);
+    return new SegmentTables(strings, columns, shapes, layouts, partShapes, widest);
   }
 
   @Override

@@ -21,6 +21,7 @@ public final class SegmentWriter implements AutoCloseable {
   private final ByteWriter blockIndex = new ByteWriter();
   private final ByteWriter textFilters = new ByteWriter();
   private final TracePartNumbers parts = new TracePartNumbers();
+  private final LongList foreignTargets = new LongList(); // both halves of each id
   private long weightOfBlock;
   private long position;
   private int blocks;
@@ -86,9 +87,14 @@ public final class SegmentWriter implements AutoCloseable {
 
   private long linkReference(TraceId target) {
     int part = parts.firstOf(target);
+    if (part < 0) {
+      foreignTargets.add(target.high());
+      foreignTargets.add(target.low());
+      return LinkTarget.FOREIGN;
+    }
     // The current part is numbered already.
     int firstOfBlock = parts.size() - 1 - block.traces();
-    return part < 0 ? LinkTarget.FOREIGN : LinkTarget.reference(firstOfBlock, part);
+    return LinkTarget.reference(firstOfBlock, part);
   }
 
   private void endBlock() throws IOException {
@@ -121,6 +127,7 @@ public final class SegmentWriter implements AutoCloseable {
   /** Completes the segment. */
   public void finish(SegmentHistory history) throws IOException {
     endBlock();
+    TraceIdFilter.write(foreignTargets, textFilters);
     byte[] rollUpBytes = rollUps.write(tables, deflation);
     List<byte[]> sections =
         List.of(

@@ -10,6 +10,9 @@ final class SpanScan {
   private SpanScan() {}
 
   static Next run(Segment segment, SpanProjection projection, SpanObserver observer) {
+    if (!segment.starts().map(projection.range()::overlaps).orElse(false)) {
+      return Next.CONTINUE;
+    }
     SegmentTables tables = segment.tables();
     RowFilter filter =
         new RowFilter(
@@ -33,7 +36,7 @@ final class SpanScan {
     return Next.CONTINUE;
   }
 
-  private static Next run(Block block, BitSet rows, RowCursor cursor, SpanObserver observer) {
+  static Next run(Block block, BitSet rows, RowCursor cursor, SpanObserver observer) {
     cursor.enter(block);
     for (int row = rows.nextSetBit(0); row >= 0; row = rows.nextSetBit(row + 1)) {
       cursor.goTo(row);

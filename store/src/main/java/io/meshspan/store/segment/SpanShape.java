@@ -13,6 +13,7 @@ import java.util.List;
  *
  * @param resourceNumber identifies the resource in the segment
  * @param traits the {@code HAS_} flags of its spans
+ * @param layout the index of its columns in {@link SegmentTables#layouts}
  * @param columns of the attributes, in order; repeated for repeated keys
  */
 record SpanShape(
@@ -24,6 +25,7 @@ record SpanShape(
     Scope scope,
     int flags,
     int traits,
+    int layout,
     List<Integer> columns) {
   static final int HAS_PARENT = 1;
   static final int HAS_STATUS_MESSAGE = 2;

@@ -4,14 +4,15 @@ import io.meshspan.store.bytes.ByteWriter;
 import java.nio.ByteBuffer;
 
 /**
- * A Bloom filter of a segment's trace ids, with about 2 % false positives. Each new trace is looked
- * up in all segments, so the bits of an id are in one word: a miss costs one memory access.
+ * A Bloom filter of the trace ids that a segment has or links to, with about 2 % false positives.
+ * Each new trace is looked up in all segments, so the bits of an id are in one word: a miss costs
+ * one memory access.
  *
  * <p>Source: F. Putze, P. Sanders, J. Singler, Cache-, hash- and space-efficient Bloom filters,
  * 2007.
  */
 final class TraceIdFilter {
-  private static final int IDS_PER_WORD = 6;
+  static final int IDS_PER_WORD = 6;
   private static final int BITS_PER_ID = 5;
 
   private final ByteBuffer words;
@@ -45,11 +46,11 @@ final class TraceIdFilter {
     }
   }
 
-  private static int word(long hash, int size) {
+  static int word(long hash, int size) {
     return (int) (((hash >>> 32) * size) >>> 32);
   }
 
-  private static long bits(long hash) {
+  static long bits(long hash) {
     long bits = 0;
     for (int i = 0; i < BITS_PER_ID; i++) {
       bits |= 1L << (hash >>> (2 + 6 * i));

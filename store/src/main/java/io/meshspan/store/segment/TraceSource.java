@@ -40,6 +40,11 @@ public interface TraceSource {
   /** Passes on the id and resource of each span of this trace. */
   void resourcesOf(TraceId id, BlockCache cache, BiConsumer<SpanId, Resource> to);
 
+  /** No part starts later, in nanoseconds since 1970. */
+  default long latestPartStart() {
+    return Long.MAX_VALUE;
+  }
+
   /**
    * All parts with a matching span, and possibly others, by the start of their first span here,
    * newest first. A trace may occur more than once.

@@ -114,7 +114,8 @@
  * rollUps := there:int8 tallies:varint durations:varint integers[9]: minute, service, name, kind, status, spans, nanoseconds,
  *            (first &lt;&lt; 8 | end) element of its durations, and all durations one after the other
  *            (minute m has starts from m * 60 s + 1 ns to (m + 1) * 60 s)
- * textFilters := for each block a Bloom filter of its string values with their keys; see {@code StringFilter}
+ * textFilters := for each block a Bloom filter of its string values with their keys; see {@code StringFilter};
+ *            then (word:int64)* to the end of the section: a {@code TraceIdFilter} of the ids in the blocks' sections 18, which may be absent
  * </pre>
  *
  * Places from 0: span, event, link. Types from 0: text, bool, whole, real, nested, empty. Kinds and

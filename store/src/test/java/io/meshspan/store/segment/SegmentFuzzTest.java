@@ -4,6 +4,7 @@ import io.meshspan.log.fuzz.FuzzTarget;
 import io.meshspan.log.fuzz.Mutator;
 import io.meshspan.store.SeedSpans;
 import io.meshspan.store.SpanCursor;
+import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanPredicate.Place;
 import io.meshspan.store.SpanProjection;
@@ -60,9 +61,17 @@ final class SegmentFuzzTest extends FuzzTarget {
               segment.observe(
                   new SpanProjection(RANGE, PREDICATE, List.of("k")), SegmentFuzzTest::read),
           segment -> {
-            segment.calls(RANGE, (from, to) -> Next.CONTINUE, (trace, parent, to) -> Next.CONTINUE);
+            for (var task : CallSums.tasks(segment, RANGE)) {
+              task.get().passTo((from, to) -> Next.CONTINUE, (trace, parent, to) -> Next.CONTINUE);
+            }
             segment.resourcesOf(SeedSpans.TRACE, new BlockCache(), (id, resource) -> {});
           },
+          segment ->
+              SummedRows.tasks(
+                      segment,
+                      new SpanProjection(RANGE, PREDICATE, List.of("k")),
+                      SpanGrouping.AS_ROLLUPS)
+                  .forEach(task -> task.get().passTo(SegmentFuzzTest::read)),
           segment -> {
             segment.addKeys(RANGE, new HashSet<>());
             segment.linksTo(Set.of(new TraceId(3, 4)));

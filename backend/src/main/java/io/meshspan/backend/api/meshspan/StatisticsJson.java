@@ -33,12 +33,11 @@ final class StatisticsJson {
   static void writeServices(QueryService queries, JsonGenerator json) throws IOException {
     json.writeStartObject();
     json.writeArrayFieldStart("services");
-    for (String service : queries.services()) {
+    for (Map.Entry<String, List<Operation>> service : queries.operationsByService().entrySet()) {
       json.writeStartObject();
-      json.writeStringField("name", service);
+      json.writeStringField("name", service.getKey());
       json.writeArrayFieldStart("operations");
-      for (Map.Entry<String, Set<SpanKind>> each :
-          kindsByName(queries.operations(service)).entrySet()) {
+      for (Map.Entry<String, Set<SpanKind>> each : kindsByName(service.getValue()).entrySet()) {
         json.writeStartObject();
         json.writeStringField("name", each.getKey());
         json.writeArrayFieldStart("kinds");

@@ -35,6 +35,9 @@ public final class RollupPlan {
       Set.of(Intrinsic.NAME, Intrinsic.KIND, Intrinsic.STATUS, SERVICE);
   private static final long EXEMPLAR_TIME_NANOS = Duration.ofMillis(50).toNanos();
 
+  /** About 100 MB. */
+  private static final int MAX_SUMS = 400_000;
+
   private final Predicate<SpanRollup> test;
   private final boolean isOfService;
   private final MetricsAccumulator.OfNumbers into;
@@ -151,10 +154,14 @@ public final class RollupPlan {
    * Adds the spans of a part of the time range.
    *
    * @return false if the service name matters and a service has none, or one that is not text,
-   *     which rollups do not distinguish
+   *     which rollups do not distinguish; or if the sums are too many for the heap
    */
   public boolean evaluate(TimeRange part, SpanAccess source) {
-    List<SpanRollup> sums = source.rollups(part);
+    Optional<List<SpanRollup>> few = source.rollups(part, MAX_SUMS);
+    if (few.isEmpty()) {
+      return false;
+    }
+    List<SpanRollup> sums = few.get();
     if (isOfService && !sums.stream().allMatch(sum -> isUnambiguous(sum.service()))) {
       return false;
     }

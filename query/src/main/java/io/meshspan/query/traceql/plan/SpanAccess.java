@@ -9,6 +9,7 @@ import io.meshspan.store.SpanRollup;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceVisitor;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Read access to stored spans, as plans need it. */
@@ -22,8 +23,8 @@ public interface SpanAccess {
   /** Passes spans that may stand for several of a group. */
   void sum(SpanProjection projection, SpanGrouping grouping, SpanObserver observer);
 
-  /** Returns sums of the spans that start in the range. */
-  List<SpanRollup> rollups(TimeRange range);
+  /** Returns sums of the spans that start in the range; empty if they are more than so many. */
+  Optional<List<SpanRollup>> rollups(TimeRange range, int most);
 
   /** Returns the attribute keys in the range. They can include others. */
   Set<AttributeKey> keys(TimeRange range);

@@ -9,6 +9,7 @@ import io.meshspan.store.SpanRollup;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceVisitor;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Counts the calls to another source. */
@@ -48,8 +49,8 @@ final class CountingSource implements SpanAccess {
   }
 
   @Override
-  public List<SpanRollup> rollups(TimeRange range) {
-    return of.rollups(range);
+  public Optional<List<SpanRollup>> rollups(TimeRange range, int most) {
+    return of.rollups(range, most);
   }
 
   @Override

@@ -1,0 +1,82 @@
+package io.meshspan.store.disk;
+
+import io.meshspan.store.SpanRollup;
+import io.meshspan.store.SpanRollups;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.segment.Segment;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Reads the sums of a range: those that a source has for complete minutes, and its spans for the
+ * ends of the range, or if it has no sums.
+ *
+ * @param storedSums receives the former
+ * @param ofSpans receives the latter
+ */
+record RollupScan(TimeRange range, Consumer<SpanRollup> storedSums, SpanRollups ofSpans) {
+  /**
+   * Reads all sources.
+   *
+   * @param shouldContinue asked before each segment
+   */
+  void run(
+      Snapshot now,
+      Function<Segment, Optional<List<SpanRollup>>> stored,
+      BooleanSupplier shouldContinue) {
+    for (MemTable memTable : now.memTables()) {
+      memTable
+          .rollups()
+          .ifPresentOrElse(
+              state -> add(memTable::rollUp, () -> Optional.of(state.sums()), state.starts()),
+              () -> memTable.rollUp(range, ofSpans));
+    }
+    for (Segment segment : now.segments()) {
+      if (shouldContinue.getAsBoolean()) {
+        segment
+            .starts()
+            .ifPresent(starts -> add(segment::rollUp, () -> stored.apply(segment), starts));
+      }
+    }
+  }
+
+  private void add(
+      BiConsumer<TimeRange, SpanRollups> rollUp,
+      Supplier<Optional<List<SpanRollup>>> stored,
+      TimeRange starts) {
+    if (starts.endEpochNanos() < range.startEpochNanos()
+        || starts.startEpochNanos() > range.endEpochNanos()) {
+      return;
+    }
+    long from = Math.max(starts.startEpochNanos(), range.startEpochNanos());
+    long last = Math.min(starts.endEpochNanos(), range.endEpochNanos());
+    boolean coversStart = range.startEpochNanos() <= starts.startEpochNanos();
+    boolean coversEnd = range.endEpochNanos() >= starts.endEpochNanos();
+    long firstMinute = coversStart ? SpanRollup.minuteOf(from) : SpanRollup.minuteOf(from - 1) + 1;
+    long lastMinute = coversEnd ? SpanRollup.minuteOf(last) : SpanRollup.minuteOf(last + 1) - 1;
+    Optional<List<SpanRollup>> minutes =
+        firstMinute <= lastMinute ? stored.get() : Optional.empty();
+    if (minutes.isEmpty()) {
+      rollUp.accept(new TimeRange(from, last), ofSpans);
+      return;
+    }
+    for (SpanRollup rollup : minutes.get()) {
+      if (rollup.epochMinute() >= firstMinute && rollup.epochMinute() <= lastMinute) {
+        storedSums.accept(rollup);
+      }
+    }
+    long endBefore = firstMinute * SpanRollup.MINUTE_NANOS;
+    if (!coversStart && endBefore >= from) {
+      rollUp.accept(new TimeRange(from, endBefore), ofSpans);
+    }
+    long startAfter = (lastMinute + 1) * SpanRollup.MINUTE_NANOS + 1;
+    if (!coversEnd && startAfter <= last) {
+      rollUp.accept(new TimeRange(startAfter, last), ofSpans);
+    }
+  }
+}

@@ -1,0 +1,185 @@
+package io.meshspan.store.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.meshspan.store.SameAnswers;
+import io.meshspan.store.SpanGrouping;
+import io.meshspan.store.SpanPredicate;
+import io.meshspan.store.SpanProjection;
+import io.meshspan.store.SpanStore;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.TraceFilter;
+import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.memory.MemoryStore;
+import io.meshspan.store.memory.StoreLimits;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Link;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanBuilder;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What only a store with many blocks or segments does differently. */
+final class ManySegmentsTest {
+  private static final long SECOND = 1_000_000_000;
+  private static final TraceId LINKED = new TraceId(9, 9);
+
+  @TempDir Path directory;
+  private final SpanStore model = new MemoryStore(StoreLimits.ofThisJvm());
+
+  private DiskStore storeOf(List<List<Span>> segments) throws IOException {
+    DiskStore store = DiskStore.open(directory, DiskStoreOptions.standard().memTableSpans(1));
+    for (List<Span> spans : segments) {
+      store.append(spans);
+      model.append(spans);
+      await()
+          .pollDelay(Duration.ZERO)
+          .pollInterval(Duration.ofMillis(5))
+          .until(() -> store.segmentSpans() == model.counts().spans());
+    }
+    return store;
+  }
+
+  private static SpanBuilder span(int trace, int id, String service) {
+    return Span.builder(new TraceId(1, 1L + trace), new SpanId(id), service + " works")
+        .times(trace * SECOND / 100 + id, trace * SECOND / 100 + id + 1_000L * (trace % 977))
+        .parent(id == 1 ? Optional.empty() : Optional.of(new SpanId(id - 1L)))
+        .resource(Resource.ofService(service));
+  }
+
+  /** Three runs of blocks. */
+  private static List<Span> withTerms(int distinct) {
+    return IntStream.range(0, 140_000)
+        .mapToObj(
+            i ->
+                span(i, 1, "node-" + i % 3)
+                    .attributes(
+                        i % 7 == 0
+                            ? List.of()
+                            : List.of(Attribute.of("raft.term", "t" + i % distinct)))
+                    .build())
+        .toList();
+  }
+
+  @Test
+  void sumsUpSpansWithFewValues() throws IOException {
+    try (DiskStore store = storeOf(List.of(withTerms(3)))) {
+      SameAnswers.assertSameSums(
+          store, model, TraceFilter.of(new TimeRange(3 * SECOND + 5, 1_390 * SECOND)));
+      List<Long> counts = new ArrayList<>();
+      store.sum(
+          new SpanProjection(TimeRange.ALWAYS, SpanPredicate.anything(), List.of("raft.term")),
+          SpanGrouping.WHOLE_RANGE,
+          sum -> {
+            counts.add(sum.count());
+            return Next.CONTINUE;
+          });
+      assertThat(counts).hasSize(3 * 6);
+      assertThat(counts.stream().mapToLong(count -> count).sum()).isEqualTo(140_000);
+    }
+  }
+
+  @Test
+  void passesOnEverySpanWhoseValueDoesNotRepeat() throws IOException {
+    try (DiskStore store = storeOf(List.of(withTerms(Integer.MAX_VALUE).subList(0, 30_000)))) {
+      SameAnswers.assertSameSums(store, model, TraceFilter.of(TimeRange.ALWAYS));
+    }
+  }
+
+  @Test
+  void throwsWhatAPredicateThrowsOnAnotherThread() throws IOException {
+    SpanPredicate failing =
+        new SpanPredicate.OnAttribute(
+            EnumSet.of(SpanPredicate.Place.SPAN),
+            "raft.term",
+            value -> {
+              throw new CancellationException("too slow");
+            });
+    try (DiskStore store = storeOf(List.of(withTerms(3).subList(0, 10)))) {
+      assertThatThrownBy(
+              () ->
+                  store.sum(
+                      SpanProjection.of(TimeRange.ALWAYS, failing),
+                      SpanGrouping.WHOLE_RANGE,
+                      sum -> Next.CONTINUE))
+          .isInstanceOf(CancellationException.class)
+          .hasMessage("too slow");
+    }
+  }
+
+  /**
+   * Ten segments of a hundred traces. Each has a span whose parent is missing, and every tenth a
+   * child in the segment that is five away.
+   */
+  private static List<List<Span>> withSplitTraces() {
+    List<List<Span>> segments = new ArrayList<>();
+    IntStream.range(0, 10).forEach(i -> segments.add(new ArrayList<>()));
+    for (int trace = 0; trace < 1_000; trace++) {
+      segments.get(trace / 100).add(span(trace, 1, "front").build());
+      segments.get(trace / 100).add(span(trace, 9, "orphan").build());
+      if (trace % 10 == 0) {
+        segments
+            .get((trace / 100 + 5) % 10)
+            .add(
+                span(trace, 2, "back")
+                    .links(trace == 500 ? List.of(Link.to(LINKED, new SpanId(9))) : List.of())
+                    .build());
+      }
+    }
+    return segments;
+  }
+
+  @Test
+  void joinsTracesThatAreSplitAcrossDistantSegments() throws IOException {
+    try (DiskStore store = storeOf(withSplitTraces())) {
+      TraceFilter all = TraceFilter.of(TimeRange.ALWAYS);
+
+      assertThat(SameAnswers.visited(store, all))
+          .hasSize(1_000)
+          .isEqualTo(SameAnswers.visited(model, all));
+      assertThat(SameAnswers.calls(store, TimeRange.ALWAYS))
+          .containsEntry("front -> back", 100)
+          .isEqualTo(SameAnswers.calls(model, TimeRange.ALWAYS));
+      assertThat(store.linksTo(Set.of(LINKED))).hasSize(1).isEqualTo(model.linksTo(Set.of(LINKED)));
+    }
+  }
+
+  @Test
+  void countsACallWhoseCallerArrivesAfterTheFirstQuery() throws IOException {
+    try (DiskStore store = storeOf(withSplitTraces())) {
+      assertThat(SameAnswers.calls(store, TimeRange.ALWAYS)).doesNotContainKey("late -> orphan");
+
+      store.append(List.of(span(997, 8, "late").build()));
+
+      assertThat(SameAnswers.calls(store, TimeRange.ALWAYS)).containsEntry("late -> orphan", 1);
+    }
+  }
+
+  @Test
+  void forgetsTheOperationsOfAnExpiredSegmentOnly() throws IOException {
+    try (DiskStore store =
+        storeOf(List.of(List.of(span(1, 1, "old").build()), List.of(span(2, 1, "new").build())))) {
+      OperationCatalog catalog = new OperationCatalog();
+      Snapshot both = store.snapshot();
+      assertThat(catalog.services(both)).containsExactly("new", "old");
+
+      assertThat(catalog.services(both.replace(both.segments().subList(0, 1), List.of())))
+          .containsExactly("new");
+    }
+  }
+}
