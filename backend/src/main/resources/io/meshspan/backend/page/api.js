@@ -33,6 +33,13 @@ const queryOf = parameters => new URLSearchParams(Object.entries(parameters)
 
 /** @param {string} path @param {AbortSignal} [signal] @param {RequestInit} [options] @returns {Promise<any>} */
 export async function ask(path, signal, options) {
+  const answer = JSON.parse(visible(await textOf(path, signal, options)) || 'null');
+  if (answer?.warnings && signal) (await import('./parts/store-warnings.js')).warn(answer.warnings, signal);
+  return answer;
+}
+
+/** @param {string} path @param {AbortSignal} [signal] @param {RequestInit} [options] */
+export async function textOf(path, signal, options) {
   let response;
   try {
     response = await (takeEarly(path) ?? request(path, {signal, ...options}));
@@ -42,13 +49,9 @@ export async function ask(path, signal, options) {
     throw new ApiError('The backend does not respond',
         'Start it with ./meshspan up if it is not running. This page retries every few seconds.', 'unavailable');
   }
-  const body = visible(await response.text());
-  if (response.ok) {
-    const answer = JSON.parse(body || 'null');
-    if (answer?.warnings && signal) (await import('./parts/store-warnings.js')).warn(answer.warnings, signal);
-    return answer;
-  }
-  const text = body.slice(0, 400);
+  const body = await response.text();
+  if (response.ok) return body;
+  const text = visible(body).slice(0, 400);
   if (response.status === 404) throw new ApiError('Not found', text, 'missing');
   if (response.status === 503 && response.headers.has('meshspan-warning')) throw new ApiError('A shard is missing', text, 'unavailable');
   if (response.status >= 500) throw new ApiError('The backend failed to respond', text || `HTTP ${response.status}`, 'unavailable');

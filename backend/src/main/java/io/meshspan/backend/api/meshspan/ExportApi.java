@@ -13,14 +13,20 @@ import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.http.BackpressuredResponse.Timeouts;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.TraceReader;
 import io.meshspan.store.StoreUnavailableException;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceQuery;
+import io.meshspan.store.model.TraceId;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 
-/** Streams all traces of a time range as OTLP JSON, a trace on each line, newest first. */
+/**
+ * Streams traces as OTLP JSON, a trace on each line: all of a time range, newest first, or those
+ * with some ids.
+ */
 final class ExportApi {
   private static final MediaType JSON_LINES = MediaType.create("application", "jsonl");
 
@@ -29,6 +35,10 @@ final class ExportApi {
 
   private final QueryService queries;
   private final Function<ApiRequest, TimeRange> ranges;
+
+  private interface Source {
+    void read(QueryService queries, TraceReader reader) throws IOException;
+  }
 
   ExportApi(QueryService queries, Function<ApiRequest, TimeRange> ranges) {
     this.queries = queries.withScanTime(TIMEOUTS.whole());
@@ -44,6 +54,28 @@ final class ExportApi {
   }
 
   private ResponseBody export(ApiRequest request) {
+    Source source = request.parameters().all("id").isEmpty() ? ofRange(request) : ofIds(request);
+    return new ResponseBody(
+        JSON_LINES, JsonResponse.of(json -> write(source, request, json)).writer());
+  }
+
+  /** Leaves out traces that are not stored. */
+  private static Source ofIds(ApiRequest request) {
+    for (String other : List.of("service", "limit", "start", "end")) {
+      if (request.parameters().text(other).isPresent()) {
+        throw new InvalidParameterException("param '" + other + "' cannot be combined with 'id'");
+      }
+    }
+    List<TraceId> ids =
+        request.parameters().all("id").stream().map(TraceApi::traceId).distinct().toList();
+    return (asked, reader) -> {
+      for (TraceId id : ids) {
+        asked.trace(id, reader);
+      }
+    };
+  }
+
+  private Source ofRange(ApiRequest request) {
     long limit = request.parameters().integer("limit").orElse(Integer.MAX_VALUE);
     if (limit < 1) {
       throw new InvalidParameterException("param 'limit' must be at least 1, not " + limit);
@@ -51,26 +83,23 @@ final class ExportApi {
     TraceQuery all =
         TraceQuery.newest((int) Math.min(limit, Integer.MAX_VALUE), ranges.apply(request));
     TraceQuery query = request.parameters().text("service").map(all::ofService).orElse(all);
-    return new ResponseBody(
-        JSON_LINES, JsonResponse.of(json -> write(query, request, json)).writer());
+    return (asked, reader) -> asked.search(query, reader);
   }
 
-  private void write(TraceQuery query, ApiRequest request, JsonGenerator json) throws IOException {
+  private void write(Source source, ApiRequest request, JsonGenerator json) throws IOException {
     json.setRootValueSeparator(null);
     ProtobufJson otlp = new ProtobufJson(json, ProtobufJson.Flavour.OTLP, field -> false);
-    queries
-        .askedBy(request)
-        .search(
-            query,
-            trace -> {
-              requireAllShards(request);
-              json.writeStartObject();
-              json.writeArrayFieldStart("resourceSpans");
-              OtlpTraces.write(trace, otlp);
-              json.writeEndArray();
-              json.writeEndObject();
-              json.writeRaw('\n');
-            });
+    source.read(
+        queries.askedBy(request),
+        trace -> {
+          requireAllShards(request);
+          json.writeStartObject();
+          json.writeArrayFieldStart("resourceSpans");
+          OtlpTraces.write(trace, otlp);
+          json.writeEndArray();
+          json.writeEndObject();
+          json.writeRaw('\n');
+        });
     requireAllShards(request);
   }
 

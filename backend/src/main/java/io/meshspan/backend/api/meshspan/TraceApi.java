@@ -157,8 +157,8 @@ final class TraceApi {
   }
 
   private static Answer compare(ApiRequest request) {
-    TraceId firstId = traceId(request, "first");
-    TraceId secondId = traceId(request, "second");
+    TraceId firstId = traceId(request.parameters().required("first"));
+    TraceId secondId = traceId(request.parameters().required("second"));
     return (queries, json) ->
         read(
             queries,
@@ -170,8 +170,7 @@ final class TraceApi {
                     second -> AnalysisJson.writeComparison(first, second, queries, json)));
   }
 
-  private static TraceId traceId(ApiRequest request, String name) {
-    String text = request.parameters().required(name);
+  static TraceId traceId(String text) {
     return TraceId.ofHex(text)
         .orElseThrow(() -> new InvalidParameterException(NO_TRACE_ID.formatted(text)));
   }

@@ -12,11 +12,13 @@ import {figure, groups, last, sum} from '../model/sums.js';
  */
 
 export const sources = {
-  calls: {
+  calls: {name: ['contract.call'], by: ['contract.function', 'contract.call.outcome'], steps: 90},
+  // In one step, or thousands of contracts would be more sums than an answer has.
+  gas: {
     name: ['contract.call'],
     by: ['contract.address', 'contract.function', 'contract.call.outcome'],
     value: ['contract.gas.used'],
-    steps: 90,
+    steps: 1,
   },
   failures: {q: '{ span.contract.call.outcome = "reverted" || span.contract.call.outcome = "out_of_gas" }', limit: 150},
 };
@@ -30,8 +32,8 @@ const shortName = signature => `${String(signature ?? 'fallback').replace(/\(.*/
 /** @param {Cell} cell */
 const outcomeOf = cell => cell.by['contract.call.outcome'] ?? (cell.errors > 0 ? 'reverted' : 'success');
 
-/** @param {{calls: Cell[], failures: Span[]}} data @returns {Panel[]} */
-export const panels = ({calls, failures}) => [
+/** @param {{calls: Cell[], gas: Cell[], failures: Span[]}} data @returns {Panel[]} */
+export const panels = ({calls, gas, failures}) => [
   {
     title: 'Calls that failed',
     source: 'failures',
@@ -71,23 +73,23 @@ export const panels = ({calls, failures}) => [
   },
   {
     title: 'Gas, over the executions on all nodes',
-    source: 'calls',
+    source: 'gas',
     draw: (_, title) =>
       table(
         title,
         ['Function', 'Contract', '#Executions', '#Failed', '#Mean gas', '#Most gas'],
-        [...groups(calls, cell => `${cell.by['contract.address']} ${cell.by['contract.function']}`).values()]
+        [...groups(gas, cell => `${cell.by['contract.address']} ${cell.by['contract.function']}`).values()]
           .sort((a, b) => sum(b, cell => cell.count) - sum(a, cell => cell.count))
           .map(cells => {
-            const gas = cells.flatMap(cell => cell.values['contract.gas.used'] ?? []);
+            const used = cells.flatMap(cell => cell.values['contract.gas.used'] ?? []);
             const {by, href} = last(cells);
             return [
               html`<a href=${href}>${shortName(by['contract.function'])}</a>`,
               html`<code>${by['contract.address']?.slice(0, 10)}</code>`,
               figure(sum(cells, cell => cell.count)),
               figure(sum(cells, cell => (outcomeOf(cell) === 'success' ? 0 : cell.count))),
-              figure(sum(gas, each => each.sum) / sum(gas, each => each.count)),
-              figure(Math.max(...gas.map(each => each.max))),
+              figure(sum(used, each => each.sum) / sum(used, each => each.count)),
+              figure(Math.max(...used.map(each => each.max))),
             ];
           }),
       ),

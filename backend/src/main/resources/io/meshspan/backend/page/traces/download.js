@@ -1,10 +1,13 @@
 // @ts-check
 import * as api from '../api.js';
 
-/** A trace as one line of OTLP JSON, as `meshspan export` writes it. @param {string} id */
-async function otlpLine(id) {
-  const {result} = await api.ask(`/api/v3/traces/${encodeURIComponent(id)}?raw=true`);
-  return api.original(`${JSON.stringify(result)}\n`);
+/** More ids would not fit into an address. */
+const TRACES_PER_REQUEST = 100;
+
+/** Those traces that are still stored, as lines of OTLP JSON. @param {string[]} ids */
+async function exported(ids) {
+  const text = await api.textOf(`/api/meshspan/export?${new URLSearchParams(ids.map(id => ['id', id]))}`);
+  return text.split('\n').filter(Boolean);
 }
 
 /**
@@ -14,17 +17,18 @@ async function otlpLine(id) {
  * @returns {Promise<string>} what is missing, or ''
  */
 export async function download(ids, show) {
+  /** @type {string[]} */
   const lines = [];
   let problem = '';
-  for (const [index, id] of ids.entries()) {
-    show(`Saving ${index + 1} of ${ids.length}`);
-    try {
-      lines.push(await otlpLine(id));
-    } catch (error) {
-      const {kind, title} = /** @type {api.ApiError} */ (error);
-      problem = kind === 'missing' ? 'Some traces are no longer stored' : title;
-      if (kind !== 'missing') break;
+  try {
+    for (let from = 0; from < ids.length; from += TRACES_PER_REQUEST) {
+      show(`Saving ${from + 1} of ${ids.length}`);
+      const found = await exported(ids.slice(from, from + TRACES_PER_REQUEST));
+      lines.push(...found.map(line => `${line}\n`));
     }
+    if (lines.length < ids.length) problem = 'Some traces are no longer stored';
+  } catch (error) {
+    problem = error instanceof api.ApiError ? error.title : 'The backend broke off its answer';
   }
   show('');
   if (lines.length > 0) {

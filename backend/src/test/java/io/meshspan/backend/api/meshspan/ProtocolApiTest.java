@@ -64,6 +64,21 @@ final class ProtocolApiTest {
   }
 
   @Test
+  void exportsTheStoredTracesWithSomeIdsOnceEach() {
+    List<String> ids = get("search?limit=2", 10, 110).path("traces").findValuesAsText("traceId");
+    String export =
+        "/api/meshspan/export?id=" + ids.get(1) + "&id=f00d&id=" + ids.get(0) + "&id=" + ids.get(1);
+
+    assertThat(client.get(export).body().lines())
+        .satisfiesExactly(
+            line -> assertThat(line).contains(ids.get(1)),
+            line -> assertThat(line).contains(ids.get(0)));
+    assertThat(client.get(export + "&id=xyz").body()).contains("\"xyz\" is not a trace id");
+    assertThat(client.get(export + "&limit=1").body())
+        .contains("param 'limit' cannot be combined with 'id'");
+  }
+
+  @Test
   void stepsDivideTheSameSpans() {
     JsonNode sums = get("sums?name=raft.commit&steps=10", 10, 110);
 
