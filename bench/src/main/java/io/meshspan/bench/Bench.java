@@ -3,6 +3,7 @@ package io.meshspan.bench;
 import io.meshspan.bench.agent.AgentStart;
 import io.meshspan.bench.backend.BackendBench;
 import io.meshspan.bench.backend.DiskBench;
+import io.meshspan.bench.backend.ScaleBench;
 import io.meshspan.bench.backend.StartBench;
 import io.meshspan.bench.diagnosis.DiagnosisBench;
 import io.meshspan.bench.diagnosis.DiagnosisCost;
@@ -41,6 +42,7 @@ import picocli.CommandLine.Parameters;
     name = "bench/run",
     subcommands = {
       BackendBench.class,
+      ScaleBench.class,
       StartBench.class,
       DayOfSpans.class,
       DiagnosisBench.class,

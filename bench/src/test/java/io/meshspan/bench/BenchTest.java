@@ -16,6 +16,8 @@ class BenchTest {
     "backend --for 5, '\"5\" is not a time'",
     "backend --durability never, 'expected one of [SYNC, INTERVAL, BOTH]'",
     "backend --peers nowhere/at/all, 'no executable jaeger or tempo'",
+    "backend --traffic services, 'needs --protocol http'",
+    "scale --only everything, 'expected one of [TRACE, SERVICES, CONTRACTS, STORE]'",
     "spans --skip (, --skip",
     "disk, FILE",
     "disk nowhere.jsonl, 'nowhere.jsonl is not a file'",

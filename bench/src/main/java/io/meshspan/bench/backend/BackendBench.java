@@ -3,7 +3,6 @@ package io.meshspan.bench.backend;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.meshspan.bench.process.JavaProcess;
 import io.meshspan.bench.process.TemporaryDirectory;
 import io.meshspan.cli.command.DurationConverter;
 import java.io.IOException;
@@ -28,11 +27,19 @@ import picocli.CommandLine.Spec;
 public final class BackendBench implements Callable<Integer> {
   private static final long WARM_UP_SEED = 41;
   private static final long SEED = 42;
+  private static final List<Integer> CURVE_RATES =
+      List.of(1_000, 5_000, 10_000, 20_000, 35_000, 50_000, 70_000, 100_000, 200_000, 400_000);
 
   @Spec private CommandSpec spec;
 
   @Option(names = "--rate", defaultValue = "20000", split = ",")
   private List<Integer> rates;
+
+  @Option(names = "--curve")
+  private boolean isCurve;
+
+  @Option(names = "--traffic", defaultValue = "mesh")
+  private Workload workload;
 
   @Option(names = "--protocol", defaultValue = "grpc")
   private BackendUnderTest.Protocol protocol;
@@ -64,12 +71,16 @@ public final class BackendBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (workload == Workload.SERVICES && protocol != BackendUnderTest.Protocol.HTTP) {
+      throw new ParameterException(spec.commandLine(), "--traffic services needs --protocol http");
+    }
     ObjectNode report = new ObjectMapper().createObjectNode();
     report.put("seconds", runTime.toSeconds()).put("warmUpSeconds", warmUpTime.toSeconds());
     List<BackendUnderTest> backends = backends();
-    for (int rate : rates) {
+    Curve curve = new Curve();
+    for (int rate : isCurve ? CURVE_RATES : rates) {
       List<BackendResult> results = new ArrayList<>();
-      for (BackendUnderTest backend : backends) {
+      for (BackendUnderTest backend : List.copyOf(backends)) {
         System.out.printf(
             "%s: %d spans per second for %d s, after a warm-up of %d s%n",
             backend.name(), rate, runTime.toSeconds(), warmUpTime.toSeconds());
@@ -77,6 +88,10 @@ public final class BackendBench implements Callable<Integer> {
         try (TemporaryDirectory directory = TemporaryDirectory.create(parent)) {
           BackendResult result = measure(backend, rate, directory.path());
           results.add(result);
+          curve.add(rate, result);
+          if (isCurve && result.lost() > 0) {
+            backends.remove(backend);
+          }
           report.withArray("backends").add(result.json().put("rate", rate));
         }
         if (json != null) { // after each backend, since a later one may fail
@@ -84,6 +99,12 @@ public final class BackendBench implements Callable<Integer> {
         }
       }
       System.out.printf("%n%s%n", Ratios.of(results));
+      if (backends.isEmpty()) {
+        break;
+      }
+    }
+    if (isCurve || rates.size() > 1) {
+      System.out.println(curve.table());
     }
     return 0;
   }
@@ -131,7 +152,11 @@ public final class BackendBench implements Callable<Integer> {
       JsonNode warmUp = load(launch, rate, WARM_UP_SEED, warmUpTime, directory);
       long warmUpSpans = awaitSpans(launch.received(), warmUp.path("exported").longValue());
       double cpuBefore = process.cpuSeconds();
-      QueryRunner queries = QueryRunner.start(isWithoutQueries ? List.of() : launch.queries());
+      QueryRunner queries =
+          QueryRunner.start(
+              isWithoutQueries
+                  ? List.of()
+                  : launch.queries().stream().map(query -> query.about(workload)).toList());
       JsonNode load = load(launch, rate, SEED, runTime, directory);
       Map<String, QueryTimings> timings = queries.stop();
       if (queries.failures() > 0) {
@@ -157,29 +182,19 @@ public final class BackendBench implements Callable<Integer> {
     }
   }
 
-  /** Returns the report of {@code meshspan load}. The same seed creates the same spans. */
+  /** Returns the report of the sender. The same seed creates the same spans. */
   private JsonNode load(
       BackendUnderTest.Launch launch, int rate, long seed, Duration time, Path directory)
       throws IOException, InterruptedException {
-    Path report = directory.resolve("load.json");
-    Path log = directory.resolve("load.log");
-    Files.deleteIfExists(report);
-    List<String> arguments = new ArrayList<>(List.of("load"));
-    arguments.addAll(List.of("--endpoint", launch.otlp().get(protocol), "--seed", "" + seed));
-    arguments.addAll(List.of("--protocol", protocol.name().toLowerCase(Locale.ROOT)));
-    arguments.addAll(List.of("--rate", "" + rate, "--for", time.toSeconds() + "s"));
-    arguments.addAll(List.of("--report", report.toString()));
-    Process load =
-        JavaProcess.meshspan(arguments)
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
-    Runtime.getRuntime().addShutdownHook(new Thread(load::destroy));
-    load.waitFor();
-    if (!Files.exists(report)) { // the exit code also says whether spans were dropped
-      throw new IOException("meshspan load failed:\n" + Files.readString(log));
-    }
-    return new ObjectMapper().readTree(report.toFile());
+    return workload == Workload.SERVICES
+        ? ServiceLoad.run(launch.otlp().get(protocol), rate, seed, time)
+        : MeshLoad.run(
+            launch,
+            protocol,
+            directory,
+            "--seed=" + seed,
+            "--rate=" + rate,
+            "--for=" + time.toSeconds() + "s");
   }
 
   /** Waits until the backend has received the expected spans or receives no more. */

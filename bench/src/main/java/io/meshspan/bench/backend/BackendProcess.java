@@ -11,8 +11,6 @@ import java.util.regex.Pattern;
 /** A running backend. */
 final class BackendProcess implements AutoCloseable {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
-  private static final Pattern PEAK_MEMORY =
-      Pattern.compile("^VmHWM:\\s+(\\d+) kB$", Pattern.MULTILINE);
 
   private final Process process;
   private double startSeconds;
@@ -60,11 +58,20 @@ final class BackendProcess implements AutoCloseable {
 
   /** Returns the largest resident memory so far in bytes, or 0 on systems without {@code /proc}. */
   long peakMemory() throws IOException {
+    return memory("VmHWM");
+  }
+
+  /** The resident memory without mapped files, which the system can take back at any time. */
+  long ownMemory() throws IOException {
+    return memory("RssAnon");
+  }
+
+  private long memory(String field) throws IOException {
     Path status = Path.of("/proc", Long.toString(process.pid()), "status");
     if (!Files.isReadable(status)) {
       return 0;
     }
-    Matcher line = PEAK_MEMORY.matcher(Files.readString(status));
+    Matcher line = Pattern.compile(field + ":\\s+(\\d+) kB").matcher(Files.readString(status));
     return line.find() ? 1_024 * Long.parseLong(line.group(1)) : 0;
   }
 

@@ -9,7 +9,8 @@ import java.util.List;
  * A query for spans of the load.
  *
  * @param name its name in the results
- * @param template its URL with placeholders for a trace id and for the last minute
+ * @param template its URL with placeholders for a trace id, the last minute, and what {@link
+ *     #about} fills in
  */
 record BenchQuery(String name, String template) {
   static final String TRACE_BY_ID = "trace by id";
@@ -21,19 +22,29 @@ record BenchQuery(String name, String template) {
         .replace("{end}", Long.toString(now.getEpochSecond() + 5));
   }
 
+  /** Returns this query for the spans of a workload. */
+  BenchQuery about(Workload spans) {
+    return new BenchQuery(
+        name,
+        template
+            .replace("{service}", spans.service)
+            .replace("{ofService}", encoded("{resource.service.name=\"" + spans.service + "\"}"))
+            .replace("{frequentTags}", encoded(spans.frequent.json()))
+            .replace("{frequent}", encoded(spans.frequent.traceQl()))
+            .replace("{rareTags}", encoded(spans.rare.json()))
+            .replace("{rare}", encoded(spans.rare.traceQl()))
+            .replace("{structure}", encoded(spans.structure)));
+  }
+
   /** Returns queries to Jaeger's API. */
   static List<BenchQuery> jaeger(String base) {
     String search =
-        base + "/api/traces?limit=20&service=node-1&start={start}000000&end={end}000000&tags=";
+        base + "/api/traces?limit=20&service={service}&start={start}000000&end={end}000000&tags=";
     return List.of(
         new BenchQuery(TRACE_BY_ID, base + "/api/traces/{traceId}"),
         new BenchQuery("traces of a service (Jaeger's API)", search + encoded("{}")),
-        new BenchQuery(
-            "by a frequent tag (Jaeger's API)",
-            search + encoded("{\"mesh.message.type\":\"sensor_reading\"}")),
-        new BenchQuery(
-            "by a rare tag (Jaeger's API)",
-            search + encoded("{\"contract.call.outcome\":\"out_of_gas\"}")),
+        new BenchQuery("by a frequent tag (Jaeger's API)", search + "{frequentTags}"),
+        new BenchQuery("by a rare tag (Jaeger's API)", search + "{rareTags}"),
         new BenchQuery("failed spans (Jaeger's API)", search + encoded("{\"error\":\"true\"}")));
   }
 
@@ -41,22 +52,14 @@ record BenchQuery(String name, String template) {
   static List<BenchQuery> traceQl(String base) {
     String search = base + "/api/search?limit=20&start={start}&end={end}&q=";
     return List.of(
-        new BenchQuery(
-            "traces of a service (TraceQL)",
-            search + encoded("{resource.service.name=\"node-1\"}")),
-        new BenchQuery(
-            "by a frequent tag (TraceQL)",
-            search + encoded("{span.mesh.message.type=\"sensor_reading\"}")),
-        new BenchQuery(
-            "by a rare tag (TraceQL)",
-            search + encoded("{span.contract.call.outcome=\"out_of_gas\"}")),
+        new BenchQuery("traces of a service (TraceQL)", search + "{ofService}"),
+        new BenchQuery("by a frequent tag (TraceQL)", search + "{frequent}"),
+        new BenchQuery("by a rare tag (TraceQL)", search + "{rare}"),
         new BenchQuery("failed spans (TraceQL)", search + encoded("{status=error}")),
-        new BenchQuery(
-            "one span below another (TraceQL)",
-            search + encoded("{name=\"mape_k.cycle\"} >> {name=\"crdt.merge\" && duration>1ms}")));
+        new BenchQuery("one span below another (TraceQL)", search + "{structure}"));
   }
 
-  private static String encoded(String text) {
+  static String encoded(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 }

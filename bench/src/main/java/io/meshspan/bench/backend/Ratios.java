@@ -66,13 +66,13 @@ final class Ratios {
     return Double.isNaN(value) ? "–" : String.format(Locale.ROOT, format, value);
   }
 
-  private static double acknowledgementMillis(BackendResult result, String percentile) {
+  static double acknowledgementMillis(BackendResult result, String percentile) {
     JsonNode nanos = result.load().path("batchAnswerNanos").path(percentile);
     return nanos.isNumber() ? nanos.longValue() / 1e6 : Double.NaN;
   }
 
   /** Returns NaN for a query that was not sent. */
-  private static double queryMillis(BackendResult result, String query, double percentile) {
+  static double queryMillis(BackendResult result, String query, double percentile) {
     QueryTimings timings = result.queries().get(query);
     return timings == null || timings.times().count() == 0
         ? Double.NaN

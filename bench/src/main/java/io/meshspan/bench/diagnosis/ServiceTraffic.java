@@ -1,5 +1,6 @@
 package io.meshspan.bench.diagnosis;
 
+import com.google.protobuf.ByteString;
 import io.meshspan.backend.api.otlp.OtlpTraces;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Resource;
@@ -21,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * The HTTP and SQL spans of healthy services, with the attributes of OpenTelemetry's Java agent.
  * Each request enters at a service, calls a second one, and runs a statement in both.
  */
-final class ServiceTraffic {
+public final class ServiceTraffic {
   static final int OPERATIONS_OF_A_SERVICE = 100;
   static final int SPANS_OF_A_TRACE = 5;
 
@@ -29,7 +30,7 @@ final class ServiceTraffic {
   private static final int SECONDS_OF_A_BATCH = 5;
   private static final int MAX_BATCH = 512;
 
-  private final Random random = new Random(1);
+  private final Random random;
   private final List<Resource> services = new ArrayList<>();
   private final List<List<Span>> batches = new ArrayList<>();
   private final long start;
@@ -37,6 +38,12 @@ final class ServiceTraffic {
   private int seconds;
 
   ServiceTraffic(int serviceCount, int spansPerSecond, long startEpochNanos) {
+    this(serviceCount, spansPerSecond, startEpochNanos, 1);
+  }
+
+  /** The same seed creates the same ids. */
+  public ServiceTraffic(int serviceCount, int spansPerSecond, long startEpochNanos, long seed) {
+    this.random = new Random(seed);
     this.start = startEpochNanos;
     this.spansPerSecond = spansPerSecond;
     for (int i = 0; i < serviceCount; i++) {
@@ -62,22 +69,27 @@ final class ServiceTraffic {
     while (seconds < time.toSeconds()) {
       List<List<Span>> due = nextSecond();
       for (int i = 0; i < due.size(); i++) {
-        var request = ExportTraceServiceRequest.newBuilder();
-        var scope =
-            request
-                .addResourceSpansBuilder()
-                .setResource(OtlpTraces.resource(due.get(i).get(0).resource()))
-                .addScopeSpansBuilder();
-        due.get(i).forEach(span -> scope.addSpans(OtlpTraces.span(span)));
         long at = TimeUnit.SECONDS.toNanos(seconds) + TimeUnit.SECONDS.toNanos(i) / due.size();
-        exports.add(new Export(at, due.get(i).size(), request.build().toByteString()));
+        exports.add(new Export(at, due.get(i).size(), request(due.get(i))));
       }
     }
     return exports;
   }
 
+  /** Encodes spans of one resource as an OTLP request. */
+  public static ByteString request(List<Span> batch) {
+    var request = ExportTraceServiceRequest.newBuilder();
+    var scope =
+        request
+            .addResourceSpansBuilder()
+            .setResource(OtlpTraces.resource(batch.get(0).resource()))
+            .addScopeSpansBuilder();
+    batch.forEach(span -> scope.addSpans(OtlpTraces.span(span)));
+    return request.build().toByteString();
+  }
+
   /** Plays a second, and returns the batches that are exported after it. */
-  List<List<Span>> nextSecond() {
+  public List<List<Span>> nextSecond() {
     for (int i = 0; i < spansPerSecond / SPANS_OF_A_TRACE; i++) {
       addTrace(start + TimeUnit.SECONDS.toNanos(seconds) + random.nextInt(900_000_000));
     }
@@ -90,6 +102,13 @@ final class ServiceTraffic {
       }
     }
     return due;
+  }
+
+  /** The batches that have not been exported yet. */
+  public List<List<Span>> rest() {
+    List<List<Span>> rest = batches.stream().filter(batch -> !batch.isEmpty()).toList();
+    batches.replaceAll(batch -> new ArrayList<>());
+    return rest;
   }
 
   private void addTrace(long at) {

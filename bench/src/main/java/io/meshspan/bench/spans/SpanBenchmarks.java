@@ -36,7 +36,7 @@ public class SpanBenchmarks {
           new ResultRow("off", "typedOff", "rawOff", "≤ 2 ns, 0 B"),
           new ResultRow("no global OpenTelemetry yet", "typedUnset", "rawOff", "≤ 2 ns, 0 B"),
           new ResultRow("not sampled", "sdkNotSampled", "rawNotSampled", "≤ 0.5x, ≤ 0.3x"),
-          new ResultRow("recorded", "sdkRecorded", "rawRecorded", "≤ 0.4x, ≤ 0.25x"),
+          new ResultRow("recorded", "sdkRecorded", "rawRecorded", "≤ 0.35x, ≤ 0.25x"),
           new ResultRow("recorded and encoded as OTLP", "sdkEncoded", "rawEncoded", "≤ 0.3x"),
           new ResultRow("three nested spans", "sdkNested", "rawNested", "none"),
           new ResultRow("recorded by 2 threads", "sdkByTwo", "rawByTwo", "none"),

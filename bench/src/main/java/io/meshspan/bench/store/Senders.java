@@ -6,20 +6,20 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Sends several requests at a time, as many applications do. */
-final class Senders implements AutoCloseable {
+public final class Senders implements AutoCloseable {
   private final int count;
   private final ExecutorService threads;
   private final Semaphore free;
   private final AtomicReference<RuntimeException> failure = new AtomicReference<>();
 
-  Senders(int count) {
+  public Senders(int count) {
     this.count = count;
     this.threads = Executors.newFixedThreadPool(count);
     this.free = new Semaphore(count);
   }
 
   /** Waits until a sender is free. */
-  void send(Runnable request) throws InterruptedException {
+  public void send(Runnable request) throws InterruptedException {
     free.acquire();
     threads.execute(
         () -> {
