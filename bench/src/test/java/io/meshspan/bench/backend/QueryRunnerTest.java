@@ -39,7 +39,9 @@ class QueryRunnerTest {
 
   @Test
   void queriesTracesFromEarlierResponses() throws Exception {
-    QueryRunner runner = QueryRunner.start(BenchQuery.jaeger(base));
+    QueryRunner runner =
+        QueryRunner.start(
+            BenchQuery.jaeger(base).stream().map(query -> query.about(Workload.MESH)).toList());
 
     await().until(() -> requests.contains("/api/traces/" + TRACE));
     Map<String, QueryTimings> timings = runner.stop();
