@@ -35,7 +35,7 @@ public final class RollupPlan {
       Set.of(Intrinsic.NAME, Intrinsic.KIND, Intrinsic.STATUS, SERVICE);
   private static final long EXEMPLAR_TIME_NANOS = Duration.ofMillis(50).toNanos();
 
-  /** About 100 MB. */
+  /** Bounds the heap of a query, since all its sums are held at once. */
   private static final int MAX_SUMS = 400_000;
 
   private final Predicate<SpanRollup> test;
