@@ -11,7 +11,6 @@ import io.meshspan.agent.server.ReceivedSpans.Finding;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
@@ -47,6 +46,8 @@ abstract class ClusterContract<C extends Cluster> {
   /** Findings that are true of any node of a busy machine. */
   private static final Set<String> SLOWNESS =
       Set.of("slow-disk", "slow-follower", "slow-replica", "delay");
+
+  private static final Set<String> ABSENCE = Set.of("silent", "kill", "pause");
 
   C cluster;
   ReceivedSpans spans;
@@ -179,7 +180,7 @@ abstract class ClusterContract<C extends Cluster> {
   void aFrozenFollowerIsOneIncident() throws Exception {
     awaitSpansFrom(heardAt.plus(SETTLING));
     int follower = Cluster.votersExcept(cluster.awaitLeader().id()).get(0);
-    Set<String> earlier = incidents();
+    List<Finding> earlier = spans.findings();
 
     cluster.freeze(follower);
     try {
@@ -202,7 +203,7 @@ abstract class ClusterContract<C extends Cluster> {
   @Order(FAULTS + 1)
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void aRollingRestartIsNoIncident() throws Exception {
-    Set<String> earlier = incidents();
+    List<Finding> earlier = spans.findings();
 
     for (int id : VOTERS) {
       cluster.stop(id);
@@ -224,7 +225,7 @@ abstract class ClusterContract<C extends Cluster> {
   void aKilledLeaderIsOneIncident() throws Exception {
     awaitSpansFrom(heardAt.plus(SETTLING));
     int leader = cluster.awaitLeader().id();
-    Set<String> earlier = incidents();
+    List<Finding> earlier = spans.findings();
 
     cluster.kill(leader);
     Instant killedAt = Instant.now();
@@ -273,12 +274,13 @@ abstract class ClusterContract<C extends Cluster> {
                             && finding.subjects().equals(List.of(cluster.nameOf(id)))));
   }
 
-  private Set<String> incidents() throws Exception {
-    return new HashSet<>(spans.findings().stream().map(Finding::incident).toList());
-  }
-
-  /** Expects one incident for each faulty node. Other nodes may be slow. */
-  private void assertNewIncidents(Set<String> earlier, List<Integer> faulty) throws Exception {
+  /**
+   * Expects one incident for each faulty node. Other nodes may be slow. A node that was absent less
+   * than a minute ago continues that incident, so its new absence counts as one too.
+   */
+  private void assertNewIncidents(List<Finding> earlier, List<Integer> faulty) throws Exception {
+    List<String> earlierIds = earlier.stream().map(Finding::id).toList();
+    List<String> earlierIncidents = earlier.stream().map(Finding::incident).toList();
     List<Finding> findings = spans.findings();
     assertThat(
             findings.stream()
@@ -286,8 +288,11 @@ abstract class ClusterContract<C extends Cluster> {
                     each ->
                         !SLOWNESS.contains(each.kind())
                             || each.subjects().equals(cluster.namesOf(faulty)))
+                .filter(
+                    each ->
+                        !earlierIncidents.contains(each.incident())
+                            || (ABSENCE.contains(each.kind()) && !earlierIds.contains(each.id())))
                 .map(Finding::incident)
-                .filter(incident -> !earlier.contains(incident))
                 .distinct())
         .as("%s", findings)
         .hasSameSizeAs(faulty);

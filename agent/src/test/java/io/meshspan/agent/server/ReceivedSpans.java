@@ -14,7 +14,7 @@ import java.util.stream.StreamSupport;
 /** What the backend has of a cluster. Lists of spans are ordered by their start. */
 final class ReceivedSpans {
   /** A finding that was not withdrawn. */
-  record Finding(String kind, List<String> subjects, String incident, boolean isOpen) {}
+  record Finding(String id, String kind, List<String> subjects, String incident, boolean isOpen) {}
 
   private final TestBed testBed;
 
@@ -81,6 +81,7 @@ final class ReceivedSpans {
         .map(
             json ->
                 new Finding(
+                    json.required("id").asText(),
                     json.path("kind").asText(),
                     elements(json.path("subjects")).stream().map(JsonNode::asText).toList(),
                     json.path("incident").asText(),
