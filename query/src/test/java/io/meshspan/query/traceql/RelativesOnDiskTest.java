@@ -94,7 +94,7 @@ final class RelativesOnDiskTest {
   /** Some have missing parents, cycles, or spans that share an id. */
   private static List<Span> randomTrace(int trace, Random random) {
     List<Span> spans = new ArrayList<>();
-    int size = 1 + random.nextInt(8);
+    int size = 1 + random.nextInt(trace % 20 == 0 ? 40 : 8);
     for (int i = 1; i <= size; i++) {
       int id = random.nextInt(12) == 0 ? 1 + random.nextInt(i) : i;
       int parent = random.nextInt(12) == 0 ? random.nextInt(size + 2) : random.nextInt(id);

@@ -58,6 +58,9 @@ record RelativePredicate(
 
   /** The rows of a trace in a block; {@code to} is exclusive. */
   private record Part(Block block, int from, int to) {
+    /** Up to here, comparing all pairs takes less time than a set. */
+    private static final int MAX_COMPARED_ROWS = 16;
+
     boolean hasAny(BitSet rows) {
       int next = rows.nextSetBit(from);
       return next >= 0 && next < to;
@@ -85,10 +88,24 @@ record RelativePredicate(
 
     boolean hasSharedIds() {
       long[] ids = block.numbers(Section.SPAN_IDS);
+      if (to - from <= MAX_COMPARED_ROWS) {
+        return hasEqualPair(ids);
+      }
       LongSet seen = new LongSet();
       for (int row = from; row < to; row++) {
         if (!seen.add(ids[row])) {
           return true;
+        }
+      }
+      return false;
+    }
+
+    private boolean hasEqualPair(long[] ids) {
+      for (int row = from + 1; row < to; row++) {
+        for (int other = from; other < row; other++) {
+          if (ids[other] == ids[row]) {
+            return true;
+          }
         }
       }
       return false;

@@ -13,6 +13,11 @@ public final class SegmentWriter implements AutoCloseable {
   static final int ROWS_PER_BLOCK = 2_048;
   private static final long WEIGHT_PER_BLOCK = 8L << 20;
 
+  /**
+   * A trace in two blocks costs every query that meets it both of them, so small ones stay whole.
+   */
+  static final int MAX_UNSPLIT_SPANS = ROWS_PER_BLOCK / 4;
+
   private final Destination destination;
   private final Deflation deflation = new Deflation();
   private final SegmentTablesWriter tables = new SegmentTablesWriter();
@@ -58,6 +63,9 @@ public final class SegmentWriter implements AutoCloseable {
       throw new IllegalArgumentException("a trace starts before the previous one");
     }
     lastStart = firstStart;
+    if (inOrder.size() <= MAX_UNSPLIT_SPANS && block.rows() + inOrder.size() > ROWS_PER_BLOCK) {
+      endBlock();
+    }
     int from = 0;
     for (int i = 0; i < inOrder.size(); i++) {
       Span span = inOrder.get(i);
