@@ -174,22 +174,27 @@ public final class SameAnswers {
 
   /** Both may group spans as they like, but the groups must add up to the same. */
   public static void assertSameSums(SpanStore store, SpanStore model, TraceFilter filter) {
-    assertThat(sums(store, filter)).as("%s", filter).isEqualTo(sums(model, filter));
+    for (boolean bySeries : List.of(true, false)) {
+      assertThat(sums(store, filter, bySeries))
+          .as("%s", filter)
+          .isEqualTo(sums(model, filter, bySeries));
+    }
   }
 
   private record Sum(long count, long minNanos, long maxNanos, float totalNanos) {}
 
-  private static Map<List<Object>, Sum> sums(SpanStore store, TraceFilter filter) {
+  private static Map<List<Object>, Sum> sums(
+      SpanStore store, TraceFilter filter, boolean bySeries) {
     long origin = filter.range().startEpochNanos();
     Map<List<Object>, Sum> sums = new HashMap<>();
     Map<List<Object>, Double> totals = new HashMap<>();
     store.sum(
         new SpanProjection(filter.range(), filter.predicate(), KEYS),
-        new SpanGrouping(origin, STEP, true),
+        new SpanGrouping(origin, STEP, bySeries, true),
         span -> {
           List<Object> group =
               List.of(
-                  span.series(),
+                  bySeries ? span.series() : "all",
                   attributes(span, KEYS),
                   (span.startEpochNanos() - origin) / STEP,
                   SpanRollup.bucket(span.durationNanos()));

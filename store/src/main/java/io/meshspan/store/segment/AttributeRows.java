@@ -5,7 +5,6 @@ import io.meshspan.store.model.AttributeValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
@@ -72,16 +71,43 @@ final class AttributeRows {
   int[] numbers(Block of, BitSet rows, ToIntFunction<Optional<AttributeValue>> numbering) {
     enter(of);
     int[] numbers = new int[layouts.length];
-    int absent = numbering.applyAsInt(Optional.empty());
-    // Equal strings of a block are the same object.
-    IdentityHashMap<Optional<AttributeValue>, Integer> known = new IdentityHashMap<>();
-    for (int at = rows.nextSetBit(0); at >= 0; at = rows.nextSetBit(at + 1)) {
-      numbers[at] =
-          columnOf[layouts[at]] == NONE
-              ? absent
-              : known.computeIfAbsent(at(at), numbering::applyAsInt);
+    Arrays.fill(numbers, numbering.applyAsInt(Optional.empty()));
+    for (int which = 0; which < next.length; which++) {
+      number(which, rows, numbering, numbers);
     }
     return numbers;
+  }
+
+  /** Numbers the rows whose value is in one column. Each distinct value is decoded once. */
+  private void number(
+      int which, BitSet rows, ToIntFunction<Optional<AttributeValue>> numbering, int[] into) {
+    long[] stored = stored(which);
+    LongNumbers distinct = new LongNumbers();
+    LongList numbers = new LongList();
+    int index = 0;
+    for (int at = 0; at < layouts.length; at++) {
+      int[] times = timesOf[layouts[at]];
+      if (times == null) {
+        continue;
+      }
+      if (columnOf[layouts[at]] == which && rows.get(at)) {
+        int seen = distinct.of(stored.length == 0 ? 0 : stored[index]);
+        if (seen == numbers.size()) {
+          numbers.add(numbering.applyAsInt(value(which, index)));
+        }
+        into[at] = (int) numbers.get(seen);
+      }
+      index += times[which];
+    }
+  }
+
+  /**
+   * A number for each value of a column, which is equal for equal values; none for empty values.
+   */
+  private long[] stored(int which) {
+    Column.Type type = tables.columns().get(columns.get(which)).type();
+    int section = Section.FIRST_COLUMN + columns.get(which);
+    return type.isText() ? block.texts(section).codes() : block.numbers(section);
   }
 
   /** The value at a row, which must not precede the one of the last call. */
@@ -95,14 +121,14 @@ final class AttributeRows {
       }
     }
     int column = columnOf[layouts[target]];
-    return column == NONE ? Optional.empty() : value(column);
+    return column == NONE ? Optional.empty() : value(column, next[column]);
   }
 
-  private Optional<AttributeValue> value(int which) {
+  private Optional<AttributeValue> value(int which, int index) {
     Column column = tables.columns().get(columns.get(which));
     int section = Section.FIRST_COLUMN + columns.get(which);
     if (!column.type().isText()) {
-      long number = column.type() == Column.Type.EMPTY ? 0 : block.numbers(section)[next[which]];
+      long number = column.type() == Column.Type.EMPTY ? 0 : block.numbers(section)[index];
       return Optional.of(column.value(number));
     }
     StringColumn texts = block.texts(section);
@@ -111,6 +137,6 @@ final class AttributeRows {
       entries.set(
           which, texts.entries().stream().map(text -> Optional.of(column.value(text))).toList());
     }
-    return entries.get(which).get((int) texts.codes()[next[which]]);
+    return entries.get(which).get((int) texts.codes()[index]);
   }
 }

@@ -58,18 +58,15 @@ final class BitPackedArray {
     return new BitPackedArray(words, 0);
   }
 
-  /** Reads the next number. */
+  /**
+   * Reads the next number, without branches: the processor cannot predict them here.
+   *
+   * @param width 0 to 63
+   */
   long next(int width) {
-    if (width == 0) {
-      return 0;
-    }
     int word = (int) (bits >>> 6);
     int skip = (int) bits & 63;
-    long value = words[word] >>> skip;
-    if (skip + width > 64) {
-      value |= words[word + 1] << (64 - skip);
-    }
     bits += width;
-    return width == 64 ? value : value & ((1L << width) - 1);
+    return (words[word] >>> skip | words[word + 1] << 1 << (63 - skip)) & ((1L << width) - 1);
   }
 }

@@ -206,6 +206,18 @@ final class Block {
     return firstRows;
   }
 
+  /** The number in the segment of each row's part of a trace. */
+  int[] parts() {
+    int[] first = firstRows();
+    int[] parts = new int[rows];
+    for (int trace = 0; trace < traces; trace++) {
+      for (int row = first[trace]; row < first[trace + 1]; row++) {
+        parts[row] = firstTrace() + trace;
+      }
+    }
+    return parts;
+  }
+
   /** The start of each row's span. */
   long[] starts() {
     if (starts == null) {
@@ -231,9 +243,11 @@ final class Block {
     if (parentRows == null) {
       long[] distances = numbers(Section.PARENTS);
       int[] parents = new int[rows];
+      long[] shapes = numbers(Section.SHAPES);
+      List<SpanShape> known = tables.shapes();
       int next = 0;
       for (int row = 0; row < rows; row++) {
-        if (shape(row).has(SpanShape.HAS_PARENT)) {
+        if (known.get((int) shapes[row]).has(SpanShape.HAS_PARENT)) {
           int distance = (int) distances[next++];
           parents[row] = distance == 0 ? FOREIGN_PARENT : Objects.checkIndex(row - distance, rows);
         } else {

@@ -168,19 +168,24 @@ final class IntegerColumn {
   }
 
   private static void readMagnitudes(ByteReader in, long[] into, int count, Deflation deflation) {
-    long[] lengths = new long[count];
     switch (in.int8()) {
-      case FRAME -> Frame.read(in, lengths, count);
-      case DEFLATED_CODES -> readDeflatedCodes(in, lengths, count, deflation);
+      case FRAME -> Frame.read(in, into, count);
+      case DEFLATED_CODES -> readDeflatedCodes(in, into, count, deflation);
       default -> throw new IllegalArgumentException("unknown form of bit lengths");
     }
-    BitPackedArray bits = BitPackedArray.read(in);
-    for (int i = 0; i < count; i++) {
-      int length = (int) lengths[i];
+    replaceLengths(into, BitPackedArray.read(in));
+  }
+
+  /** Replaces each bit length by its value. */
+  private static void replaceLengths(long[] into, BitPackedArray bits) {
+    for (int i = 0; i < into.length; i++) {
+      int length = (int) into[i];
       if (length < 0 || length > 64) {
         throw new IllegalArgumentException("a length of " + length + " bits");
       }
-      into[i] = length == 0 ? 0 : bits.next(length - 1) | 1L << (length - 1);
+      int isNonZero = -length >>> 31;
+      int width = length - isNonZero;
+      into[i] = bits.next(width) | (long) isNonZero << width;
     }
   }
 

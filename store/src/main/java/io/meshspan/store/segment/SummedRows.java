@@ -14,6 +14,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -30,10 +31,10 @@ public final class SummedRows {
   private final BlockRun run;
   private final List<Sum> sums = new ArrayList<>();
   private final LongNumbers groups = new LongNumbers();
-  private final Map<Long, SeriesKey> series = new HashMap<>();
+  private final Map<Integer, SeriesKey> series = new HashMap<>();
   private final LongNumbers steps = new LongNumbers();
 
-  /** Numbers a shape with its first value, that number with the second value, and so on. */
+  /** Numbers a shape, or 0, with the first value, that number with the second value, and so on. */
   private final LongNumbers[] combinations;
 
   private final Map<Optional<AttributeValue>, Integer> values = new HashMap<>();
@@ -120,35 +121,76 @@ public final class SummedRows {
     if (rows.isEmpty()) {
       return;
     }
+    int[] selected = indexesOf(rows);
     long[] shapes = block.numbers(Section.SHAPES);
     long[] starts = block.starts();
     long[] durations = block.numbers(Section.DURATIONS);
+    // Each pass is a small loop, which the JIT compiler optimizes sooner than one large loop.
+    int[] numbers =
+        scan.grouping.bySeries() ? shapesOf(selected, shapes) : new int[selected.length];
     int[][] valuesOfRows = new int[attributes.length][];
     for (int key = 0; key < attributes.length; key++) {
       valuesOfRows[key] = attributes[key].numbers(block, rows, this::numberOf);
+      combine(numbers, selected, valuesOfRows[key], combinations[key]);
     }
-    int[] firstRows = block.firstRows();
-    int trace = 0;
-    for (int row = rows.nextSetBit(0); row >= 0; row = rows.nextSetBit(row + 1)) {
-      while (firstRows[trace + 1] <= row) {
-        trace++;
-      }
-      int combination = (int) shapes[row];
-      for (int key = 0; key < attributes.length; key++) {
-        combination = combinations[key].of(combination, valuesOfRows[key][row]);
-      }
-      long nanos = Math.max(0, durations[row]);
-      int bucket = scan.grouping.byDuration() ? SpanRollup.bucket(nanos) : 0;
-      int group = groups.of(combination, stepOf(starts[row]) << 7 | bucket);
-      if (group == sums.size()) {
-        SeriesKey key =
-            series.computeIfAbsent(
-                shapes[row], shape -> scan.tables.shapes().get(shape.intValue()).seriesKey());
-        sums.add(new Sum(key, valuesAt(valuesOfRows, row)));
-      }
-      sums.get(group).add(starts[row], nanos, block.firstTrace() + trace);
+    group(numbers, selected, starts, durations);
+    for (int i = nextNew(numbers, 0); i < numbers.length; i = nextNew(numbers, i + 1)) {
+      sums.add(new Sum(valuesAt(valuesOfRows, selected[i])));
+    }
+    addRows(numbers, selected, new Columns(shapes, starts, durations, block.parts()));
+  }
+
+  private static int[] indexesOf(BitSet rows) {
+    int[] indexes = new int[rows.cardinality()];
+    int row = -1;
+    for (int i = 0; i < indexes.length; i++) {
+      row = rows.nextSetBit(row + 1);
+      indexes[i] = row;
+    }
+    return indexes;
+  }
+
+  private static int[] shapesOf(int[] rows, long[] shapes) {
+    int[] numbers = new int[rows.length];
+    for (int i = 0; i < rows.length; i++) {
+      numbers[i] = (int) shapes[rows[i]];
+    }
+    return numbers;
+  }
+
+  private static void combine(int[] numbers, int[] rows, int[] values, LongNumbers pairs) {
+    for (int i = 0; i < rows.length; i++) {
+      numbers[i] = pairs.of(numbers[i], values[rows[i]]);
     }
   }
+
+  /** Replaces the number of each row's combination by that of its sum. */
+  private void group(int[] numbers, int[] rows, long[] starts, long[] durations) {
+    boolean byDuration = scan.grouping.byDuration();
+    for (int i = 0; i < rows.length; i++) {
+      int bucket = byDuration ? SpanRollup.bucket(durations[rows[i]]) : 0;
+      numbers[i] = groups.of(numbers[i], stepOf(starts[rows[i]]) << 7 | bucket);
+    }
+  }
+
+  /** The next index whose sum does not exist yet, or the length. */
+  private int nextNew(int[] numbers, int from) {
+    int wanted = sums.size();
+    int at = wanted == groups.size() ? numbers.length : from;
+    while (at < numbers.length && numbers[at] != wanted) {
+      at++;
+    }
+    return at;
+  }
+
+  private void addRows(int[] numbers, int[] rows, Columns columns) {
+    for (int i = 0; i < rows.length; i++) {
+      sums.get(numbers[i]).add(columns, rows[i]);
+    }
+  }
+
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Columns(long[] shapes, long[] starts, long[] durations, int[] parts) {}
 
   private int numberOf(Optional<AttributeValue> value) {
     return values.computeIfAbsent(
@@ -205,34 +247,35 @@ public final class SummedRows {
 
   /** The rows of a group, represented by the slowest. */
   private final class Sum implements SpanCursor {
-    private final SeriesKey key;
     private final List<Optional<AttributeValue>> ofKeys;
     private long count;
     private double totalNanos;
     private long minNanos = Long.MAX_VALUE;
     private long maxNanos = -1;
     private long start;
+    private int shape;
     private int part;
 
-    Sum(SeriesKey key, List<Optional<AttributeValue>> ofKeys) {
-      this.key = key;
+    Sum(List<Optional<AttributeValue>> ofKeys) {
       this.ofKeys = ofKeys;
     }
 
-    void add(long rowStart, long nanos, int rowPart) {
+    void add(Columns columns, int row) {
+      long nanos = Math.max(0, columns.durations[row]);
       count++;
       totalNanos += (double) nanos;
       minNanos = Math.min(minNanos, nanos);
       if (nanos > maxNanos) {
         maxNanos = nanos;
-        start = rowStart;
-        part = rowPart;
+        start = columns.starts[row];
+        shape = Objects.checkIndex((int) columns.shapes[row], scan.tables.shapes().size());
+        part = columns.parts[row];
       }
     }
 
     @Override
     public SeriesKey series() {
-      return key;
+      return series.computeIfAbsent(shape, any -> scan.tables.shapes().get(any).seriesKey());
     }
 
     @Override

@@ -51,6 +51,7 @@ public final class ColumnScanPlan implements SpanObserver {
   private final Aggregation.Function function;
   private final List<Integer> groupKeys;
   private final int numberKey;
+  private final boolean needsSeries;
   private final TimeGrid grid;
   private final MetricsAccumulator.OfNumbers accumulator;
 
@@ -76,6 +77,9 @@ public final class ColumnScanPlan implements SpanObserver {
             .map(field -> ((OfScope) field).name())
             .distinct()
             .toList();
+    this.needsSeries =
+        Stream.concat(aggregated.by().stream(), of.stream())
+            .anyMatch(ColumnScanPlan::mayBeInSeries);
     this.numberKey =
         of.filter(ColumnScanPlan::isSpanAttribute)
             .map(field -> keys.indexOf(((OfScope) field).name()))
@@ -131,6 +135,13 @@ public final class ColumnScanPlan implements SpanObserver {
         && (attribute.scope() == Field.Scope.SPAN || attribute.scope() == Field.Scope.ANY);
   }
 
+  /** Whether the field's value may come from the series key, as that of an unscoped one does. */
+  private static boolean mayBeInSeries(Field field) {
+    return field instanceof OfScope attribute
+        ? attribute.scope() != Field.Scope.SPAN
+        : field != Intrinsic.DURATION;
+  }
+
   /** The columns to read for a part of the time range. */
   public SpanProjection projection(TimeRange part) {
     return new SpanProjection(part, predicate, keys);
@@ -139,7 +150,10 @@ public final class ColumnScanPlan implements SpanObserver {
   /** Which spans the store may sum up without changing the result. */
   public SpanGrouping grouping() {
     return new SpanGrouping(
-        grid.range().startEpochNanos(), grid.stepNanos(), function.isBucketed() && isOfDuration());
+        grid.range().startEpochNanos(),
+        grid.stepNanos(),
+        needsSeries,
+        function.isBucketed() && isOfDuration());
   }
 
   private boolean isOfDuration() {
