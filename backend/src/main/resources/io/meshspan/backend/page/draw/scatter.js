@@ -47,7 +47,8 @@ function axes(context, {area, scale, low, high}, range, colours) {
   context.textBaseline = 'alphabetic';
   context.textAlign = 'center';
   for (const {time, label} of clockTicks(range, Math.max(2, Math.floor(area.width / 96)))) {
-    context.fillText(label, scale.x(time), area.y + area.height + 17);
+    const last = context.canvas.clientWidth - context.measureText(label).width / 2;
+    context.fillText(label, Math.min(scale.x(time), last), area.y + area.height + 17);
   }
 }
 
