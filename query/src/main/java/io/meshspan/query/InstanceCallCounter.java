@@ -18,6 +18,10 @@ final class InstanceCallCounter implements CallObserver {
   private final DependencyCounter count;
   private final NodeDirectory directory;
   private final IdentityHashMap<Resource, String> names = new IdentityHashMap<>();
+
+  /** Each segment has its own copy of a resource. */
+  private final Map<Resource, String> namesOfEqual = new HashMap<>();
+
   private final Map<String, Resource> instances = new HashMap<>();
 
   InstanceCallCounter(Deadline deadline, NodeDirectory directory) {
@@ -27,7 +31,8 @@ final class InstanceCallCounter implements CallObserver {
 
   @Override
   public String nameOf(Resource resource) {
-    return names.computeIfAbsent(resource, this::register);
+    return names.computeIfAbsent(
+        resource, any -> namesOfEqual.computeIfAbsent(any, this::register));
   }
 
   private String register(Resource resource) {

@@ -88,7 +88,8 @@ final class StoreQueries {
         () -> metrics("{} | quantile_over_time(duration, 0.99) by (span.mesh.message.type)", 60));
     measure("Q5a services and operations", 100, () -> store.services().forEach(store::operations));
     measure("Q5b attribute keys, all", 20, () -> check(!store.keys(TimeRange.ALWAYS).isEmpty()));
-    measure("Q5c calls between services, all", 10, this::calls);
+    time("Q5c calls between services, the first time", 1, this::calls);
+    measure("Q5d calls between services, again", 10, this::calls);
     measure(
         "Q6a TraceQL: A >> B, in different traces",
         5,
@@ -105,6 +106,10 @@ final class StoreQueries {
     for (int i = 0; i < Math.max(3, count / 10); i++) {
       query.run();
     }
+    time(name, count, query);
+  }
+
+  private void time(String name, int count, Runnable query) {
     Histogram latencies = new Histogram();
     for (int i = 0; i < count; i++) {
       long before = System.nanoTime();

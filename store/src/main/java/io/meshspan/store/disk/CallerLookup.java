@@ -6,39 +6,35 @@ import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.BlockCache;
-import io.meshspan.store.segment.CalleeObserver;
 import io.meshspan.store.segment.TraceSource;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the callers of spans whose parent is elsewhere. Queries for the same trace mostly follow
- * each other.
+ * Finds the callers of a memtable's spans whose parent is elsewhere. Queries for the same trace
+ * mostly follow each other.
  */
 final class CallerLookup {
-  private final TraceLocator locator;
+  private final List<TraceSource> sources;
   private final CallObserver observer;
   private final BlockCache cache = new BlockCache();
   private Optional<TraceId> last = Optional.empty();
   private final Map<SpanId, Set<String>> callers = new HashMap<>();
 
-  CallerLookup(Snapshot snapshot, CallObserver observer) {
-    this.locator = new TraceLocator(snapshot);
+  CallerLookup(List<TraceSource> sources, CallObserver observer) {
+    this.sources = sources;
     this.observer = observer;
   }
 
-  /** For the spans of a source. */
-  CalleeObserver of(TraceSource here) {
-    return (trace, parent, callee) -> see(here, trace, parent, callee);
-  }
-
-  private Next see(TraceSource here, TraceId trace, SpanId parent, Resource callee) {
+  /** Passes the calls of a span with this parent on to the observer. */
+  Next see(TraceId trace, SpanId parent, Resource callee) {
     if (!last.equals(Optional.of(trace))) {
       callers.clear();
-      for (TraceSource source : locator.sourcesOf(trace, here)) {
+      for (TraceSource source : sources) {
         source.resourcesOf(trace, cache, this::add);
       }
       last = Optional.of(trace);

@@ -22,7 +22,6 @@ import io.meshspan.store.model.SpanHeapUsage;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.BlockCache;
-import io.meshspan.store.segment.CalleeObserver;
 import io.meshspan.store.segment.Segment.ServiceOperation;
 import io.meshspan.store.segment.TracePart;
 import io.meshspan.store.segment.TraceSource;
@@ -326,7 +325,7 @@ final class MemTable implements TraceSource {
     return Next.CONTINUE;
   }
 
-  Next calls(TimeRange range, CallObserver known, CalleeObserver unresolved) {
+  Next calls(TimeRange range, CallObserver known, CallerLookup unresolved) {
     for (MemTableTrace trace : byId.values()) {
       if (trace.mayHaveSpanIn(range) && trace.calls(range, known, unresolved) == Next.STOP) {
         return Next.STOP;

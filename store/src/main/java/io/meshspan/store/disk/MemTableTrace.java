@@ -15,7 +15,6 @@ import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.SpanVersions;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
-import io.meshspan.store.segment.CalleeObserver;
 import io.meshspan.store.segment.TracePart;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -244,7 +243,7 @@ final class MemTableTrace {
    * @param known receives calls whose caller is known
    * @param unresolved receives all others
    */
-  Next calls(TimeRange range, CallObserver known, CalleeObserver unresolved) {
+  Next calls(TimeRange range, CallObserver known, CallerLookup unresolved) {
     List<Span> spans = visible();
     boolean isSimple = elsewhere.isEmpty() && spans.size() <= MAX_SEARCHED_SPANS;
     for (Span span : spans) {

@@ -16,6 +16,7 @@ import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
+import io.meshspan.store.segment.CallSum;
 import io.meshspan.store.segment.CallSums;
 import io.meshspan.store.segment.Segment;
 import io.meshspan.store.segment.SummedRows;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /** Answers queries from a store's current snapshot. */
@@ -98,16 +100,20 @@ abstract class SnapshotQueries implements SpanStore {
   @Override
   public void calls(TimeRange range, CallObserver observer) {
     Snapshot now = snapshot();
-    CallerLookup callers = new CallerLookup(now, observer);
     for (MemTable memTable : now.memTables()) {
-      if (memTable.calls(range, observer, callers.of(memTable)) == TraceVisitor.Next.STOP) {
+      CallerLookup callers = new CallerLookup(now.sources(), observer);
+      if (memTable.calls(range, observer, callers) == TraceVisitor.Next.STOP) {
         return;
       }
     }
+    CallSums.Sources sources =
+        new CallSums.Sources(
+            now.sources(),
+            now.segments().stream().map(Segment::number).collect(Collectors.toSet()));
     OrderedTasks.run(
         now.segments(),
-        segment -> CallSums.tasks(segment, range),
-        sums -> sums.passTo(observer, callers.of(sums.segment())));
+        segment -> CallSums.tasks(segment, range, sources),
+        sums -> CallSum.pass(sums, observer));
   }
 
   @Override

@@ -1,35 +1,40 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.CallObserver;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.model.Resource;
-import io.meshspan.store.model.SpanId;
-import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 
-/** The calls between processes in a run of blocks. Immutable once it is returned. */
+/** The calls between processes in a run of blocks. Thread-safe once it is read. */
 public final class CallSums {
   private final Segment segment;
-  private final List<Sum> sums = new ArrayList<>();
+  private final SplitCalls split;
+  private List<CallSum> withinParts = List.of();
 
-  // The spans whose parent is not in their part: the part, the parent's id, and their resource.
-  private final LongList parts = new LongList();
-  private final LongList parents = new LongList();
-  private final List<Resource> callees = new ArrayList<>();
+  /** Where a query looks for callers. */
+  public record Sources(List<TraceSource> all, Set<Long> segmentNumbers) {}
 
   private CallSums(Segment segment) {
     this.segment = segment;
+    this.split = new SplitCalls(segment);
   }
 
   /** A task for each run of blocks with spans in the range. Any thread may run them. */
-  public static List<Supplier<CallSums>> tasks(Segment segment, TimeRange range) {
+  public static List<Supplier<List<CallSum>>> tasks(
+      Segment segment, TimeRange range, Sources sources) {
     return BlockRun.of(segment.index(), range).stream()
-        .<Supplier<CallSums>>map(run -> () -> segment.guard().get(() -> of(segment, run, range)))
+        .<Supplier<List<CallSum>>>map(
+            run -> () -> segment.guard().get(() -> of(segment, run, range)).all(sources))
         .toList();
+  }
+
+  private List<CallSum> all(Sources sources) {
+    List<CallSum> all = new ArrayList<>(withinParts);
+    all.addAll(split.sums(sources));
+    return all;
   }
 
   /** A map is asked for again and again, and only the ends of its range change. */
@@ -42,15 +47,18 @@ public final class CallSums {
   private CallSums read(BlockRun run, TimeRange range) {
     SegmentTables tables = segment.tables();
     LongNumbers pairs = new LongNumbers();
+    List<Sum> sums = new ArrayList<>();
     for (int number = run.from(); number < run.to(); number++) {
       if (segment.index().entries().get(number).bounds().overlap(range)) {
-        segment.block(number, tables).ifPresent(block -> add(block, range, pairs));
+        segment.block(number, tables).ifPresent(block -> add(block, range, pairs, sums));
       }
     }
+    withinParts =
+        sums.stream().map(sum -> new CallSum(Set.of(sum.caller), sum.callee, sum.calls)).toList();
     return this;
   }
 
-  private void add(Block block, TimeRange range, LongNumbers pairs) {
+  private void add(Block block, TimeRange range, LongNumbers pairs, List<Sum> sums) {
     int[] parentRows = block.parentRows();
     boolean isInRange = block.bounds().isWithin(range);
     BitSet hidden = segment.hiddenRows(block);
@@ -72,40 +80,14 @@ public final class CallSums {
         }
         sums.get(pair).calls++;
       } else {
-        parts.add((long) block.firstTrace() + new BlockTraces(segment, block).traceOf(row));
-        parents.add(
+        split.add(
+            block.firstTrace() + new BlockTraces(segment, block).traceOf(row),
             foreign < 0
                 ? block.numbers(Section.SPAN_IDS)[parent]
-                : block.numbers(Section.FOREIGN_PARENTS)[foreign]);
-        callees.add(callee.resource());
+                : block.numbers(Section.FOREIGN_PARENTS)[foreign],
+            callee.resource());
       }
     }
-  }
-
-  public Segment segment() {
-    return segment;
-  }
-
-  /**
-   * Passes the calls on.
-   *
-   * @param known receives calls whose caller is known
-   * @param unresolved receives calls whose caller is in another part or source
-   */
-  public Next passTo(CallObserver known, CalleeObserver unresolved) {
-    for (Sum sum : sums) {
-      if (known.accept(known.nameOf(sum.caller), known.nameOf(sum.callee), sum.calls)
-          == Next.STOP) {
-        return Next.STOP;
-      }
-    }
-    for (int i = 0; i < callees.size(); i++) {
-      TraceId trace = segment.traceId((int) parts.get(i));
-      if (unresolved.see(trace, new SpanId(parents.get(i)), callees.get(i)) == Next.STOP) {
-        return Next.STOP;
-      }
-    }
-    return Next.CONTINUE;
   }
 
   private static final class Sum {

@@ -310,6 +310,11 @@ public final class Segment implements TraceSource {
     return hidden.parts().stream().map(parts::idOf).collect(Collectors.toSet());
   }
 
+  /** Increases whenever spans are hidden or shown again. */
+  long hiddenVersion() {
+    return hidden.version();
+  }
+
   BitSet hiddenRows(Block block) {
     return hidden.of(block);
   }

@@ -21,8 +21,12 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanBuilder;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
+import io.meshspan.store.segment.Segment;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -38,6 +42,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class ManySegmentsTest {
   private static final long SECOND = 1_000_000_000;
   private static final TraceId LINKED = new TraceId(9, 9);
+
+  /** The offset after a segment's header. */
+  private static final int FIRST_BLOCK = 5;
 
   @TempDir Path directory;
   private final SpanStore model = new MemoryStore(StoreLimits.ofThisJvm());
@@ -167,6 +174,41 @@ final class ManySegmentsTest {
       store.append(List.of(span(997, 8, "late").build()));
 
       assertThat(SameAnswers.calls(store, TimeRange.ALWAYS)).containsEntry("late -> orphan", 1);
+    }
+  }
+
+  @Test
+  void countsEachCallerThatIsAddedToTheMemTable() throws IOException {
+    storeOf(withSplitTraces()).close();
+    try (DiskStore store = DiskStore.open(directory, DiskStoreOptions.standard())) {
+      for (int callers = 1; callers <= 2; callers++) {
+        store.append(List.of(span(990 + callers, 8, "late").build()));
+
+        assertThat(SameAnswers.calls(store, TimeRange.ALWAYS))
+            .containsEntry("late -> orphan", callers);
+      }
+    }
+  }
+
+  /** Damage shows that a block was read. */
+  @Test
+  void aSearchThatEndsEarlyReadsNoOlderSegment() throws IOException {
+    Path older;
+    try (DiskStore store =
+        storeOf(List.of(List.of(span(1, 1, "old").build()), List.of(span(2, 1, "new").build())))) {
+      older = store.snapshot().segments().get(0).path();
+    }
+    try (FileChannel file = FileChannel.open(older, StandardOpenOption.WRITE)) {
+      file.write(ByteBuffer.wrap(new byte[] {-1}), FIRST_BLOCK);
+    }
+    try (DiskStore store = DiskStore.open(directory, DiskStoreOptions.standard())) {
+      Segment damaged = store.snapshot().segments().get(0);
+
+      store.scan(TraceFilter.of(TimeRange.ALWAYS), trace -> Next.STOP);
+      assertThat(damaged.damagedBlocks()).isEmpty();
+
+      store.scan(TraceFilter.of(TimeRange.ALWAYS), trace -> Next.CONTINUE);
+      assertThat(damaged.damagedBlocks()).hasSize(1);
     }
   }
 

@@ -61,8 +61,9 @@ final class SegmentFuzzTest extends FuzzTarget {
               segment.observe(
                   new SpanProjection(RANGE, PREDICATE, List.of("k")), SegmentFuzzTest::read),
           segment -> {
-            for (var task : CallSums.tasks(segment, RANGE)) {
-              task.get().passTo((from, to) -> Next.CONTINUE, (trace, parent, to) -> Next.CONTINUE);
+            var sources = new CallSums.Sources(List.of(segment), Set.of(segment.number()));
+            for (var task : CallSums.tasks(segment, RANGE, sources)) {
+              CallSum.pass(task.get(), (from, to) -> Next.CONTINUE);
             }
             segment.resourcesOf(SeedSpans.TRACE, new BlockCache(), (id, resource) -> {});
           },

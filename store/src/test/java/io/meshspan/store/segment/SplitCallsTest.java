@@ -1,0 +1,103 @@
+package io.meshspan.store.segment;
+
+import static io.meshspan.store.segment.TestSegments.span;
+import static io.meshspan.store.segment.TestSegments.traceId;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The remembered callers of a segment's spans follow the changes of the store. */
+final class SplitCallsTest {
+  private Segment callees;
+  private Segment front;
+  private long numbers;
+
+  @BeforeEach
+  void write() throws IOException {
+    callees = segmentOf(span(1, 2, "back").build(), span(2, 2, "back").build());
+    front = segmentOf(span(1, 1, "front").build());
+  }
+
+  private Segment segmentOf(Span... traces) throws IOException {
+    return TestSegments.open(
+        ++numbers, TestSegments.write(Stream.of(traces).map(List::of).toList()));
+  }
+
+  private List<CallSum> sumsWith(Segment... others) {
+    List<Segment> all = Stream.concat(Stream.of(callees), Stream.of(others)).toList();
+    CallSums.Sources sources =
+        new CallSums.Sources(
+            List.copyOf(all), all.stream().map(Segment::number).collect(Collectors.toSet()));
+    return CallSums.tasks(callees, TimeRange.ALWAYS, sources).stream()
+        .map(Supplier::get)
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private List<String> callersWith(Segment... others) {
+    List<String> callers = new ArrayList<>();
+    CallSum.pass(
+        sumsWith(others),
+        (caller, callee) -> {
+          callers.add(caller);
+          return Next.CONTINUE;
+        });
+    return callers;
+  }
+
+  @Test
+  void aNewSegmentAddsItsCallersAndAnExpiredOneRemovesThem() throws IOException {
+    Segment batch = segmentOf(span(2, 1, "batch").build());
+
+    assertThat(callersWith()).isEmpty();
+    assertThat(callersWith(front)).containsExactly("front");
+    assertThat(callersWith(front, batch)).containsExactlyInAnyOrder("front", "batch");
+    assertThat(callersWith(batch)).containsExactly("batch");
+    assertThat(callersWith(front)).as("of a query that began earlier").containsExactly("front");
+  }
+
+  @Test
+  void aCallerThatIsHiddenLaterNoLongerCounts() {
+    assertThat(callersWith(front)).containsExactly("front");
+
+    front.hide(traceId(1), BitSet.valueOf(new long[] {1}));
+
+    assertThat(callersWith(front)).isEmpty();
+  }
+
+  @Test
+  void aSegmentOfOtherTracesCausesNoNewLookup() throws IOException {
+    CallSum first = sumsWith(front).get(0);
+
+    assertThat(sumsWith(front, segmentOf(span(3, 1, "other").build())))
+        .singleElement()
+        .isSameAs(first);
+  }
+
+  @Test
+  void spansThatShareTheParentsIdCountOnceForEachService() throws IOException {
+    Resource replica =
+        new Resource(
+            List.of(Attribute.of("service.name", "front"), Attribute.of("host.name", "b")));
+
+    assertThat(
+            callersWith(
+                front,
+                segmentOf(span(1, 1, "front").resource(replica).build()),
+                segmentOf(span(1, 1, "proxy").build())))
+        .containsExactlyInAnyOrder("front", "proxy");
+  }
+}
