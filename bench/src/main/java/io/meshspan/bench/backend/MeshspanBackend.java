@@ -43,7 +43,7 @@ record MeshspanBackend(String durability, String name) implements BackendUnderTe
   }
 
   /**
-   * A backend leaves its newest spans in the log when it stops. A store that is opened with a
+   * A backend may leave its newest spans in the log when it stops. A store that is opened with a
    * smaller memtable writes them as a segment.
    */
   static void flush(Path data) throws IOException, InterruptedException {

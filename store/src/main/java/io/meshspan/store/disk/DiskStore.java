@@ -242,8 +242,8 @@ public final class DiskStore extends SnapshotQueries {
 
   @Override
   public void close() {
+    compaction.stop(); // first, since a flush is followed by merges
     if (commits.close()) {
-      compaction.stop();
       tasks.close();
       try {
         lock.close();

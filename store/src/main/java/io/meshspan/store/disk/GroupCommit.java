@@ -20,6 +20,9 @@ import java.util.concurrent.atomic.AtomicReference;
  * sync share the next one. Thread-safe.
  */
 final class GroupCommit {
+  /** Fewer spans are read from the log quickly, and would make a poorly compressed segment. */
+  static final int MIN_FLUSHED_ON_CLOSE = 8_192;
+
   /** How long a batch waits for the flush of a memtable before it is refused. */
   private static final Duration MAX_WAIT = Duration.ofSeconds(2);
 
@@ -209,10 +212,16 @@ final class GroupCommit {
     return logError.isEmpty() ? flushError : logError;
   }
 
-  /** Refuses all further batches. Returns false if it was closed before. */
+  /**
+   * Refuses all further batches, and starts to flush a large memtable, so that the next start need
+   * not read its log. Returns false if it was closed before.
+   */
   synchronized boolean close() {
     if (isClosed) {
       return false;
+    }
+    if (snapshot.get().active().spans() >= MIN_FLUSHED_ON_CLOSE) {
+      freeze();
     }
     isClosed = true;
     try {

@@ -69,6 +69,20 @@ final class FullDiskTest {
   }
 
   @Test
+  void keepsTheLogIfNoSegmentCanBeWrittenOnClose() throws Exception {
+    try (DiskStore store = open(Integer.MAX_VALUE)) {
+      store.append(Spans.first(GroupCommit.MIN_FLUSHED_ON_CLOSE));
+      room.set(50);
+    }
+    room.set(Long.MAX_VALUE);
+    try (DiskStore again = open(Integer.MAX_VALUE)) {
+      assertThat(again.segmentSpans()).isZero();
+      assertThat(again.recovery())
+          .isEqualTo(new Recovery(GroupCommit.MIN_FLUSHED_ON_CLOSE, List.of()));
+    }
+  }
+
+  @Test
   void rewritesASegmentThatCannotBeReadBack() throws Exception {
     AtomicBoolean isDamaged = new AtomicBoolean(true);
     FileOperations damaging =

@@ -1,5 +1,6 @@
 package io.meshspan.store.disk;
 
+import java.util.stream.LongStream;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Event;
 import io.meshspan.store.model.Link;
@@ -15,6 +16,10 @@ final class Spans {
 
   static TraceId trace(long number) {
     return new TraceId(7, 1 + number / 4);
+  }
+
+  static List<Span> first(int count) {
+    return LongStream.range(0, count).mapToObj(Spans::of).toList();
   }
 
   static Span of(long number) {

@@ -1,0 +1,40 @@
+package io.meshspan.store.disk;
+
+import static io.meshspan.store.disk.GroupCommit.MIN_FLUSHED_ON_CLOSE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a store that is closed leaves for the next start. */
+final class ClosedStoreTest {
+  @TempDir Path directory;
+
+  private DiskStore reopenedWith(int spans) throws IOException {
+    try (DiskStore store = DiskStore.open(directory, DiskStoreOptions.standard())) {
+      store.append(Spans.first(spans));
+    }
+    return DiskStore.open(directory, DiskStoreOptions.standard());
+  }
+
+  @Test
+  void manySpansAreInASegmentAndNoLogIsLeft() throws IOException {
+    try (DiskStore store = reopenedWith(MIN_FLUSHED_ON_CLOSE)) {
+      assertThat(store.segmentSpans()).isEqualTo(MIN_FLUSHED_ON_CLOSE);
+      assertThat(new StoreFiles(directory).logs()).isEmpty();
+      assertThat(store.recovery()).isEqualTo(new Recovery(MIN_FLUSHED_ON_CLOSE, List.of()));
+      assertThat(store.trace(Spans.trace(0)).orElseThrow().spans()).isEqualTo(Spans.first(4));
+    }
+  }
+
+  @Test
+  void fewSpansStayInTheLog() throws IOException {
+    try (DiskStore store = reopenedWith(MIN_FLUSHED_ON_CLOSE - 1)) {
+      assertThat(store.segmentSpans()).isZero();
+      assertThat(store.counts().spans()).isEqualTo(MIN_FLUSHED_ON_CLOSE - 1);
+    }
+  }
+}
