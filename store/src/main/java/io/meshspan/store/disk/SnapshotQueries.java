@@ -1,5 +1,6 @@
 package io.meshspan.store.disk;
 
+import io.meshspan.store.segment.CallerSources;
 import io.meshspan.store.AttributeKey;
 import io.meshspan.store.CallObserver;
 import io.meshspan.store.IncomingLink;
@@ -32,7 +33,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /** Answers queries from a store's current snapshot. */
@@ -106,10 +106,7 @@ abstract class SnapshotQueries implements SpanStore {
         return;
       }
     }
-    CallSums.Sources sources =
-        new CallSums.Sources(
-            now.sources(),
-            now.segments().stream().map(Segment::number).collect(Collectors.toSet()));
+    CallerSources sources = new CallerSources(now.sources());
     OrderedTasks.run(
         now.segments(),
         segment -> CallSums.tasks(segment, range, sources),

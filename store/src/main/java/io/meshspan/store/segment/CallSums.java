@@ -14,9 +14,6 @@ public final class CallSums {
   private final SplitCalls split;
   private List<CallSum> withinParts = List.of();
 
-  /** Where a query looks for callers. */
-  public record Sources(List<TraceSource> all, Set<Long> segmentNumbers) {}
-
   private CallSums(Segment segment) {
     this.segment = segment;
     this.split = new SplitCalls(segment);
@@ -24,14 +21,14 @@ public final class CallSums {
 
   /** A task for each run of blocks with spans in the range. Any thread may run them. */
   public static List<Supplier<List<CallSum>>> tasks(
-      Segment segment, TimeRange range, Sources sources) {
+      Segment segment, TimeRange range, CallerSources sources) {
     return BlockRun.of(segment.index(), range).stream()
         .<Supplier<List<CallSum>>>map(
             run -> () -> segment.guard().get(() -> of(segment, run, range)).all(sources))
         .toList();
   }
 
-  private List<CallSum> all(Sources sources) {
+  private List<CallSum> all(CallerSources sources) {
     List<CallSum> all = new ArrayList<>(withinParts);
     all.addAll(split.sums(sources));
     return all;
@@ -80,14 +77,25 @@ public final class CallSums {
         }
         sums.get(pair).calls++;
       } else {
-        split.add(
-            block.firstTrace() + new BlockTraces(segment, block).traceOf(row),
+        addSplit(
+            block,
+            row,
             foreign < 0
                 ? block.numbers(Section.SPAN_IDS)[parent]
-                : block.numbers(Section.FOREIGN_PARENTS)[foreign],
-            callee.resource());
+                : block.numbers(Section.FOREIGN_PARENTS)[foreign]);
       }
     }
+  }
+
+  private void addSplit(Block block, int row, long parentId) {
+    int trace = new BlockTraces(segment, block).traceOf(row);
+    long[] ids = block.numbers(Section.SPAN_IDS);
+    int end = block.firstRows()[trace + 1];
+    int at = block.firstRows()[trace];
+    while (at < end && ids[at] != parentId) {
+      at++;
+    }
+    split.add(block.firstTrace() + trace, parentId, at < end, block.shape(row).resource());
   }
 
   private static final class Sum {

@@ -1,5 +1,6 @@
 package io.meshspan.store.segment;
 
+import java.util.BitSet;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
@@ -12,7 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The spans of a run of blocks whose parent is not in their part of the trace. Their callers are
+ * The spans of a run of blocks whose part of the trace does not tell their caller. Their callers are
  * looked up once, and again only when other sources have parts of these traces. Thread-safe after
  * the last {@link #add}.
  */
@@ -21,6 +22,7 @@ final class SplitCalls {
   private final LongList parts = new LongList();
   private final LongList parents = new LongList();
   private final List<Resource> callees = new ArrayList<>();
+  private final BitSet withParentInPart = new BitSet();
   private volatile Lookup last = new Lookup(Set.of(), Map.of(), List.of());
 
   /**
@@ -47,27 +49,38 @@ final class SplitCalls {
     this.segment = segment;
   }
 
-  /** Adds a span; parts in ascending order. */
-  void add(int part, long parent, Resource callee) {
+  /**
+   * Adds a span; parts in ascending order.
+   *
+   * @param isParentInPart whether a row of the part has the parent's id, though it is hidden or not
+   *     the only one
+   */
+  void add(int part, long parent, boolean isParentInPart, Resource callee) {
+    withParentInPart.set(callees.size(), isParentInPart);
     parts.add(part);
     parents.add(parent);
     callees.add(callee);
   }
 
   /** The calls whose caller is in one of the sources. */
-  List<CallSum> sums(CallSums.Sources sources) {
+  List<CallSum> sums(CallerSources sources) {
     if (callees.isEmpty()) {
       return List.of();
     }
     Lookup known = last;
     List<TraceId> traces = traces();
-    // One source at a time, so that its filter of trace ids stays in the processor's cache.
-    Predicate<TraceSource> hasAny =
-        source -> traces.stream().anyMatch(id -> source.partsOf(id) > 0);
-    List<TraceSource> holders =
-        sources.all().stream()
-            .filter(each -> known.includes(each) || (!known.excludes(each) && hasAny.test(each)))
-            .toList();
+    long unsearched =
+        sources.segmentNumbers().stream().filter(each -> !known.searched.contains(each)).count();
+    Predicate<TraceId> mayBeSplit = sources.mayBeSplit(unsearched * traces.size());
+    List<TraceId> split = traces.stream().filter(mayBeSplit).toList();
+    List<TraceSource> holders = new ArrayList<>();
+    for (TraceSource source : sources.all()) {
+      if (source.equals(segment)
+          || known.includes(source)
+          || (!known.excludes(source) && hasAny(source, source instanceof Segment ? split : traces))) {
+        holders.add(source);
+      }
+    }
     Map<Long, Long> versions = new HashMap<>();
     for (TraceSource holder : holders) {
       if (holder instanceof Segment each) {
@@ -75,34 +88,37 @@ final class SplitCalls {
       }
     }
     if (versions.size() < holders.size()) {
-      return lookUp(holders); // a memtable still changes
+      return lookUp(holders, id -> true); // a memtable still changes
     }
-    List<CallSum> sums = versions.equals(known.holders) ? known.sums : lookUp(holders);
+    List<CallSum> sums = versions.equals(known.holders) ? known.sums : lookUp(holders, mayBeSplit);
     last = new Lookup(sources.segmentNumbers(), versions, sums);
     return sums;
+  }
+
+  private static boolean hasAny(TraceSource source, List<TraceId> traces) {
+    return traces.stream().anyMatch(id -> source.partsOf(id) > 0);
   }
 
   private List<TraceId> traces() {
     List<TraceId> traces = new ArrayList<>();
     for (int i = 0; i < parts.size(); i++) {
-      if (beginsPart(i)) {
+      if (i == 0 || parts.get(i) != parts.get(i - 1)) {
         traces.add(segment.traceId((int) parts.get(i)));
       }
     }
     return traces;
   }
 
-  private boolean beginsPart(int index) {
-    return index == 0 || parts.get(index) != parts.get(index - 1);
-  }
-
-  private List<CallSum> lookUp(List<TraceSource> holders) {
+  private List<CallSum> lookUp(List<TraceSource> holders, Predicate<TraceId> mayBeSplit) {
     Map<Call, long[]> counts = new HashMap<>();
     BlockCache cache = new BlockCache();
     Map<SpanId, Set<Resource>> spans = new HashMap<>();
     TraceId trace = null;
     for (int i = 0; i < callees.size(); i++) {
-      TraceId next = beginsPart(i) ? segment.traceId((int) parts.get(i)) : trace;
+      TraceId next = segment.traceId((int) parts.get(i));
+      if (!withParentInPart.get(i) && !mayBeSplit.test(next)) {
+        continue; // its parent is missing
+      }
       // A large trace has many parts in a row.
       if (!next.equals(trace)) {
         trace = next;

@@ -61,7 +61,7 @@ final class SegmentFuzzTest extends FuzzTarget {
               segment.observe(
                   new SpanProjection(RANGE, PREDICATE, List.of("k")), SegmentFuzzTest::read),
           segment -> {
-            var sources = new CallSums.Sources(List.of(segment), Set.of(segment.number()));
+            var sources = new CallerSources(List.of(segment));
             for (var task : CallSums.tasks(segment, RANGE, sources)) {
               CallSum.pass(task.get(), (from, to) -> Next.CONTINUE);
             }

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,10 +37,7 @@ final class SplitCallsTest {
 
   private List<CallSum> sumsWith(Segment... others) {
     List<Segment> all = Stream.concat(Stream.of(callees), Stream.of(others)).toList();
-    CallSums.Sources sources =
-        new CallSums.Sources(
-            List.copyOf(all), all.stream().map(Segment::number).collect(Collectors.toSet()));
-    return CallSums.tasks(callees, TimeRange.ALWAYS, sources).stream()
+    return CallSums.tasks(callees, TimeRange.ALWAYS, new CallerSources(all)).stream()
         .map(Supplier::get)
         .flatMap(List::stream)
         .toList();
@@ -85,6 +81,23 @@ final class SplitCallsTest {
     assertThat(sumsWith(front, segmentOf(span(3, 1, "other").build())))
         .singleElement()
         .isSameAs(first);
+  }
+
+  /** With more lookups than the segments have traces, only split traces are looked up. */
+  @Test
+  void amongManyMissingParentsASplitAndASharedOneAreFound() throws IOException {
+    List<List<Span>> traces = new ArrayList<>();
+    for (int trace = 1; trace < 200; trace++) {
+      traces.add(List.of(span(trace, 2, "back").build()));
+    }
+    traces.add(
+        List.of(
+            span(200, 1, "client").build(),
+            span(200, 1, "server").build(),
+            span(200, 2, "back").build()));
+    callees = TestSegments.open(++numbers, TestSegments.write(traces));
+
+    assertThat(callersWith(front)).containsExactlyInAnyOrder("front", "client", "server");
   }
 
   @Test
