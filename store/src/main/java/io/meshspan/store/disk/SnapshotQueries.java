@@ -1,6 +1,5 @@
 package io.meshspan.store.disk;
 
-import io.meshspan.store.segment.CallerSources;
 import io.meshspan.store.AttributeKey;
 import io.meshspan.store.CallObserver;
 import io.meshspan.store.IncomingLink;
@@ -19,6 +18,7 @@ import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.CallSum;
 import io.meshspan.store.segment.CallSums;
+import io.meshspan.store.segment.CallerSources;
 import io.meshspan.store.segment.Segment;
 import io.meshspan.store.segment.SummedRows;
 import java.util.ArrayList;

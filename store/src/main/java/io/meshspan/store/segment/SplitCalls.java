@@ -1,10 +1,10 @@
 package io.meshspan.store.segment;
 
-import java.util.BitSet;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The spans of a run of blocks whose part of the trace does not tell their caller. Their callers are
- * looked up once, and again only when other sources have parts of these traces. Thread-safe after
- * the last {@link #add}.
+ * The spans of a run of blocks whose part of the trace does not tell their caller. Their callers
+ * are looked up once, and again only when other sources have parts of these traces. Thread-safe
+ * after the last {@link #add}.
  */
 final class SplitCalls {
   private final Segment segment;
@@ -77,7 +77,8 @@ final class SplitCalls {
     for (TraceSource source : sources.all()) {
       if (source.equals(segment)
           || known.includes(source)
-          || (!known.excludes(source) && hasAny(source, source instanceof Segment ? split : traces))) {
+          || (!known.excludes(source)
+              && hasAny(source, source instanceof Segment ? split : traces))) {
         holders.add(source);
       }
     }

@@ -1,6 +1,5 @@
 package io.meshspan.store.disk;
 
-import java.util.stream.LongStream;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Event;
 import io.meshspan.store.model.Link;
@@ -9,6 +8,7 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /** Spans for these tests: each is a function of its number. */
 final class Spans {
