@@ -68,10 +68,14 @@ class MerkleTreeTest {
     MerkleTree tree = MerkleTree.of(contents);
     MerkleProof proof = tree.proof(any % contents.size());
     int place = other % contents.size();
-    boolean claimed =
-        new MerkleProof(proof.leaf(), place, proof.size(), proof.path()).leadsTo(tree.root());
-    // Equal contents can have the same proof at two indexes.
-    assertThat(claimed).isEqualTo(proof.equals(tree.proof(place)) || place == proof.index());
+    MerkleProof claimed = new MerkleProof(proof.leaf(), place, proof.size(), proof.path());
+    // Equal contents can have the same leaf and path at two indexes.
+    assertThat(claimed.leadsTo(tree.root())).isEqualTo(claimed.equals(tree.proof(place)));
+  }
+
+  @Test
+  void equalNeighboursShareAProof() {
+    aProofIsValidOnlyForItsIndex(List.of(Bytes.empty(), Bytes.empty()), 0, 1);
   }
 
   @Property(tries = 100)
