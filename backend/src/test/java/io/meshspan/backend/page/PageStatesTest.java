@@ -76,10 +76,11 @@ class PageStatesTest {
       watcher.sees("The data below may be out of date.");
       assertThat(watcher.count("a.root")).isEqualTo(96);
       try (PageUnderTest after = PageUnderTest.on(samePorts)) {
-        after.sends(MeshTraces.huge(System.currentTimeMillis()));
-        watcher.seesNoMore("The backend does not respond");
-        assertThat(watcher.text())
-            .contains("Spans have been received, but none in this time range.");
+        watcher.sees("No spans received yet");
+        assertThat(watcher.text()).doesNotContain("The backend does not respond");
+        after.sends(
+            MeshTraces.election(MeshTraces.ELECTION, System.currentTimeMillis() - 3_600_000));
+        watcher.sees("Spans have been received, but none in this time range.");
       }
     }
   }
@@ -125,6 +126,8 @@ class PageStatesTest {
   void anErrorIsRetriedByItsButton() {
     person.opens("/services");
     person.sees("From To Calls");
+    // A hidden page does not retry by itself.
+    person.does("Object.defineProperty(document, 'hidden', {value: true})");
     chromium.blocks("*/api/meshspan/*");
     try {
       person.clicks("div.top button");

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.logging.Level;
 import java.util.stream.Stream;
+import org.openqa.selenium.JavascriptException;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.TimeoutException;
 import org.openqa.selenium.WebElement;
@@ -152,21 +153,15 @@ final class Person {
   }
 
   void types(String field, String text) {
-    wait(() -> count(field) > 0);
-    driver.executeScript(
-        FIND + "const f = all(document, arguments[0])[0]; f.focus(); f.select()", field);
+    actsOn(field, "found.focus(); found.select()");
     new Actions(driver).sendKeys(text).sendKeys(Keys.ENTER).perform();
   }
 
   /** Chooses an option of a menu by its value. */
   void chooses(String menu, String value) {
-    String option = menu + " option[value='" + value + "']";
-    wait(() -> count(option) > 0);
-    driver.executeScript(
-        FIND
-            + "const o = all(document, arguments[0])[0]; o.selected = true;"
-            + "o.parentNode.dispatchEvent(new Event('change'))",
-        option);
+    actsOn(
+        menu + " option[value='" + value + "']",
+        "found.selected = true; found.parentNode.dispatchEvent(new Event('change'))");
   }
 
   /** Chooses a file as if in the browser's dialog. */
@@ -180,8 +175,7 @@ final class Person {
   }
 
   void clicks(String selector) {
-    wait(() -> count(selector) > 0);
-    driver.executeScript(FIND + "all(document, arguments[0])[0].click()", selector);
+    actsOn(selector, "found.click()");
   }
 
   /** A real click at a place inside an element, found by hit testing like any other. */
@@ -234,6 +228,20 @@ final class Person {
     driver.manage().logs().get(LogType.BROWSER);
   }
 
+  /** Waits for an element and acts on it in one script, since a live view may replace it. */
+  private void actsOn(String selector, String action) {
+    String script =
+        FIND
+            + "const found = all(document, arguments[0])[0]; if (!found) return false;"
+            + action
+            + "; return true";
+    try {
+      wait(() -> (Boolean) driver.executeScript(script, selector));
+    } catch (TimeoutException e) {
+      throw new AssertionError("the page never had " + selector + " but: " + text(), e);
+    }
+  }
+
   private List<Double> corner(String selector) {
     wait(() -> count(selector) > 0);
     @SuppressWarnings("unchecked")
@@ -253,8 +261,10 @@ final class Person {
         Map.of("type", type, "x", x, "y", y, "button", "left", "buttons", 1, "clickCount", 1));
   }
 
+  /** A condition may throw while the element that it asks for is not there yet. */
   private void wait(java.util.function.BooleanSupplier until) {
     new WebDriverWait(driver, PATIENCE, Duration.ofMillis(60))
+        .ignoring(JavascriptException.class)
         .until(ignored -> until.getAsBoolean());
   }
 }

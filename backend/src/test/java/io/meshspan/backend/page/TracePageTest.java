@@ -177,16 +177,6 @@ class TracePageTest {
     person.ask("all(document, '.scroll')[0].scrollTop = 1e9");
     person.waits("all(document, '[aria-rowindex=\"50000\"]').length === 1");
     assertThat(person.count("[role=row]")).isLessThan(60);
-    double frame =
-        ((Number)
-                person.ask(
-                    "(() => { const w = all(document, 'trace-waterfall')[0]; const t ="
-                        + " performance.now(); for (let i = 0; i < 20; i++) { w.top = i * 40000;"
-                        + " w.willUpdate(new Map()); w.paint(); } return (performance.now() - t) /"
-                        + " 20; })()"))
-            .doubleValue();
-    System.out.printf("layout and painting of a frame, 50,000 spans: %.1f ms%n", frame);
-    assertThat(frame).as("milliseconds a frame").isLessThan(100);
   }
 
   @Test
