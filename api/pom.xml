@@ -16,6 +16,7 @@
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-testing</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>net.jqwik</groupId><artifactId>jqwik-api</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -71,6 +72,8 @@
                 <include>io/meshspan/api/FreePorts.class</include>
                 <include>io/meshspan/api/LockFiles.class</include>
                 <include>io/meshspan/api/OneMeshAtATime.class</include>
+                <include>io/meshspan/api/PropertySeed.class</include>
+                <include>META-INF/services/net.jqwik.*</include>
                 <include>io/meshspan/api/Recorder*.class</include>
                 <include>io/meshspan/api/EverySpan*.class</include>
                 <include>io/meshspan/api/ClosingTest*.class</include>
