@@ -99,7 +99,20 @@ record ApiCall(String name, ToIntFunction<Ports> port, RequestHeaders headers, H
         Stream.of(response.headers(), response.trailers())
             .flatMap(each -> each.getAll("meshspan-warning").stream())
             .toList(),
-        response.content(isGrpc() ? ISO_8859_1 : UTF_8));
+        answerOf(response.content()));
+  }
+
+  /** A query of Tempo's that takes long first sends interim results; only its last one counts. */
+  private String answerOf(HttpData content) {
+    if (!headers.path().startsWith("/tempopb.StreamingQuerier/")) {
+      return content.toString(isGrpc() ? ISO_8859_1 : UTF_8);
+    }
+    ByteBuffer messages = ByteBuffer.wrap(content.array());
+    int last = 0;
+    for (int at = 0; at < messages.limit(); at += 5 + messages.getInt(at + 1)) {
+      last = at;
+    }
+    return content.toString(ISO_8859_1).substring(last);
   }
 
   @Override
