@@ -17,30 +17,31 @@
 
   <!-- In the order in which a span passes through them. -->
   <modules>
-    <module>bom</module>
+    <module>libraries/bom</module>
     <module>conventions</module>
-    <module>codegen</module>
-    <module>log</module>
-    <module>api</module>
-    <module>testing</module>
-    <module>sdk</module>
-    <module>instrumentation/common</module>
-    <module>instrumentation/kafka</module>
-    <module>instrumentation/zookeeper</module>
-    <module>instrumentation/ratis</module>
-    <module>instrumentation/pekko</module>
-    <module>instrumentation/java-spiffe</module>
-    <module>store</module>
-    <module>query</module>
-    <module>diagnosis</module>
-    <module>backend</module>
+    <module>conventions/codegen</module>
+    <module>libraries/append-log</module>
+    <module>libraries/api</module>
+    <module>libraries/testing</module>
+    <module>libraries/sdk</module>
+    <module>libraries/spring-boot-starter</module>
+    <module>libraries/spring-boot-starter/boot3</module>
+    <module>agent/hooks</module>
+    <module>systems/kafka</module>
+    <module>systems/zookeeper</module>
+    <module>systems/ratis</module>
+    <module>systems/pekko</module>
+    <module>systems/java-spiffe</module>
     <module>agent</module>
-    <module>spring-boot-starter</module>
-    <module>spring-boot-starter/boot3</module>
+    <module>server/store</module>
+    <module>server/query</module>
+    <module>server/diagnosis</module>
+    <module>server/ui</module>
+    <module>server/backend</module>
+    <module>demo/mesh</module>
+    <module>cli</module>
     <module>examples/spring-service/boot3</module>
     <module>examples/spring-service</module>
-    <module>mesh</module>
-    <module>cli</module>
     <module>bench/service</module>
     <module>bench</module>
   </modules>
@@ -55,7 +56,8 @@
     <!-- Tags of tests: see CONTRIBUTING.md. -->
     <test.soak>false</test.soak>
     <test.groups/>
-    <test.excludedGroups>soak</test.excludedGroups>
+    <test.parts>process,cluster,browser,clickhouse,release</test.parts>
+    <test.excludedGroups>soak,${test.parts}</test.excludedGroups>
     <!-- Makes every jar reproducible: entries carry this time, not the clock's. -->
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
 
@@ -136,6 +138,7 @@
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-diagnosis</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-ui</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-backend</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-mesh</artifactId><version>${project.version}</version></dependency>
@@ -405,11 +408,33 @@
 
   <profiles>
     <profile>
-      <!-- While one writes: unit tests that take seconds. -->
+      <!-- Compiles without Error Prone and the formatter: for the launcher's builds, and while you write. -->
       <id>quick</id>
       <properties>
-        <test.excludedGroups>soak,slow</test.excludedGroups>
-        <skipITs>true</skipITs>
+        <spotless.apply.skip>true</spotless.apply.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerId>javac</compilerId>
+                <compilerArgs combine.self="override"><arg>-Xlint:-options</arg></compilerArgs>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- Only the tests that start processes, clusters, a browser or ClickHouse. -Dpart=browser chooses some. -->
+      <id>integration</id>
+      <properties>
+        <part>${test.parts}</part>
+        <test.groups>${part}</test.groups>
+        <test.excludedGroups>soak</test.excludedGroups>
       </properties>
     </profile>
     <profile>
@@ -422,9 +447,9 @@
       </properties>
     </profile>
     <profile>
-      <!-- What is published: archives of the command in dist/target, and each library with its sources, Javadoc and bill of materials. -->
+      <!-- What is published: archives of the command in cli/archives/target, and each library with its sources, Javadoc and bill of materials. -->
       <id>release</id>
-      <modules><module>dist</module></modules>
+      <modules><module>cli/archives</module></modules>
       <properties>
         <maven.source.skip>${maven.deploy.skip}</maven.source.skip>
         <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>

@@ -84,8 +84,8 @@
             <goals><goal>add-source</goal></goals>
             <configuration>
               <sources>
-                <source>../instrumentation/ratis/src/agent/java</source>
-                <source>../instrumentation/pekko/src/agent/java</source>
+                <source>../systems/ratis/src/agent/java</source>
+                <source>../systems/pekko/src/agent/java</source>
               </sources>
             </configuration>
           </execution>

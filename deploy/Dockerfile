@@ -5,7 +5,7 @@
 FROM eclipse-temurin:17.0.17_10-jdk-jammy AS build
 WORKDIR /src
 COPY . .
-RUN --mount=type=cache,target=/root/.m2 ./mvnw --batch-mode --no-transfer-progress -pl agent,cli,mesh -am package -DskipTests
+RUN --mount=type=cache,target=/root/.m2 ./mvnw --batch-mode --no-transfer-progress -pl agent,cli,demo/mesh -am package -DskipTests
 
 FROM eclipse-temurin:17.0.17_10-jre-jammy AS runtime
 # The folders belong to the user, and so do volumes that are mounted there first.
@@ -16,7 +16,7 @@ WORKDIR /opt/meshspan
 USER 10001:10001
 
 FROM runtime AS mesh
-COPY --from=build /src/mesh/target/meshspan-mesh.jar ./
+COPY --from=build /src/demo/mesh/target/meshspan-mesh.jar ./
 ENTRYPOINT ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-jar", "meshspan-mesh.jar"]
 CMD ["--help"]
 

@@ -73,7 +73,7 @@ final class IncrementalBuild {
         !Collections.disjoint(command, List.of("attach", "detach"))
             || command.containsAll(List.of("demo", "kafka"));
     List<String> others = new ArrayList<>();
-    if (needsMesh && isStale(home, "mesh/target/meshspan-mesh.jar", MESH)) {
+    if (needsMesh && isStale(home, "demo/mesh/target/meshspan-mesh.jar", MESH)) {
       others.add("mesh");
     }
     if (needsAgent && isStale(home, "agent/target/meshspan-agent.jar", AGENT)) {

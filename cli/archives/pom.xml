@@ -6,7 +6,7 @@
     <groupId>io.meshspan</groupId>
     <artifactId>meshspan-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../pom.xml</relativePath>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>meshspan-dist</artifactId>
   <description>The archives that install the meshspan command, with the agent, and with or without the reference mesh.</description>
@@ -93,7 +93,7 @@
               <arguments>
                 <argument>-Dpicocli.autocomplete.systemExitOnError</argument>
                 <argument>-cp</argument>
-                <argument>${project.basedir}/../cli/target/meshspan.jar</argument>
+                <argument>${project.basedir}/../target/meshspan.jar</argument>
                 <argument>picocli.AutoComplete</argument>
                 <argument>--force</argument>
                 <argument>--name=meshspan</argument>

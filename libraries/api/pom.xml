@@ -6,7 +6,7 @@
     <groupId>io.meshspan</groupId>
     <artifactId>meshspan-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../pom.xml</relativePath>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>meshspan-api</artifactId>
   <description>The typed span API on the OpenTelemetry API.</description>

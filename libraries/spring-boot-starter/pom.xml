@@ -6,7 +6,7 @@
     <groupId>io.meshspan</groupId>
     <artifactId>meshspan-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../pom.xml</relativePath>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>meshspan-spring-boot-starter</artifactId>
   <description>Traces a Spring Boot 4 application with one dependency.</description>

@@ -6,7 +6,7 @@
     <groupId>io.meshspan</groupId>
     <artifactId>meshspan-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../pom.xml</relativePath>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>meshspan-backend</artifactId>
   <description>Receivers, queries, APIs and the page, in one process.</description>
@@ -52,10 +52,7 @@
     <!-- The MCP SDK names a release candidate. -->
     <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId><version>${reactor.version}</version><scope>test</scope></dependency>
     <!-- the page -->
-    <dependency><groupId>org.webjars.npm</groupId><artifactId>lit</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>org.webjars.npm</groupId><artifactId>lit-html</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>org.webjars.npm</groupId><artifactId>lit-element</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>org.webjars.npm</groupId><artifactId>lit__reactive-element</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-ui</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-edge-driver</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-support</artifactId><scope>test</scope></dependency>
@@ -74,7 +71,6 @@
       <extension><groupId>kr.motd.maven</groupId><artifactId>os-maven-plugin</artifactId><version>1.7.1</version></extension>
     </extensions>
     <resources>
-      <resource><directory>src/main/resources</directory></resource>
       <!-- The version, for people to see. -->
       <resource><directory>src/main/filtered</directory><filtering>true</filtering></resource>
     </resources>

@@ -3,7 +3,7 @@
   <formats><format>tar.gz</format><format>zip</format></formats>
   <componentDescriptors><componentDescriptor>src/main/assembly/contents.xml</componentDescriptor></componentDescriptors>
   <files>
-    <file><source>../mesh/target/meshspan-mesh.jar</source><outputDirectory>lib</outputDirectory></file>
-    <file><source>../mesh/target/bom.json</source><outputDirectory>lib</outputDirectory><destName>meshspan-mesh.cdx.json</destName></file>
+    <file><source>../../demo/mesh/target/meshspan-mesh.jar</source><outputDirectory>lib</outputDirectory></file>
+    <file><source>../../demo/mesh/target/bom.json</source><outputDirectory>lib</outputDirectory><destName>meshspan-mesh.cdx.json</destName></file>
   </files>
 </assembly>

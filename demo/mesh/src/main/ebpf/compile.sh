@@ -24,6 +24,6 @@ for source in *.bpf.c; do
   fi
 done
 if [ -n "$differs" ]; then
-  echo "$differs is not what its source gives; run mesh/src/main/ebpf/compile.sh" >&2
+  echo "$differs is not what its source gives; run demo/mesh/src/main/ebpf/compile.sh" >&2
   exit 1
 fi

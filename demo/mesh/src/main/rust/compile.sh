@@ -37,6 +37,6 @@ for pair in "$built evm.wasm" "$built.licences ../resources/META-INF/licenses/re
   fi
 done
 if [ -n "$differs" ]; then
-  echo "$differs is not what the sources give; run mesh/src/main/rust/compile.sh" >&2
+  echo "$differs is not what the sources give; run demo/mesh/src/main/rust/compile.sh" >&2
   exit 1
 fi

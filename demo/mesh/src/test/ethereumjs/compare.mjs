@@ -1,5 +1,5 @@
 // Executes the transactions of EthereumAgreesTest in @ethereumjs/vm, and prints the gas of each and the state at the end:
-//   ./mvnw -pl mesh -am test -Dtest=EthereumAgreesTest -Dsurefire.failIfNoSpecifiedTests=false    writes them
+//   ./mvnw -pl demo/mesh -am test -Dtest=EthereumAgreesTest -Dsurefire.failIfNoSpecifiedTests=false    writes them
 //   npm install && node compare.mjs ../../../target/ethereum-transactions.txt
 import fs from 'node:fs';
 import { createBlock } from '@ethereumjs/block';

@@ -45,11 +45,11 @@ final class IncrementalBuildTest {
             "agent",
             "instrumentation",
             "cli/target",
-            "mesh/target")) {
+            "demo/mesh/target")) {
       Files.createDirectories(sources.resolve(folder));
     }
     Files.setLastModifiedTime(sources.resolve("pom.xml"), OLDER);
-    for (String jar : List.of("cli/target/meshspan.jar", "mesh/target/meshspan-mesh.jar")) {
+    for (String jar : List.of("cli/target/meshspan.jar", "demo/mesh/target/meshspan-mesh.jar")) {
       Files.setLastModifiedTime(Files.createFile(sources.resolve(jar)), BUILT);
     }
     maven("echo [INFO] Building meshspan-api 0.1.0 [2/13]");
@@ -95,7 +95,7 @@ final class IncrementalBuildTest {
     MeshspanProcess build = run("demo");
     assertThat(build.err()).contains("building the command and the mesh", "  2/13 meshspan-api");
     assertThat(build.process().exitValue()).isZero();
-    assertThat(log()).contains("-pl cli,mesh -am package -DskipTests");
+    assertThat(log()).contains("-pl cli,demo/mesh -am package -DskipTests");
   }
 
   @Test

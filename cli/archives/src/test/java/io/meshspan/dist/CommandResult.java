@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The exit status and output of a command. */
 record CommandResult(int status, String output) {
-  static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
+  static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
   private static final int PATIENCE = 10; // min
 
   static CommandResult in(Path folder, Map<String, String> environment, List<String> command)

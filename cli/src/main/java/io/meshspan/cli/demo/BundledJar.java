@@ -9,23 +9,23 @@ import java.util.List;
 /** The jars that come with the command, and run in other processes. */
 public enum BundledJar {
   MESH(
-      "mesh",
+      "demo/mesh/target/meshspan-mesh.jar",
       "the reference mesh",
       "MESHSPAN_MESH_JAR",
       "use the -with-mesh archive, or run ./meshspan demo in the source folder"),
   AGENT(
-      "agent",
+      "agent/target/meshspan-agent.jar",
       "the agent",
       "MESHSPAN_AGENT_JAR",
       "use a release archive, or run ./meshspan in the source folder");
 
-  private final String module;
+  private final Path built;
   private final String title;
   private final String variable;
   private final String advice;
 
-  BundledJar(String module, String title, String variable, String advice) {
-    this.module = module;
+  BundledJar(String built, String title, String variable, String advice) {
+    this.built = Path.of(built);
     this.title = title;
     this.variable = variable;
     this.advice = advice;
@@ -46,8 +46,7 @@ public enum BundledJar {
       }
       return jar.toAbsolutePath();
     }
-    String name = "meshspan-" + module + ".jar";
-    Path built = Path.of(module, "target", name);
+    Path name = built.getFileName();
     Path here = home();
     return List.of(here.resolve(name), here.resolve("../..").resolve(built), built).stream()
         .filter(Files::isRegularFile)

@@ -18,7 +18,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** The dashboards in {@code deploy/grafana} find every family of the registry by its names. */
 class DashboardsTest {
-  private static final Path DASHBOARDS = Path.of("..", "deploy", "grafana", "dashboards");
+  private static final Path DASHBOARDS = Path.of("..", "..", "deploy", "grafana", "dashboards");
   private static final Pattern VARIABLE_REGEX = Pattern.compile("\"regex\": \"/(.+?)/\"");
 
   private final List<FamilyDefinition> families = Registry.load().families();

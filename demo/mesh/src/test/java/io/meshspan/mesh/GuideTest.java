@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Code in the manual is compiled in this repository; quoted artifacts and messages exist. */
 final class GuideTest {
-  private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
+  private static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
   private static final Path DOCS = REPOSITORY.resolve("docs");
   private static final Path FAMILIES = DOCS.resolve("guide");
 
@@ -111,7 +111,7 @@ final class GuideTest {
     }
     String build =
         Files.readString(REPOSITORY.resolve("pom.xml"))
-            + Files.readString(REPOSITORY.resolve("bom/pom.xml"));
+            + Files.readString(REPOSITORY.resolve("libraries/bom/pom.xml"));
     assertThat(named.stream().filter(each -> !build.contains(each)).distinct())
         .as("artifacts in the manual that the build does not have")
         .isEmpty();
@@ -125,7 +125,7 @@ final class GuideTest {
   @Test
   void everyMessageOfTheLogIsQuotedAsItIsSaid() throws IOException {
     StringBuilder sources = new StringBuilder();
-    for (String module : List.of("api", "sdk")) {
+    for (String module : List.of("libraries/api", "libraries/sdk")) {
       try (Stream<Path> files = Files.walk(REPOSITORY.resolve(module).resolve("src/main/java"))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           sources.append(JOINED_TEXT.matcher(Files.readString(file)).replaceAll(""));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Links in the documentation point to existing files and headings. */
 final class LinksInDocumentationTest {
-  private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
+  private static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
   private static final Pattern CODE = Pattern.compile("(?s)```.*?```|`[^`\n]*`");
   private static final Pattern LINK =
       Pattern.compile("\\]\\((?!\\w+:)([^)#\\s]*)(?:#([^)\\s]*))?\\)");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** The BOM has no parent POM that would keep its versions up to date. */
 final class BomTest {
-  private static final Path PROJECT = Path.of("..");
+  private static final Path PROJECT = Path.of("..", "..");
 
   private static String read(String file) throws Exception {
     return Files.readString(PROJECT.resolve(file));
@@ -29,7 +30,7 @@ final class BomTest {
   @Test
   void hasTheProjectsVersions() throws Exception {
     String parent = read("pom.xml");
-    String bom = read("bom/pom.xml");
+    String bom = read("libraries/bom/pom.xml");
     assertThat(first("meshspan-bom</artifactId>\\s*<version>([^<]+)", bom))
         .isEqualTo(first("meshspan-parent</artifactId>\\s*<version>([^<]+)", parent));
     assertThat(first("opentelemetry-bom</artifactId><version>([^<]+)", bom))
@@ -40,28 +41,20 @@ final class BomTest {
   @Test
   void hasEveryLibrary() throws Exception {
     Set<String> libraries = new TreeSet<>();
-    try (Stream<Path> instrumentation = Files.list(PROJECT.resolve("instrumentation"))) {
-      for (Path module :
-          Stream.concat(
-                  Stream.of(
-                          "log",
-                          "api",
-                          "sdk",
-                          "testing",
-                          "spring-boot-starter",
-                          "spring-boot-starter/boot3")
-                      .map(PROJECT::resolve),
-                  instrumentation.filter(Files::isDirectory))
-              .toList()) {
-        String pom = Files.readString(module.resolve("pom.xml"));
-        if (!pom.contains("<maven.deploy.skip>true")) { // the agent's hooks are only in its jars
-          libraries.add(first("</parent>\\s*<artifactId>([^<]+)", pom));
+    for (String folder : List.of("libraries", "systems")) {
+      try (Stream<Path> files = Files.walk(PROJECT.resolve(folder), 3)) {
+        for (Path file : files.filter(each -> each.endsWith("pom.xml")).toList()) {
+          String pom = Files.readString(file);
+          if (pom.contains("</parent>") && !pom.contains("<maven.deploy.skip>true")) {
+            libraries.add(first("</parent>\\s*<artifactId>([^<]+)", pom));
+          }
         }
       }
     }
+    assertThat(libraries).contains("meshspan-api", "meshspan-instrumentation-ratis");
     assertThat(
             Pattern.compile("<artifactId>(meshspan-[^<]+)</artifactId><version>")
-                .matcher(read("bom/pom.xml"))
+                .matcher(read("libraries/bom/pom.xml"))
                 .results()
                 .map(found -> found.group(1))
                 .collect(Collectors.toSet()))

@@ -137,7 +137,7 @@ final class FamilyGuidesTest {
     properties.set("otel.exporter.otlp.endpoint", "http://127.0.0.1:" + backend.otlpHttpPort());
     program.accept(new String[0]);
 
-    String page = Files.readString(Path.of("..", "docs", "guide", family + ".md"));
+    String page = Files.readString(Path.of("..", "..", "docs", "guide", family + ".md"));
     assertThat(QUERY.matcher(page).results().map(query -> query.group(1)))
         .isNotEmpty()
         .allSatisfy(

@@ -32,7 +32,7 @@ class ReferencePagesTest {
 
   @Test
   void thePagesInDocsMatchTheRegistry() throws IOException {
-    new ExpectedFiles(Path.of("..", "docs", "reference"), "reference.update", OTHER_PAGES)
+    new ExpectedFiles(Path.of("..", "..", "docs", "reference"), "reference.update", OTHER_PAGES)
         .match(pages);
   }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class GoldenSourcesCompileTest {
   private static final Path GOLDEN = TestRegistry.RESOURCES.resolve("golden");
-  private static final Path API = Path.of("..", "api", "src", "main", "java");
+  private static final Path API = Path.of("../../libraries/api/src/main/java");
   private static final List<String> CORE = List.of("core", "propagation", "catalog");
 
   @Test

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class ConventionNamesTest {
   /** Modules that create spans, metrics or resources. */
   private static final List<String> EMITTING =
-      List.of("api", "sdk", "agent", "instrumentation", "mesh", "cli", "spring-boot-starter");
+      List.of("libraries", "agent", "systems", "demo", "cli");
 
   /** The name in {@code longKey("thread.id")}, {@code counterBuilder("…")} and similar calls. */
   private static final Pattern EMITTED =
@@ -74,7 +74,7 @@ class ConventionNamesTest {
   private static List<Path> sources() throws IOException {
     List<Path> sources = new ArrayList<>();
     for (String module : EMITTING) {
-      try (Stream<Path> files = Files.walk(Path.of("..", module))) {
+      try (Stream<Path> files = Files.walk(Path.of("..", "..", module))) {
         files
             .filter(file -> file.toString().endsWith(".java"))
             .filter(file -> file.toString().replace('\\', '/').contains("/src/main/java/"))

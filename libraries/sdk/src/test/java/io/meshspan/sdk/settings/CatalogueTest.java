@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class CatalogueTest {
   private static final Path SOURCES = Path.of("src", "main", "java");
-  private static final Path PAGE = Path.of("..", "docs", "settings.md");
+  private static final Path PAGE = Path.of("..", "..", "docs", "settings.md");
   private static final Pattern NAME =
       Pattern.compile("\"((?:otel|meshspan|jaeger)\\.[a-z._]*[a-z])\"");
 
@@ -101,7 +101,7 @@ final class CatalogueTest {
       Files.writeString(PAGE, SettingsPage.write());
     }
     assertThat(Files.readString(PAGE))
-        .as("update with: ./mvnw -pl sdk -am test -Dreference.update=true")
+        .as("update with: ./mvnw -pl libraries/sdk -am test -Dreference.update=true")
         .isEqualTo(SettingsPage.write());
   }
 

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 final class SettingsPage {
   private static final String HEAD =
       """
-      <!-- Generated from sdk/src/main/java/io/meshspan/sdk/settings. Change that, not this page. -->
+      <!-- Generated from libraries/sdk/src/main/java/io/meshspan/sdk/settings. Change that, not this page. -->
       # Settings
 
       Most applications set `OTEL_SERVICE_NAME`, `MESHSPAN_NODE_ID` and `OTEL_EXPORTER_OTLP_ENDPOINT`.

@@ -18,7 +18,7 @@ import org.openqa.selenium.OutputType;
  *
  * <pre>
  * ./meshspan demo            # elsewhere, for three minutes
- * ./mvnw -pl backend -am test -Dtest=DocumentationScreenshots -Dsurefire.failIfNoSpecifiedTests=false \
+ * ./mvnw -pl server/backend -am test -Dtest=DocumentationScreenshots -Dsurefire.failIfNoSpecifiedTests=false \
  *     -Dscreenshots.of=http://localhost:16686
  * </pre>
  */
@@ -26,7 +26,7 @@ import org.openqa.selenium.OutputType;
 final class DocumentationScreenshots {
   static final String OF = "screenshots.of";
 
-  private static final Path IMAGES = Path.of("..", "docs", "images");
+  private static final Path IMAGES = Path.of("..", "..", "docs", "images");
   private static final int MOST_BYTES = 150_000;
 
   private final Chromium chromium = Chromium.start(1280, 720);
