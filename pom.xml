@@ -34,6 +34,7 @@
     <module>systems/java-spiffe</module>
     <module>agent</module>
     <module>server/store</module>
+    <module>server/store-clickhouse</module>
     <module>server/query</module>
     <module>server/diagnosis</module>
     <module>server/ui</module>
@@ -138,6 +139,8 @@
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-diagnosis</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store-clickhouse</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store-clickhouse</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-ui</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-backend</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-cli</artifactId><version>${project.version}</version></dependency>

@@ -20,7 +20,7 @@
     <!-- for the synthetic mesh and its histogram; the command itself runs as a process -->
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-cli</artifactId></dependency>
     <!-- starts ClickHouse -->
-    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store</artifactId><type>test-jar</type></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store-clickhouse</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk</artifactId></dependency>
     <!-- OpenTelemetry's encoder, to compare with ours -->

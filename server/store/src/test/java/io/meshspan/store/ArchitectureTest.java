@@ -19,10 +19,7 @@ final class ArchitectureTest {
   static final ArchRule theStoreKnowsTheJdkAndNoNetwork =
       noClasses()
           .that()
-          .resideOutsideOfPackages(
-              "io.meshspan.store.disk..",
-              "io.meshspan.store.segment..",
-              "io.meshspan.store.clickhouse..")
+          .resideOutsideOfPackages("io.meshspan.store.disk..", "io.meshspan.store.segment..")
           .should()
           .dependOnClassesThat()
           .resideOutsideOfPackages(

@@ -49,7 +49,7 @@ public record ServiceMap(TimeRange range, List<Node> nodes, List<Edge> edges, Pr
     return of(queries, range, TrafficReader.BUDGET);
   }
 
-  static ServiceMap of(QueryService queries, TimeRange range, int budget) {
+  public static ServiceMap of(QueryService queries, TimeRange range, int budget) {
     TrafficReader reader = new TrafficReader(queries, range, budget);
     Traffic traffic = reader.readAll();
     Optional<MeshId> mesh = queries.mesh();

@@ -11,17 +11,13 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.meshspan.query.QueryService;
 import io.meshspan.query.services.TestTraces.Draft;
-import io.meshspan.store.SpanStore;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.clickhouse.ClickHouseStore;
-import io.meshspan.store.clickhouse.TestClickHouse;
 import io.meshspan.store.disk.DiskStore;
 import io.meshspan.store.disk.DiskStoreOptions;
 import io.meshspan.store.model.SpanKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,34 +63,6 @@ final class SampledScanTest {
     }
     try (DiskStore store = DiskStore.open(directory, DiskStoreOptions.standard())) {
       assertEstimates(ServiceMap.of(QueryService.of(store), MINUTE, BUDGET));
-    }
-  }
-
-  @Tag("slow")
-  @Test
-  void aSampleFromClickHouseEstimatesTheWholeRangeAndFindsRareServices() {
-    traces
-        .request("cron", "purge", 30_100, 30_200)
-        .child("cron", CLIENT, "DELETE", 30_100, 30_200)
-        .with("db.system=mysql", "db.name=old");
-    try (SpanStore store = ClickHouseStore.open(TestClickHouse.shared().newDatabase())) {
-      store.append(traces.spans());
-      QueryService queries = QueryService.of(store).withScanTime(Duration.ofMinutes(10));
-
-      ServiceMap map = ServiceMap.of(queries, MINUTE, BUDGET);
-
-      assertThat(map.precision()).isEqualTo(new Precision(1.0 / 16, true));
-      assertThat(map.edges())
-          .filteredOn(edge -> edge.to().equals("stock"))
-          .singleElement()
-          .satisfies(
-              edge -> {
-                assertThat(edge.figures().count()).isCloseTo(6_000, withinPercentage(10));
-                assertThat(edge.figures().errorShare()).isCloseTo(0.5, within(0.05));
-              });
-      assertThat(map.edges())
-          .extracting(edge -> edge.to() + " " + Math.round(edge.figures().count()))
-          .contains("MySQL old 1");
     }
   }
 

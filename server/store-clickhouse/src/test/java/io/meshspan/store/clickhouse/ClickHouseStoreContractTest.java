@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 
 /** The contract on two shards, as a user with no more rights than the manual asks for. */
-@Tag("slow")
+@Tag("clickhouse")
 final class ClickHouseStoreContractTest extends SpanStoreContract {
   @Override
   protected SpanStore open(StoreLimits limits) {

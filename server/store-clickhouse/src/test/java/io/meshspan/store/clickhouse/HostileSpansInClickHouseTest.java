@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever spans and queries contain, SQL drops no match, and no text becomes SQL. */
-@Tag("slow")
+@Tag("clickhouse")
 final class HostileSpansInClickHouseTest {
   private static final StoreLimits WIDE = new StoreLimits(100_000, 100_000, 1L << 30);
 

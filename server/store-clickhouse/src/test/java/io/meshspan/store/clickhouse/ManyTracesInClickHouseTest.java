@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is done in pages, samples or within limits. */
-@Tag("slow")
+@Tag("clickhouse")
 final class ManyTracesInClickHouseTest {
   private static final long START = 1_700_000_000_000_000_000L;
 

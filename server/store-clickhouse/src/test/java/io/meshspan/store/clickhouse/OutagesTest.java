@@ -28,7 +28,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** Kills and freezes real servers. */
-@Tag("slow")
+@Tag("clickhouse")
 final class OutagesTest {
   private static final Duration LIMIT = Duration.ofSeconds(90);
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Opening a store: its tables, and what users are told. */
-@Tag("slow")
+@Tag("clickhouse")
 final class SchemaTest {
   private final ClickHouseProcess server = TestClickHouse.shared().shard(0);
   private final ClickHouseOptions options =

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The documents and the feed through which the processes of a store work together. */
-@Tag("slow")
+@Tag("clickhouse")
 final class SharedStateTest {
   private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
   private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -7,11 +7,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract, with so little in memory that segments are written and merged all the time. */
-@Tag("slow")
 final class DiskStoreContractTest extends LocalStoreContract {
   @TempDir Path directory;
 

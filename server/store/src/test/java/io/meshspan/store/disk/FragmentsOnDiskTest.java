@@ -28,12 +28,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Fragments whose earlier versions are in frozen memtables and in segments. */
-@Tag("slow")
 final class FragmentsOnDiskTest {
   private static final DiskStoreOptions OPTIONS = DiskStoreOptions.standard().memTableSpans(3);
 

@@ -28,7 +28,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Generated histories in which the store is also restarted, and time passes and takes spans. */
-@Tag("slow")
 @Tag("rounds")
 final class HistoriesOnDiskTest {
   private static final StoreLimits LIMITS = new StoreLimits(100_000, 9, 1L << 30);

@@ -28,7 +28,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Spans that try to break columns: each comes back as it went, and is found by what it says. */
-@Tag("slow")
 @Tag("rounds")
 final class HostileSpansOnDiskTest {
   private static final StoreLimits LIMITS = new StoreLimits(100_000, 1_000, 1L << 40);

@@ -8,14 +8,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The contract where syncs come by the clock, so often that they meet appending and the writing of
  * segments.
  */
-@Tag("slow")
 final class IntervalDurabilityContractTest extends LocalStoreContract {
   @TempDir Path directory;
 

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("slow")
 final class MemoryStoreTest extends LocalStoreContract {
   @Override
   protected SpanStore open(StoreLimits limits) {
