@@ -34,11 +34,7 @@
     <!-- parquet-java, with stand-ins for the few classes of Hadoop that it names -->
     <dependency><groupId>blue.strategic.parquet</groupId><artifactId>parquet-floor</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <dependency>
-      <!-- For the demo's producer, whose process gets it from the download. Not in the jar. -->
-      <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka-demo.version}</version><scope>provided</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-kafka-cluster</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>runtime</scope></dependency>
     <dependency>
       <!-- Only its runnable jar, which tests start as processes: built before, never on a class path here. -->
@@ -52,11 +48,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource><directory>src/main/resources</directory></resource>
-      <!-- The address of Maven Central. -->
-      <resource><directory>src/main/filtered</directory><filtering>true</filtering></resource>
-    </resources>
     <plugins>
       <!-- What tests the jars as processes comes after they are packaged. -->
       <plugin><artifactId>maven-failsafe-plugin</artifactId></plugin>

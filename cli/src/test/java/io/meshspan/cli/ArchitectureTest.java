@@ -26,10 +26,10 @@ final class ArchitectureTest {
   static final ArchRule kafkasClientIsNotInTheJar =
       noClasses()
           .that()
-          .resideOutsideOfPackage("io.meshspan.cli.kafka.client")
+          .resideOutsideOfPackage("io.meshspan.fixture.kafka.client")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("org.apache.kafka..", "io.meshspan.cli.kafka.client");
+          .resideInAnyPackage("org.apache.kafka..", "io.meshspan.fixture.kafka.client");
 
   @ArchTest
   static final ArchRule theBackendIsKnownByItsDoor =

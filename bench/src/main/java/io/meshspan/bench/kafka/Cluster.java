@@ -1,9 +1,9 @@
 package io.meshspan.bench.kafka;
 
 import io.meshspan.bench.process.TemporaryDirectory;
-import io.meshspan.cli.kafka.Broker;
-import io.meshspan.cli.kafka.BrokerPorts;
-import io.meshspan.cli.kafka.KafkaJars;
+import io.meshspan.fixture.kafka.Broker;
+import io.meshspan.fixture.kafka.BrokerPorts;
+import io.meshspan.fixture.kafka.KafkaJars;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.meshspan.cli.demo;
 
-import io.meshspan.cli.kafka.Broker;
+import io.meshspan.fixture.kafka.Broker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

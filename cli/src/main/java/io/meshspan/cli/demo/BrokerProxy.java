@@ -2,7 +2,7 @@ package io.meshspan.cli.demo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.meshspan.cli.kafka.BrokerPorts;
+import io.meshspan.fixture.kafka.BrokerPorts;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.ServerSocket;

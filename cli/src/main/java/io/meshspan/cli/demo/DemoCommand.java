@@ -7,7 +7,8 @@ import io.meshspan.cli.command.HeapTrimmer;
 import io.meshspan.cli.command.PortOffset;
 import io.meshspan.cli.command.UserErrorException;
 import io.meshspan.cli.command.VersionProvider;
-import io.meshspan.cli.kafka.KafkaJars;
+import io.meshspan.fixture.FixtureException;
+import io.meshspan.fixture.kafka.KafkaJars;
 import io.meshspan.cli.up.StoreOptions;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -196,7 +197,12 @@ public final class DemoCommand implements Callable<Integer> {
   /** Downloads before the demo has a folder, so that Ctrl-C leaves none. */
   private Function<DemoDirectory, DemoSystem> prepareKafka(PrintWriter out) {
     Path agent = BundledJar.AGENT.find();
-    KafkaJars jars = KafkaJars.fetch(repository, out);
+    KafkaJars jars;
+    try {
+      jars = KafkaJars.fetch(repository, out);
+    } catch (FixtureException e) {
+      throw new UserErrorException(e.getMessage(), e);
+    }
     return directory ->
         new KafkaCluster(
             new KafkaCluster.Plan(

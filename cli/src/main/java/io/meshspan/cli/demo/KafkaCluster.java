@@ -1,9 +1,9 @@
 package io.meshspan.cli.demo;
 
 import io.meshspan.cli.command.ProgramName;
-import io.meshspan.cli.kafka.Broker;
-import io.meshspan.cli.kafka.BrokerPorts;
-import io.meshspan.cli.kafka.KafkaJars;
+import io.meshspan.fixture.kafka.Broker;
+import io.meshspan.fixture.kafka.BrokerPorts;
+import io.meshspan.fixture.kafka.KafkaJars;
 import java.io.File;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ final class KafkaCluster implements DemoSystem {
   private static final int PRODUCER_MEGABYTES = 128;
 
   // By name, since this process cannot load it: it lacks Kafka's client.
-  private static final String PRODUCER = "io.meshspan.cli.kafka.client.ProducerMain";
+  private static final String PRODUCER = "io.meshspan.fixture.kafka.client.ProducerMain";
 
   private final Plan plan;
   private final List<BrokerPorts> ports;

@@ -1,6 +1,6 @@
 package io.meshspan.cli.demo;
 
-import io.meshspan.cli.kafka.Broker;
+import io.meshspan.fixture.kafka.Broker;
 import java.util.List;
 
 /** The faults of the Kafka demo: signals, and the states of links that its proxies apply. */

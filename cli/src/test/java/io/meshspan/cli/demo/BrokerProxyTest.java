@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.meshspan.api.FreePorts;
-import io.meshspan.cli.kafka.BrokerPorts;
+import io.meshspan.fixture.kafka.BrokerPorts;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
