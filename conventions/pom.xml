@@ -15,4 +15,15 @@
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
+  <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <resource>
+        <!-- Copied as data, so that the server needs neither a list of systems nor their code. -->
+        <directory>../systems</directory>
+        <includes><include>*/src/main/resources/**/system.yaml</include></includes>
+        <targetPath>io/meshspan/conventions/systems</targetPath>
+      </resource>
+    </resources>
+  </build>
 </project>

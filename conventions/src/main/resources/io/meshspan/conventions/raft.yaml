@@ -185,17 +185,7 @@ groups:
         stability: development
       - id: raft.protocol
         type:
-          members:
-            - id: kraft
-              value: kraft
-              brief: Kafka's variant of Raft, in which followers fetch from the leader.
-              stability: development
-            - id: zab
-              value: zab
-              brief: >-
-                ZooKeeper's atomic broadcast. The term is the epoch of a zxid, and the index is its
-                counter, which starts again in each epoch.
-              stability: development
+          protocols_of_systems: true
         brief: The group's protocol, if it is not Raft itself.
         examples: [kraft]
         java_enum: RaftProtocol

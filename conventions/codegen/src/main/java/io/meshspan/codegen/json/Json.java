@@ -1,12 +1,14 @@
 package io.meshspan.codegen.json;
 
+import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Writes maps, lists, strings, numbers and booleans as JSON (RFC 8259). */
+/** Writes maps, records, lists, strings, numbers and booleans as JSON (RFC 8259). */
 final class Json {
   private Json() {}
 
@@ -25,6 +27,9 @@ final class Json {
           .map(entry -> quote(entry.getKey().toString()) + ":" + write(entry.getValue()))
           .collect(Collectors.joining(",", "{", "}"));
     }
+    if (value instanceof Record record) {
+      return write(components(record));
+    }
     if (value instanceof List<?> list) {
       return list.stream().map(Json::write).collect(Collectors.joining(",", "[", "]"));
     }
@@ -34,6 +39,21 @@ final class Json {
     return value instanceof Number || value instanceof Boolean
         ? value.toString()
         : quote(value.toString());
+  }
+
+  /** Omits the components that are an empty {@link Optional}. */
+  private static Map<String, Object> components(Record record) {
+    Map<String, Object> object = object();
+    for (RecordComponent component : record.getClass().getRecordComponents()) {
+      try {
+        Object value = component.getAccessor().invoke(record);
+        Optional<?> present = value instanceof Optional<?> optional ? optional : Optional.of(value);
+        present.ifPresent(each -> object.put(component.getName(), each));
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalArgumentException(record.getClass() + " must be public", e);
+      }
+    }
+    return object;
   }
 
   private static String quote(String text) {

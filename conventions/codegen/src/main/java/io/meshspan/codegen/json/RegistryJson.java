@@ -21,8 +21,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Generates {@code registry.json}: {@code families} as a list; {@code spans}, {@code attributes},
- * {@code events}, {@code metrics} and {@code findings} by name. Empty texts are omitted.
+ * Generates {@code registry.json}: {@code families} and {@code systems} as lists; {@code spans},
+ * {@code attributes}, {@code events}, {@code metrics} and {@code findings} by name. Empty texts are
+ * omitted.
  */
 public final class RegistryJson {
   private static final String PATH = "io/meshspan/conventions/registry.json";
@@ -55,6 +56,7 @@ public final class RegistryJson {
             "events", events,
             "metrics", metrics,
             "findings", findings,
+            "systems", registry.systems(),
             "openTelemetry", openTelemetry(SemanticConventions.load()));
     return List.of(new GeneratedFile(PATH, Json.write(root)));
   }

@@ -21,11 +21,13 @@ final class AttributeReader {
   private final Problems problems;
   private final String file;
   private final String family;
+  private final List<SystemDefinition> systems;
 
-  AttributeReader(Problems problems, String file, String family) {
+  AttributeReader(Problems problems, String file, String family, List<SystemDefinition> systems) {
     this.problems = problems;
     this.file = file;
     this.family = family;
+    this.systems = systems;
   }
 
   Optional<AttributeDefinition> read(Node node) {
@@ -87,7 +89,8 @@ final class AttributeReader {
       return Plain.STRING;
     }
     if (node.get() instanceof MappingNode) {
-      return YamlMap.of(problems, file, node.get(), "a type", List.of("members"))
+      return YamlMap.of(
+              problems, file, node.get(), "a type", List.of("members", "protocols_of_systems"))
           .map(members -> enumeration(map, members, name))
           .orElseThrow();
     }
@@ -113,6 +116,11 @@ final class AttributeReader {
     for (Node node : type.list("members")) {
       YamlMap.of(problems, file, node, "a member", MEMBER_KEYS)
           .ifPresent(member -> addMember(member, values, members));
+    }
+    if (type.flag("protocols_of_systems")) {
+      systems.stream()
+          .flatMap(system -> system.raft().stream())
+          .forEach(raft -> members.add(new Member(raft.protocol(), raft.brief())));
     }
     if (members.isEmpty()) {
       type.problem("members", "an enumeration needs members", "list them with id, value and brief");

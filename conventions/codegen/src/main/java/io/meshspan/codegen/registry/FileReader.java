@@ -5,10 +5,6 @@ import io.meshspan.codegen.registry.YamlMap.Word;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
@@ -26,35 +22,17 @@ final class FileReader {
   private final Problems problems;
   private final RegistrySource source;
   private final String file;
+  private final List<SystemDefinition> systems;
 
-  FileReader(Problems problems, RegistrySource source) {
+  FileReader(Problems problems, RegistrySource source, List<SystemDefinition> systems) {
     this.problems = problems;
     this.source = source;
     this.file = source.path();
+    this.systems = systems;
   }
 
   Optional<ParsedFile> read() {
-    try {
-      LoadSettings settings = LoadSettings.builder().setLabel(file).build();
-      Optional<Node> root = new Compose(settings).composeString(source.text());
-      if (root.isEmpty()) {
-        problems.add(new Location(file, 1, 1), "the file is empty", "begin it with \"groups:\"");
-        return Optional.empty();
-      }
-      return YamlMap.of(problems, file, root.get(), "the file", List.of("groups"))
-          .flatMap(this::draft);
-    } catch (MarkedYamlEngineException e) {
-      problems.add(
-          Problems.locate(file, e.getProblemMark().orElse(null)),
-          "invalid YAML: " + e.getProblem(),
-          "fix the syntax");
-    } catch (YamlEngineException e) {
-      problems.add(
-          new Location(file, 1, 1),
-          "invalid YAML: " + String.valueOf(e.getMessage()).lines().findFirst().orElse(""),
-          "fix the syntax");
-    }
-    return Optional.empty();
+    return YamlMap.parse(problems, source, List.of("groups")).flatMap(this::draft);
   }
 
   private Optional<ParsedFile> draft(YamlMap root) {
@@ -84,7 +62,7 @@ final class FileReader {
     Descriptions text =
         new Descriptions(map.required("brief"), map.text("note"), map.text("source"), "");
     ParsedFile draft = new ParsedFile(source.id(), map.required("display_name"), text, map.at());
-    AttributeReader attributes = new AttributeReader(problems, file, source.id());
+    AttributeReader attributes = new AttributeReader(problems, file, source.id(), systems);
     for (Node node : map.list("attributes")) {
       if (YamlMap.find(node, "deprecated").isPresent()) {
         renamed(node).ifPresent(draft.renamed::add);

@@ -22,7 +22,7 @@ final class Linker {
     this.drafts = drafts;
   }
 
-  Registry link() {
+  Registry link(List<SystemDefinition> systems) {
     NameCheck names = new NameCheck(problems);
     for (ParsedFile draft : drafts) {
       names.check(draft);
@@ -49,7 +49,11 @@ final class Linker {
                     "reference it in a group, or remove it"));
     List<YamlMap> findings = drafts.stream().flatMap(draft -> draft.findings.stream()).toList();
     return new Registry(
-        families, shared, renamed(families), new FindingReader(problems, families).read(findings));
+        families,
+        shared,
+        renamed(families),
+        new FindingReader(problems, families).read(findings),
+        systems);
   }
 
   private List<RenamedAttribute> renamed(List<FamilyDefinition> families) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * All component families. Immutable.
+ * All component families and traced systems. Immutable.
  *
  * <pre>{@code
  * Registry registry = Registry.load();
@@ -26,12 +26,14 @@ import java.util.stream.Stream;
  * @param shared attributes that several families use
  * @param renamed former names of attributes
  * @param findings the kinds of findings of all families
+ * @param systems sorted by ID
  */
 public record Registry(
     List<FamilyDefinition> families,
     List<AttributeDefinition> shared,
     List<RenamedAttribute> renamed,
-    List<FindingDefinition> findings) {
+    List<FindingDefinition> findings,
+    List<SystemDefinition> systems) {
   private static final String FOLDER = "io/meshspan/conventions/";
   private static final String REPOSITORY_FOLDER = "conventions/src/main/resources/" + FOLDER;
 
@@ -40,6 +42,7 @@ public record Registry(
     shared = List.copyOf(shared);
     renamed = List.copyOf(renamed);
     findings = List.copyOf(findings);
+    systems = List.copyOf(systems);
   }
 
   /**
@@ -56,11 +59,11 @@ public record Registry(
     try {
       URI uri = URI.create(schema.toString().replace(" ", "%20"));
       if (!"jar".equals(uri.getScheme())) {
-        return load(Path.of(uri).resolveSibling("."), REPOSITORY_FOLDER);
+        return load(Path.of(uri).getParent(), REPOSITORY_FOLDER);
       }
       String jar = uri.getRawSchemeSpecificPart().replaceFirst("!/.*", "");
       try (FileSystem files = FileSystems.newFileSystem(Path.of(URI.create(jar)), Map.of())) {
-        return load(files.getPath(FOLDER), REPOSITORY_FOLDER);
+        return load(files.getPath("/" + FOLDER), REPOSITORY_FOLDER);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the registry at " + schema, e);
@@ -68,7 +71,8 @@ public record Registry(
   }
 
   /**
-   * Loads all {@code .yaml} files of a folder.
+   * Loads the {@code .yaml} files of a folder, and the {@code system.yaml} files that the build has
+   * copied to its subfolder {@code systems}.
    *
    * @param shownAs name of the folder in messages and generated files, with a trailing slash
    * @throws InvalidRegistryException if the registry is invalid
@@ -76,11 +80,12 @@ public record Registry(
    */
   public static Registry load(Path folder, String shownAs) throws IOException {
     List<RegistrySource> sources = new ArrayList<>();
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.sorted().toList()) {
-        String name = file.getFileName().toString();
+        String name = folder.relativize(file).toString().replace('\\', '/');
         if (name.endsWith(".yaml")) {
-          sources.add(new RegistrySource(shownAs + name, Files.readString(file)));
+          String path = name.startsWith("systems/") ? name : shownAs + name;
+          sources.add(new RegistrySource(path, Files.readString(file)));
         }
       }
     }
@@ -94,11 +99,16 @@ public record Registry(
    */
   public static Registry read(List<RegistrySource> sources) {
     Problems problems = new Problems();
+    List<RegistrySource> families =
+        sources.stream().filter(source -> !SystemReader.isSystem(source)).toList();
+    List<SystemDefinition> systems =
+        new SystemReader(problems, families.stream().map(RegistrySource::id).toList())
+            .read(sources);
     List<ParsedFile> drafts = new ArrayList<>();
-    for (RegistrySource source : sources) {
-      new FileReader(problems, source).read().ifPresent(drafts::add);
+    for (RegistrySource source : families) {
+      new FileReader(problems, source, systems).read().ifPresent(drafts::add);
     }
-    Registry registry = new Linker(problems, drafts).link();
+    Registry registry = new Linker(problems, drafts).link(systems);
     problems.throwIfAny();
     return registry;
   }

@@ -7,6 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -27,6 +31,33 @@ final class YamlMap {
     this.file = file;
     this.what = what;
     this.at = at;
+  }
+
+  /** Parses a file. Reports an empty file or invalid YAML, and returns empty. */
+  static Optional<YamlMap> parse(Problems problems, RegistrySource source, List<String> allowed) {
+    String file = source.path();
+    try {
+      LoadSettings settings = LoadSettings.builder().setLabel(file).build();
+      Optional<Node> root = new Compose(settings).composeString(source.text());
+      if (root.isPresent()) {
+        return of(problems, file, root.get(), "the file", allowed);
+      }
+      problems.add(
+          new Location(file, 1, 1),
+          "the file is empty",
+          "begin it with \"" + allowed.get(0) + ":\"");
+    } catch (MarkedYamlEngineException e) {
+      problems.add(
+          Problems.locate(file, e.getProblemMark().orElse(null)),
+          "invalid YAML: " + e.getProblem(),
+          "fix the syntax");
+    } catch (YamlEngineException e) {
+      problems.add(
+          new Location(file, 1, 1),
+          "invalid YAML: " + String.valueOf(e.getMessage()).lines().findFirst().orElse(""),
+          "fix the syntax");
+    }
+    return Optional.empty();
   }
 
   /** Reports a node that is not a mapping, and returns empty. */

@@ -1,0 +1,122 @@
+package io.meshspan.codegen.registry;
+
+import io.meshspan.codegen.registry.SystemDefinition.Messaging;
+import io.meshspan.codegen.registry.SystemDefinition.Raft;
+import io.meshspan.codegen.registry.SystemDefinition.Replication;
+import io.meshspan.codegen.registry.YamlMap.Word;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads and validates the {@code system.yaml} files. */
+final class SystemReader {
+  private static final Pattern PATH = Pattern.compile("systems/([^/]+)/(.+/)?system\\.yaml");
+  private static final List<String> KEYS =
+      YamlMap.keys("display_name demo_families raft replication messaging");
+
+  private final Problems problems;
+  private final List<String> families;
+
+  /** The file that first used each system ID, protocol and messaging system. */
+  private final Map<String, String> owners = new HashMap<>();
+
+  SystemReader(Problems problems, List<String> families) {
+    this.problems = problems;
+    this.families = families;
+  }
+
+  static boolean isSystem(RegistrySource source) {
+    return PATH.matcher(source.path()).matches();
+  }
+
+  List<SystemDefinition> read(List<RegistrySource> sources) {
+    List<SystemDefinition> systems = new ArrayList<>();
+    for (RegistrySource source : sources) {
+      Matcher path = PATH.matcher(source.path());
+      if (path.matches()) {
+        YamlMap.parse(problems, source, KEYS)
+            .ifPresent(root -> systems.add(system(path.group(1), root)));
+      }
+    }
+    return systems;
+  }
+
+  private SystemDefinition system(String id, YamlMap root) {
+    checkUnique(root, "system", id);
+    for (Word family : root.words("demo_families")) {
+      if (!families.contains(family.text())) {
+        problems.add(
+            family.at(),
+            "unknown family " + family.text(),
+            "use one of " + String.join(", ", families));
+      }
+    }
+    return new SystemDefinition(
+        id,
+        root.required("display_name"),
+        texts(root, "demo_families"),
+        section(root, "raft", "protocol display_name brief group term index_restarts_each_term")
+            .map(this::raft),
+        section(root, "replication", "node controller in_sync_sets replicated_writes")
+            .map(SystemReader::replication),
+        section(
+                root,
+                "messaging",
+                "system partition_attributes offset_attributes cluster_id_attributes")
+            .map(this::messaging));
+  }
+
+  private Optional<YamlMap> section(YamlMap root, String name, String keys) {
+    return root.node(name)
+        .flatMap(node -> YamlMap.of(problems, root.at().file(), node, name, YamlMap.keys(keys)));
+  }
+
+  private Raft raft(YamlMap map) {
+    String protocol = map.required("protocol");
+    if (!protocol.isEmpty() && !NameRules.isWord(protocol)) {
+      map.problem(
+          "protocol", "\"" + protocol + "\" is not snake_case", "write it like multi_paxos");
+    }
+    checkUnique(map, "protocol", protocol);
+    return new Raft(
+        protocol,
+        map.required("display_name"),
+        map.required("brief"),
+        map.required("group"),
+        map.required("term"),
+        map.flag("index_restarts_each_term"));
+  }
+
+  private static Replication replication(YamlMap map) {
+    return new Replication(
+        map.required("node"),
+        map.required("controller"),
+        map.required("in_sync_sets"),
+        map.required("replicated_writes"));
+  }
+
+  private Messaging messaging(YamlMap map) {
+    String system = map.required("system");
+    checkUnique(map, "system", "messaging.system=" + system);
+    return new Messaging(
+        system,
+        texts(map, "partition_attributes"),
+        texts(map, "offset_attributes"),
+        texts(map, "cluster_id_attributes"));
+  }
+
+  private void checkUnique(YamlMap map, String key, String value) {
+    String owner = owners.putIfAbsent(key + " " + value, map.at().file());
+    if (owner != null) {
+      map.problem(key, value + " is already defined in " + owner, "define it in one file");
+    }
+  }
+
+  private static List<String> texts(YamlMap map, String key) {
+    return map.words(key).stream().map(Word::text).toList();
+  }
+}

@@ -1,0 +1,113 @@
+package io.meshspan.codegen.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.meshspan.codegen.TestRegistry;
+import io.meshspan.codegen.json.RegistryJson;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class SystemReaderTest {
+  private static final String REEF =
+      """
+      display_name: Reef
+      demo_families: [tide]
+      raft:
+        protocol: coral
+        display_name: Coral
+        brief: Reef's consensus.
+        group: The colony
+        term: ballot
+        index_restarts_each_term: true
+      """;
+
+  private static RegistrySource system(String id, String text) {
+    return new RegistrySource("systems/" + id + "/src/main/resources/system.yaml", text);
+  }
+
+  private static Registry read(RegistrySource... systems) {
+    Stream<RegistrySource> families =
+        Stream.of("shared.yaml", "tide.yaml")
+            .map(file -> new RegistrySource(file, TestRegistry.text(file)));
+    return Registry.read(Stream.concat(families, Stream.of(systems)).toList());
+  }
+
+  private static List<String> problems(RegistrySource... systems) {
+    return catchThrowableOfType(InvalidRegistryException.class, () -> read(systems))
+        .problems()
+        .stream()
+        .map(each -> each.at().file() + ":" + each.at().line() + " " + each.message())
+        .map(each -> each.replace("/src/main/resources/system.yaml", ""))
+        .toList();
+  }
+
+  @Test
+  void aSystemIsWrittenToTheJsonWithoutTheSectionsThatItLacks() {
+    assertThat(RegistryJson.of(read(system("reef", REEF))).get(0).text())
+        .contains(
+            """
+            "systems":[{"id":"reef","displayName":"Reef","demoFamilies":["tide"],\
+            "raft":{"protocol":"coral","displayName":"Coral","brief":"Reef's consensus.",\
+            "group":"The colony","term":"ballot","indexRestartsEachTerm":true}}]\
+            """);
+  }
+
+  @Test
+  void eachMistakeIsReportedWithItsFileAndLine() {
+    String text =
+        REEF.replace("[tide]", "[wave]")
+            .replace("coral", "Coral-2")
+            .replace("term: ballot", "epoch: ballot")
+            .replace("true", "often");
+    assertThat(problems(system("reef", text)))
+        .containsExactly(
+            "systems/reef:2 unknown family wave",
+            "systems/reef:4 raft has no term",
+            "systems/reef:4 raft: \"Coral-2\" is not snake_case",
+            "systems/reef:8 raft has an unknown key \"epoch\"",
+            "systems/reef:9 raft: \"index_restarts_each_term\" must be true or false");
+  }
+
+  @Test
+  void twoSystemsCannotDefineTheSameProtocol() {
+    assertThat(problems(system("atoll", REEF), system("reef", REEF)))
+        .containsExactly("systems/reef:4 raft: coral is already defined in systems/atoll");
+  }
+
+  @Test
+  void theBuildCollectsTheFileOfEverySystem() throws IOException {
+    Path systems = Path.of("../../systems");
+    try (Stream<Path> files = Files.walk(systems)) {
+      List<String> ids =
+          files
+              .map(systems::relativize)
+              .filter(file -> file.endsWith("system.yaml"))
+              .filter(file -> file.startsWith(file.getName(0).resolve("src/main")))
+              .map(file -> file.getName(0).toString())
+              .toList();
+      assertThat(Registry.load().systems())
+          .extracting(SystemDefinition::id)
+          .isNotEmpty()
+          .containsExactlyInAnyOrderElementsOf(ids);
+    }
+  }
+
+  @Test
+  void theProtocolsOfTheSystemsAreTheValuesOfRaftProtocol() {
+    Registry registry = Registry.load();
+    AttributeType type =
+        registry.family("raft").orElseThrow().attributes().stream()
+            .filter(attribute -> attribute.name().equals("raft.protocol"))
+            .findAny()
+            .orElseThrow()
+            .type();
+    assertThat(((AttributeType.Enumeration) type).members())
+        .extracting(AttributeType.Member::value)
+        .contains("kraft", "zab");
+  }
+}
