@@ -47,6 +47,7 @@
     <module>examples/spring-service</module>
     <module>bench/service</module>
     <module>bench</module>
+    <module>integration-tests/ui</module>
   </modules>
 
   <properties>
@@ -147,6 +148,7 @@
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store-clickhouse</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-ui</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-backend</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-backend</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-mesh</artifactId><version>${project.version}</version></dependency>
       <!-- OpenTelemetry first: its BOM decides the version of everything of its own -->

@@ -12,7 +12,6 @@
   <description>Receivers, queries, APIs and the page, in one process.</description>
 
   <properties>
-    <test.forks>3</test.forks>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
@@ -55,15 +54,6 @@
     <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId><version>${reactor.version}</version><scope>test</scope></dependency>
     <!-- the page -->
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-ui</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-edge-driver</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-support</artifactId><scope>test</scope></dependency>
-    <dependency>
-      <groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><scope>test</scope>
-      <!-- Only its copy of axe-core is used. -->
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency><groupId>com.google.auto.service</groupId><artifactId>auto-service-annotations</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
   </dependencies>
 
@@ -91,44 +81,13 @@
           <execution><goals><goal>compile</goal></goals></execution>
         </executions>
       </plugin>
+      <!-- Clients and scripted traces, for integration-tests/ui. -->
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution><id>fixtures</id><goals><goal>test-jar</goal></goals></execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Once, before the tests: a browser for those of the page, where there is none. -->
-      <id>browser-setup</id>
-      <activation><property><name>!skipTests</name></property></activation>
-      <properties>
-        <browser.setup>true</browser.setup>
-        <maven.test.skip>false</maven.test.skip>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>browser-setup</id>
-                <phase>process-test-classes</phase>
-                <goals><goal>exec</goal></goals>
-                <configuration>
-                  <skip>${maven.test.skip}</skip>
-                  <executable>${java.home}/bin/java</executable>
-                  <classpathScope>test</classpathScope>
-                  <arguments>
-                    <argument>-Dbrowser.setup=${browser.setup}</argument>
-                    <argument>-classpath</argument>
-                    <classpath/>
-                    <argument>io.meshspan.backend.page.BrowserSetup</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

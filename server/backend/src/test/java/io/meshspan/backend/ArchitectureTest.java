@@ -13,12 +13,10 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.meshspan.store.SpanStore;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.Tag;
 
 @AnalyzeClasses(
     packages = "io.meshspan.backend",
     importOptions = ImportOption.DoNotIncludeTests.class)
-@Tag("slow")
 final class ArchitectureTest {
   @ArchTest
   static final ArchRule aSpanFlowsOneWay =

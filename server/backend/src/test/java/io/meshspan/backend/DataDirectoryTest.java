@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("process")
 final class DataDirectoryTest {
   private static final Path FULL = Path.of("/dev/full");
   private static final Duration SOON = Duration.ofSeconds(30);

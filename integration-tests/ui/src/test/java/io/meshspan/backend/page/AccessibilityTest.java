@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Every view by the rules of WCAG 2.2 AA, as axe-core checks them: names, roles and contrast. */
 @ExtendWith(OpenPage.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
+@Tag("browser")
 class AccessibilityTest {
   private final PageUnderTest page = PageUnderTest.ofNothing();
   private final Chromium chromium;
@@ -37,7 +37,7 @@ class AccessibilityTest {
     this.person = new Person(page::url, chromium);
     var unused = RecordedFaults.sendTo(page.backend());
     var unusedClusters = ClusterFaults.sendTo(page.backend());
-    new Shop().sendTo(page);
+    new Shop().sendTo(page.backend());
   }
 
   @BeforeEach

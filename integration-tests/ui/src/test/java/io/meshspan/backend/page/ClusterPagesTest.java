@@ -14,7 +14,7 @@ import org.openqa.selenium.Keys;
 /** The views of a backend that has only a Kafka cluster and a ZooKeeper ensemble. */
 @ExtendWith(OpenPage.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
+@Tag("browser")
 class ClusterPagesTest {
   private final PageUnderTest page = PageUnderTest.ofNothing();
   private final Person person;

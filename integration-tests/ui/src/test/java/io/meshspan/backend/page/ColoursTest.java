@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * in OKLab.
  */
 @ExtendWith(OpenPage.class)
-@Tag("slow")
+@Tag("browser")
 class ColoursTest {
   private static final List<String> FAMILIES =
       List.of(

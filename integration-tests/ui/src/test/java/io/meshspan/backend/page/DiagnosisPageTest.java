@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(OpenPage.class)
-@Tag("slow")
+@Tag("browser")
 class DiagnosisPageTest {
   private final Chromium chromium;
 
@@ -44,7 +44,6 @@ class DiagnosisPageTest {
   }
 
   @Test
-  @Tag("soak")
   void withoutItsStoreTheDiagnosisSaysThatItIsBlind() {
     try (TestClickHouse clickHouse = TestClickHouse.start(1);
         PageUnderTest page =

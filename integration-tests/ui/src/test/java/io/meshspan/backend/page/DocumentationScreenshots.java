@@ -18,7 +18,7 @@ import org.openqa.selenium.OutputType;
  *
  * <pre>
  * ./meshspan demo            # elsewhere, for three minutes
- * ./mvnw -pl server/backend -am test -Dtest=DocumentationScreenshots -Dsurefire.failIfNoSpecifiedTests=false \
+ * ./mvnw -pl integration-tests/ui -am test -Dtest=DocumentationScreenshots -Dsurefire.failIfNoSpecifiedTests=false \
  *     -Dscreenshots.of=http://localhost:16686
  * </pre>
  */

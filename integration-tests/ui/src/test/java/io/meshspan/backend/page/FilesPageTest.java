@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Saving traces on the page of one backend, and opening them on that of another. */
 @ExtendWith(OpenPage.class)
-@Tag("slow")
+@Tag("browser")
 class FilesPageTest {
   private final Chromium chromium;
 

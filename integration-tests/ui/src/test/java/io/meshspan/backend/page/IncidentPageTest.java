@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ExtendWith(OpenPage.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("slow")
+@Tag("browser")
 class IncidentPageTest {
   private final Chromium chromium;
   private PageUnderTest page;
@@ -53,7 +53,6 @@ class IncidentPageTest {
   }
 
   @ParameterizedTest
-  @Tag("soak")
   @CsvSource(
       delimiter = '|',
       value = {

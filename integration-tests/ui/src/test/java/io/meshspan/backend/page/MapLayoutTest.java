@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The modules behind the service map, run in the browser. Graphs are written as "a>b b>c". */
 @ExtendWith(OpenPage.class)
-@Tag("slow")
+@Tag("browser")
 class MapLayoutTest {
   private static final long SEED = Long.getLong("test.seed", 1);
 

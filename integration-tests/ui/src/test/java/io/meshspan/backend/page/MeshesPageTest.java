@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Names of meshes and nodes, in all views. */
 @ExtendWith(OpenPage.class)
-@Tag("slow")
+@Tag("browser")
 class MeshesPageTest {
   private final Person ofOneMesh;
   private final Chromium chromium;

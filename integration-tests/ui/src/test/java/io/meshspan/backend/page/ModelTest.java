@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The page's models, which know no document, asked in the browser that will run them. */
 @ExtendWith(OpenPage.class)
-@Tag("slow")
+@Tag("browser")
 class ModelTest {
   private final Person person;
 

@@ -16,7 +16,7 @@ import org.openqa.selenium.os.ExecutableFinder;
 
 /** What the page says when there is little or nothing to show. */
 @ExtendWith(OpenPage.class)
-@Tag("slow")
+@Tag("browser")
 class PageStatesTest {
   private final Person person;
   private final Chromium chromium;

@@ -36,7 +36,7 @@ final class Person {
         : node.localName === 'dialog' && !node.open ? ''
         : node.shadowRoot ? read(node.shadowRoot) + read(node) : read(node)).join(' ');
       """;
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final UnaryOperator<String> address;
   private final Chromium chromium;
@@ -263,7 +263,7 @@ final class Person {
 
   /** A condition may throw while the element that it asks for is not there yet. */
   private void wait(java.util.function.BooleanSupplier until) {
-    new WebDriverWait(driver, PATIENCE, Duration.ofMillis(60))
+    new WebDriverWait(driver, TIMEOUT, Duration.ofMillis(60))
         .ignoring(JavascriptException.class)
         .until(ignored -> until.getAsBoolean());
   }

@@ -19,7 +19,7 @@ import org.openqa.selenium.Keys;
 /** The overview, the views of protocols, and the analysis of traces. */
 @ExtendWith(OpenPage.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
+@Tag("browser")
 class ProtocolPagesTest {
   private final PageUnderTest page = PageUnderTest.ofNothing();
 

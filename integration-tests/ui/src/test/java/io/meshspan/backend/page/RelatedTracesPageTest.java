@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** From a producer's slow send to the pause of the follower that caused it. */
 @ExtendWith(OpenPage.class)
-@Tag("slow")
+@Tag("browser")
 class RelatedTracesPageTest {
   /** The pixels of the waterfall that have the colour of pauses. */
   private static final String HATCHED =

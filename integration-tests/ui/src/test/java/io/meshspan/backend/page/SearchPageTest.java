@@ -10,7 +10,7 @@ import org.openqa.selenium.Keys;
 
 /** The list of traces in a real Chromium, over a real backend: what a person sees and does. */
 @ExtendWith(OpenPage.class)
-@Tag("slow")
+@Tag("browser")
 class SearchPageTest {
   private final Person person;
   private final Chromium chromium;

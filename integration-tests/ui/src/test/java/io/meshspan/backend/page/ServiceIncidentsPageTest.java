@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ExtendWith(OpenPage.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("slow")
+@Tag("browser")
 class ServiceIncidentsPageTest {
   private final Chromium chromium;
   private PageUnderTest page;
@@ -103,7 +103,6 @@ class ServiceIncidentsPageTest {
   }
 
   @ParameterizedTest
-  @Tag("soak")
   @CsvSource(
       delimiter = '|',
       value = {

@@ -13,7 +13,7 @@ import org.openqa.selenium.Keys;
 /** The service map and the page of one service, in a real Chromium. */
 @ExtendWith(OpenPage.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
+@Tag("browser")
 class ServicesPageTest {
   private final PageUnderTest page = PageUnderTest.ofNothing();
   private final Chromium chromium;
@@ -22,7 +22,7 @@ class ServicesPageTest {
   ServicesPageTest(Chromium chromium) {
     this.chromium = chromium;
     this.person = new Person(page::url, chromium);
-    new Shop().sendTo(page);
+    new Shop().sendTo(page.backend());
   }
 
   @BeforeEach
@@ -74,7 +74,6 @@ class ServicesPageTest {
   }
 
   @Test
-  @Tag("soak")
   void aFocusNarrowsTheMapAndTheTables() {
     person.opens("/services");
     person.types("input[name=focus]", "mail");
@@ -119,7 +118,6 @@ class ServicesPageTest {
   }
 
   @Test
-  @Tag("soak")
   void anOperationNarrowsTheFiguresAndACalleeLeadsToItsPage() {
     person.opens("/service?name=web&range=1h");
     person.seesMark("POST /orders", "430");
@@ -138,7 +136,6 @@ class ServicesPageTest {
   }
 
   @Test
-  @Tag("soak")
   void anUnknownNameIsAnsweredWithSimilarOnes() {
     person.opens("/service?name=stok");
     person.sees("similar names: stock");
@@ -147,7 +144,6 @@ class ServicesPageTest {
   }
 
   @Test
-  @Tag("soak")
   void anEmptyTimeRangeLeadsToTheNewestSpans() {
     person.opens("/services?range=5s");
     person.sees("No requests in this time range");
@@ -156,7 +152,6 @@ class ServicesPageTest {
   }
 
   @Test
-  @Tag("soak")
   void aBackendWithoutSpansSaysSoAndAThousandServicesAreCutToTheLimit() {
     try (PageUnderTest large = PageUnderTest.ofNothing()) {
       Person reader = new Person(large::url, chromium);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The page on ClickHouse, and beside another backend. */
-@Tag("slow")
+@Tag("browser")
 @ExtendWith(OpenPage.class)
 final class SharedStorePageTest {
   private static final String NOTICE = "Incomplete data.";

@@ -50,7 +50,7 @@ final class ShopFindings {
     stored.file.put("version", 1).put("savedAt", Instant.now().toString());
     Files.writeString(data.resolve("findings.json"), stored.file.toString());
     PageUnderTest page = PageUnderTest.on(BackendConfig.onFreePorts().withData(data));
-    stored.shop.sendTo(page);
+    stored.shop.sendTo(page.backend());
     return page;
   }
 

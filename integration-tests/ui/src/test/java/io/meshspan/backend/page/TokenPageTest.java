@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A backend with a token, seen by a person in a real Chromium. */
 @ExtendWith(OpenPage.class)
-@Tag("slow")
+@Tag("browser")
 class TokenPageTest {
   private static final String TOKEN = "4f1f6b0f2f5f4c3c9d0a7e8b6c5d4e3f";
 

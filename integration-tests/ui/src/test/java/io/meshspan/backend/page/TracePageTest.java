@@ -11,7 +11,7 @@ import org.openqa.selenium.Keys;
 
 /** One trace in a real Chromium, over a real backend: what a person sees and does. */
 @ExtendWith(OpenPage.class)
-@Tag("slow")
+@Tag("browser")
 class TracePageTest {
   private final PageUnderTest page;
   private final Person person;

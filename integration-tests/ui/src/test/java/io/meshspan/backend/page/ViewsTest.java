@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * The table of views: navigation, titles, modules on demand, and the time range that views share.
  */
 @ExtendWith(OpenPage.class)
-@Tag("slow")
+@Tag("browser")
 class ViewsTest {
   private final Person person;
   private final Chromium chromium;

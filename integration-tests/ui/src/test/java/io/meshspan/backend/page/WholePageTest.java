@@ -10,7 +10,7 @@ import org.openqa.selenium.Keys;
 
 /** What holds for every view of the page. */
 @ExtendWith(OpenPage.class)
-@Tag("slow")
+@Tag("browser")
 class WholePageTest {
   private final Person person;
   private final Chromium chromium;

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Alerts in a real Alertmanager. */
-@Tag("slow")
+@Tag("process")
 final class AlertmanagerTest {
   private final Finding oslo = silent(1, "oslo");
   private volatile List<Finding> findings = List.of();

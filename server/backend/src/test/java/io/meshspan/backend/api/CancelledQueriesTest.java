@@ -51,14 +51,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Queries whose client disconnects, with a store that waits before each trace. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
 final class CancelledQueriesTest {
   private static final Instant NOW = Instant.parse("2026-01-31T12:00:00Z");
   private static final int SPANS = 40_000;

@@ -13,13 +13,11 @@ import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The page's API for spans that follow OpenTelemetry's conventions. */
-@Tag("slow")
 final class ConventionsApiTest {
   private final Backend backend = Backend.start(BackendConfig.onFreePorts());
   private final Client client = new Client(backend);

@@ -43,11 +43,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A backend that allows one large response at a time. */
-@Tag("slow")
 final class MemoryLimitTest {
   private static final Duration PATIENCE = Duration.ofSeconds(2);
   private static final int SPANS = 50_000;

@@ -36,7 +36,6 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +43,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Streamed metrics over gRPC, with a store that shows spans slowly. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
 final class StreamedMetricsTest {
   private static final long START = 1_700_000_000L * 1_000_000_000;
 

@@ -50,11 +50,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tempo's queries over gRPC, with a store that counts its scans. */
-@Tag("slow")
 final class StreamingQuerierTest {
   private static final String SERVICE = "tempopb.StreamingQuerier/";
   private static final int TRACES = 1_500;

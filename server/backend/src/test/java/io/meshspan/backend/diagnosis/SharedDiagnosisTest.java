@@ -148,7 +148,7 @@ final class SharedDiagnosisTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("clickhouse")
   void successorsKeepIncidentsAndSilencesAndRepeatNoAlert() throws IOException {
     ClickHouseOptions options = TestClickHouse.shared().newDatabase();
     Relay one = closeLater(new Relay(options.urls().get(0)));

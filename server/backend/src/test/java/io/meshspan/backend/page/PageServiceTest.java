@@ -2,6 +2,8 @@ package io.meshspan.backend.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.backend.Backend;
+import io.meshspan.backend.BackendConfig;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -11,22 +13,17 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the page's files look like on the wire. */
-@ExtendWith(OpenPage.class)
 class PageServiceTest {
   private static final HttpClient CLIENT =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-  private final PageUnderTest page;
-
-  PageServiceTest(PageUnderTest page) {
-    this.page = page;
-  }
+  @AutoClose private static final Backend BACKEND = Backend.start(BackendConfig.onFreePorts());
 
   @Test
   void theImportMapIsTheOnlyInlineScriptAndItsHashIsInThePolicy() throws Exception {
@@ -110,6 +107,6 @@ class PageServiceTest {
   }
 
   private HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(URI.create(page.url(path)));
+    return HttpRequest.newBuilder(URI.create("http://localhost:" + BACKEND.queryPort() + path));
   }
 }

@@ -37,10 +37,6 @@ final class Shop {
     return Integer.parseInt(address.replaceAll(".*/trace/(\\p{XDigit}{32}).*", "$1"), 16) - 0x5000;
   }
 
-  void sendTo(PageUnderTest page) {
-    sendTo(page.backend());
-  }
-
   void sendTo(Backend backend) {
     try (Mesh mesh = new Mesh(backend)) {
       for (int i = 0; i < REQUESTS; i++) {

@@ -1,2 +1,2 @@
-/** The page seen as a person sees it: in a real Chromium, against real HTTP. */
+/** Tests of the page's files, and the scripted traces that tests of the page and the APIs share. */
 package io.meshspan.backend.page;

@@ -22,11 +22,9 @@ import io.meshspan.store.memory.MemoryStore;
 import io.meshspan.store.memory.StoreLimits;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceResponse;
 import java.nio.ByteBuffer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Errors that gRPC clients see; for successful exports see ExportersTest. */
-@Tag("slow")
 final class OtlpGrpcTest {
   private static final StoreLimits LIMITS = new StoreLimits(1_000, 100, 1L << 28);
 

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
 /** Tempo's recorded responses, from two shards. */
-@Tag("slow")
+@Tag("clickhouse")
 @Tag("rounds")
 final class RecordedResponsesOnClickHouseTest extends RecordedResponsesTest {
   @Override
