@@ -35,6 +35,7 @@
     <module>systems/pekko</module>
     <module>systems/java-spiffe</module>
     <module>agent</module>
+    <module>server/model</module>
     <module>server/store</module>
     <module>server/store-clickhouse</module>
     <module>server/query</module>
@@ -140,6 +141,7 @@
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-kafka-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-pekko</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-java-spiffe</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-model</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-query</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-diagnosis</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store</artifactId><version>${project.version}</version></dependency>

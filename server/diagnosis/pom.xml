@@ -16,10 +16,8 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store</artifactId></dependency>
-    <!-- Has the registry as JSON. -->
-    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-query</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-conventions</artifactId></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-model</artifactId></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-log</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>

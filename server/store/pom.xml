@@ -17,6 +17,7 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-model</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-log</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-log</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>

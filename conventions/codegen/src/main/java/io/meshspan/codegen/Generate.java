@@ -3,6 +3,7 @@ package io.meshspan.codegen;
 import io.meshspan.codegen.docs.ReferencePages;
 import io.meshspan.codegen.java.AssertionSources;
 import io.meshspan.codegen.java.JavaSources;
+import io.meshspan.codegen.java.NameSources;
 import io.meshspan.codegen.json.RegistryJson;
 import io.meshspan.codegen.registry.InvalidRegistryException;
 import io.meshspan.codegen.registry.Registry;
@@ -29,6 +30,8 @@ public final class Generate {
           ReferencePages::of,
           "java",
           JavaSources::of,
+          "names",
+          NameSources::of,
           "registry-json",
           RegistryJson::of);
 

@@ -27,6 +27,7 @@ final class ArchitectureTest {
               "java.math..",
               "java.nio",
               "java.util..",
+              "io.meshspan.model.names",
               "io.meshspan.store",
               "io.meshspan.store.bytes",
               "io.meshspan.store.memory",
@@ -58,17 +59,9 @@ final class ArchitectureTest {
               "java.io..",
               "java.nio..",
               "io.meshspan.log",
+              "io.meshspan.model.names",
               "io.meshspan.store..")
           .because("a store is handed a directory and nothing else");
-
-  @ArchTest
-  static final ArchRule theModelKnowsNoStore =
-      noClasses()
-          .that()
-          .resideInAPackage("io.meshspan.store.model")
-          .should()
-          .dependOnClassesThat()
-          .resideOutsideOfPackages("java..", "io.meshspan.store.model");
 
   @ArchTest
   static final ArchRule theInterfaceKnowsNoImplementation =

@@ -1,0 +1,57 @@
+package io.meshspan.codegen.java;
+
+import io.meshspan.codegen.GeneratedFile;
+import io.meshspan.codegen.registry.AttributeDefinition;
+import io.meshspan.codegen.registry.AttributeType.Enumeration;
+import io.meshspan.codegen.registry.AttributeType.Member;
+import io.meshspan.codegen.registry.Location;
+import io.meshspan.codegen.registry.Registry;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Generates the registry's names as {@code String} constants, for the server. */
+public final class NameSources {
+  private static final Location FROM = new Location("the registry in conventions/", 0, 0);
+
+  private NameSources() {}
+
+  /** Generates one class each for spans, events, attributes, enum values and kinds of finding. */
+  public static List<GeneratedFile> of(Registry registry) {
+    JavaFile spans = open("SpanNames", "Names of the registry's spans.");
+    JavaFile events = open("EventNames", "Names of the registry's span events.");
+    JavaFile keys = open("AttributeNames", "Names of the registry's attributes.");
+    JavaFile values = open("EnumValues", "Values of the registry's enumerated attributes.");
+    JavaFile kinds = open("KindNames", "Names of the registry's kinds of finding.");
+    List<AttributeDefinition> attributes = new ArrayList<>(registry.shared());
+    for (var family : registry.families()) {
+      family.spans().forEach(span -> add(spans, span.name(), span.name()));
+      family.events().forEach(event -> add(events, event.name(), event.name()));
+      attributes.addAll(family.attributes());
+    }
+    for (AttributeDefinition attribute : attributes) {
+      add(keys, attribute.name(), attribute.name());
+      if (attribute.type() instanceof Enumeration enumeration) {
+        for (Member member : enumeration.members()) {
+          add(values, attribute.name() + "." + member.value(), member.value());
+        }
+      }
+    }
+    registry.findings().forEach(finding -> add(kinds, finding.kind(), finding.kind()));
+    return List.of(spans, events, keys, values, kinds).stream()
+        .map(file -> file.line("}").finish())
+        .toList();
+  }
+
+  private static JavaFile open(String type, String summary) {
+    return new JavaFile("io.meshspan.model.names", type, FROM)
+        .javadoc("", new Javadoc().text(summary))
+        .line("public final class " + type + " {")
+        .line("  private " + type + "() {}")
+        .blank();
+  }
+
+  private static void add(JavaFile file, String name, String value) {
+    String head = "public static final String " + JavaNames.constant(name.replace('-', '_')) + " =";
+    file.chain("  ", head, List.of(" " + JavaFile.quote(value)), ";");
+  }
+}
