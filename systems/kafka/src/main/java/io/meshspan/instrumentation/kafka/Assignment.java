@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The brokers of one partition, as the controllers have committed them. Immutable. */
+/** The leader, replicas and in-sync set of one partition in the committed metadata. Immutable. */
 final class Assignment {
   private final long leader;
   private final int[] replicas;
@@ -12,7 +12,7 @@ final class Assignment {
   private final int[] adding;
 
   /**
-   * Keeps the arrays, which must not change.
+   * The arrays are not copied, and must not change.
    *
    * @param leader negative if there is none
    * @param adding the replicas that a reassignment is still filling

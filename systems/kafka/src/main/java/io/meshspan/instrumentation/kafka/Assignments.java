@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** This broker's share of the cluster's partitions. Used on the reporter's thread. */
+/** The partitions that are assigned to this broker. Used on the reporter's thread. */
 final class Assignments {
-  /** One topic's part of the share. Only this broker's own partitions are kept. */
+  /** One topic's partitions that have a replica on this broker, and those without a leader. */
   private static final class Topic {
     final Object image;
-    final Map<PartitionName, Assignment> own = new HashMap<>();
+    final Map<PartitionName, Assignment> local = new HashMap<>();
     final List<PartitionName> offline = new ArrayList<>(0);
 
     Topic(Object image) {
@@ -23,9 +23,11 @@ final class Assignments {
   }
 
   /**
-   * The share, summed up.
+   * Counts of the partitions that this broker leads and follows.
    *
-   * @param offline of the whole cluster
+   * @param underReplicated those that it leads and that have a replica out of sync
+   * @param outOfSync the brokers of those replicas
+   * @param offline the partitions without a leader, in the whole cluster
    */
   record Summary(
       int leading,
@@ -48,10 +50,11 @@ final class Assignments {
   }
 
   /**
-   * Takes the topics, and returns what has changed for the partitions that this broker leads. The
-   * first update is no change.
+   * Replaces the topics, and returns the changes of the partitions that this broker leads. The
+   * first update returns no changes.
    *
-   * @param images by the topics' ids; a topic that has not changed has the same object as before
+   * @param images Kafka's topic images by topic id; an unchanged topic has the same instance as
+   *     before
    */
   PartitionChanges update(
       Map<?, ?> images, Function<Object, Map<PartitionName, Assignment>> reader) {
@@ -64,10 +67,10 @@ final class Assignments {
               before != null && before.image == image ? before : read(image, reader.apply(image));
           next.put(id, now);
           if (topics != null && now != before) {
-            now.own.forEach(
+            now.local.forEach(
                 (name, assignment) -> {
                   if (assignment.leader() == brokerId) {
-                    changes.add(name, before == null ? null : before.own.get(name), assignment);
+                    changes.add(name, before == null ? null : before.local.get(name), assignment);
                   }
                 });
           }
@@ -82,7 +85,7 @@ final class Assignments {
     partitions.forEach(
         (name, assignment) -> {
           if (assignment.hasReplica(brokerId)) {
-            topic.own.put(name, assignment);
+            topic.local.put(name, assignment);
           }
           if (assignment.leader() < 0) {
             topic.offline.add(name);
@@ -99,7 +102,7 @@ final class Assignments {
     List<PartitionName> offline = new ArrayList<>();
     for (Topic topic : topics.values()) {
       offline.addAll(topic.offline);
-      for (Map.Entry<PartitionName, Assignment> each : topic.own.entrySet()) {
+      for (Map.Entry<PartitionName, Assignment> each : topic.local.entrySet()) {
         if (each.getValue().leader() != brokerId) {
           following++;
           continue;

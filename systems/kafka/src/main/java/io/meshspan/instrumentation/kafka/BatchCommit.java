@@ -9,9 +9,12 @@ import io.meshspan.api.replication.WaitOutcome;
 import io.meshspan.instrumentation.common.server.NodeSpans;
 import java.util.List;
 
-/** How a batch's wait for its in-sync set ended. Times are by {@link System#nanoTime()}. */
-record Commit(
-    Batch batch,
+/**
+ * The result of a batch's wait for its in-sync set. Times are in nanoseconds of the reporter's
+ * clock.
+ */
+record BatchCommit(
+    PartitionBatch batch,
     long leaderEpoch,
     Trigger trigger,
     WaitOutcome outcome,
@@ -20,7 +23,7 @@ record Commit(
     long end,
     List<Fetch> fetches) {
 
-  /** One follower's copy of the batch. */
+  /** One follower's fetch of the batch. */
   record Fetch(long followerId, boolean isInSync, WaitOutcome outcome, long end) {}
 
   long duration() {
@@ -34,13 +37,14 @@ record Commit(
     commit.trigger(trigger).outcome(outcome);
     TraceContext parent = commit.trace();
     spans.end(
-        batch.append(spans.replication(start).continuing(parent), ReplicaRole.LEADER), appendedAt);
+        batch.appendSpan(spans.replication(start).continuing(parent), ReplicaRole.LEADER),
+        appendedAt);
     for (Fetch fetch : fetches) {
       FetchSpan span =
           spans
               .replication(appendedAt)
               .continuing(parent)
-              .linkedTo(batch.aliasOfCopy(spans, fetch.followerId()).declaration())
+              .linkedTo(batch.fetchAlias(spans, Long.toString(fetch.followerId())).declaration())
               .fetch(name.topic(), name.id(), spans.identity().nameOf(fetch.followerId()));
       span.followerInSync(fetch.isInSync()).lastOffset(batch.lastOffset()).outcome(fetch.outcome());
       spans.end(span, fetch.end());

@@ -16,8 +16,8 @@ final class BrokerAdvice {
 
     @Advice.OnMethodExit(suppress = Throwable.class, onThrowable = Throwable.class)
     static void onExit(
-        @Advice.This Object partition, @Advice.Return Object info, @Advice.Enter long start) {
-      KafkaHooks.onLeaderAppend(partition, info, start);
+        @Advice.This Object partition, @Advice.Return Object appendInfo, @Advice.Enter long start) {
+      KafkaHooks.onLeaderAppend(partition, appendInfo, start);
     }
   }
 
@@ -34,17 +34,17 @@ final class BrokerAdvice {
         @Advice.This Object partition,
         @Advice.Argument(0) Object records,
         @Advice.Argument(1) boolean isMoveBetweenDisks,
-        @Advice.Return Object info,
+        @Advice.Return Object appendInfo,
         @Advice.Enter long start) {
       if (!isMoveBetweenDisks) {
-        KafkaHooks.onFollowerAppend(partition, records, info, start);
+        KafkaHooks.onFollowerAppend(partition, records, appendInfo, start);
       }
     }
   }
 
   /**
-   * Kafka calls this method after each append, each follower's progress and each change of the
-   * in-sync set.
+   * Kafka calls this method after each append, each fetch that advances a follower, and each change
+   * of the in-sync set.
    */
   static final class Progress {
     private Progress() {}

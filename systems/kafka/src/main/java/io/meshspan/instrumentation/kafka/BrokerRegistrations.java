@@ -7,43 +7,46 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Tells from brokers' registrations why one is fenced. Used on the reporter's thread. */
-final class BrokerStates {
+/**
+ * Derives the brokers' states from their registrations, which do not say why a broker is fenced.
+ * Used on the reporter's thread.
+ */
+final class BrokerRegistrations {
   /**
-   * A broker in the metadata.
+   * A broker's registration in the metadata.
    *
    * @param epoch changes with each start of the broker
    */
   record Registration(long epoch, boolean isFenced, boolean isShuttingDown) {}
 
-  private record Known(long epoch, BrokerState state) {}
+  private record Observed(long epoch, BrokerState state) {}
 
-  private Map<Long, Known> known;
+  private Map<Long, Observed> observed;
 
-  /** Returns the states that have changed. The first registrations are no change. */
+  /** Returns the states that have changed. The first update returns none. */
   Map<Long, BrokerState> update(Map<Long, Registration> registrations) {
-    Map<Long, Known> before = known;
+    Map<Long, Observed> before = observed;
     Map<Long, BrokerState> changes = new TreeMap<>();
-    known = new HashMap<>();
+    observed = new HashMap<>();
     registrations.forEach(
         (id, registration) -> {
-          Known last = before == null ? null : before.get(id);
+          Observed last = before == null ? null : before.get(id);
           BrokerState state = stateOf(registration, last);
-          known.put(id, new Known(registration.epoch(), state));
+          observed.put(id, new Observed(registration.epoch(), state));
           if (before != null && (last == null || last.state() != state)) {
             changes.put(id, state);
           }
         });
     if (before != null) {
       before.keySet().stream()
-          .filter(id -> !known.containsKey(id))
+          .filter(id -> !observed.containsKey(id))
           .forEach(id -> changes.put(id, BrokerState.UNREGISTERED));
     }
     return changes;
   }
 
-  /** Only a broker that was seen at work can be said to have lost its session. */
-  private static BrokerState stateOf(Registration now, Known last) {
+  /** A fenced broker has lost its session only if it was seen running in the same epoch. */
+  private static BrokerState stateOf(Registration now, Observed last) {
     if (now.isShuttingDown()) {
       return now.isFenced() ? BrokerState.STOPPED : BrokerState.SHUTTING_DOWN;
     }
@@ -57,12 +60,12 @@ final class BrokerStates {
 
   /** Empty for a node that is not a registered broker. */
   Optional<BrokerState> stateOf(long id) {
-    return Optional.ofNullable(known == null ? null : known.get(id)).map(Known::state);
+    return Optional.ofNullable(observed == null ? null : observed.get(id)).map(Observed::state);
   }
 
   List<Long> fenced() {
-    return known.keySet().stream()
-        .filter(id -> known.get(id).state() == BrokerState.FENCED)
+    return observed.keySet().stream()
+        .filter(id -> observed.get(id).state() == BrokerState.FENCED)
         .toList();
   }
 }

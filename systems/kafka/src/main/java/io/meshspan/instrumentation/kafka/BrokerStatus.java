@@ -4,7 +4,7 @@ import io.meshspan.api.replication.BrokerState;
 import io.meshspan.api.replication.StatusSpan;
 import io.meshspan.instrumentation.common.server.Interval;
 import io.meshspan.instrumentation.common.server.NodeSpans;
-import io.meshspan.instrumentation.common.server.Reporter;
+import io.meshspan.instrumentation.common.server.SpanReporter;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,34 +16,36 @@ import java.util.Set;
  * reporter's thread.
  */
 final class BrokerStatus {
-  private static final long STALLED = 2 * Reporter.SECOND;
+  private static final long STALL_THRESHOLD = 2 * SpanReporter.SECOND;
 
-  private final Metadata metadata;
-  private final Replicas replicas;
-  private final Interval interval = new Interval(Reporter.SECOND);
+  private final long brokerId;
+  private final MetadataObserver metadata;
+  private final LocalReplicas replicas;
+  private final Interval interval = new Interval(SpanReporter.SECOND);
 
-  BrokerStatus(Metadata metadata, Replicas replicas) {
+  BrokerStatus(long brokerId, MetadataObserver metadata, LocalReplicas replicas) {
+    this.brokerId = brokerId;
     this.metadata = metadata;
     this.replicas = replicas;
   }
 
   void report(NodeSpans spans) {
-    Optional<BrokerState> state = metadata.brokers().stateOf(spans.identity().nodeId());
-    Assignments.Summary share = metadata.assignments().summary();
-    if (state.isEmpty() || share == null || !interval.isDue(spans.now())) {
+    Optional<BrokerState> state = metadata.brokers().stateOf(brokerId);
+    Assignments.Summary summary = metadata.assignments().summary();
+    if (state.isEmpty() || summary == null || !interval.isDue(spans.now())) {
       return;
     }
-    StatusSpan span = spans.replication(spans.now()).status(share.leading(), share.following());
+    StatusSpan span = spans.replication(spans.now()).status(summary.leading(), summary.following());
     span.brokerState(state.get())
-        .underReplicated(share.underReplicated().size())
-        .offline(share.offline().size());
-    span.belowMinimum(share.underReplicated().isEmpty() ? 0 : replicas.countBelowMinimum());
-    if (!share.underReplicated().isEmpty()) {
-      span.underReplicatedNames(PartitionName.listed(share.underReplicated()))
-          .outOfSyncBrokers(spans.identity().namesOf(share.outOfSync()));
+        .underReplicated(summary.underReplicated().size())
+        .offline(summary.offline().size());
+    span.belowMinimum(summary.underReplicated().isEmpty() ? 0 : replicas.countBelowMinimum());
+    if (!summary.underReplicated().isEmpty()) {
+      span.underReplicatedNames(PartitionName.firstNames(summary.underReplicated()))
+          .outOfSyncBrokers(spans.identity().namesOf(summary.outOfSync()));
     }
-    if (!share.offline().isEmpty()) {
-      span.offlineNames(PartitionName.listed(share.offline()));
+    if (!summary.offline().isEmpty()) {
+      span.offlineNames(PartitionName.firstNames(summary.offline()));
     }
     addStalls(span, spans);
     spans.end(span, spans.now());
@@ -53,8 +55,8 @@ final class BrokerStatus {
     List<PartitionName> stalled = new ArrayList<>();
     Set<Long> followers = new HashSet<>();
     long longest = 0;
-    for (Replica replica : replicas.waiting()) {
-      Optional<Replica.Wait> wait = replica.waitLongerThan(STALLED, spans.now());
+    for (LocalReplica replica : replicas.waiting()) {
+      Optional<LocalReplica.Wait> wait = replica.waitLongerThan(STALL_THRESHOLD, spans.now());
       if (wait.isPresent()) {
         stalled.add(replica.name());
         followers.addAll(wait.get().followers());
@@ -63,9 +65,9 @@ final class BrokerStatus {
     }
     span.stalled(stalled.size());
     if (!stalled.isEmpty()) {
-      span.stalledNames(PartitionName.listed(stalled))
+      span.stalledNames(PartitionName.firstNames(stalled))
           .waitingFor(spans.identity().namesOf(followers))
-          .stalledTime((double) longest / Reporter.SECOND);
+          .stalledTime((double) longest / SpanReporter.SECOND);
     }
   }
 }

@@ -4,8 +4,8 @@ import java.lang.ref.WeakReference;
 
 /**
  * A direct-mapped cache for hooks that run for every batch. Unlike a map it calls no method of the
- * key, and reads little memory, which is rarely in the processor's cache when a hook runs. A value
- * may be evicted at any time. Thread-safe.
+ * key and touches few cache lines, which are usually cold when a hook runs. A value may be evicted
+ * at any time. Thread-safe.
  */
 final class IdentityCache<V> {
   private static final class Entry<V> extends WeakReference<Object> {
@@ -19,7 +19,7 @@ final class IdentityCache<V> {
 
   private final Entry<V>[] entries;
 
-  /** The number of slots is a power of two. */
+  /** The number of slots must be a power of two. */
   @SuppressWarnings("unchecked")
   IdentityCache(int slots) {
     entries = (Entry<V>[]) new Entry<?>[slots];

@@ -2,11 +2,11 @@ package io.meshspan.instrumentation.kafka;
 
 import io.meshspan.api.raft.ElectionOutcome;
 import io.meshspan.api.raft.PreVoteOutcome;
-import io.meshspan.instrumentation.common.server.Candidacy;
+import io.meshspan.instrumentation.common.server.ElectionAttempt;
 import io.meshspan.instrumentation.common.server.RaftMember;
 
-/** Makes pre-votes and elections of KRaft's transitions. Used on the quorum's thread. */
-final class Elections {
+/** Derives pre-votes and elections from KRaft's state transitions. Used on the Raft thread. */
+final class KRaftElections {
   /** What a state of KRaft means for elections. */
   enum Phase {
     LEADER,
@@ -29,35 +29,35 @@ final class Elections {
   private final RaftMember member;
   private Phase phase = Phase.WAITING;
   private long epoch;
-  private Candidacy open;
+  private ElectionAttempt attempt;
 
-  Elections(RaftMember member) {
+  KRaftElections(RaftMember member) {
     this.member = member;
   }
 
   void enter(Phase next, long nextEpoch) {
     if (phase == Phase.PRE_VOTE) {
-      open.endPreVote(epoch, preVoteOutcome(next, nextEpoch));
+      attempt.endPreVote(epoch, preVoteOutcome(next, nextEpoch));
     } else if (phase == Phase.ELECTION) {
-      open.endElection(epoch, electionOutcome(next));
+      attempt.endElection(epoch, electionOutcome(next));
     }
     phase = next;
     epoch = nextEpoch;
-    open = next == Phase.PRE_VOTE || next == Phase.ELECTION ? member.stand() : null;
+    attempt = next == Phase.PRE_VOTE || next == Phase.ELECTION ? member.startElection() : null;
   }
 
   void voted(int voterId, boolean isGranted) {
-    if (open != null) {
-      open.voted(voterId, isGranted);
+    if (attempt != null) {
+      attempt.voted(Integer.toString(voterId), isGranted);
     }
   }
 
-  /** Null if another server's election has overtaken it. */
+  /** Returns null if another server's election raised the epoch first. */
   private PreVoteOutcome preVoteOutcome(Phase next, long nextEpoch) {
     if (next == Phase.ELECTION) {
       return PreVoteOutcome.PASSED;
     }
-    if (open.wasRefused()) {
+    if (attempt.hasRejectedVote()) {
       return PreVoteOutcome.REJECTED;
     }
     return nextEpoch > epoch ? null : PreVoteOutcome.UNANSWERED;

@@ -4,51 +4,55 @@ import io.meshspan.api.raft.RaftProtocol;
 import io.meshspan.api.raft.RaftRole;
 import io.meshspan.instrumentation.common.hooks.Accessor;
 import io.meshspan.instrumentation.common.server.LogEntry;
-import io.meshspan.instrumentation.common.server.RaftGroup;
+import io.meshspan.instrumentation.common.server.RaftGroupDescriptor;
 import io.meshspan.instrumentation.common.server.RaftMember;
 import io.meshspan.instrumentation.common.server.RaftStatus;
-import io.meshspan.instrumentation.common.server.Reporter;
+import io.meshspan.instrumentation.common.server.SpanReporter;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Traces this node's part in KRaft. Kafka's state is not thread-safe, so this class reads it only
- * on the quorum's thread.
+ * Traces this node's role, elections and log in KRaft. Kafka's Raft state is not thread-safe, so
+ * this class reads it only on the Raft thread.
  */
-final class Quorum {
-  private static final RaftGroup GROUP = new RaftGroup(RaftProtocol.KRAFT, "metadata");
+final class KRaftQuorum {
+  private static final RaftGroupDescriptor GROUP =
+      new RaftGroupDescriptor(RaftProtocol.KRAFT, "metadata", /* observesAllVotes= */ true);
 
-  /** The error that Kafka's channel makes of a request without an answer. */
+  /** The error code that Kafka's network channel reports for a request without a response. */
   private static final int BROKER_NOT_AVAILABLE = 8;
 
   private static final List<Accessor> ERROR_CODES =
-      List.of(Members.FETCH_ERROR, Members.VOTE_ERROR, Members.BEGIN_EPOCH_ERROR);
+      List.of(
+          KafkaAccessors.FETCH_ERROR, KafkaAccessors.VOTE_ERROR, KafkaAccessors.BEGIN_EPOCH_ERROR);
 
   private final Thread thread = Thread.currentThread();
+  private final SpanReporter reporter;
   private final Object raftClient;
   private final Object quorum;
-  private final Connections connections;
+  private final KafkaConnections connections;
   private final RaftMember member;
-  private final Elections elections;
+  private final KRaftElections elections;
   private Object state;
-  private boolean hearsLeader;
-  private List<Long> voters = List.of();
+  private boolean isLeaderResponding;
+  private List<String> voters = List.of();
   private long refreshedAt;
 
-  Quorum(Reporter reporter, Object raftClient, Connections connections) {
+  KRaftQuorum(SpanReporter reporter, Object raftClient, KafkaConnections connections) {
+    this.reporter = reporter;
     this.raftClient = raftClient;
-    this.quorum = Members.QUORUM_STATE.get(raftClient);
+    this.quorum = KafkaAccessors.QUORUM_STATE.get(raftClient);
     this.connections = connections;
     this.member = new RaftMember(reporter, GROUP);
-    this.elections = new Elections(member);
+    this.elections = new KRaftElections(member);
   }
 
   boolean belongsTo(Object client) {
     return client == raftClient;
   }
 
-  boolean isOnItsThread() {
+  boolean isOnRaftThread() {
     return Thread.currentThread() == thread;
   }
 
@@ -57,9 +61,11 @@ final class Quorum {
     return member.hasLeader();
   }
 
-  /** The set of voters changes without a transition. */
+  /**
+   * Refreshes the status once a second, because the voters can change without a state transition.
+   */
   void polled() {
-    if (state == null || System.nanoTime() - refreshedAt > Reporter.SECOND) {
+    if (state == null || reporter.nanoTime() - refreshedAt > SpanReporter.SECOND) {
       refresh();
     }
     readCommitIndex();
@@ -67,30 +73,33 @@ final class Quorum {
 
   /** Reads the role, the epoch, the leader and the voters. */
   void refresh() {
-    refreshedAt = System.nanoTime();
-    Object current = Members.EPOCH_STATE.get(quorum);
-    Elections.Phase phase = Elections.Phase.of(current.getClass().getSimpleName());
-    long epoch = Members.EPOCH.getLong(current);
+    refreshedAt = reporter.nanoTime();
+    Object current = KafkaAccessors.EPOCH_STATE.get(quorum);
+    KRaftElections.Phase phase = KRaftElections.Phase.of(current.getClass().getSimpleName());
+    long epoch = KafkaAccessors.EPOCH.getLong(current);
     if (current != state) {
       state = current;
-      hearsLeader = false;
+      isLeaderResponding = false;
       elections.enter(phase, epoch);
     }
     Collection<?> ids =
         (Collection<?>)
-            Members.VOTER_IDS.get(Members.VOTER_SET.get(Members.CONTROL_STATE.get(quorum)));
-    voters = ids.stream().map(id -> ((Number) id).longValue()).sorted().toList();
+            KafkaAccessors.VOTER_IDS.get(
+                KafkaAccessors.VOTER_SET.get(KafkaAccessors.CONTROL_STATE.get(quorum)));
+    voters = ids.stream().map(Object::toString).sorted().toList();
     RaftRole role =
         switch (phase) {
           case LEADER -> RaftRole.LEADER;
           case PRE_VOTE, ELECTION -> RaftRole.CANDIDATE;
           case FOLLOWER, WAITING ->
-              Members.IS_VOTER.getBoolean(quorum) ? RaftRole.FOLLOWER : RaftRole.OBSERVER;
+              KafkaAccessors.IS_VOTER.getBoolean(quorum) ? RaftRole.FOLLOWER : RaftRole.OBSERVER;
         };
     // After a failed pre-vote a server follows its last leader again, even a dead one.
     boolean hasLeader =
-        phase == Elections.Phase.LEADER || (phase == Elections.Phase.FOLLOWER && hearsLeader);
-    long leader = hasLeader ? Members.QUORUM_LEADER.getLong(quorum) : RaftStatus.NO_LEADER;
+        phase == KRaftElections.Phase.LEADER
+            || (phase == KRaftElections.Phase.FOLLOWER && isLeaderResponding);
+    long leaderId = hasLeader ? KafkaAccessors.QUORUM_LEADER.getLong(quorum) : -1;
+    String leader = leaderId < 0 ? null : Long.toString(leaderId);
     member.update(new RaftStatus(role, epoch, leader, voters));
   }
 
@@ -99,44 +108,48 @@ final class Quorum {
   }
 
   void proposed(Object records, long start) {
-    for (Object batch : (Iterable<?>) Members.BATCHES.get(records)) {
-      member.log().proposed(Members.LAST_OFFSET.getLong(batch));
-      if (member.log().takeProbe(Members.TIMESTAMP.getLong(batch))) {
-        member.log().proposedProbe(entryOf(batch), start, voters);
+    for (Object batch : (Iterable<?>) KafkaAccessors.BATCHES.get(records)) {
+      member.log().proposed(KafkaAccessors.LAST_OFFSET.getLong(batch));
+      if (member.log().takeProbe(KafkaAccessors.TIMESTAMP.getLong(batch))) {
+        member.log().probeProposed(entryOf(batch), start, voters);
       }
     }
   }
 
-  /** A commit does not wait for observers, so they record no copies. */
+  /** Observers record no replication spans, because a commit does not wait for them. */
   void stored(Object records, long start) {
-    if (!Members.IS_VOTER.getBoolean(quorum)) {
+    if (!KafkaAccessors.IS_VOTER.getBoolean(quorum)) {
       return;
     }
-    for (Object batch : (Iterable<?>) Members.BATCHES.get(records)) {
-      if (member.log().takeProbe(Members.TIMESTAMP.getLong(batch))) {
-        member.log().storedProbe(entryOf(batch), start);
+    for (Object batch : (Iterable<?>) KafkaAccessors.BATCHES.get(records)) {
+      if (member.log().takeProbe(KafkaAccessors.TIMESTAMP.getLong(batch))) {
+        member.log().probeStored(entryOf(batch), start);
       }
     }
   }
 
   private static LogEntry entryOf(Object batch) {
-    long last = Members.LAST_OFFSET.getLong(batch);
-    long count = last - Members.FIRST_OFFSET.getLong(batch) + 1;
+    long last = KafkaAccessors.LAST_OFFSET.getLong(batch);
+    long count = last - KafkaAccessors.FIRST_OFFSET.getLong(batch) + 1;
     return new LogEntry(
-        Members.BATCH_EPOCH.getLong(batch), last, count, Members.TIMESTAMP.getLong(batch));
+        KafkaAccessors.BATCH_EPOCH.getLong(batch),
+        last,
+        count,
+        KafkaAccessors.TIMESTAMP.getLong(batch));
   }
 
   /** A follower fetches the offset after its last one. */
   void acknowledged(Object replica, Object offset) {
-    member
-        .log()
-        .acknowledged(Members.VOTER_ID.getLong(replica), Members.QUORUM_OFFSET.getLong(offset) - 1);
+    if (member.log().hasProbes()) {
+      String followerId = KafkaAccessors.VOTER_ID.get(replica).toString();
+      member.log().acknowledged(followerId, KafkaAccessors.QUORUM_OFFSET.getLong(offset) - 1);
+    }
   }
 
   void readCommitIndex() {
-    Optional<?> watermark = (Optional<?>) Members.QUORUM_WATERMARK.get(state);
+    Optional<?> watermark = (Optional<?>) KafkaAccessors.QUORUM_WATERMARK.get(state);
     watermark.ifPresent(
-        offset -> member.log().committed(Members.QUORUM_OFFSET.getLong(offset) - 1));
+        offset -> member.log().committed(KafkaAccessors.QUORUM_OFFSET.getLong(offset) - 1));
   }
 
   void flushed(long start) {
@@ -144,17 +157,17 @@ final class Quorum {
   }
 
   void received(Object response) {
-    long peerId = Members.ADDRESS_ID.getLong(Members.RESPONSE_SOURCE.get(response));
-    Object data = Members.RESPONSE_DATA.get(response);
+    long peerId = KafkaAccessors.ADDRESS_ID.getLong(KafkaAccessors.RESPONSE_SOURCE.get(response));
+    Object data = KafkaAccessors.RESPONSE_DATA.get(response);
     for (Accessor errorCode : ERROR_CODES) {
       // Bootstrap servers have negative ids.
       if (peerId >= 0 && errorCode.appliesTo(data)) {
         boolean isAnswer = errorCode.getLong(data) != BROKER_NOT_AVAILABLE;
         connections.quorumRequestEnded(peerId, isAnswer);
-        if (isAnswer != hearsLeader
-            && errorCode.equals(Members.FETCH_ERROR)
-            && peerId == Members.QUORUM_LEADER.getLong(quorum)) {
-          hearsLeader = isAnswer;
+        if (isAnswer != isLeaderResponding
+            && errorCode.equals(KafkaAccessors.FETCH_ERROR)
+            && peerId == KafkaAccessors.QUORUM_LEADER.getLong(quorum)) {
+          isLeaderResponding = isAnswer;
           refresh();
         }
       }

@@ -4,8 +4,11 @@ import io.meshspan.instrumentation.common.hooks.Accessor;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All that the hooks read from Kafka's objects. A version that lacks any of it is left alone. */
-final class Members {
+/**
+ * Everything that the hooks read from Kafka's objects. A version that lacks any of it is not
+ * instrumented.
+ */
+final class KafkaAccessors {
   private static final String KAFKA = "org.apache.kafka.";
   private static final String RAFT = KAFKA + "raft.";
   private static final String LOG = KAFKA + "storage.internals.log.";
@@ -109,7 +112,7 @@ final class Members {
   static final Accessor IS_EMPTY = Accessor.of("isEmpty", "scala.Option");
   static final Accessor VALUE = Accessor.of("get", "scala.Option");
 
-  private Members() {}
+  private KafkaAccessors() {}
 
   private static String[] record(String simpleName) {
     return new String[] {

@@ -3,7 +3,7 @@ package io.meshspan.instrumentation.kafka;
 import io.meshspan.api.mesh.LinkReason;
 import io.meshspan.instrumentation.common.server.PeerConnection;
 import io.meshspan.instrumentation.common.server.PeerLinks;
-import io.meshspan.instrumentation.common.server.Reporter;
+import io.meshspan.instrumentation.common.server.SpanReporter;
 import java.net.SocketTimeoutException;
 import java.util.Collections;
 import java.util.Map;
@@ -13,36 +13,41 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells from the quorum's requests and the followers' fetches which peers this node reaches.
+ * Derives the health of this node's connections from KRaft requests and replica fetches.
  * Thread-safe.
  */
-final class Connections {
+final class KafkaConnections {
   private static final String QUORUM = "quorum";
   private static final String INCOMING = "incoming";
 
-  private static final int CACHED = 256;
+  private static final int CACHE_SIZE = 256;
 
-  /** Kafka fails requests at once while it waits to connect again, for up to a second. */
-  private static final long REASON_LASTS = 3 * Reporter.SECOND;
+  /**
+   * How long a disconnection explains later failures. Kafka fails requests immediately during its
+   * reconnect backoff, which lasts up to a second.
+   */
+  private static final long REASON_TTL = 3 * SpanReporter.SECOND;
 
   private record Disconnection(LinkReason reason, long time) {}
 
   private record Incoming(long peerId, PeerConnection connection) {}
 
+  private final SpanReporter reporter;
   private final PeerLinks links;
-  private final IdentityCache<PeerConnection> bySender = new IdentityCache<>(CACHED);
-  private final Incoming[] incoming = new Incoming[CACHED]; // a cache, by the peer's id
+  private final IdentityCache<PeerConnection> bySender = new IdentityCache<>(CACHE_SIZE);
+  private final Incoming[] incoming = new Incoming[CACHE_SIZE]; // a cache, by the peer's id
   private final Map<String, Disconnection> disconnections = new ConcurrentHashMap<>();
   private final Set<Object> closedSenders =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
   private volatile Class<?> fetchType; // null until the first fetch
 
-  Connections(PeerLinks links) {
-    this.links = links;
+  KafkaConnections(SpanReporter reporter) {
+    this.reporter = reporter;
+    this.links = new PeerLinks(reporter);
   }
 
   void quorumRequestEnded(long peerId, boolean isAnswered) {
-    PeerConnection connection = links.connection(peerId, QUORUM);
+    PeerConnection connection = links.connection(Long.toString(peerId), QUORUM);
     if (isAnswered) {
       connection.answered();
     } else {
@@ -50,15 +55,15 @@ final class Connections {
     }
   }
 
-  /** Kafka itself waits 30 s for an answer, so the request is timed here. */
+  /** Kafka waits 30 s for a response, so a shorter timeout is applied here. */
   void fetching(Object sender, Object request) {
-    long holdMillis = isFetch(request) ? Members.FETCH_WAIT.getLong(request) : 0;
+    long holdMillis = isFetch(request) ? KafkaAccessors.FETCH_WAIT.getLong(request) : 0;
     connectionOf(sender).expect(TimeUnit.MILLISECONDS.toNanos(holdMillis));
   }
 
   private boolean isFetch(Object request) {
     if (request.getClass() != fetchType) {
-      if (!Members.FETCH_WAIT.appliesTo(request)) {
+      if (!KafkaAccessors.FETCH_WAIT.appliesTo(request)) {
         return false;
       }
       fetchType = request.getClass();
@@ -81,23 +86,23 @@ final class Connections {
 
   /** A peer whose fetches arrive is reachable, even if it is too slow to answer this node's. */
   void fetchReceived(Object parameters) {
-    long peerId = Members.FETCHING_REPLICA.getLong(parameters);
+    long peerId = KafkaAccessors.FETCHING_REPLICA.getLong(parameters);
     if (peerId >= 0) { // consumers have negative ids
       connectionFrom(peerId).answered();
     }
   }
 
   private PeerConnection connectionFrom(long peerId) {
-    int slot = (int) (peerId % CACHED);
-    Incoming known = incoming[slot];
-    if (known == null || known.peerId() != peerId) {
-      known = new Incoming(peerId, links.connection(peerId, INCOMING));
-      incoming[slot] = known;
+    int slot = (int) (peerId % CACHE_SIZE);
+    Incoming cached = incoming[slot];
+    if (cached == null || cached.peerId() != peerId) {
+      cached = new Incoming(peerId, links.connection(Long.toString(peerId), INCOMING));
+      incoming[slot] = cached;
     }
-    return known.connection();
+    return cached.connection();
   }
 
-  /** The peer leads none of this broker's partitions any more. */
+  /** Kafka closes a fetcher when the peer no longer leads any of its partitions. */
   void closed(Object sender) {
     closedSenders.add(sender);
     connectionOf(sender).released();
@@ -107,31 +112,32 @@ final class Connections {
     LinkReason reason =
         isTimeout
             ? LinkReason.TIMED_OUT
-            : switch (Members.CHANNEL_STATE.get(channelState).toString()) {
+            : switch (KafkaAccessors.CHANNEL_STATE.get(channelState).toString()) {
               case "NOT_CONNECTED" -> LinkReason.REFUSED;
               case "AUTHENTICATION_FAILED" -> LinkReason.IDENTITY;
               default -> LinkReason.CLOSED;
             };
-    disconnections.put(nodeId, new Disconnection(reason, System.nanoTime()));
+    disconnections.put(nodeId, new Disconnection(reason, reporter.nanoTime()));
   }
 
-  private LinkReason reasonOf(long peerId, LinkReason otherwise) {
+  private LinkReason reasonOf(long peerId, LinkReason fallback) {
     Disconnection last = disconnections.get(Long.toString(peerId));
-    return last != null && System.nanoTime() - last.time() < REASON_LASTS
+    return last != null && reporter.nanoTime() - last.time() < REASON_TTL
         ? last.reason()
-        : otherwise;
+        : fallback;
   }
 
   private PeerConnection connectionOf(Object sender) {
     PeerConnection connection = bySender.get(sender);
     if (connection == null) {
-      connection = links.connection(leaderOf(sender), Members.FETCHER_ID.get(sender));
+      connection =
+          links.connection(Long.toString(leaderOf(sender)), KafkaAccessors.FETCHER_ID.get(sender));
       bySender.put(sender, connection);
     }
     return connection;
   }
 
   private static long leaderOf(Object sender) {
-    return Members.ADDRESS_ID.getLong(Members.FETCH_SOURCE.get(sender));
+    return KafkaAccessors.ADDRESS_ID.getLong(KafkaAccessors.FETCH_SOURCE.get(sender));
   }
 }

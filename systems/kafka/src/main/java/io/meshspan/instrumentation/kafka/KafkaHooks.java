@@ -5,11 +5,11 @@ import io.meshspan.instrumentation.common.server.ServerHost;
 import java.util.function.Consumer;
 
 /**
- * Called by Kafka's instrumented classes. Nothing happens until the quorum's thread has shown which
- * node this is, so Kafka's tools and clients are not traced.
+ * Entry points for the advice in Kafka's classes. They do nothing until the Raft thread's first
+ * poll identifies the node, so Kafka's tools and clients are not traced.
  *
- * <p>Hooks that run for every batch or fetch avoid {@link #observe}: its call of a lambda has so
- * many targets that the JIT compiler does not inline it.
+ * <p>Hooks that run for every batch or fetch avoid {@link #observe}: its lambda call is
+ * megamorphic, so the JIT compiler does not inline it.
  */
 public final class KafkaHooks {
   private static volatile KafkaNode node;
@@ -25,7 +25,7 @@ public final class KafkaHooks {
     if (node == null) {
       start(raftClient);
     }
-    observe(known -> known.polled(raftClient));
+    observe(traced -> traced.polled(raftClient));
   }
 
   private static synchronized void start(Object raftClient) {
@@ -35,7 +35,7 @@ public final class KafkaHooks {
   }
 
   public static void onTransition() {
-    observeQuorum(Quorum::refresh);
+    observeQuorum(KRaftQuorum::refresh);
   }
 
   public static void onVote(int voterId, boolean isGranted) {
@@ -55,7 +55,7 @@ public final class KafkaHooks {
   }
 
   public static void onCommitted() {
-    observeQuorum(Quorum::readCommitIndex);
+    observeQuorum(KRaftQuorum::readCommitIndex);
   }
 
   public static void onQuorumResponse(Object response) {
@@ -63,24 +63,25 @@ public final class KafkaHooks {
   }
 
   public static void onMetadata(Object loader, Object image) {
-    observe(known -> known.metadata().published(loader, image));
+    observe(traced -> traced.metadata().published(loader, image));
   }
 
-  /** The information is null if the append failed. */
-  public static void onLeaderAppend(Object partition, Object info, long start) {
+  /** {@code appendInfo} is null if the append threw. */
+  public static void onLeaderAppend(Object partition, Object appendInfo, long start) {
     try {
       if (isTracing()) {
-        node.replicas().of(partition).appendedAsLeader(info, start);
+        node.replicas().of(partition).appendedAsLeader(appendInfo, start);
       }
     } catch (Throwable e) {
       failed(e);
     }
   }
 
-  public static void onFollowerAppend(Object partition, Object records, Object info, long start) {
+  public static void onFollowerAppend(
+      Object partition, Object records, Object appendInfo, long start) {
     try {
       if (isTracing()) {
-        node.replicas().of(partition).appendedAsFollower(records, info, start);
+        node.replicas().of(partition).appendedAsFollower(records, appendInfo, start);
       }
     } catch (Throwable e) {
       failed(e);
@@ -112,8 +113,8 @@ public final class KafkaHooks {
 
   private static void onDisk(DiskOperation operation, Object segment, long start) {
     long end = System.nanoTime();
-    if (end - start >= SlowIo.SLOW) {
-      observe(known -> known.slowIo().took(operation, segment, start, end));
+    if (end - start >= SlowIo.THRESHOLD) {
+      observe(traced -> traced.slowIo().record(operation, segment, start, end));
     }
   }
 
@@ -127,7 +128,7 @@ public final class KafkaHooks {
     }
   }
 
-  /** The failure is null if the leader answered. */
+  /** {@code failure} is null if the leader responded. */
   public static void onFetched(Object sender, Throwable failure) {
     try {
       if (isTracing()) {
@@ -149,18 +150,18 @@ public final class KafkaHooks {
   }
 
   public static void onFetcherClosed(Object sender) {
-    observe(known -> known.connections().closed(sender));
+    observe(traced -> traced.connections().closed(sender));
   }
 
   public static void onDisconnection(String nodeId, Object state, boolean isTimeout) {
-    observe(known -> known.connections().disconnected(nodeId, state, isTimeout));
+    observe(traced -> traced.connections().disconnected(nodeId, state, isTimeout));
   }
 
-  private static void observeQuorum(Consumer<Quorum> hook) {
+  private static void observeQuorum(Consumer<KRaftQuorum> hook) {
     observe(
-        known -> {
-          if (known.quorum().isOnItsThread()) {
-            hook.accept(known.quorum());
+        traced -> {
+          if (traced.quorum().isOnRaftThread()) {
+            hook.accept(traced.quorum());
           }
         });
   }

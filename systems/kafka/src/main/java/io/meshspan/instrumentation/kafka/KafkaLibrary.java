@@ -35,38 +35,47 @@ public final class KafkaLibrary implements LibraryHooks {
     return List.of(
         optional("kafka.server.KafkaServer", "startup()", QuorumAdvice.StartWithZooKeeper.class),
         // The metadata quorum. Pre-votes came with Kafka 4.0.
-        required(Members.RAFT_CLIENT, "poll()", QuorumAdvice.Poll.class),
-        required(Members.QUORUM, "memoryTransitionTo(EpochState)", QuorumAdvice.Transition.class),
+        required(KafkaAccessors.RAFT_CLIENT, "poll()", QuorumAdvice.Poll.class),
+        required(
+            KafkaAccessors.QUORUM, "memoryTransitionTo(EpochState)", QuorumAdvice.Transition.class),
         required(RAFT + "CandidateState", "recordGrantedVote(int)", QuorumAdvice.Grant.class),
         required(RAFT + "CandidateState", "recordRejectedVote(int)", QuorumAdvice.Reject.class),
         optional(RAFT + "ProspectiveState", "recordGrantedVote(int)", QuorumAdvice.Grant.class),
         optional(RAFT + "ProspectiveState", "recordRejectedVote(int)", QuorumAdvice.Reject.class),
-        required(Members.RAFT_CLIENT, "appendAsLeader(Records)", QuorumAdvice.Propose.class),
-        required(Members.RAFT_CLIENT, "appendAsFollower(Records)", QuorumAdvice.Store.class),
+        required(KafkaAccessors.RAFT_CLIENT, "appendAsLeader(Records)", QuorumAdvice.Propose.class),
+        required(KafkaAccessors.RAFT_CLIENT, "appendAsFollower(Records)", QuorumAdvice.Store.class),
         required(
             RAFT + "LeaderState",
             "updateReplicaState(ReplicaKey,long,LogOffsetMetadata)",
             QuorumAdvice.Acknowledge.class),
-        required(Members.RAFT_CLIENT, "onUpdateLeaderHighWatermark(..)", QuorumAdvice.Commit.class),
-        required(Members.RAFT_CLIENT, "handleResponse(Inbound,long)", QuorumAdvice.Response.class),
         required(
-            Members.LOADER,
+            KafkaAccessors.RAFT_CLIENT,
+            "onUpdateLeaderHighWatermark(..)",
+            QuorumAdvice.Commit.class),
+        required(
+            KafkaAccessors.RAFT_CLIENT,
+            "handleResponse(Inbound,long)",
+            QuorumAdvice.Response.class),
+        required(
+            KafkaAccessors.LOADER,
             "maybePublishMetadata(MetadataDelta,MetadataImage,..)",
             QuorumAdvice.Publish.class),
         // Partitions
         required(
-            Members.PARTITION,
+            KafkaAccessors.PARTITION,
             "appendRecordsToLeader(MemoryRecords,..)",
             BrokerAdvice.LeaderAppend.class),
         required(
-            Members.PARTITION,
+            KafkaAccessors.PARTITION,
             "appendRecordsToFollowerOrFutureReplica(MemoryRecords,boolean,..)",
             BrokerAdvice.FollowerAppend.class),
-        required(Members.PARTITION, "maybeIncrementLeaderHW(..)", BrokerAdvice.Progress.class),
+        required(
+            KafkaAccessors.PARTITION, "maybeIncrementLeaderHW(..)", BrokerAdvice.Progress.class),
         // Disks
-        required(Members.SEGMENT, "append(long,..)", BrokerAdvice.Write.class),
-        required(Members.SEGMENT, "read(long,int,Optional,boolean)", BrokerAdvice.Read.class),
-        required(Members.SEGMENT, "flush()", BrokerAdvice.Flush.class),
+        required(KafkaAccessors.SEGMENT, "append(long,..)", BrokerAdvice.Write.class),
+        required(
+            KafkaAccessors.SEGMENT, "read(long,int,Optional,boolean)", BrokerAdvice.Read.class),
+        required(KafkaAccessors.SEGMENT, "flush()", BrokerAdvice.Flush.class),
         // Links
         required(SENDER, "sendRequest(Builder)", BrokerAdvice.Fetch.class),
         required(
@@ -87,6 +96,6 @@ public final class KafkaLibrary implements LibraryHooks {
 
   @Override
   public List<Accessor> accessors() {
-    return Accessor.declaredIn(Members.class);
+    return Accessor.declaredIn(KafkaAccessors.class);
   }
 }

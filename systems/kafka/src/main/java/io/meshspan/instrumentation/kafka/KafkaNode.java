@@ -1,39 +1,46 @@
 package io.meshspan.instrumentation.kafka;
 
-import io.meshspan.instrumentation.common.server.PeerLinks;
-import io.meshspan.instrumentation.common.server.Reporter;
 import io.meshspan.instrumentation.common.server.ServerIdentity;
+import io.meshspan.instrumentation.common.server.SpanReporter;
 import java.util.Objects;
 import java.util.OptionalInt;
 
-/** The parts that trace one broker, controller, or both. */
+/** The components that trace one broker, controller or combined node. */
 record KafkaNode(
-    Reporter reporter,
-    Quorum quorum,
-    Metadata metadata,
-    Replicas replicas,
+    SpanReporter reporter,
+    KRaftQuorum quorum,
+    MetadataObserver metadata,
+    LocalReplicas replicas,
     SlowIo slowIo,
-    Connections connections) {
+    KafkaConnections connections) {
 
-  /** Starts to trace the node of a quorum's client, on the quorum's thread. */
+  /** Starts to trace the node of a {@code KafkaRaftClient}. Call it on the Raft thread. */
   static KafkaNode start(Object raftClient) {
-    OptionalInt id = (OptionalInt) Members.NODE_ID.get(raftClient);
-    String clusterId = Objects.toString(Members.CLUSTER_ID.get(raftClient), "");
-    Reporter reporter = new Reporter(new ServerIdentity("kafka", id.orElse(-1), clusterId));
-    Connections connections = new Connections(new PeerLinks(reporter));
-    Quorum quorum = new Quorum(reporter, raftClient, connections);
-    Replicas replicas = new Replicas(reporter);
-    Metadata metadata = new Metadata(reporter, quorum::hasLeader);
-    reporter.everyRound(new BrokerStatus(metadata, replicas)::report);
+    OptionalInt id = (OptionalInt) KafkaAccessors.NODE_ID.get(raftClient);
+    String clusterId = Objects.toString(KafkaAccessors.CLUSTER_ID.get(raftClient), "");
+    ServerIdentity identity = new ServerIdentity("kafka", String.valueOf(id.orElse(-1)), clusterId);
+    KafkaNode node = create(new SpanReporter(identity, System::nanoTime), raftClient);
     if (id.isPresent()) {
-      reporter.start();
+      node.reporter.start();
     } else {
-      reporter.stop("it is a tool that reads the metadata log");
+      node.reporter.stop("it is a tool that reads the metadata log");
     }
+    return node;
+  }
+
+  static KafkaNode create(SpanReporter reporter, Object raftClient) {
+    long brokerId = Long.parseLong(reporter.identity().nodeId());
+    KafkaConnections connections = new KafkaConnections(reporter);
+    KRaftQuorum quorum = new KRaftQuorum(reporter, raftClient, connections);
+    LocalReplicas replicas = new LocalReplicas(reporter);
+    MetadataObserver metadata = new MetadataObserver(reporter, brokerId, quorum::hasLeader);
+    reporter.everyRound(new BrokerStatus(brokerId, metadata, replicas)::report);
     return new KafkaNode(reporter, quorum, metadata, replicas, new SlowIo(reporter), connections);
   }
 
-  /** Hooks cannot tell whose objects they see, so spans of two servers would be mixed up. */
+  /**
+   * Stops tracing if a second server appears: hooks cannot tell which server an object belongs to.
+   */
   void polled(Object raftClient) {
     if (quorum.belongsTo(raftClient)) {
       quorum.polled();

@@ -3,7 +3,7 @@ package io.meshspan.instrumentation.kafka;
 import io.meshspan.api.replication.Trigger;
 import io.meshspan.api.replication.WaitOutcome;
 import io.meshspan.instrumentation.common.server.ProbeSchedule;
-import io.meshspan.instrumentation.common.server.Reporter;
+import io.meshspan.instrumentation.common.server.SpanReporter;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -11,43 +11,46 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * This broker's copy of one partition. As leader it watches the probes, and four other batches a
- * second, until they are committed. Commits keep their order, so a delay of any batch shows in a
- * watched one. Thread-safe.
+ * This broker's replica of one partition. As leader it watches every probe, and up to four other
+ * batches a second, until they are committed. Batches commit in order, so a delay of any batch also
+ * delays a watched one. Thread-safe.
  */
-final class Replica {
-  private static final long WATCH_EVERY = Reporter.SECOND / 4;
-  private static final long OVERDUE = 5 * Reporter.SECOND;
+final class LocalReplica {
+  private static final long WATCH_INTERVAL = SpanReporter.SECOND / 4;
+  private static final long OVERDUE = 5 * SpanReporter.SECOND;
   private static final int MAX_WATCHED = 4;
 
-  private final Replicas all;
+  private final LocalReplicas replicas;
   private final Object partition;
   private final PartitionName name;
   private final ProbeSchedule schedule;
   private final Deque<WatchedBatch> watched = new ArrayDeque<>(MAX_WATCHED);
   private volatile boolean isWatching;
-  private volatile long appendedAt = System.nanoTime();
-  private boolean isListed;
-  private long watchedAt = appendedAt - WATCH_EVERY;
+  private volatile long appendedAt;
+  private boolean isInWaitingSet;
+  private long watchedAt;
   private Object unwatchedInfo;
   private long unwatchedStart;
 
-  Replica(Replicas all, Object partition) {
-    this.all = all;
+  LocalReplica(LocalReplicas replicas, Object partition) {
+    this.replicas = replicas;
     this.partition = partition;
+    this.appendedAt = replicas.nanoTime();
+    this.watchedAt = appendedAt - WATCH_INTERVAL;
     this.name =
         new PartitionName(
-            (String) Members.TOPIC.get(partition), (int) Members.PARTITION_ID.getLong(partition));
-    // The factor spreads consecutive partitions over any period.
+            (String) KafkaAccessors.TOPIC.get(partition),
+            (int) KafkaAccessors.PARTITION_ID.getLong(partition));
+    // Fibonacci hashing spreads the probes of consecutive partitions over the period.
     this.schedule =
         new ProbeSchedule(Integer.toUnsignedLong(name.toString().hashCode() * 0x9e3779b1));
   }
 
-  boolean is(Object other) {
+  boolean wraps(Object other) {
     return partition == other;
   }
 
-  /** Kafka's object. */
+  /** Kafka's {@code Partition}. */
   Object partition() {
     return partition;
   }
@@ -61,29 +64,30 @@ final class Replica {
   }
 
   boolean isBelowMinimum() {
-    return Members.IS_BELOW_MINIMUM.getBoolean(partition);
+    return KafkaAccessors.IS_BELOW_MINIMUM.getBoolean(partition);
   }
 
-  /** The information is null if Kafka refused the batch. */
-  synchronized void appendedAsLeader(Object info, long start) {
+  /** {@code appendInfo} is null if the append threw. */
+  synchronized void appendedAsLeader(Object appendInfo, long start) {
     appendedAt = start;
-    if (info == null) {
+    if (appendInfo == null) {
       return;
     }
-    long timestamp = Members.APPENDED_TIMESTAMP.getLong(info);
+    long timestamp = KafkaAccessors.APPENDED_TIMESTAMP.getLong(appendInfo);
     boolean isProbe =
-        schedule.take(timestamp, start, all.periodMillis())
+        schedule.take(timestamp, start, replicas.periodMillis())
             && watched.size() < MAX_WATCHED
-            && all.admitsProbe();
-    if (isProbe || (!isWatching && start - watchedAt >= WATCH_EVERY)) {
-      watch(new WatchedBatch(name, partition, info, isProbe ? Trigger.PROBE : Trigger.SLOW, start));
+            && replicas.tryAcquireProbe();
+    if (isProbe || (!isWatching && start - watchedAt >= WATCH_INTERVAL)) {
+      Trigger trigger = isProbe ? Trigger.PROBE : Trigger.SLOW;
+      watch(new WatchedBatch(name, partition, appendInfo, trigger, start, replicas.nanoTime()));
     } else {
-      unwatchedInfo = info;
+      unwatchedInfo = appendInfo;
       unwatchedStart = start;
     }
-    if (!isListed) {
-      isListed = true;
-      all.waiting().add(this);
+    if (!isInWaitingSet) {
+      isInWaitingSet = true;
+      replicas.waiting().add(this);
     }
   }
 
@@ -97,29 +101,29 @@ final class Replica {
 
   void appendedAsFollower(Object records, Object optionalInfo, long start) {
     appendedAt = start;
-    Object info = Members.valueOf(optionalInfo);
+    Object appendInfo = KafkaAccessors.valueOf(optionalInfo);
     // Most responses have no batch for most partitions.
-    if (info == null
-        || Members.LAST_APPENDED.getLong(info) < 0
-        || !schedule.isDue(Members.APPENDED_TIMESTAMP.getLong(info), start)) {
+    if (appendInfo == null
+        || KafkaAccessors.LAST_APPENDED.getLong(appendInfo) < 0
+        || !schedule.isDue(KafkaAccessors.APPENDED_TIMESTAMP.getLong(appendInfo), start)) {
       return;
     }
-    long end = System.nanoTime();
-    for (Object each : (Iterable<?>) Members.BATCHES.get(records)) {
-      long timestamp = Members.TIMESTAMP.getLong(each);
-      if (schedule.take(timestamp, start, all.periodMillis()) && all.admitsProbe()) {
-        Batch batch =
-            new Batch(
+    long end = replicas.nanoTime();
+    for (Object each : (Iterable<?>) KafkaAccessors.BATCHES.get(records)) {
+      long timestamp = KafkaAccessors.TIMESTAMP.getLong(each);
+      if (schedule.take(timestamp, start, replicas.periodMillis()) && replicas.tryAcquireProbe()) {
+        PartitionBatch batch =
+            new PartitionBatch(
                 name,
-                Members.FIRST_OFFSET.getLong(each),
-                Members.LAST_OFFSET.getLong(each),
+                KafkaAccessors.FIRST_OFFSET.getLong(each),
+                KafkaAccessors.LAST_OFFSET.getLong(each),
                 timestamp);
-        all.submit(spans -> batch.recordAtFollower(spans, start, end));
+        replicas.submit(spans -> batch.recordAtFollower(spans, start, end));
       }
     }
   }
 
-  /** A follower or the high watermark may have moved. */
+  /** Called when a follower or the high watermark may have advanced. */
   void progressed() {
     if (isWatching) {
       readProgress();
@@ -127,15 +131,16 @@ final class Replica {
   }
 
   private synchronized void readProgress() {
-    Object log = Members.valueOf(Members.LOCAL_LOG.get(partition));
-    long watermark = log == null ? -1 : Members.WATERMARK.getLong(log);
-    long epoch = Members.LEADER_EPOCH.getLong(partition);
-    long now = System.nanoTime();
+    Object log = KafkaAccessors.valueOf(KafkaAccessors.LOCAL_LOG.get(partition));
+    long watermark = log == null ? -1 : KafkaAccessors.WATERMARK.getLong(log);
+    long epoch = KafkaAccessors.LEADER_EPOCH.getLong(partition);
+    long now = replicas.nanoTime();
     for (Iterator<WatchedBatch> each = watched.iterator(); each.hasNext(); ) {
       WatchedBatch batch = each.next();
       batch.readFollowers(now);
       boolean isDeposed =
-          log == null || (epoch != batch.leaderEpoch() && !Members.IS_LEADER.getBoolean(partition));
+          log == null
+              || (epoch != batch.leaderEpoch() && !KafkaAccessors.IS_LEADER.getBoolean(partition));
       if (isDeposed || watermark > batch.lastOffset()) {
         each.remove();
         report(batch, isDeposed ? WaitOutcome.ABANDONED : WaitOutcome.COMPLETED, now);
@@ -145,18 +150,21 @@ final class Replica {
   }
 
   private void report(WatchedBatch batch, WaitOutcome outcome, long end) {
-    if (batch.takeReport(end)) {
-      Commit commit = batch.toCommit(outcome, end);
+    if (batch.claimReport(end)) {
+      BatchCommit commit = batch.toCommit(outcome, end);
       if (commit.trigger() == Trigger.PROBE) {
-        all.submit(commit::record);
+        replicas.submit(commit::record);
       } else {
-        all.offerSlow(commit);
+        replicas.offerSlow(commit);
       }
     }
   }
 
-  /** Called by the reporter, since a stalled partition calls no hook. */
-  synchronized void review(long now) {
+  /**
+   * Called in every round while a batch may be uncommitted, since a stalled partition calls no
+   * hook.
+   */
+  synchronized void checkOverdue(long now) {
     if (isWatching) {
       readProgress();
     }
@@ -165,18 +173,18 @@ final class Replica {
         report(batch, WaitOutcome.OVERDUE, now);
       }
     }
-    // Producers that wait send nothing, so the last batch may be the only one that is stuck.
-    if (!isWatching && unwatchedInfo != null && now - unwatchedStart >= WATCH_EVERY) {
-      watch(WatchedBatch.late(name, partition, unwatchedInfo, unwatchedStart));
+    // Blocked producers send nothing more, so an unwatched last batch may be the only stalled one.
+    if (!isWatching && unwatchedInfo != null && now - unwatchedStart >= WATCH_INTERVAL) {
+      watch(WatchedBatch.withoutSpans(name, partition, unwatchedInfo, unwatchedStart));
     }
     if (!isWatching && unwatchedInfo == null) {
-      isListed = false;
-      all.waiting().remove(this);
+      isInWaitingSet = false;
+      replicas.waiting().remove(this);
     }
   }
 
   /**
-   * The oldest batch that is not committed.
+   * The wait of the oldest uncommitted batch.
    *
    * @param followers the in-sync followers that lack it
    */

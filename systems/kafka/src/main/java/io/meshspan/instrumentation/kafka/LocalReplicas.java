@@ -2,7 +2,7 @@ package io.meshspan.instrumentation.kafka;
 
 import io.meshspan.instrumentation.common.server.Interval;
 import io.meshspan.instrumentation.common.server.NodeSpans;
-import io.meshspan.instrumentation.common.server.Reporter;
+import io.meshspan.instrumentation.common.server.SpanReporter;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,103 +10,112 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * The partitions that this broker has appended to. Bounds the spans of all of them together.
+ * The replicas that this broker has recently appended to. Limits their total span rate.
  * Thread-safe.
  */
-final class Replicas {
-  /** A probe is about two spans for each replica. */
-  private static final int PROBES_A_SECOND = 16;
+final class LocalReplicas {
+  /** The target rate for all replicas together. A probe creates about two spans per replica. */
+  private static final int PROBES_PER_SECOND = 16;
 
   /** Only bursts reach this, as when many partitions become active at once. */
-  private static final int MAX_PROBES_A_ROUND = 14;
+  private static final int MAX_PROBES_PER_ROUND = 14;
 
-  private static final int SLOW_COMMITS_A_ROUND = 2;
-  private static final int CACHED = 4096;
-  private static final long ACTIVE_FOR = 120 * Reporter.SECOND;
+  private static final int MAX_SLOW_COMMITS_PER_ROUND = 2;
+  private static final int CACHE_SIZE = 4096;
+  private static final long IDLE_TIMEOUT = 120 * SpanReporter.SECOND;
 
-  private final Reporter reporter;
-  private final Map<Object, Replica> byPartition = new ConcurrentHashMap<>();
-  private final Set<Replica> waiting = ConcurrentHashMap.newKeySet();
+  private final SpanReporter reporter;
+  private final Map<Object, LocalReplica> byPartition = new ConcurrentHashMap<>();
+  private final Set<LocalReplica> waiting = ConcurrentHashMap.newKeySet();
   private final AtomicInteger probes = new AtomicInteger();
-  private final Slowest<Commit> slowCommits = new Slowest<>(SLOW_COMMITS_A_ROUND);
-  private final Interval review = new Interval(2 * Reporter.SECOND);
-  private volatile IdentityCache<Replica> recent = new IdentityCache<>(CACHED);
+  private final Slowest<BatchCommit> slowCommits = new Slowest<>(MAX_SLOW_COMMITS_PER_ROUND);
+  private final Interval evictionInterval = new Interval(2 * SpanReporter.SECOND);
+  private volatile IdentityCache<LocalReplica> recent = new IdentityCache<>(CACHE_SIZE);
   private volatile long periodMillis = 1000;
 
-  Replicas(Reporter reporter) {
+  LocalReplicas(SpanReporter reporter) {
     this.reporter = reporter;
     reporter.everyRound(this::report);
   }
 
-  Replica of(Object partition) {
-    Replica replica = recent.get(partition);
+  LocalReplica of(Object partition) {
+    LocalReplica replica = recent.get(partition);
     return replica != null ? replica : findOrAdd(partition);
   }
 
-  private Replica findOrAdd(Object partition) {
-    IdentityCache<Replica> cache = recent; // read first, so that a removed replica is not cached
-    Replica replica = byPartition.get(partition);
-    if (replica == null || !replica.is(partition)) { // partitions of the same name are equal
+  private LocalReplica findOrAdd(Object partition) {
+    IdentityCache<LocalReplica> cache =
+        recent; // read first, so that a removed replica is not cached
+    LocalReplica replica = byPartition.get(partition);
+    if (replica == null || !replica.wraps(partition)) { // partitions of the same name are equal
       if (replica != null) {
         cache.remove(replica.partition());
       }
       replica =
           byPartition.compute(
               partition,
-              (key, known) ->
-                  known != null && known.is(partition) ? known : new Replica(this, partition));
+              (key, existing) ->
+                  existing != null && existing.wraps(partition)
+                      ? existing
+                      : new LocalReplica(this, partition));
     }
     cache.put(partition, replica);
     return replica;
   }
 
   void progressed(Object partition) {
-    Replica cached = recent.get(partition);
-    Replica replica = cached != null ? cached : byPartition.get(partition);
+    LocalReplica cached = recent.get(partition);
+    LocalReplica replica = cached != null ? cached : byPartition.get(partition);
     if (replica != null) {
       replica.progressed();
     }
   }
 
   /** The replicas with a batch that may not be committed yet. */
-  Set<Replica> waiting() {
+  Set<LocalReplica> waiting() {
     return waiting;
   }
 
   long countBelowMinimum() {
-    return byPartition.values().stream().filter(Replica::isBelowMinimum).count();
+    return byPartition.values().stream().filter(LocalReplica::isBelowMinimum).count();
   }
 
-  /** The time between two probes of a partition. */
+  /** The time between two probes of one partition. */
   long periodMillis() {
     return periodMillis;
   }
 
-  /** A power of two, so that brokers with about as many replicas choose the same probes. */
+  /**
+   * Returns a power of two of seconds, so that brokers with different periods still share probes.
+   */
   static long periodMillisFor(int activeReplicas) {
-    int seconds = (activeReplicas + PROBES_A_SECOND - 1) / PROBES_A_SECOND;
+    int seconds = (activeReplicas + PROBES_PER_SECOND - 1) / PROBES_PER_SECOND;
     return 1000L * (seconds <= 1 ? 1 : Integer.highestOneBit(seconds - 1) * 2L);
   }
 
-  boolean admitsProbe() {
-    return probes.incrementAndGet() <= MAX_PROBES_A_ROUND;
+  long nanoTime() {
+    return reporter.nanoTime();
+  }
+
+  boolean tryAcquireProbe() {
+    return probes.incrementAndGet() <= MAX_PROBES_PER_ROUND;
   }
 
   void submit(Consumer<NodeSpans> report) {
     reporter.submit(report);
   }
 
-  void offerSlow(Commit commit) {
+  void offerSlow(BatchCommit commit) {
     slowCommits.offer(commit, commit.duration());
   }
 
   private void report(NodeSpans spans) {
     probes.set(0);
-    waiting.forEach(replica -> replica.review(spans.now()));
+    waiting.forEach(replica -> replica.checkOverdue(spans.now()));
     slowCommits.drain().forEach(commit -> commit.record(spans));
-    if (review.isDue(spans.now())) {
-      if (byPartition.values().removeIf(each -> each.isIdleSince(spans.now() - ACTIVE_FOR))) {
-        recent = new IdentityCache<>(CACHED);
+    if (evictionInterval.isDue(spans.now())) {
+      if (byPartition.values().removeIf(each -> each.isIdleSince(spans.now() - IDLE_TIMEOUT))) {
+        recent = new IdentityCache<>(CACHE_SIZE);
       }
       periodMillis = periodMillisFor(byPartition.size());
     }

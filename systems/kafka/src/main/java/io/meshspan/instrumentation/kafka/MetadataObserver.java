@@ -3,20 +3,20 @@ package io.meshspan.instrumentation.kafka;
 import io.meshspan.api.replication.BrokerState;
 import io.meshspan.instrumentation.common.server.Interval;
 import io.meshspan.instrumentation.common.server.NodeSpans;
-import io.meshspan.instrumentation.common.server.Reporter;
+import io.meshspan.instrumentation.common.server.SpanReporter;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * Reports how the committed metadata changes. Kafka's images of it are immutable, so the hook only
- * leaves the newest one for the reporter, which compares it with the last.
+ * Reports changes of the committed metadata. Kafka's metadata images are immutable, so the hook
+ * only stores the newest one, and the reporter compares it with the previous one.
  */
-final class Metadata {
+final class MetadataObserver {
   private final BooleanSupplier isCurrent;
-  private final BrokerStates brokers = new BrokerStates();
+  private final BrokerRegistrations brokers = new BrokerRegistrations();
   private final Assignments assignments;
-  private final Interval repetition = new Interval(10 * Reporter.SECOND);
+  private final Interval repeatInterval = new Interval(10 * SpanReporter.SECOND);
   private volatile Object newest;
   private Object cluster;
   private Object topics;
@@ -24,22 +24,22 @@ final class Metadata {
   /**
    * Reports in each of the reporter's rounds.
    *
-   * @param isCurrent whether this node hears from the quorum's leader
+   * @param isCurrent whether this node is in contact with the quorum's leader
    */
-  Metadata(Reporter reporter, BooleanSupplier isCurrent) {
+  MetadataObserver(SpanReporter reporter, long brokerId, BooleanSupplier isCurrent) {
     this.isCurrent = isCurrent;
-    this.assignments = new Assignments(reporter.identity().nodeId());
+    this.assignments = new Assignments(brokerId);
     reporter.everyRound(this::report);
   }
 
-  /** While a node catches up, it replays changes that are long past. */
+  /** Ignores images while the node catches up, because it then replays old changes. */
   void published(Object loader, Object image) {
-    if (!Members.IS_CATCHING_UP.getBoolean(loader)) {
+    if (!KafkaAccessors.IS_CATCHING_UP.getBoolean(loader)) {
       newest = image;
     }
   }
 
-  BrokerStates brokers() {
+  BrokerRegistrations brokers() {
     return brokers;
   }
 
@@ -52,16 +52,17 @@ final class Metadata {
     if (image == null) {
       return;
     }
-    if (Members.CLUSTER.get(image) != cluster) {
-      cluster = Members.CLUSTER.get(image);
+    if (KafkaAccessors.CLUSTER.get(image) != cluster) {
+      cluster = KafkaAccessors.CLUSTER.get(image);
       brokers.update(registrationsOf(cluster)).forEach((id, state) -> report(spans, id, state));
-    } else if (repetition.isDue(spans.now()) && isCurrent.getAsBoolean()) {
+    } else if (repeatInterval.isDue(spans.now()) && isCurrent.getAsBoolean()) {
       brokers.fenced().forEach(id -> report(spans, id, BrokerState.FENCED));
     }
-    if (Members.TOPICS.get(image) != topics) {
-      topics = Members.TOPICS.get(image);
+    if (KafkaAccessors.TOPICS.get(image) != topics) {
+      topics = KafkaAccessors.TOPICS.get(image);
       assignments
-          .update((Map<?, ?>) Members.TOPICS_BY_ID.get(topics), Metadata::partitionsOf)
+          .update(
+              (Map<?, ?>) KafkaAccessors.TOPICS_BY_ID.get(topics), MetadataObserver::partitionsOf)
           .record(spans, brokers);
     }
   }
@@ -72,33 +73,33 @@ final class Metadata {
         spans.now());
   }
 
-  private static Map<Long, BrokerStates.Registration> registrationsOf(Object cluster) {
-    Map<Long, BrokerStates.Registration> registrations = new HashMap<>();
-    ((Map<?, ?>) Members.BROKERS.get(cluster))
+  private static Map<Long, BrokerRegistrations.Registration> registrationsOf(Object cluster) {
+    Map<Long, BrokerRegistrations.Registration> registrations = new HashMap<>();
+    ((Map<?, ?>) KafkaAccessors.BROKERS.get(cluster))
         .forEach(
             (id, broker) ->
                 registrations.put(
                     ((Number) id).longValue(),
-                    new BrokerStates.Registration(
-                        Members.BROKER_EPOCH.getLong(broker),
-                        Members.IS_FENCED.getBoolean(broker),
-                        Members.IS_SHUTTING_DOWN.getBoolean(broker))));
+                    new BrokerRegistrations.Registration(
+                        KafkaAccessors.BROKER_EPOCH.getLong(broker),
+                        KafkaAccessors.IS_FENCED.getBoolean(broker),
+                        KafkaAccessors.IS_SHUTTING_DOWN.getBoolean(broker))));
     return registrations;
   }
 
   private static Map<PartitionName, Assignment> partitionsOf(Object topic) {
-    String name = (String) Members.TOPIC_NAME.get(topic);
+    String name = (String) KafkaAccessors.TOPIC_NAME.get(topic);
     Map<PartitionName, Assignment> partitions = new HashMap<>();
-    ((Map<?, ?>) Members.PARTITIONS.get(topic))
+    ((Map<?, ?>) KafkaAccessors.PARTITIONS.get(topic))
         .forEach(
             (number, each) ->
                 partitions.put(
                     new PartitionName(name, (Integer) number),
                     new Assignment(
-                        Members.LEADER.getLong(each),
-                        (int[]) Members.REPLICAS.get(each),
-                        (int[]) Members.IN_SYNC.get(each),
-                        (int[]) Members.ADDING.get(each))));
+                        KafkaAccessors.LEADER.getLong(each),
+                        (int[]) KafkaAccessors.REPLICAS.get(each),
+                        (int[]) KafkaAccessors.IN_SYNC.get(each),
+                        (int[]) KafkaAccessors.ADDING.get(each))));
     return partitions;
   }
 }

@@ -6,14 +6,15 @@ import io.meshspan.api.replication.ReplicaRole;
 import io.meshspan.api.replication.ReplicationSpans;
 import io.meshspan.instrumentation.common.server.NodeSpans;
 
-/** A batch of records, as every replica sees it. */
-record Batch(PartitionName partition, long firstOffset, long lastOffset, long timestampMillis) {
-  /** The timestamp tells the batch from one of a deleted topic of the same name. */
-  SpanAlias aliasOfCopy(NodeSpans spans, long followerId) {
+/** A record batch, with the values that are the same on every replica. */
+record PartitionBatch(
+    PartitionName partition, long firstOffset, long lastOffset, long timestampMillis) {
+  /** The timestamp distinguishes the batch from one of a deleted topic with the same name. */
+  SpanAlias fetchAlias(NodeSpans spans, String followerId) {
     return spans.aliasOf(partition + "/" + firstOffset + "/" + timestampMillis, followerId);
   }
 
-  AppendSpan append(ReplicationSpans spans, ReplicaRole role) {
+  AppendSpan appendSpan(ReplicationSpans spans, ReplicaRole role) {
     return spans
         .append(partition.topic(), partition.id(), role)
         .firstOffset(firstOffset)
@@ -21,8 +22,9 @@ record Batch(PartitionName partition, long firstOffset, long lastOffset, long ti
   }
 
   void recordAtFollower(NodeSpans spans, long start, long end) {
-    SpanAlias fetch = aliasOfCopy(spans, spans.identity().nodeId());
+    SpanAlias fetch = fetchAlias(spans, spans.identity().nodeId());
     spans.end(
-        append(spans.replication(start).linkedTo(fetch.reference()), ReplicaRole.FOLLOWER), end);
+        appendSpan(spans.replication(start).linkedTo(fetch.reference()), ReplicaRole.FOLLOWER),
+        end);
   }
 }

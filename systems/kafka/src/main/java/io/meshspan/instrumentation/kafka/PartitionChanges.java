@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Sums up changes of leaders and in-sync sets, since one broker's death changes thousands. */
+/**
+ * Aggregates changes of leaders and in-sync sets into a few spans, because one broker's failure can
+ * change thousands of partitions.
+ */
 final class PartitionChanges {
   private static final long NO_LEADER = -1;
 
@@ -51,7 +54,7 @@ final class PartitionChanges {
         .add(name);
   }
 
-  void record(NodeSpans spans, BrokerStates brokers) {
+  void record(NodeSpans spans, BrokerRegistrations brokers) {
     ServerIdentity identity = spans.identity();
     ReplicationSpans replication = spans.replication(spans.now());
     byPreviousLeader.forEach(
@@ -59,7 +62,7 @@ final class PartitionChanges {
           LeaderChangeSpan span =
               replication
                   .leaderChange(identity.name(), names.size())
-                  .partitionNames(PartitionName.listed(names));
+                  .partitionNames(PartitionName.firstNames(names));
           spans.end(
               previous < 0 ? span : span.previousLeaderId(identity.nameOf(previous)), spans.now());
         });
@@ -70,7 +73,7 @@ final class PartitionChanges {
                   identity.nameOf(key.followerId()), key.change(), names.size());
           brokers.stateOf(key.followerId()).ifPresent(span::brokerState);
           spans.end(
-              span.leaderId(identity.name()).partitionNames(PartitionName.listed(names)),
+              span.leaderId(identity.name()).partitionNames(PartitionName.firstNames(names)),
               spans.now());
         });
   }

@@ -10,20 +10,20 @@ import java.util.regex.Pattern;
 record PartitionName(String topic, int number) implements Comparable<PartitionName> {
   private static final int MAX_LISTED = 16;
 
-  /** A log that is being moved or deleted has a suffix. */
-  private static final Pattern FOLDER =
+  /** The name of a log's directory. It has a suffix while the log is moved or deleted. */
+  private static final Pattern DIRECTORY =
       Pattern.compile("(.+)-(\\d{1,9})(\\.[0-9a-f]{32}-(future|delete|stray))?");
 
-  /** The partition whose log is in a folder. */
-  static Optional<PartitionName> ofFolder(String folder) {
-    Matcher parts = FOLDER.matcher(folder);
+  /** Parses the name of a log's directory. */
+  static Optional<PartitionName> ofDirectory(String directory) {
+    Matcher parts = DIRECTORY.matcher(directory);
     return parts.matches()
         ? Optional.of(new PartitionName(parts.group(1), Integer.parseInt(parts.group(2))))
         : Optional.empty();
   }
 
   /** The first few names, for a span. */
-  static List<String> listed(Collection<PartitionName> names) {
+  static List<String> firstNames(Collection<PartitionName> names) {
     return names.stream().sorted().limit(MAX_LISTED).map(PartitionName::toString).toList();
   }
 

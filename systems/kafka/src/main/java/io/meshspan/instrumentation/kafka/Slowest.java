@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 
-/** Keeps the few slowest of what is offered. Thread-safe. */
+/** Keeps the values with the longest durations, up to a limit. Thread-safe. */
 final class Slowest<T> {
   private record Timed<T>(T value, long nanos) {}
 
@@ -24,7 +24,7 @@ final class Slowest<T> {
     }
   }
 
-  /** Returns what is kept, fastest first, and starts again. */
+  /** Removes and returns the values, fastest first. */
   synchronized List<T> drain() {
     List<T> values = new ArrayList<>();
     while (!kept.isEmpty()) {

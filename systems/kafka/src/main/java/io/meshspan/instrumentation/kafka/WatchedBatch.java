@@ -2,7 +2,7 @@ package io.meshspan.instrumentation.kafka;
 
 import io.meshspan.api.replication.Trigger;
 import io.meshspan.api.replication.WaitOutcome;
-import io.meshspan.instrumentation.common.server.Reporter;
+import io.meshspan.instrumentation.common.server.SpanReporter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,47 +10,56 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A batch at its leader that waits for its commit. Guarded by its {@link Replica}. */
+/**
+ * A batch that the leader has appended, and watches until it is committed. Guarded by its {@link
+ * LocalReplica}.
+ */
 final class WatchedBatch {
-  /** A commit takes milliseconds. */
-  private static final long SLOW = Reporter.SECOND / 4;
+  /** A healthy commit takes milliseconds. */
+  private static final long SLOW_THRESHOLD = SpanReporter.SECOND / 4;
 
   private final Object partition;
-  private final Batch batch;
+  private final PartitionBatch batch;
   private final Trigger trigger;
   private final long leaderEpoch;
   private final long start;
   private final long appendedAt;
   private final Object inSyncAtStart;
-  private final List<Object> lacking;
+  private final List<Object> pendingFollowers;
   private final Map<Long, Long> fetchedAt = new HashMap<>(4);
   private boolean isReported;
 
-  /** Watches a batch that was appended just now. */
-  WatchedBatch(PartitionName name, Object partition, Object info, Trigger trigger, long start) {
-    this.appendedAt = System.nanoTime();
+  WatchedBatch(
+      PartitionName name,
+      Object partition,
+      Object appendInfo,
+      Trigger trigger,
+      long start,
+      long appendedAt) {
+    this.appendedAt = appendedAt;
     this.partition = partition;
     this.batch =
-        new Batch(
+        new PartitionBatch(
             name,
-            Members.FIRST_APPENDED.getLong(info),
-            Members.LAST_APPENDED.getLong(info),
-            Members.APPENDED_TIMESTAMP.getLong(info));
+            KafkaAccessors.FIRST_APPENDED.getLong(appendInfo),
+            KafkaAccessors.LAST_APPENDED.getLong(appendInfo),
+            KafkaAccessors.APPENDED_TIMESTAMP.getLong(appendInfo));
     this.trigger = trigger;
     this.start = start;
-    this.leaderEpoch = Members.LEADER_EPOCH.getLong(partition);
-    this.inSyncAtStart = Members.IN_SYNC_IDS.get(partition);
-    this.lacking = Members.elementsOf(Members.FOLLOWERS.get(partition));
+    this.leaderEpoch = KafkaAccessors.LEADER_EPOCH.getLong(partition);
+    this.inSyncAtStart = KafkaAccessors.IN_SYNC_IDS.get(partition);
+    this.pendingFollowers = KafkaAccessors.elementsOf(KafkaAccessors.FOLLOWERS.get(partition));
   }
 
   /**
-   * Watches an earlier batch. The times of its steps are unknown, so it has no spans, and only
-   * shows a stall.
+   * Watches a batch that was appended earlier. The times of its append and fetches are unknown, so
+   * it creates no spans and only detects a stall.
    */
-  static WatchedBatch late(PartitionName name, Object partition, Object info, long start) {
-    WatchedBatch late = new WatchedBatch(name, partition, info, Trigger.SLOW, start);
-    late.isReported = true;
-    return late;
+  static WatchedBatch withoutSpans(
+      PartitionName name, Object partition, Object appendInfo, long start) {
+    WatchedBatch batch = new WatchedBatch(name, partition, appendInfo, Trigger.SLOW, start, start);
+    batch.isReported = true;
+    return batch;
   }
 
   long start() {
@@ -66,43 +75,50 @@ final class WatchedBatch {
   }
 
   void readFollowers(long now) {
-    for (int i = lacking.size() - 1; i >= 0; i--) {
-      if (Members.FOLLOWER_END.getLong(Members.FOLLOWER_STATE.get(lacking.get(i))) > lastOffset()) {
-        fetchedAt.put(Members.FOLLOWER_ID.getLong(lacking.remove(i)), now);
+    for (int i = pendingFollowers.size() - 1; i >= 0; i--) {
+      if (KafkaAccessors.FOLLOWER_END.getLong(
+              KafkaAccessors.FOLLOWER_STATE.get(pendingFollowers.get(i)))
+          > lastOffset()) {
+        fetchedAt.put(KafkaAccessors.FOLLOWER_ID.getLong(pendingFollowers.remove(i)), now);
       }
     }
   }
 
   /** The followers that lack the batch, and are in the in-sync set now. */
   List<Long> awaitedFollowers() {
-    return lackingAmong(idsOf(Members.IN_SYNC_IDS.get(partition)));
+    return pendingAmong(idsOf(KafkaAccessors.IN_SYNC_IDS.get(partition)));
   }
 
-  /** True once, and only for a probe or a slow commit. */
-  boolean takeReport(long end) {
-    boolean isDue = !isReported && (trigger == Trigger.PROBE || end - start >= SLOW);
+  /** Returns true at most once, and only for a probe or a slow commit. */
+  boolean claimReport(long end) {
+    boolean isDue = !isReported && (trigger == Trigger.PROBE || end - start >= SLOW_THRESHOLD);
     isReported = true;
     return isDue;
   }
 
-  Commit toCommit(WaitOutcome outcome, long end) {
+  BatchCommit toCommit(WaitOutcome outcome, long end) {
     Set<Long> inSync = idsOf(inSyncAtStart);
-    List<Commit.Fetch> fetches = new ArrayList<>();
+    List<BatchCommit.Fetch> fetches = new ArrayList<>();
     fetchedAt.forEach(
         (id, time) ->
-            fetches.add(new Commit.Fetch(id, inSync.contains(id), WaitOutcome.COMPLETED, time)));
-    WaitOutcome ofLacking = outcome == WaitOutcome.OVERDUE ? outcome : WaitOutcome.ABANDONED;
-    lackingAmong(inSync).forEach(id -> fetches.add(new Commit.Fetch(id, true, ofLacking, end)));
-    return new Commit(batch, leaderEpoch, trigger, outcome, start, appendedAt, end, fetches);
+            fetches.add(
+                new BatchCommit.Fetch(id, inSync.contains(id), WaitOutcome.COMPLETED, time)));
+    WaitOutcome pendingOutcome = outcome == WaitOutcome.OVERDUE ? outcome : WaitOutcome.ABANDONED;
+    pendingAmong(inSync)
+        .forEach(id -> fetches.add(new BatchCommit.Fetch(id, true, pendingOutcome, end)));
+    return new BatchCommit(batch, leaderEpoch, trigger, outcome, start, appendedAt, end, fetches);
   }
 
-  private List<Long> lackingAmong(Set<Long> ids) {
-    return lacking.stream().map(Members.FOLLOWER_ID::getLong).filter(ids::contains).toList();
+  private List<Long> pendingAmong(Set<Long> ids) {
+    return pendingFollowers.stream()
+        .map(KafkaAccessors.FOLLOWER_ID::getLong)
+        .filter(ids::contains)
+        .toList();
   }
 
   private static Set<Long> idsOf(Object scalaSet) {
     Set<Long> ids = new HashSet<>();
-    Members.elementsOf(scalaSet).forEach(id -> ids.add(((Number) id).longValue()));
+    KafkaAccessors.elementsOf(scalaSet).forEach(id -> ids.add(((Number) id).longValue()));
     return ids;
   }
 }

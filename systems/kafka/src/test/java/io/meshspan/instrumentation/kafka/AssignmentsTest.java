@@ -38,8 +38,8 @@ final class AssignmentsTest {
                     .collect(
                         Collectors.toMap(i -> new PartitionName("orders", i), i -> assignment)))
         .record(
-            new NodeSpans(new ServerIdentity("kafka", 1, ""), meshspan, 0, Instant.now()),
-            new BrokerStates());
+            new NodeSpans(new ServerIdentity("kafka", "1", ""), meshspan, 0, Instant.now()),
+            new BrokerRegistrations());
     return exporter.getFinishedSpanItems().stream()
         .map(span -> span.getAttributes().asMap().values())
         .toList();

@@ -7,12 +7,12 @@ import java.util.Collection;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-final class BrokerStatesTest {
-  private final BrokerStates states = new BrokerStates();
+final class BrokerRegistrationsTest {
+  private final BrokerRegistrations states = new BrokerRegistrations();
 
   private Collection<BrokerState> changeTo(long epoch, boolean isFenced, boolean isShuttingDown) {
     return states
-        .update(Map.of(2L, new BrokerStates.Registration(epoch, isFenced, isShuttingDown)))
+        .update(Map.of(2L, new BrokerRegistrations.Registration(epoch, isFenced, isShuttingDown)))
         .values();
   }
 

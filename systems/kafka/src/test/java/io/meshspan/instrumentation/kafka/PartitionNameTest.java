@@ -14,12 +14,12 @@ final class PartitionNameTest {
     "orders-3.0123456789abcdef0123456789abcdef-future, orders, 3"
   })
   void readsTheFolderOfALog(String folder, String topic, int number) {
-    assertThat(PartitionName.ofFolder(folder)).contains(new PartitionName(topic, number));
+    assertThat(PartitionName.ofDirectory(folder)).contains(new PartitionName(topic, number));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "orders", "-3", "orders-99999999999"})
   void anotherFolderIsNoPartition(String folder) {
-    assertThat(PartitionName.ofFolder(folder)).isEmpty();
+    assertThat(PartitionName.ofDirectory(folder)).isEmpty();
   }
 }

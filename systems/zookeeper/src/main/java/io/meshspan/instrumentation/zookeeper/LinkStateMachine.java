@@ -1,24 +1,29 @@
 package io.meshspan.instrumentation.zookeeper;
 
-import io.meshspan.instrumentation.common.server.Reporter;
+import io.meshspan.instrumentation.common.server.SpanReporter;
 
 /**
- * The state of the link to one other server, derived from what each round observes.
+ * The state of the link to one other server, updated in each round.
  *
  * <p>Two servers have up to two connections. The quorum connection carries the log and pings; a
  * live server closes it whenever it gives up its role. The election connection is idle, and stays
- * open for as long as both processes live. So silence on the first is a timeout, and only the end
- * of both is a closed link. Not thread-safe.
+ * open for as long as both processes live. So silence on the quorum connection is a timeout, and
+ * the link is closed only when both connections are gone. Not thread-safe.
  */
-final class Link {
-  /** A round that comes later counts as this long: this server stood still, not its peer. */
-  private static final long MAX_ROUND = 3 * Reporter.ROUND / 2;
+final class LinkStateMachine {
+  /**
+   * A longer gap between rounds is capped at this, because this server was paused, not its peer.
+   */
+  private static final long MAX_ROUND = 3 * SpanReporter.ROUND / 2;
 
-  /** A follower finds a new leader within a round, but is still a witness of the old one's end. */
-  private static final long WITNESS = 3 * Reporter.SECOND;
+  /**
+   * How long a link is still watched after its quorum connection ends. A follower can find a new
+   * leader within a round, and must still report that the old one is gone.
+   */
+  private static final long WATCH_AFTER_DISCONNECT = 3 * SpanReporter.SECOND;
 
-  /** An election between servers that hear each other ends sooner, if they are a majority. */
-  private static final long LONG_ELECTION = 3 * Reporter.SECOND;
+  /** An election ends sooner than this if a majority of servers can reach each other. */
+  private static final long LONG_ELECTION = 3 * SpanReporter.SECOND;
 
   /** ZooKeeper replaces election connections, so one round without one says nothing. */
   private static final int ROUNDS_WITHOUT_CONNECTION = 2;
@@ -38,14 +43,15 @@ final class Link {
    * An open quorum connection.
    *
    * @param hasReceived whether a packet has arrived since the last round
-   * @param patienceNanos how long the peer may stay silent; {@link #UNLIMITED} if it owes nothing
+   * @param timeoutNanos how long the peer may stay silent; {@link #NO_TIMEOUT} if no packet is
+   *     expected
    */
-  record Quorum(boolean hasReceived, long patienceNanos) {
-    static final long UNLIMITED = Long.MAX_VALUE;
+  record QuorumConnection(boolean hasReceived, long timeoutNanos) {
+    static final long NO_TIMEOUT = Long.MAX_VALUE;
   }
 
-  /** What the election connection shows. */
-  enum Election {
+  /** The state of the election connection. */
+  enum ElectionConnection {
     ABSENT,
     /** There is none, but this server may have closed it itself. */
     UNKNOWN,
@@ -54,19 +60,19 @@ final class Link {
     ACTIVE
   }
 
-  /** What this server wants of a peer to which it has no quorum connection. */
+  /** What this server needs from a peer to which it has no quorum connection. */
   enum Need {
     NOTHING,
-    /** It is in an election. */
+    /** This server is in an election. */
     VOTE,
-    /** It leads, or it is joining a leader. */
+    /** This server leads, or is joining a leader. */
     CONNECTION
   }
 
   private State state = State.UNUSED;
   private boolean wasReached;
   private long silence;
-  private long sinceConnected = WITNESS;
+  private long sinceConnected = WATCH_AFTER_DISCONNECT;
   private long sinceVote;
   private int roundsAbsent;
 
@@ -74,8 +80,8 @@ final class Link {
     return state;
   }
 
-  /** A round with a quorum connection. */
-  void connected(Quorum quorum, long elapsedNanos) {
+  /** Updates the state for a round with a quorum connection. */
+  void connected(QuorumConnection quorum, long elapsedNanos) {
     boolean isNew = sinceConnected > 0;
     wasReached = true;
     sinceConnected = 0;
@@ -84,33 +90,40 @@ final class Link {
     if (isNew || quorum.hasReceived()) {
       silence = 0;
       state = State.UP;
-    } else if (quorum.patienceNanos() != Quorum.UNLIMITED) {
+    } else if (quorum.timeoutNanos() != QuorumConnection.NO_TIMEOUT) {
       silence += Math.min(elapsedNanos, MAX_ROUND);
-      state = silence >= quorum.patienceNanos() ? State.TIMED_OUT : state;
+      state = silence >= quorum.timeoutNanos() ? State.TIMED_OUT : state;
     }
   }
 
-  /** A round without a quorum connection. */
-  void disconnected(Need need, Election election, long elapsedNanos) {
+  /** Updates the state for a round without a quorum connection. */
+  void disconnected(Need need, ElectionConnection election, long elapsedNanos) {
     long elapsed = Math.min(elapsedNanos, MAX_ROUND);
-    wasReached |= election == Election.IDLE || election == Election.ACTIVE;
-    sinceConnected = Math.min(WITNESS, sinceConnected + elapsed);
+    wasReached |= election == ElectionConnection.IDLE || election == ElectionConnection.ACTIVE;
+    sinceConnected = Math.min(WATCH_AFTER_DISCONNECT, sinceConnected + elapsed);
     roundsAbsent =
-        election == Election.ABSENT ? Math.min(ROUNDS_WITHOUT_CONNECTION, roundsAbsent + 1) : 0;
-    boolean hasVoted = need == Need.VOTE && (sinceVote > 0 || election == Election.ACTIVE);
+        election == ElectionConnection.ABSENT
+            ? Math.min(ROUNDS_WITHOUT_CONNECTION, roundsAbsent + 1)
+            : 0;
+    boolean hasVoted =
+        need == Need.VOTE && (sinceVote > 0 || election == ElectionConnection.ACTIVE);
     sinceVote = hasVoted && state == State.TIMED_OUT ? sinceVote + elapsed : 0;
-    state = need == Need.NOTHING && sinceConnected == WITNESS ? State.UNUSED : next(election);
+    state =
+        need == Need.NOTHING && sinceConnected == WATCH_AFTER_DISCONNECT
+            ? State.UNUSED
+            : next(election);
   }
 
-  private State next(Election election) {
+  private State next(ElectionConnection election) {
     if (state == State.TIMED_OUT) {
-      // Votes may pass where the log does not, so a vote alone does not end a timeout.
+      // The election port may be reachable while the quorum port is not, so one vote does not end a
+      // timeout.
       return sinceVote >= LONG_ELECTION ? State.UNUSED : state;
     }
-    if (election == Election.ABSENT) {
+    if (election == ElectionConnection.ABSENT) {
       return wasReached && roundsAbsent == ROUNDS_WITHOUT_CONNECTION ? State.CLOSED : state;
     }
     // A proxy in front of a dead server accepts connections too.
-    return state == State.CLOSED && election != Election.ACTIVE ? state : State.UNUSED;
+    return state == State.CLOSED && election != ElectionConnection.ACTIVE ? state : State.UNUSED;
   }
 }

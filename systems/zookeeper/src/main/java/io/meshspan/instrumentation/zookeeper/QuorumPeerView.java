@@ -7,94 +7,97 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** A typed view of ZooKeeper's {@code QuorumPeer}. Any thread may read it; no method blocks. */
-final class Peer {
+final class QuorumPeerView {
   private final Object quorumPeer;
 
-  Peer(Object quorumPeer) {
+  QuorumPeerView(Object quorumPeer) {
     this.quorumPeer = quorumPeer;
   }
 
-  boolean is(Object other) {
+  boolean wraps(Object other) {
     return quorumPeer == other;
   }
 
   long id() {
-    return Fields.ID.getLong(quorumPeer);
+    return ZkAccessors.ID.getLong(quorumPeer);
   }
 
   boolean isRunning() {
-    return Fields.IS_RUNNING.getBoolean(quorumPeer);
+    return ZkAccessors.IS_RUNNING.getBoolean(quorumPeer);
   }
 
-  Phase phase() {
-    return Phase.of(referent(Fields.ZAB_STATE.get(quorumPeer)));
+  ZabPhase phase() {
+    return ZabPhase.of(referent(ZkAccessors.ZAB_STATE.get(quorumPeer)));
   }
 
-  /** Whether it was chosen as leader. It may not have established itself yet. */
+  /** Whether this server was elected leader. It may not have established its epoch yet. */
   boolean isLeading() {
-    return nameOf(Fields.STATE.get(quorumPeer)).equals("LEADING");
+    return nameOf(ZkAccessors.STATE.get(quorumPeer)).equals("LEADING");
   }
 
   boolean isObserver() {
-    return nameOf(Fields.LEARNER_TYPE.get(quorumPeer)).equals("OBSERVER");
+    return nameOf(ZkAccessors.LEARNER_TYPE.get(quorumPeer)).equals("OBSERVER");
   }
 
-  /** The epoch of the last leader that it was synchronized with. */
+  /** The epoch of the last leader that this server synchronized with. */
   long epoch() {
-    return Math.max(0, Fields.CURRENT_EPOCH.getLong(quorumPeer));
+    return Math.max(0, ZkAccessors.CURRENT_EPOCH.getLong(quorumPeer));
   }
 
-  /** The highest epoch that a leader has proposed to it. */
+  /** The highest epoch that a leader has proposed to this server. */
   long acceptedEpoch() {
-    return Math.max(0, Fields.ACCEPTED_EPOCH.getLong(quorumPeer));
+    return Math.max(0, ZkAccessors.ACCEPTED_EPOCH.getLong(quorumPeer));
   }
 
-  /** The leader that it has chosen. Meaningless during an election. */
+  /** The leader that this server has voted for. Meaningless during an election. */
   long leaderId() {
-    return Fields.VOTE_LEADER.getLong(Fields.VOTE.get(quorumPeer));
+    return ZkAccessors.VOTE_LEADER.getLong(ZkAccessors.VOTE.get(quorumPeer));
   }
 
-  /** The server that it gets the log from. An observer may get it from a follower. */
+  /** The server that sends the log to this one. An observer may get it from a follower. */
   long masterId() {
-    return Fields.MASTER_ID.getLong(quorumPeer);
+    return ZkAccessors.MASTER_ID.getLong(quorumPeer);
   }
 
-  /** An object that each reconfiguration replaces. */
+  /** ZooKeeper's {@code QuorumVerifier}. Each reconfiguration replaces it. */
   Object membership() {
-    return Fields.MEMBERSHIP.get(quorumPeer);
+    return ZkAccessors.MEMBERSHIP.get(quorumPeer);
   }
 
-  List<Long> voters() {
-    return idsOf(Fields.VOTERS.get(membership())).stream().sorted().toList();
+  List<String> voters() {
+    return idsOf(ZkAccessors.VOTERS.get(membership())).stream()
+        .sorted()
+        .map(String::valueOf)
+        .toList();
   }
 
   /** The voters and the observers. */
   Set<Long> members() {
-    return idsOf(Fields.MEMBERS.get(membership()));
+    return idsOf(ZkAccessors.MEMBERS.get(membership()));
   }
 
   /** The servers to which a connection between the election ports is open. */
   Set<Long> electionConnections() {
-    Object manager = referent(Fields.CONNECTION_MANAGER.get(quorumPeer));
-    return manager == null ? Set.of() : idsOf(Fields.ELECTION_CONNECTIONS.get(manager));
+    Object manager = referent(ZkAccessors.CONNECTION_MANAGER.get(quorumPeer));
+    return manager == null ? Set.of() : idsOf(ZkAccessors.ELECTION_CONNECTIONS.get(manager));
   }
 
-  /** ZooKeeper's {@code Leader}; null unless it leads. */
+  /** ZooKeeper's {@code Leader}; null unless this server leads. */
   Object leader() {
-    return Fields.LEADER.get(quorumPeer);
+    return ZkAccessors.LEADER.get(quorumPeer);
   }
 
   Object database() {
-    return Fields.DATABASE.get(quorumPeer);
+    return ZkAccessors.DATABASE.get(quorumPeer);
   }
 
   long tickNanos() {
-    return TimeUnit.MILLISECONDS.toNanos(Fields.TICK_MILLIS.getLong(quorumPeer));
+    return TimeUnit.MILLISECONDS.toNanos(ZkAccessors.TICK_MILLIS.getLong(quorumPeer));
   }
 
   /** How long a new leader waits for a majority, in each step. */
   long initLimitNanos() {
-    return tickNanos() * Fields.INIT_LIMIT.getLong(quorumPeer);
+    return tickNanos() * ZkAccessors.INIT_LIMIT.getLong(quorumPeer);
   }
 
   private static String nameOf(Object constant) {

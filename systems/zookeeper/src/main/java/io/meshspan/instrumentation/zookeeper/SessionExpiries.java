@@ -2,7 +2,7 @@ package io.meshspan.instrumentation.zookeeper;
 
 import io.meshspan.instrumentation.common.server.Interval;
 import io.meshspan.instrumentation.common.server.NodeSpans;
-import io.meshspan.instrumentation.common.server.Reporter;
+import io.meshspan.instrumentation.common.server.SpanReporter;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,24 +14,24 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class SessionExpiries {
   private static final int CLOSE_SESSION = -11;
 
-  private final AtomicInteger decided = new AtomicInteger();
+  private final AtomicInteger expiring = new AtomicInteger();
   private final Queue<Long> proposedZxids = new ConcurrentLinkedQueue<>();
   private final AtomicInteger committed = new AtomicInteger();
-  private final Interval interval = new Interval(Reporter.SECOND);
+  private final Interval interval = new Interval(SpanReporter.SECOND);
 
-  /** The server has not heard of a session in time, and is about to close it. */
+  /** Called when a session has timed out, before the server closes it. */
   void onExpiring() {
-    decided.incrementAndGet();
+    expiring.incrementAndGet();
   }
 
-  /** Takes the {@code TxnHeader} of any proposal. */
+  /** Called for every proposal. {@code header} is its {@code TxnHeader}. */
   void onProposing(Object header) {
-    // Clients close sessions with the same transaction, but number their requests.
-    if (decided.get() > 0
-        && Fields.TYPE.getLong(header) == CLOSE_SESSION
-        && Fields.CXID.getLong(header) == 0) {
-      decided.decrementAndGet();
-      proposedZxids.add(Fields.ZXID.getLong(header));
+    // A client closes its session with the same transaction type, but with a cxid other than 0.
+    if (expiring.get() > 0
+        && ZkAccessors.TYPE.getLong(header) == CLOSE_SESSION
+        && ZkAccessors.CXID.getLong(header) == 0) {
+      expiring.decrementAndGet();
+      proposedZxids.add(ZkAccessors.ZXID.getLong(header));
     }
   }
 
@@ -46,9 +46,9 @@ final class SessionExpiries {
     }
   }
 
-  /** The leader that decided is gone. */
-  void onPhase() {
-    decided.set(0);
+  /** Discards uncommitted expiries, since this server no longer leads. */
+  void onPhaseChange() {
+    expiring.set(0);
     proposedZxids.clear();
   }
 

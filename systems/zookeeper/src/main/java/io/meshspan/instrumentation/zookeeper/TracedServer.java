@@ -3,86 +3,94 @@ package io.meshspan.instrumentation.zookeeper;
 import io.meshspan.api.raft.RaftProtocol;
 import io.meshspan.api.raft.RaftRole;
 import io.meshspan.instrumentation.common.server.NodeSpans;
-import io.meshspan.instrumentation.common.server.RaftGroup;
+import io.meshspan.instrumentation.common.server.RaftGroupDescriptor;
 import io.meshspan.instrumentation.common.server.RaftMember;
 import io.meshspan.instrumentation.common.server.RaftStatus;
-import io.meshspan.instrumentation.common.server.Reporter;
 import io.meshspan.instrumentation.common.server.ServerIdentity;
+import io.meshspan.instrumentation.common.server.SpanReporter;
 
-/** The server that this JVM traces. It keeps the phase, on which all else depends. Thread-safe. */
+/**
+ * The ZooKeeper server that this JVM traces. Passes its phase changes to the other components.
+ * Thread-safe.
+ */
 final class TracedServer {
-  static final RaftGroup ENSEMBLE = new RaftGroup(RaftProtocol.ZAB, "ensemble");
+  static final RaftGroupDescriptor ENSEMBLE =
+      new RaftGroupDescriptor(RaftProtocol.ZAB, "ensemble", /* observesAllVotes= */ false);
 
-  final Peer peer;
-  final Reporter reporter;
+  final QuorumPeerView peer;
+  final SpanReporter reporter;
   final RaftMember member;
-  final Elections elections;
+  final ZabElections elections;
   final CatchUps catchUps;
-  final Proposals proposals;
+  final ZabProposals proposals;
   final SessionExpiries expiries = new SessionExpiries();
   final QuorumLinks links;
 
-  private volatile Phase phase;
+  private volatile ZabPhase phase;
   private volatile RaftRole role;
 
-  private TracedServer(Peer peer) {
+  TracedServer(QuorumPeerView peer, SpanReporter reporter) {
     this.peer = peer;
-    // No cluster id: the list of members differs between servers, and changes.
-    reporter = new Reporter(new ServerIdentity("zookeeper", peer.id(), ""));
+    this.reporter = reporter;
     reporter.everyRound(this::report); // first, so that the member's status is fresh
     member = new RaftMember(reporter, ENSEMBLE);
-    elections = new Elections(peer, member);
+    elections = new ZabElections(peer, reporter, member);
     catchUps = new CatchUps(peer, reporter);
-    proposals = new Proposals(peer, member.log());
-    links = new QuorumLinks(peer);
+    proposals = new ZabProposals(peer, reporter, member.log());
+    links = new QuorumLinks(peer, reporter);
   }
 
   /** Starts to trace a {@code QuorumPeer}, in whatever phase it is. */
   static TracedServer start(Object quorumPeer) {
-    TracedServer server = new TracedServer(new Peer(quorumPeer));
-    server.onPhase(server.peer.phase());
+    QuorumPeerView peer = new QuorumPeerView(quorumPeer);
+    // No cluster id: the list of members differs between servers, and changes.
+    ServerIdentity identity = new ServerIdentity("zookeeper", Long.toString(peer.id()), "");
+    TracedServer server = new TracedServer(peer, new SpanReporter(identity, System::nanoTime));
+    server.onPhaseChange(peer.phase());
     server.reporter.start();
     return server;
   }
 
-  /** Whether it serves under a leader, and acknowledges proposals. */
+  /** Whether this server is a follower that serves clients and acknowledges proposals. */
   boolean isFollowing() {
-    return role == RaftRole.FOLLOWER && phase == Phase.BROADCAST;
+    return role == RaftRole.FOLLOWER && phase == ZabPhase.BROADCAST;
   }
 
-  /** Repeating a phase is harmless. An election is repeated if the chosen leader cannot start. */
-  synchronized void onPhase(Phase next) {
-    elections.onPhase(next);
+  /**
+   * May be called again for the same phase. ELECTION repeats if the elected leader fails to start.
+   */
+  synchronized void onPhaseChange(ZabPhase next) {
+    elections.onPhaseChange(next);
     if (next != phase) {
-      catchUps.onPhase(next);
-      proposals.onPhase();
-      expiries.onPhase();
+      catchUps.onPhaseChange(next);
+      proposals.onPhaseChange();
+      expiries.onPhaseChange();
       phase = next;
       role = roleIn(next);
       updateStatus();
     }
   }
 
-  private RaftRole roleIn(Phase current) {
+  private RaftRole roleIn(ZabPhase current) {
     if (peer.isObserver()) {
       return RaftRole.OBSERVER;
     }
     if (peer.isLeading()) {
-      return current == Phase.BROADCAST ? RaftRole.LEADER : RaftRole.CANDIDATE;
+      return current == ZabPhase.BROADCAST ? RaftRole.LEADER : RaftRole.CANDIDATE;
     }
-    return current == Phase.ELECTION ? RaftRole.CANDIDATE : RaftRole.FOLLOWER;
+    return current == ZabPhase.ELECTION ? RaftRole.CANDIDATE : RaftRole.FOLLOWER;
   }
 
   private void updateStatus() {
-    long leaderId =
-        phase != Phase.BROADCAST
-            ? RaftStatus.NO_LEADER
-            : role == RaftRole.LEADER ? peer.id() : peer.leaderId();
+    String leaderId =
+        phase == ZabPhase.BROADCAST
+            ? Long.toString(role == RaftRole.LEADER ? peer.id() : peer.leaderId())
+            : null;
     member.update(new RaftStatus(role, peer.epoch(), leaderId, peer.voters()));
   }
 
   private void report(NodeSpans spans) {
-    if (!peer.isRunning()) { // an application that embeds ZooKeeper lives on
+    if (!peer.isRunning()) { // the JVM outlives an embedded server
       reporter.stop("the server was shut down");
       return;
     }

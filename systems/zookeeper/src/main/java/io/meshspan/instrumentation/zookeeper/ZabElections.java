@@ -1,92 +1,97 @@
 package io.meshspan.instrumentation.zookeeper;
 
 import io.meshspan.api.raft.ElectionOutcome;
-import io.meshspan.instrumentation.common.server.Candidacy;
+import io.meshspan.instrumentation.common.server.ElectionAttempt;
 import io.meshspan.instrumentation.common.server.RaftMember;
+import io.meshspan.instrumentation.common.server.SpanReporter;
 import java.util.Collection;
 
 /**
- * Reports a voter's {@code raft.leader_election}: from the loss of its leader until it serves
- * again, or until it fails to establish itself as leader. Thread-safe.
+ * Reports a voter's {@code raft.leader_election}. The span starts when the server loses its leader.
+ * It ends when the server serves clients again, or fails to establish itself as leader.
+ * Thread-safe.
  */
-final class Elections {
-  private final Peer peer;
+final class ZabElections {
+  private final QuorumPeerView peer;
+  private final SpanReporter reporter;
   private final RaftMember member;
 
-  /** Null while the server serves. */
-  private Candidacy candidacy;
+  /** Null while the server serves clients. */
+  private ElectionAttempt attempt;
 
   private boolean isChosen;
   private long chosenAt;
   private long epochWhenChosen;
 
-  Elections(Peer peer, RaftMember member) {
+  ZabElections(QuorumPeerView peer, SpanReporter reporter, RaftMember member) {
+    this.reporter = reporter;
     this.peer = peer;
     this.member = member;
   }
 
   /**
-   * The servers have agreed on this one as their leader.
+   * Called when leader election has chosen this server.
    *
    * @param votes ZooKeeper's {@code SyncedLearnerTracker}; null if an oracle has decided
    */
   synchronized void onChosen(Object votes) {
-    choose();
+    markChosen();
     if (votes != null) {
-      for (Object voteSet : (Collection<?>) Fields.VOTE_SETS.get(votes)) {
-        for (Object voter : (Collection<?>) Fields.VOTE_SET_IDS.get(voteSet)) {
-          candidacy.voted((Long) voter, true);
+      for (Object voteSet : (Collection<?>) ZkAccessors.VOTE_SETS.get(votes)) {
+        for (Object voter : (Collection<?>) ZkAccessors.VOTE_SET_IDS.get(voteSet)) {
+          attempt.voted(voter.toString(), true);
         }
       }
     }
   }
 
-  synchronized void onPhase(Phase phase) {
+  synchronized void onPhaseChange(ZabPhase phase) {
     switch (phase) {
       case ELECTION -> {
         if (isChosen) {
-          fail();
+          endFailedLeadership();
         }
-        stand();
+        ensureStarted();
       }
       case DISCOVERY, SYNCHRONIZATION -> {
-        stand();
+        ensureStarted();
         if (peer.isLeading()) {
-          choose(); // a reconfiguration appoints a leader without votes
+          markChosen(); // a reconfiguration appoints a leader without votes
         }
       }
       case BROADCAST -> end(peer.epoch(), isChosen ? ElectionOutcome.WON : ElectionOutcome.JOINED);
     }
   }
 
-  private void stand() {
-    if (candidacy == null) {
-      candidacy = member.stand();
+  private void ensureStarted() {
+    if (attempt == null) {
+      attempt = member.startElection();
     }
   }
 
-  private void choose() {
-    stand();
+  private void markChosen() {
+    ensureStarted();
     if (!isChosen) {
       isChosen = true;
-      chosenAt = System.nanoTime();
-      epochWhenChosen = peer.phase() == Phase.SYNCHRONIZATION ? 0 : peer.acceptedEpoch();
+      chosenAt = reporter.nanoTime();
+      epochWhenChosen = peer.phase() == ZabPhase.SYNCHRONIZATION ? 0 : peer.acceptedEpoch();
     }
   }
 
-  private void fail() {
-    // Without a majority's answer a leader proposes no epoch. It would have been the next one.
+  private void endFailedLeadership() {
+    // A leader proposes no epoch until a majority connects. Report the one that it would have
+    // proposed.
     long epoch = Math.max(peer.acceptedEpoch(), epochWhenChosen + 1);
     // ZooKeeper counts in whole milliseconds, so its wait can end a little early.
-    boolean hasTimedOut = System.nanoTime() - chosenAt > peer.initLimitNanos() * 9 / 10;
+    boolean hasTimedOut = reporter.nanoTime() - chosenAt > peer.initLimitNanos() * 9 / 10;
     end(epoch, hasTimedOut ? ElectionOutcome.TIMED_OUT : ElectionOutcome.LOST);
   }
 
   private void end(long epoch, ElectionOutcome outcome) {
-    if (candidacy != null && !peer.isObserver()) {
-      candidacy.endElection(epoch, outcome);
+    if (attempt != null && !peer.isObserver()) {
+      attempt.endElection(epoch, outcome);
     }
-    candidacy = null;
+    attempt = null;
     isChosen = false;
   }
 }

@@ -1,13 +1,13 @@
 package io.meshspan.instrumentation.zookeeper;
 
 /** The phases of Zab, named as in ZooKeeper's {@code ZabState}. Only the last serves clients. */
-enum Phase {
+enum ZabPhase {
   ELECTION,
   DISCOVERY,
   SYNCHRONIZATION,
   BROADCAST;
 
-  static Phase of(Object zabState) {
+  static ZabPhase of(Object zabState) {
     return valueOf(((Enum<?>) zabState).name());
   }
 }

@@ -3,76 +3,82 @@ package io.meshspan.instrumentation.zookeeper;
 import io.meshspan.api.raft.RaftRole;
 import io.meshspan.instrumentation.common.server.LogEntry;
 import io.meshspan.instrumentation.common.server.ReplicatedLog;
+import io.meshspan.instrumentation.common.server.SpanReporter;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Follows proposals through the log. A probe is identified by its zxid and by the time that the
- * leader wrote into it, which every server reads alike. Thread-safe.
+ * Traces proposals through the log. A probe is identified by its zxid and by the timestamp that the
+ * leader wrote into it; both are the same on every server. Thread-safe.
  */
-final class Proposals {
+final class ZabProposals {
   /** A probe that this follower has received and not yet flushed. */
   private record Received(Object request, LogEntry entry, long start) {}
 
-  private final Peer peer;
+  private final QuorumPeerView peer;
+  private final SpanReporter reporter;
   private final ReplicatedLog log;
   private final Queue<Received> received = new ConcurrentLinkedQueue<>();
 
-  Proposals(Peer peer, ReplicatedLog log) {
+  ZabProposals(QuorumPeerView peer, SpanReporter reporter, ReplicatedLog log) {
+    this.reporter = reporter;
     this.peer = peer;
     this.log = log;
   }
 
-  /** This leader is about to send a transaction, given by its {@code TxnHeader}. */
+  /** Called before this leader sends a transaction. {@code header} is its {@code TxnHeader}. */
   void onProposing(Object header) {
-    if (log.takeProbe(Fields.TIME.getLong(header))) {
-      log.proposedProbe(entryOf(header), System.nanoTime(), peer.voters());
+    if (log.takeProbe(ZkAccessors.TIME.getLong(header))) {
+      log.probeProposed(entryOf(header), reporter.nanoTime(), peer.voters());
     }
   }
 
   void onAcknowledged(long followerId, long zxid) {
-    log.acknowledged(followerId, Zxids.counter(zxid));
+    if (log.hasProbes()) {
+      log.acknowledged(Long.toString(followerId), Zxids.counter(zxid));
+    }
   }
 
   void onCommitted(long zxid) {
     log.committed(Zxids.counter(zxid));
   }
 
-  /** This follower has queued a proposal for its disk. */
+  /** Called when this follower queues a proposal for its disk. */
   void onReceived(Object request) {
-    Object header = Fields.REQUEST_HEADER.get(request);
-    if (log.takeProbe(Fields.TIME.getLong(header))) {
-      received.add(new Received(request, entryOf(header), System.nanoTime()));
+    Object header = ZkAccessors.REQUEST_HEADER.get(request);
+    if (log.takeProbe(ZkAccessors.TIME.getLong(header))) {
+      received.add(new Received(request, entryOf(header), reporter.nanoTime()));
     }
   }
 
-  /** This follower has flushed a proposal, and acknowledges it. */
+  /** Called when this follower has flushed a proposal, before it sends the acknowledgement. */
   void onStored(Object request) {
     Received oldest = received.peek();
     if (oldest != null && oldest.request() == request && received.remove(oldest)) {
-      log.storedProbe(oldest.entry(), oldest.start());
+      log.probeStored(oldest.entry(), oldest.start());
     }
   }
 
-  /** What was not acknowledged before a change of the phase never will be. */
-  void onPhase() {
+  /** Proposals that are unacknowledged when the phase changes are never acknowledged. */
+  void onPhaseChange() {
     received.clear();
   }
 
-  /** Reads how far the log has come, which an idle server's hooks would never tell. */
+  /** Reads the proposed and committed indexes, since an idle server calls no hook. */
   void refresh(RaftRole role) {
     long epoch = peer.epoch();
     Object leader = role == RaftRole.LEADER ? peer.leader() : null;
     if (leader == null) {
-      log.committed(Zxids.indexIn(epoch, Fields.LAST_APPLIED.getLong(peer.database())));
+      log.committed(Zxids.indexIn(epoch, ZkAccessors.LAST_APPLIED.getLong(peer.database())));
     } else {
-      log.proposed(Zxids.indexIn(epoch, Fields.LAST_PROPOSED.getLong(leader)));
-      log.committed(Zxids.indexIn(epoch, Fields.LAST_COMMITTED.getLong(leader)));
+      log.proposed(Zxids.indexIn(epoch, ZkAccessors.LAST_PROPOSED.getLong(leader)));
+      log.committed(Zxids.indexIn(epoch, ZkAccessors.LAST_COMMITTED.getLong(leader)));
     }
   }
 
   private static LogEntry entryOf(Object header) {
-    long zxid = Fields.ZXID.getLong(header);
-    return new LogEntry(Zxids.epoch(zxid), Zxids.counter(zxid), 1, Fields.TIME.getLong(header));
+    long zxid = ZkAccessors.ZXID.getLong(header);
+    return new LogEntry(
+        Zxids.epoch(zxid), Zxids.counter(zxid), 1, ZkAccessors.TIME.getLong(header));
   }
 }

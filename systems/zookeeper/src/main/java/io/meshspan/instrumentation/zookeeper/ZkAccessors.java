@@ -3,10 +3,10 @@ package io.meshspan.instrumentation.zookeeper;
 import io.meshspan.instrumentation.common.hooks.Accessor;
 
 /**
- * What is read from ZooKeeper's objects. Most of its getters take a lock, which it holds while it
- * writes to disk, so these are fields. They may be read a moment out of date.
+ * Everything that the hooks read from ZooKeeper's objects. Most are fields, because many getters
+ * take a lock that ZooKeeper holds during disk writes. A value may be slightly stale.
  */
-final class Fields {
+final class ZkAccessors {
   static final String SERVER = "org.apache.zookeeper.server.";
   static final String QUORUM = SERVER + "quorum.";
 
@@ -61,5 +61,5 @@ final class Fields {
   static final Accessor TYPE = Accessor.of("getType", HEADER);
   static final Accessor CXID = Accessor.of("getCxid", HEADER);
 
-  private Fields() {}
+  private ZkAccessors() {}
 }

@@ -4,18 +4,20 @@ import io.meshspan.instrumentation.common.server.ServerHost;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * What {@link ZooKeeperAdvice} calls, on ZooKeeper's threads. A parameter named {@code peer} is a
- * {@code QuorumPeer}. The first one that a hook meets is traced, so an agent that is attached later
- * finds it too; other servers in the same JVM are ignored.
+ * Entry points for {@link ZooKeeperAdvice}, called on ZooKeeper's threads. A parameter named {@code
+ * peer} is a {@code QuorumPeer}. The first one that any hook sees is traced, which also works after
+ * a late attach. Other servers in the same JVM are ignored.
  */
 public final class ZooKeeperHooks {
-  private static final String STANDALONE = Fields.SERVER + "ZooKeeperServer";
+  private static final String STANDALONE = ZkAccessors.SERVER + "ZooKeeperServer";
   private static final AtomicBoolean hasWarned = new AtomicBoolean();
   private static volatile TracedServer traced;
 
   private ZooKeeperHooks() {}
 
-  /** Takes the {@code ZooKeeperServer} that starts. An ensemble's servers are of subclasses. */
+  /**
+   * Warns if a {@code ZooKeeperServer} is standalone. The servers of an ensemble are subclasses.
+   */
   public static void onServer(Object server) {
     if (!hasWarned.get() && server.getClass().getName().equals(STANDALONE)) {
       warnOnce(
@@ -25,20 +27,22 @@ public final class ZooKeeperHooks {
   }
 
   public static void onZabState(Object peer, Object zabState) {
-    with(peer, zabState, (server, state) -> server.onPhase(Phase.of(state)));
+    observe(peer, zabState, (server, state) -> server.onPhaseChange(ZabPhase.of(state)));
   }
 
-  /** The server gives up its role. Shutting down takes time, in which it already serves nobody. */
+  /**
+   * Called when the server starts to give up its role. It serves no clients during the shutdown.
+   */
   public static void onRoleEnding(Object peer) {
-    with(peer, Phase.ELECTION, TracedServer::onPhase);
+    observe(peer, ZabPhase.ELECTION, TracedServer::onPhaseChange);
   }
 
   public static void onSyncMode(Object peer, Object syncMode) {
-    with(peer, syncMode, (server, mode) -> server.catchUps.onMode(mode));
+    observe(peer, syncMode, (server, mode) -> server.catchUps.onMode(mode));
   }
 
   public static void onLeaderChosen(Object peer, long leaderId, Object votes) {
-    with(
+    observe(
         peer,
         votes,
         (server, tracker) -> {
@@ -48,35 +52,38 @@ public final class ZooKeeperHooks {
         });
   }
 
-  /** Runs every three seconds at least, in any role; then the message is null. */
+  /** Called at least every three seconds in any role. {@code message} is null if none arrived. */
   public static void onElectionMessage(Object peer, Object message) {
-    with(
+    observe(
         peer,
         message,
         (server, received) -> {
           if (received != null) {
-            server.links.onVote(Fields.MESSAGE_SENDER.getLong(received));
+            server.links.onVote(ZkAccessors.MESSAGE_SENDER.getLong(received));
           }
         });
   }
 
   public static void onLeaderPacket(Object peer) {
-    with(peer, null, (server, nothing) -> server.links.onLeaderPacket());
+    observe(peer, null, (server, nothing) -> server.links.onLeaderPacket());
   }
 
-  /** The master is the leader, or a follower that serves observers. */
+  /** {@code master} is the leader, or a follower that serves observers. */
   public static void onPing(Object master, Object handler) {
-    if (Fields.LEADER_PEER.appliesTo(master)) {
-      with(Fields.LEADER_PEER.get(master), handler, (server, each) -> server.links.onPing(each));
+    if (ZkAccessors.LEADER_PEER.appliesTo(master)) {
+      observe(
+          ZkAccessors.LEADER_PEER.get(master),
+          handler,
+          (server, each) -> server.links.onPing(each));
     }
   }
 
   public static void onProposing(Object peer, Object request) {
-    with(
+    observe(
         peer,
         request,
         (server, proposed) -> {
-          Object header = Fields.REQUEST_HEADER.get(proposed);
+          Object header = ZkAccessors.REQUEST_HEADER.get(proposed);
           server.proposals.onProposing(header);
           server.expiries.onProposing(header);
         });
@@ -97,7 +104,7 @@ public final class ZooKeeperHooks {
     }
   }
 
-  /** A {@code ZooKeeperServer} in any role queues a transaction for its disk. */
+  /** Called when a server in any role queues a transaction for its disk. */
   public static void onLogging(Object zooKeeperServer, Object request) {
     TracedServer server = active();
     if (server == null) {
@@ -133,7 +140,7 @@ public final class ZooKeeperHooks {
   }
 
   /** The argument is passed through, so that the actions of hot hooks capture nothing. */
-  private static <T> void with(Object peer, T argument, Action<T> action) {
+  private static <T> void observe(Object peer, T argument, Action<T> action) {
     TracedServer server = serverOf(peer);
     if (server != null) {
       run(server, argument, action);
@@ -149,10 +156,10 @@ public final class ZooKeeperHooks {
   }
 
   private static boolean owns(TracedServer server, Object zooKeeperServer) {
-    return Fields.SERVER_DATABASE.get(zooKeeperServer) == server.peer.database();
+    return ZkAccessors.SERVER_DATABASE.get(zooKeeperServer) == server.peer.database();
   }
 
-  /** Null if no server is traced, or no longer. */
+  /** Returns null if no server is traced, or tracing has stopped. */
   private static TracedServer active() {
     TracedServer server = traced;
     return server == null || server.reporter.isStopped() ? null : server;
@@ -164,7 +171,7 @@ public final class ZooKeeperHooks {
       start(peer);
     }
     TracedServer server = active();
-    return server != null && server.peer.is(peer) ? server : null;
+    return server != null && server.peer.wraps(peer) ? server : null;
   }
 
   private static synchronized void start(Object peer) {

@@ -1,8 +1,8 @@
 package io.meshspan.instrumentation.zookeeper;
 
 import static io.meshspan.instrumentation.common.hooks.Hook.required;
-import static io.meshspan.instrumentation.zookeeper.Fields.QUORUM;
-import static io.meshspan.instrumentation.zookeeper.Fields.SERVER;
+import static io.meshspan.instrumentation.zookeeper.ZkAccessors.QUORUM;
+import static io.meshspan.instrumentation.zookeeper.ZkAccessors.SERVER;
 
 import io.meshspan.instrumentation.common.hooks.Accessor;
 import io.meshspan.instrumentation.common.hooks.Hook;
@@ -78,7 +78,7 @@ public final class ZooKeeperLibrary implements LibraryHooks {
 
   @Override
   public List<Accessor> accessors() {
-    return Accessor.declaredIn(Fields.class);
+    return Accessor.declaredIn(ZkAccessors.class);
   }
 
   @Override

@@ -12,7 +12,7 @@ final class Zxids {
     return zxid & 0xffff_ffffL;
   }
 
-  /** How many entries of an epoch a log has that ends with a zxid. */
+  /** Returns how many entries of an epoch are in a log that ends with {@code zxid}. */
   static long indexIn(long epoch, long zxid) {
     return epoch(zxid) == epoch ? counter(zxid) : 0;
   }

@@ -1,22 +1,22 @@
 package io.meshspan.instrumentation.zookeeper;
 
-import static io.meshspan.instrumentation.common.server.Reporter.ROUND;
-import static io.meshspan.instrumentation.common.server.Reporter.SECOND;
+import static io.meshspan.instrumentation.common.server.SpanReporter.ROUND;
+import static io.meshspan.instrumentation.common.server.SpanReporter.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.instrumentation.zookeeper.Link.Election;
-import io.meshspan.instrumentation.zookeeper.Link.Need;
-import io.meshspan.instrumentation.zookeeper.Link.Quorum;
-import io.meshspan.instrumentation.zookeeper.Link.State;
+import io.meshspan.instrumentation.zookeeper.LinkStateMachine.ElectionConnection;
+import io.meshspan.instrumentation.zookeeper.LinkStateMachine.Need;
+import io.meshspan.instrumentation.zookeeper.LinkStateMachine.QuorumConnection;
+import io.meshspan.instrumentation.zookeeper.LinkStateMachine.State;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class LinkTest {
-  private static final Quorum ANSWERING = new Quorum(true, 2 * SECOND);
-  private static final Quorum SILENT = new Quorum(false, 2 * SECOND);
+class LinkStateMachineTest {
+  private static final QuorumConnection ANSWERING = new QuorumConnection(true, 2 * SECOND);
+  private static final QuorumConnection SILENT = new QuorumConnection(false, 2 * SECOND);
 
-  private final Link link = new Link();
+  private final LinkStateMachine link = new LinkStateMachine();
 
   @Test
   void silenceOnAnOpenConnectionIsATimeoutUntilAPacketArrives() {
@@ -27,74 +27,80 @@ class LinkTest {
   }
 
   @Test
-  void aPeerThatOwesNothingMayStaySilent() {
-    assertThat(connected(100, new Quorum(false, Quorum.UNLIMITED))).containsOnly(State.UP);
+  void silenceIsNoTimeoutWhileNoPacketIsExpected() {
+    assertThat(connected(100, new QuorumConnection(false, QuorumConnection.NO_TIMEOUT)))
+        .containsOnly(State.UP);
   }
 
   @Test
-  void aServerThatStoodStillDoesNotBlameItsPeer() {
+  void aServerThatWasPausedDoesNotBlameItsPeer() {
     connected(1, ANSWERING);
 
     link.connected(SILENT, 15 * SECOND);
 
     assertThat(link.state()).isEqualTo(State.UP);
-    assertThat(disconnected(20, Need.VOTE, Election.IDLE)).containsOnly(State.UNUSED);
+    assertThat(disconnected(20, Need.VOTE, ElectionConnection.IDLE)).containsOnly(State.UNUSED);
   }
 
   @Test
   void theEndOfBothConnectionsIsAClosedLinkForAsLongAsThePeerIsNeeded() {
     connected(1, ANSWERING);
 
-    assertThat(disconnected(2, Need.CONNECTION, Election.ABSENT)).endsWith(State.CLOSED);
-    assertThat(disconnected(100, Need.CONNECTION, Election.ABSENT)).containsOnly(State.CLOSED);
-    assertThat(disconnected(1, Need.NOTHING, Election.ABSENT)).containsExactly(State.UNUSED);
+    assertThat(disconnected(2, Need.CONNECTION, ElectionConnection.ABSENT)).endsWith(State.CLOSED);
+    assertThat(disconnected(100, Need.CONNECTION, ElectionConnection.ABSENT))
+        .containsOnly(State.CLOSED);
+    assertThat(disconnected(1, Need.NOTHING, ElectionConnection.ABSENT))
+        .containsExactly(State.UNUSED);
   }
 
   @Test
   void aFollowerReportsItsDeadLeaderThoughItHasANewOne() {
     connected(1, ANSWERING);
 
-    assertThat(disconnected(7, Need.NOTHING, Election.ABSENT))
+    assertThat(disconnected(7, Need.NOTHING, ElectionConnection.ABSENT))
         .contains(State.CLOSED)
         .endsWith(State.UNUSED);
   }
 
   @Test
   void aServerThatWasNeverReachedIsNotReported() {
-    assertThat(disconnected(100, Need.CONNECTION, Election.ABSENT)).containsOnly(State.UNUSED);
+    assertThat(disconnected(100, Need.CONNECTION, ElectionConnection.ABSENT))
+        .containsOnly(State.UNUSED);
   }
 
   @Test
   void aReplacedElectionConnectionIsNoClosedLink() {
-    disconnected(1, Need.VOTE, Election.IDLE);
+    disconnected(1, Need.VOTE, ElectionConnection.IDLE);
 
-    assertThat(disconnected(1, Need.VOTE, Election.ABSENT)).containsOnly(State.UNUSED);
-    assertThat(disconnected(1, Need.VOTE, Election.IDLE)).containsOnly(State.UNUSED);
-    assertThat(disconnected(1, Need.VOTE, Election.ABSENT)).containsOnly(State.UNUSED);
+    assertThat(disconnected(1, Need.VOTE, ElectionConnection.ABSENT)).containsOnly(State.UNUSED);
+    assertThat(disconnected(1, Need.VOTE, ElectionConnection.IDLE)).containsOnly(State.UNUSED);
+    assertThat(disconnected(1, Need.VOTE, ElectionConnection.ABSENT)).containsOnly(State.UNUSED);
   }
 
   @Test
   void connectionsThatAReconfigurationEndsAreNoClosedLink() {
     connected(1, ANSWERING);
 
-    assertThat(disconnected(10, Need.CONNECTION, Election.UNKNOWN)).containsOnly(State.UNUSED);
-    assertThat(disconnected(2, Need.CONNECTION, Election.ABSENT)).endsWith(State.CLOSED);
+    assertThat(disconnected(10, Need.CONNECTION, ElectionConnection.UNKNOWN))
+        .containsOnly(State.UNUSED);
+    assertThat(disconnected(2, Need.CONNECTION, ElectionConnection.ABSENT)).endsWith(State.CLOSED);
   }
 
   @Test
   void onlyAVoteShowsThatADeadServerIsBack() {
     connected(1, ANSWERING);
-    disconnected(2, Need.VOTE, Election.ABSENT);
+    disconnected(2, Need.VOTE, ElectionConnection.ABSENT);
 
-    assertThat(disconnected(10, Need.VOTE, Election.IDLE)).containsOnly(State.CLOSED);
-    assertThat(disconnected(1, Need.VOTE, Election.ACTIVE)).containsOnly(State.UNUSED);
+    assertThat(disconnected(10, Need.VOTE, ElectionConnection.IDLE)).containsOnly(State.CLOSED);
+    assertThat(disconnected(1, Need.VOTE, ElectionConnection.ACTIVE)).containsOnly(State.UNUSED);
   }
 
   @Test
   void aTimeoutStaysOneAfterZooKeeperHasClosedTheConnections() {
     timeOut();
 
-    assertThat(disconnected(100, Need.VOTE, Election.ABSENT)).containsOnly(State.TIMED_OUT);
+    assertThat(disconnected(100, Need.VOTE, ElectionConnection.ABSENT))
+        .containsOnly(State.TIMED_OUT);
   }
 
   @Test
@@ -102,8 +108,10 @@ class LinkTest {
     timeOut();
 
     for (int attempt = 0; attempt < 5; attempt++) {
-      assertThat(disconnected(2, Need.VOTE, Election.ACTIVE)).containsOnly(State.TIMED_OUT);
-      assertThat(disconnected(20, Need.CONNECTION, Election.IDLE)).containsOnly(State.TIMED_OUT);
+      assertThat(disconnected(2, Need.VOTE, ElectionConnection.ACTIVE))
+          .containsOnly(State.TIMED_OUT);
+      assertThat(disconnected(20, Need.CONNECTION, ElectionConnection.IDLE))
+          .containsOnly(State.TIMED_OUT);
     }
   }
 
@@ -111,9 +119,9 @@ class LinkTest {
   void aTimeoutEndsWhenThePeerVotesThoughNoMajorityForms() {
     timeOut();
 
-    disconnected(1, Need.VOTE, Election.ACTIVE);
+    disconnected(1, Need.VOTE, ElectionConnection.ACTIVE);
 
-    assertThat(disconnected(10, Need.VOTE, Election.IDLE)).endsWith(State.UNUSED);
+    assertThat(disconnected(10, Need.VOTE, ElectionConnection.IDLE)).endsWith(State.UNUSED);
   }
 
   private void timeOut() {
@@ -121,11 +129,11 @@ class LinkTest {
     connected(4, SILENT);
   }
 
-  private List<State> connected(int rounds, Quorum quorum) {
+  private List<State> connected(int rounds, QuorumConnection quorum) {
     return statesAfter(rounds, () -> link.connected(quorum, ROUND));
   }
 
-  private List<State> disconnected(int rounds, Need need, Election election) {
+  private List<State> disconnected(int rounds, Need need, ElectionConnection election) {
     return statesAfter(rounds, () -> link.disconnected(need, election, ROUND));
   }
 

@@ -16,11 +16,11 @@ import java.util.stream.Stream;
  * have moved. The property is a method without parameters or, if there is none, a field. It may be
  * private or inherited. Thread-safe.
  *
- * <p>The JIT compiler takes a record's components and a call site's target for constants. So an
+ * <p>The JIT compiler treats a record's components and a call site's target as constants, so an
  * accessor in a static final field compiles to a plain call.
  *
- * @param name of the method or field
- * @param classNames a version fits if one of these types has the property
+ * @param name the name of the method or field
+ * @param classNames a version is supported if one of these types has the property
  * @param reader linked at the first read
  */
 public record Accessor(String name, List<String> classNames, MutableCallSite reader) {
@@ -28,7 +28,7 @@ public record Accessor(String name, List<String> classNames, MutableCallSite rea
   private static final MethodHandle UNLINKED = MethodHandles.identity(Object.class);
 
   /**
-   * A property of a class or interface.
+   * Returns an accessor for a property of a class or interface.
    *
    * @param classNames the names that the type has in the supported versions
    */
@@ -36,7 +36,7 @@ public record Accessor(String name, List<String> classNames, MutableCallSite rea
     return new Accessor(name, List.of(classNames), new MutableCallSite(UNLINKED));
   }
 
-  /** The accessors among the static fields of a class. */
+  /** Returns the accessors in the static fields of a class. */
   public static List<Accessor> declaredIn(Class<?> holder) {
     List<Accessor> all = new ArrayList<>();
     for (Field field : holder.getDeclaredFields()) {
@@ -52,7 +52,7 @@ public record Accessor(String name, List<String> classNames, MutableCallSite rea
     return all;
   }
 
-  /** Whether an object has the type of this property. */
+  /** Returns true if the object is of the type that declares this property. */
   public boolean appliesTo(Object target) {
     return typeOf(target.getClass()) != null;
   }
@@ -64,8 +64,8 @@ public record Accessor(String name, List<String> classNames, MutableCallSite rea
    */
   public Object get(Object target) {
     try {
-      MethodHandle known = reader.getTarget();
-      return known == UNLINKED ? linkAndRead(target) : (Object) known.invokeExact(target);
+      MethodHandle current = reader.getTarget();
+      return current == UNLINKED ? linkAndRead(target) : (Object) current.invokeExact(target);
     } catch (Throwable e) {
       throw new IllegalStateException("cannot read " + this, e);
     }
@@ -80,7 +80,7 @@ public record Accessor(String name, List<String> classNames, MutableCallSite rea
     return (Boolean) get(target);
   }
 
-  /** Threads that race here link the same member. */
+  /** A race is harmless: every thread links the same member. */
   private Object linkAndRead(Object target) throws Throwable {
     AccessibleObject member = find(target.getClass());
     member.setAccessible(true);

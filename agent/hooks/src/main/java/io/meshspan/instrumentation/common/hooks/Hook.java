@@ -6,7 +6,7 @@ import java.util.List;
  * A method of a library, and the advice that is inlined into it.
  *
  * @param signature the name and the simple names of the parameter types, such as {@code
- *     send(Message,long)}; a last {@code ..} stands for any further parameters, and a constructor
+ *     send(Message,long)}; a trailing {@code ..} matches any further parameters, and a constructor
  *     is named {@code <init>}
  * @param fields the fields of the class that the advice reads
  */
@@ -14,8 +14,8 @@ public record Hook(
     String className, String signature, Class<?> advice, List<String> fields, Target target) {
 
   /**
-   * The package of Meshspan's libraries in an application. Joined, since the extension's build
-   * relocates names in constants.
+   * The package of Meshspan's libraries in an application. It is joined at run time because the
+   * extension's build relocates package names in string constants.
    */
   public static final String INSTRUMENTATION_PACKAGE =
       String.join(".", "io", "meshspan", "instrumentation", "");

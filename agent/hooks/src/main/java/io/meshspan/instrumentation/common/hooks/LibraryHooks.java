@@ -29,8 +29,8 @@ public interface LibraryHooks {
   }
 
   /**
-   * Whether the library is the program itself, and its hooks report through a {@code Reporter}. The
-   * stand-alone agent can attach to such a server, and does nothing until the marker is loaded.
+   * Whether the library is the program itself, and its hooks report through a {@code SpanReporter}.
+   * The stand-alone agent can attach to such a server, and does nothing until the marker is loaded.
    */
   default boolean isServer() {
     return true;

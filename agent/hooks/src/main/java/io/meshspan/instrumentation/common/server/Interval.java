@@ -10,13 +10,13 @@ public final class Interval {
     this.nanos = nanos;
   }
 
-  /** True at the first call, and then once in each interval. Rounds may be a little early. */
+  /** Returns true at the first call, then once per interval. Tolerates a round that is early. */
   public boolean isDue(long now) {
     if (hasStarted && now - dueAt < 0) {
       return false;
     }
     hasStarted = true;
-    dueAt = now + nanos - Reporter.ROUND / 2;
+    dueAt = now + nanos - SpanReporter.ROUND / 2;
     return true;
   }
 }

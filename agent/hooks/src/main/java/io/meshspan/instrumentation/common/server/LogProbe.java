@@ -10,49 +10,53 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** An entry that the leader traces, from its proposal until all voters have it. Not thread-safe. */
+/**
+ * A probe: a log entry that the leader traces from its proposal until all voters have it. Not
+ * thread-safe.
+ */
 final class LogProbe {
   private final LogEntry entry;
   private final long start;
-  private final Set<Long> waitingFor;
-  private final Map<Long, Long> acknowledgedAt = new HashMap<>();
+  private final Set<String> pendingFollowers;
+  private final Map<String, Long> acknowledgedAt = new HashMap<>();
   private boolean isCommitted;
   private long committedAt;
 
-  LogProbe(LogEntry entry, long start, Set<Long> followers) {
+  LogProbe(LogEntry entry, long start, Set<String> followers) {
     this.entry = entry;
     this.start = start;
-    this.waitingFor = followers;
+    this.pendingFollowers = followers;
   }
 
   long start() {
     return start;
   }
 
-  void acknowledged(long followerId, long index) {
-    if (index >= entry.index() && waitingFor.remove(followerId)) {
-      acknowledgedAt.put(followerId, System.nanoTime());
+  void acknowledged(String followerId, long index, long now) {
+    if (index >= entry.index() && pendingFollowers.remove(followerId)) {
+      acknowledgedAt.put(followerId, now);
     }
   }
 
-  void committed(long index) {
+  void committed(long index, long now) {
     if (index >= entry.index() && !isCommitted) {
       isCommitted = true;
-      committedAt = System.nanoTime();
+      committedAt = now;
     }
   }
 
   boolean isComplete() {
-    return isCommitted && waitingFor.isEmpty();
+    return isCommitted && pendingFollowers.isEmpty();
   }
 
   /**
-   * Records the trace. An entry that was not committed has no {@code raft.commit}, which would say
-   * that the group works.
+   * Records the trace. An uncommitted entry gets no {@code raft.commit} span, because the backend
+   * takes that span as proof that the group makes progress.
    *
-   * @param isOverdue whether the followers that have not answered had time to
+   * @param isOverdue true to report the followers that have not acknowledged the entry as
+   *     unreachable
    */
-  void record(NodeSpans spans, RaftGroup group, long end, boolean isOverdue) {
+  void record(NodeSpans spans, RaftGroupDescriptor group, long end, boolean isOverdue) {
     TraceContext parent = TraceContext.none();
     if (isCommitted) {
       CommitEntriesSpan commit = spans.raft(start).commitEntries(entry.count(), entry.index());
@@ -64,27 +68,30 @@ final class LogProbe {
       parent = commit.trace();
       spans.end(commit, committedAt);
     }
-    for (Map.Entry<Long, Long> each : acknowledgedAt.entrySet()) {
+    for (Map.Entry<String, Long> each : acknowledgedAt.entrySet()) {
       spans.end(
-          copy(spans, group, parent, each.getKey()).outcome(ReplicationOutcome.MATCHED),
+          replicationSpan(spans, group, parent, each.getKey()).outcome(ReplicationOutcome.MATCHED),
           each.getValue());
     }
-    for (long follower : isOverdue ? waitingFor : Set.<Long>of()) {
-      spans.end(copy(spans, group, parent, follower).outcome(ReplicationOutcome.UNREACHABLE), end);
+    for (String follower : isOverdue ? pendingFollowers : Set.<String>of()) {
+      spans.end(
+          replicationSpan(spans, group, parent, follower).outcome(ReplicationOutcome.UNREACHABLE),
+          end);
     }
   }
 
-  private LogReplicationSpan copy(
-      NodeSpans spans, RaftGroup group, TraceContext parent, long follower) {
+  private LogReplicationSpan replicationSpan(
+      NodeSpans spans, RaftGroupDescriptor group, TraceContext parent, String follower) {
     RaftSpans raft =
         spans
             .raft(start)
             .continuing(parent)
             .linkedTo(spans.aliasOf(entry.key(group), follower).declaration());
-    return describe(raft.logReplication(spans.identity().nameOf(follower)), group, entry);
+    return withEntry(raft.logReplication(spans.identity().nameOf(follower)), group, entry);
   }
 
-  static LogReplicationSpan describe(LogReplicationSpan span, RaftGroup group, LogEntry entry) {
+  static LogReplicationSpan withEntry(
+      LogReplicationSpan span, RaftGroupDescriptor group, LogEntry entry) {
     return span.entriesCount(entry.count())
         .term(entry.term())
         .logIndex(entry.index())

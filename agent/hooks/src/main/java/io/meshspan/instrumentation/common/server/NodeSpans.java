@@ -9,14 +9,14 @@ import io.meshspan.api.replication.ReplicationSpans;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
-/** Starts and ends one node's spans, at times given by {@link System#nanoTime()}. */
+/** Starts and ends one node's spans, at times given by {@link SpanReporter#nanoTime()}. */
 public final class NodeSpans {
   private final ServerIdentity identity;
   private final Meshspan meshspan;
   private final long nowNanos;
   private final Instant now;
 
-  /** All times are converted by one pair of readings, so that spans keep their order. */
+  /** Converts all times with one pair of clock readings, so that spans keep their order. */
   public NodeSpans(ServerIdentity identity, Meshspan meshspan, long nowNanos, Instant now) {
     this.identity = identity;
     this.meshspan = meshspan;
@@ -28,7 +28,7 @@ public final class NodeSpans {
     return identity;
   }
 
-  /** The time of this round of reports. */
+  /** The start of the current round. */
   public long now() {
     return nowNanos;
   }
@@ -45,13 +45,16 @@ public final class NodeSpans {
     return meshspan.mesh().root().detached().startedAt(instantOf(start));
   }
 
-  /** Names this node in a span, and ends it. */
+  /** Sets this node's id on a span, and ends the span. */
   public void end(TypedSpan<?> span, long end) {
     span.nodeId(identity.name()).closeAt(instantOf(end));
   }
 
-  /** The alias that the leader's span of an entry's copy declares, and the follower's refers to. */
-  public SpanAlias aliasOf(String entry, long followerId) {
+  /**
+   * Returns the alias that links the two spans of an entry's replication to one follower. The
+   * leader's span declares it, and the follower's span refers to it.
+   */
+  public SpanAlias aliasOf(String entry, String followerId) {
     String key = identity.clusterId() + "/" + entry + "/" + identity.nameOf(followerId);
     return SpanAlias.of(key.getBytes(StandardCharsets.UTF_8));
   }

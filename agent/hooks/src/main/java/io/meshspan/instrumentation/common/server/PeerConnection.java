@@ -3,13 +3,13 @@ package io.meshspan.instrumentation.common.server;
 import io.meshspan.api.mesh.LinkReason;
 import java.util.function.LongSupplier;
 
-/** What this node's requests to one peer, on one connection, have shown. Thread-safe. */
+/** The health of one connection to a peer, derived from this node's requests. Thread-safe. */
 public final class PeerConnection {
-  /** How long an answer may take, beyond the time for which the peer may hold it back. */
-  static final long TIMEOUT = 5 * Reporter.SECOND / 2;
+  /** How long a response may take, in addition to the time that the peer may hold it. */
+  static final long TIMEOUT = 5 * SpanReporter.SECOND / 2;
 
   /** A connection without a request for this long is no longer in use. */
-  private static final long IDLE = 5 * Reporter.SECOND;
+  private static final long IDLE = 5 * SpanReporter.SECOND;
 
   private final LongSupplier clock;
   private boolean isWaiting;
@@ -26,9 +26,9 @@ public final class PeerConnection {
   }
 
   /**
-   * An answer is expected. If one is expected already, its deadline stays.
+   * Starts to wait for a response. If a request is already pending, its deadline stays.
    *
-   * @param holdNanos how long a healthy peer may hold the answer back, as in a long poll
+   * @param holdNanos how long a healthy peer may hold the response, as in a long poll
    */
   public synchronized void expect(long holdNanos) {
     if (!isWaiting) {
@@ -37,7 +37,7 @@ public final class PeerConnection {
     }
   }
 
-  /** The peer has answered, or has sent anything else. */
+  /** Records a response, or any other message from the peer. */
   public synchronized void answered() {
     end();
     hasAnswer = true;
@@ -46,16 +46,16 @@ public final class PeerConnection {
   }
 
   /**
-   * A request or an attempt to connect has failed. One failure alone is a link down only if it is a
-   * timeout.
+   * Records a failed request or connection attempt. One timeout makes the connection faulty; other
+   * failures must repeat.
    */
-  public synchronized void failed(LinkReason why) {
+  public synchronized void failed(LinkReason cause) {
     end();
     failures++;
-    reason = why;
+    reason = cause;
   }
 
-  /** This node has stopped using the connection. */
+  /** Records that this node no longer uses the connection. */
   public synchronized void released() {
     isWaiting = false;
     isUsed = false;
@@ -68,8 +68,10 @@ public final class PeerConnection {
     endedAt = clock.getAsLong();
   }
 
-  /** This node stood still, so what timed out meanwhile says nothing about the peer. */
-  synchronized void forgiveTimeouts(long now) {
+  /**
+   * Called after a pause of this node, since timeouts during a pause say nothing about the peer.
+   */
+  synchronized void discardTimeouts(long now) {
     deadline = now + TIMEOUT;
     failures = reason == LinkReason.TIMED_OUT ? 0 : failures;
   }
@@ -83,16 +85,17 @@ public final class PeerConnection {
   }
 
   /**
-   * What is wrong with a connection.
+   * The reason why a connection is faulty.
    *
-   * @param disprovedAfter an answer on another connection after this time shows that the link works
+   * @param disprovedAfter a response on any connection after this time shows that the link works
    */
   record Fault(LinkReason reason, long disprovedAfter) {}
 
-  /** Null if nothing is wrong. */
+  /** Returns null if the connection is healthy. */
   synchronized Fault fault(long now) {
     if (failures > 0 && isInUse(now) && (failures > 1 || reason == LinkReason.TIMED_OUT)) {
-      return new Fault(reason, now - (reason == LinkReason.TIMED_OUT ? TIMEOUT : Reporter.SECOND));
+      return new Fault(
+          reason, now - (reason == LinkReason.TIMED_OUT ? TIMEOUT : SpanReporter.SECOND));
     }
     return isWaiting && now - deadline > 0 ? new Fault(LinkReason.TIMED_OUT, now - TIMEOUT) : null;
   }

@@ -12,77 +12,73 @@ import java.util.function.LongSupplier;
  * connection fails and no other one works. Thread-safe.
  */
 public final class PeerLinks {
-  /** A round that comes this late means that this node stood still. */
-  private static final long STOOD_STILL = 3 * Reporter.ROUND;
+  /** A gap between rounds that is longer than this means that this node was paused. */
+  private static final long PAUSE_THRESHOLD = 3 * SpanReporter.ROUND;
 
-  /** Timeouts that began during a standstill still come in for this long. */
-  private static final long SETTLING = 2 * Reporter.SECOND;
+  /** Timeouts caused by a pause can still arrive for this long after it. */
+  private static final long PAUSE_GRACE_PERIOD = 2 * SpanReporter.SECOND;
 
-  private record View(LinkState state, LinkReason reason) {}
+  private record LinkStatus(LinkState state, LinkReason reason) {}
 
   private static final class Link {
     final Map<Object, PeerConnection> connections = new ConcurrentHashMap<>();
-    View reported = new View(LinkState.UNUSED, null);
+    LinkStatus reported = new LinkStatus(LinkState.UNUSED, null);
   }
 
-  private final long ownId;
+  private final String ownId;
   private final LongSupplier clock;
-  private final Map<Long, Link> links = new ConcurrentHashMap<>();
-  private final Interval repetition = new Interval(10 * Reporter.SECOND);
+  private final Map<String, Link> links = new ConcurrentHashMap<>();
+  private final Interval repeatInterval = new Interval(10 * SpanReporter.SECOND);
   private long lastRound;
-  private long settledAt;
+  private long graceEndsAt;
 
-  public PeerLinks(Reporter reporter) {
-    this(reporter, System::nanoTime);
-  }
-
-  PeerLinks(Reporter reporter, LongSupplier clock) {
-    this.clock = clock;
+  public PeerLinks(SpanReporter reporter) {
+    clock = reporter::nanoTime;
     lastRound = clock.getAsLong();
-    settledAt = lastRound;
+    graceEndsAt = lastRound;
     ownId = reporter.identity().nodeId();
     reporter.everyRound(this::report);
   }
 
   /**
-   * The connection of one purpose to a peer, created at first use.
+   * Returns the connection to a peer for one purpose. It is created on first use.
    *
-   * @param purpose any key, of which there are few
+   * @param purpose any key of low cardinality; connections are never removed
    */
-  public PeerConnection connection(long peerId, Object purpose) {
+  public PeerConnection connection(String peerId, Object purpose) {
     Link link = links.computeIfAbsent(peerId, any -> new Link());
-    PeerConnection known = link.connections.get(purpose);
-    return known != null
-        ? known
+    PeerConnection existing = link.connections.get(purpose);
+    return existing != null
+        ? existing
         : link.connections.computeIfAbsent(purpose, any -> new PeerConnection(clock));
   }
 
   private void report(NodeSpans spans) {
     long now = spans.now();
-    if (now - lastRound > STOOD_STILL) {
-      settledAt = now + SETTLING;
+    if (now - lastRound > PAUSE_THRESHOLD) {
+      graceEndsAt = now + PAUSE_GRACE_PERIOD;
     }
     lastRound = now;
-    boolean isRepeated = repetition.isDue(now);
+    boolean isRepeatDue = repeatInterval.isDue(now);
     links.forEach(
         (peerId, link) -> {
-          if (now - settledAt < 0) {
-            link.connections.values().forEach(each -> each.forgiveTimeouts(now));
+          if (now - graceEndsAt < 0) {
+            link.connections.values().forEach(each -> each.discardTimeouts(now));
             return;
           }
-          View view = viewOf(link, now);
-          boolean isNews =
-              !view.equals(link.reported) || (isRepeated && view.state() == LinkState.DOWN);
-          if (isNews && peerId != ownId) {
+          LinkStatus status = statusOf(link, now);
+          boolean shouldReport =
+              !status.equals(link.reported) || (isRepeatDue && status.state() == LinkState.DOWN);
+          if (shouldReport && !peerId.equals(ownId)) {
             LinkChangeSpan span =
-                spans.mesh(now).linkChange(spans.identity().nameOf(peerId), view.state());
-            spans.end(view.reason() == null ? span : span.linkReason(view.reason()), now);
+                spans.mesh(now).linkChange(spans.identity().nameOf(peerId), status.state());
+            spans.end(status.reason() == null ? span : span.linkReason(status.reason()), now);
           }
-          link.reported = view;
+          link.reported = status;
         });
   }
 
-  private static View viewOf(Link link, long now) {
+  private static LinkStatus statusOf(Link link, long now) {
     boolean isInUse = false;
     boolean works = false;
     LinkReason reason = null;
@@ -90,7 +86,7 @@ public final class PeerLinks {
       isInUse |= connection.isInUse(now);
       works |= connection.hasAnsweredSince(now - PeerConnection.TIMEOUT);
       PeerConnection.Fault fault = connection.fault(now);
-      // A refusal says more than a timeout.
+      // Any other reason is more specific than a timeout.
       if (fault != null
           && (reason == null || reason == LinkReason.TIMED_OUT)
           && !isDisproved(link, fault)) {
@@ -98,12 +94,12 @@ public final class PeerLinks {
       }
     }
     if (reason != null) {
-      return new View(LinkState.DOWN, reason);
+      return new LinkStatus(LinkState.DOWN, reason);
     }
     if (!isInUse) {
-      return new View(LinkState.UNUSED, null);
+      return new LinkStatus(LinkState.UNUSED, null);
     }
-    return works ? new View(LinkState.UP, null) : link.reported;
+    return works ? new LinkStatus(LinkState.UP, null) : link.reported;
   }
 
   private static boolean isDisproved(Link link, PeerConnection.Fault fault) {

@@ -1,11 +1,11 @@
 package io.meshspan.instrumentation.common.server;
 
 /**
- * Chooses the entries of one log that are traced: the first of each period, by the timestamps in
- * the entries. All replicas read the same timestamps, so they choose the same entries. Timestamps
- * that stand still or race neither end the probes nor multiply them.
+ * Chooses the probes of one log, that is, the entries that are traced. A probe is the first entry
+ * of each period, by the timestamps in the entries. All replicas read the same timestamps, so they
+ * choose the same probes. The local clock bounds the rate if timestamps are frozen or jump.
  *
- * <p>Meant for one thread at a time. A race may add or lose a probe.
+ * <p>Not synchronized. A race may add or lose a probe.
  */
 public final class ProbeSchedule {
   private static final long MILLISECOND = 1_000_000;
@@ -20,7 +20,7 @@ public final class ProbeSchedule {
   private long latestNanos;
 
   /**
-   * A schedule whose first entry is a probe.
+   * Creates a schedule whose first entry is a probe.
    *
    * @param phaseMillis shifts the periods, so that many logs do not probe at once
    */
@@ -28,7 +28,9 @@ public final class ProbeSchedule {
     this.phaseMillis = phaseMillis;
   }
 
-  /** Whether an entry would be a probe. This is the cheap test for every entry. */
+  /**
+   * Returns true if an entry may be a probe. Changes nothing, and is cheap enough for every entry.
+   */
   public boolean isDue(long timestampMillis, long nowNanos) {
     return timestampMillis >= nextMillis
         || timestampMillis < lastMillis - CLOCK_CHANGE_MILLIS
@@ -36,7 +38,7 @@ public final class ProbeSchedule {
   }
 
   /**
-   * Whether an entry is a probe. If it is due, the next period begins.
+   * Returns true if an entry is a probe. An entry that is due starts the next period.
    *
    * @param periodMillis replicas whose periods differ by a power of two still share probes
    */

@@ -4,17 +4,17 @@ import io.meshspan.api.raft.RaftRole;
 import io.meshspan.api.raft.StatusSpan;
 
 /**
- * A server's part in a consensus group. Reports {@code raft.status} at each change and once a
- * second. Thread-safe.
+ * This server as a member of a consensus group. Reports {@code raft.status} at each change and once
+ * a second. Thread-safe.
  */
 public final class RaftMember {
-  private final Reporter reporter;
-  private final RaftGroup group;
+  private final SpanReporter reporter;
+  private final RaftGroupDescriptor group;
   private final ReplicatedLog log;
-  private final Interval statusInterval = new Interval(Reporter.SECOND);
+  private final Interval statusInterval = new Interval(SpanReporter.SECOND);
   private volatile RaftStatus status;
 
-  public RaftMember(Reporter reporter, RaftGroup group) {
+  public RaftMember(SpanReporter reporter, RaftGroupDescriptor group) {
     this.reporter = reporter;
     this.group = group;
     this.log = new ReplicatedLog(reporter, group);
@@ -30,7 +30,7 @@ public final class RaftMember {
     return current != null && current.hasLeader();
   }
 
-  /** Takes the current status, which may be unchanged. Call it from one thread at a time. */
+  /** Sets the current status, which may be unchanged. Call it from one thread at a time. */
   public void update(RaftStatus next) {
     RaftStatus previous = status;
     if (next.equals(previous)) {
@@ -40,25 +40,25 @@ public final class RaftMember {
     if (previous == null || previous.term() != next.term() || previous.role() != next.role()) {
       log.reset();
     }
-    long now = System.nanoTime();
-    reporter.submit(spans -> spans.end(start(spans, next, now), now));
+    long now = reporter.nanoTime();
+    reporter.submit(spans -> spans.end(statusSpan(spans, next, now), now));
   }
 
-  /** Begins an election or a pre-vote of this server, now. */
-  public Candidacy stand() {
-    return new Candidacy(reporter, group);
+  /** Starts an election or a pre-vote in which this server is the candidate. */
+  public ElectionAttempt startElection() {
+    return new ElectionAttempt(reporter, group);
   }
 
   private void report(NodeSpans spans) {
-    long waited = log.commitWait(spans.now());
+    long waited = log.pollCommitWait(spans.now());
     RaftStatus current = status;
     if (current == null || !statusInterval.isDue(spans.now())) {
       return;
     }
-    long now = System.nanoTime(); // after the read, so that a later change has a later time
-    StatusSpan span = start(spans, current, now);
-    if (waited >= Reporter.SECOND && current.role() == RaftRole.LEADER) {
-      span.commitWaitTime((double) waited / Reporter.SECOND);
+    long now = reporter.nanoTime(); // after the read, so that a later change has a later time
+    StatusSpan span = statusSpan(spans, current, now);
+    if (waited >= SpanReporter.SECOND && current.role() == RaftRole.LEADER) {
+      span.commitWaitTime((double) waited / SpanReporter.SECOND);
     }
     if (log.commitIndex() >= 0) {
       span.commitIndex(log.commitIndex());
@@ -66,11 +66,13 @@ public final class RaftMember {
     spans.end(span, now);
   }
 
-  private StatusSpan start(NodeSpans spans, RaftStatus shown, long time) {
-    StatusSpan span = spans.raft(time).status(shown.term(), shown.role());
+  private StatusSpan statusSpan(NodeSpans spans, RaftStatus snapshot, long time) {
+    StatusSpan span = spans.raft(time).status(snapshot.term(), snapshot.role());
     span.groupId(group.id())
         .protocol(group.protocol())
-        .voters(spans.identity().namesOf(shown.voters()));
-    return shown.hasLeader() ? span.leaderId(spans.identity().nameOf(shown.leaderId())) : span;
+        .voters(spans.identity().namesOf(snapshot.voters()));
+    return snapshot.hasLeader()
+        ? span.leaderId(spans.identity().nameOf(snapshot.leaderId()))
+        : span;
   }
 }

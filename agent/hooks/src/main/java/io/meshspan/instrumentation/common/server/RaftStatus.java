@@ -6,12 +6,11 @@ import java.util.List;
 /**
  * A server's view of its group.
  *
- * @param leaderId {@link #NO_LEADER} unless the server leads, or really hears from its leader
+ * @param leaderId null unless the server is the leader or is in contact with it
  */
-public record RaftStatus(RaftRole role, long term, long leaderId, List<Long> voters) {
-  public static final long NO_LEADER = -1;
+public record RaftStatus(RaftRole role, long term, String leaderId, List<String> voters) {
 
   public boolean hasLeader() {
-    return leaderId != NO_LEADER;
+    return leaderId != null;
   }
 }

@@ -15,69 +15,72 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Traces a consensus log: one entry a second, and the longest flush of each second. For other
- * entries, a call is a few comparisons. Thread-safe.
+ * Traces a consensus log: one entry a second, and the longest flush of each second. Any other entry
+ * costs a few comparisons. Thread-safe.
  */
 public final class ReplicatedLog {
   private static final long PERIOD_MILLIS = 1000;
-  private static final long OVERDUE = 5 * Reporter.SECOND;
+  private static final long OVERDUE = 5 * SpanReporter.SECOND;
 
   private record Flush(long start, long end) {}
 
-  private final Reporter reporter;
-  private final RaftGroup group;
+  private final SpanReporter reporter;
+  private final RaftGroupDescriptor group;
   private final ProbeSchedule schedule = new ProbeSchedule(0);
   private final List<LogProbe> probes = new ArrayList<>();
   private final AtomicReference<Flush> longestFlush = new AtomicReference<>();
-  private final Interval flushInterval = new Interval(Reporter.SECOND);
+  private final Interval flushInterval = new Interval(SpanReporter.SECOND);
   private volatile boolean hasProbes;
   private volatile long proposedIndex = -1;
   private volatile long commitIndex = -1;
   private long awaitedIndex = -1;
   private long awaitedSince;
 
-  ReplicatedLog(Reporter reporter, RaftGroup group) {
+  ReplicatedLog(SpanReporter reporter, RaftGroupDescriptor group) {
     this.reporter = reporter;
     this.group = group;
     reporter.everyRound(this::report);
   }
 
-  /** Whether an entry is traced. Ask once for each entry, in the log's order, on any replica. */
+  /** Returns true if an entry is a probe. Call it once per entry, in log order, on any replica. */
   public boolean takeProbe(long timestampMillis) {
-    return schedule.take(timestampMillis, System.nanoTime(), PERIOD_MILLIS);
+    return schedule.take(timestampMillis, reporter.nanoTime(), PERIOD_MILLIS);
   }
 
-  /** The leader has proposed any entry. */
+  /** Records that this leader has proposed an entry. Call it for probes too. */
   public void proposed(long index) {
     proposedIndex = index;
   }
 
-  /** The leader has proposed a probe. Call it before a follower can acknowledge the entry. */
-  public synchronized void proposedProbe(LogEntry entry, long start, Collection<Long> voters) {
-    Set<Long> followers = new HashSet<>(voters);
+  /** Starts to trace a probe at the leader. Call it before a follower can acknowledge the entry. */
+  public synchronized void probeProposed(LogEntry entry, long start, Collection<String> voters) {
+    Set<String> followers = new HashSet<>(voters);
     followers.remove(reporter.identity().nodeId());
     probes.add(new LogProbe(entry, start, followers));
     hasProbes = true;
   }
 
-  /** The leader has learnt that a follower has the log up to an index. */
-  public void acknowledged(long followerId, long index) {
-    if (hasProbes) {
-      update(probe -> probe.acknowledged(followerId, index));
-    }
+  /** Returns true while a probe is pending. Otherwise hooks can skip {@link #acknowledged}. */
+  public boolean hasProbes() {
+    return hasProbes;
   }
 
-  /** This server, in any role, knows the log to be committed up to an index. */
+  /** Records, at the leader, that a follower has the log up to an index. */
+  public void acknowledged(String followerId, long index) {
+    update(probe -> probe.acknowledged(followerId, index, reporter.nanoTime()));
+  }
+
+  /** Records that the log is committed up to an index. Call it in any role. */
   public void committed(long index) {
     commitIndex = index;
     if (hasProbes) {
-      update(probe -> probe.committed(index));
+      update(probe -> probe.committed(index, reporter.nanoTime()));
     }
   }
 
-  /** This follower has stored a probe durably, just now. */
-  public void storedProbe(LogEntry entry, long start) {
-    long end = System.nanoTime();
+  /** Records that this follower has just stored a probe durably. */
+  public void probeStored(LogEntry entry, long start) {
+    long end = reporter.nanoTime();
     reporter.submit(
         spans -> {
           SpanAlias leader = spans.aliasOf(entry.key(group), spans.identity().nodeId());
@@ -87,13 +90,14 @@ public final class ReplicatedLog {
                   .as(SpanKind.SERVER)
                   .linkedTo(leader.reference())
                   .logReplication(spans.identity().name());
-          spans.end(LogProbe.describe(span, group, entry).outcome(ReplicationOutcome.MATCHED), end);
+          spans.end(
+              LogProbe.withEntry(span, group, entry).outcome(ReplicationOutcome.MATCHED), end);
         });
   }
 
-  /** This server has flushed its log to disk, just now. */
+  /** Records that this server has just flushed its log to disk. */
   public void flushed(long start) {
-    long end = System.nanoTime();
+    long end = reporter.nanoTime();
     Flush longest = longestFlush.get();
     if (longest == null || end - start > longest.end() - longest.start()) {
       longestFlush.set(new Flush(start, end));
@@ -105,7 +109,7 @@ public final class ReplicatedLog {
     return commitIndex;
   }
 
-  /** The term or the role has changed, so indexes may start again. */
+  /** Called when the term or the role changes, since indexes may then start again. */
   synchronized void reset() {
     finish(probe -> true, false);
     proposedIndex = -1;
@@ -113,8 +117,8 @@ public final class ReplicatedLog {
     awaitedIndex = -1;
   }
 
-  /** How long a proposed entry has been seen without its commit. Call it in every round. */
-  synchronized long commitWait(long now) {
+  /** Returns how long a proposed entry has waited for its commit. Call it in every round. */
+  synchronized long pollCommitWait(long now) {
     if (commitIndex >= awaitedIndex) {
       awaitedIndex = proposedIndex;
       awaitedSince = now;
@@ -127,12 +131,12 @@ public final class ReplicatedLog {
     finish(LogProbe::isComplete, false);
   }
 
-  private synchronized void finish(Predicate<LogProbe> isOver, boolean isOverdue) {
+  private synchronized void finish(Predicate<LogProbe> isFinished, boolean isOverdue) {
     for (Iterator<LogProbe> each = probes.iterator(); each.hasNext(); ) {
       LogProbe probe = each.next();
-      if (isOver.test(probe)) {
+      if (isFinished.test(probe)) {
         each.remove();
-        long end = System.nanoTime();
+        long end = reporter.nanoTime();
         reporter.submit(spans -> probe.record(spans, group, end, isOverdue));
       }
     }

@@ -4,8 +4,8 @@ import io.meshspan.api.Meshspan;
 import java.lang.System.Logger.Level;
 
 /**
- * The agent that runs a server's hooks. This default suits an agent that has already started an
- * SDK; another one installs a subclass before the first hook runs.
+ * The agent that runs a server's hooks. The default is for an agent that has already started an
+ * SDK. Other agents install a subclass before the first hook runs.
  */
 public class ServerHost {
   private static volatile ServerHost current = new ServerHost();
@@ -25,13 +25,13 @@ public class ServerHost {
     return Meshspan.global();
   }
 
-  /** Whether tracing has ended for good. */
+  /** Whether tracing has stopped permanently. */
   public boolean isClosed() {
     return false;
   }
 
   /**
-   * Tells the operator of a problem.
+   * Logs a warning for the operator.
    *
    * @param failure may be null
    */

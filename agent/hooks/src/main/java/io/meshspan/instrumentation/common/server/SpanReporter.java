@@ -11,12 +11,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
- * The one thread that makes a server's spans. Twice a second it runs what hooks have queued, then
- * the periodic tasks. Hooks never wake it, so a hook makes no system call. Thread-safe.
+ * The thread that creates all spans of a server. It works in rounds, two per second: each runs the
+ * reports that hooks have queued, then the periodic tasks. Hooks never wake it, so they make no
+ * system call. Thread-safe.
  */
-public final class Reporter {
+public final class SpanReporter {
   /** One second in nanoseconds. */
   public static final long SECOND = 1_000_000_000;
 
@@ -24,9 +26,10 @@ public final class Reporter {
   public static final long ROUND = SECOND / 2;
 
   private static final int MAX_QUEUED = 4096;
-  private static final int MAX_FAILURES_A_ROUND = 100;
+  private static final int MAX_FAILURES_PER_ROUND = 100;
 
   private final ServerIdentity identity;
+  private final LongSupplier clock;
   private final Queue<Consumer<NodeSpans>> queue = new ConcurrentLinkedQueue<>();
   private final AtomicInteger queued = new AtomicInteger();
   private final AtomicInteger failures = new AtomicInteger();
@@ -35,8 +38,14 @@ public final class Reporter {
   private volatile Throwable failure;
   private volatile String stopReason;
 
-  public Reporter(ServerIdentity identity) {
+  public SpanReporter(ServerIdentity identity, LongSupplier clock) {
     this.identity = identity;
+    this.clock = clock;
+  }
+
+  /** Reads the clock. Outside tests it is {@link System#nanoTime()}, which advice reads too. */
+  public long nanoTime() {
+    return clock.getAsLong();
   }
 
   public ServerIdentity identity() {
@@ -55,15 +64,15 @@ public final class Reporter {
     }
   }
 
-  /** Notes the failure of a hook. The first is logged, and a storm of them stops the tracing. */
+  /** Records the failure of a hook. The first is logged. Too many in one round stop the tracing. */
   public void failed(Throwable thrown) {
     failure = thrown;
-    if (failures.incrementAndGet() > MAX_FAILURES_A_ROUND) {
+    if (failures.incrementAndGet() > MAX_FAILURES_PER_ROUND) {
       stop("its hooks keep failing");
     }
   }
 
-  /** Ends the tracing of this server for good, with a warning. */
+  /** Stops tracing this server permanently, and logs a warning. */
   public void stop(String reason) {
     stopReason = reason;
   }
@@ -73,10 +82,10 @@ public final class Reporter {
     return stopReason != null;
   }
 
-  /** Starts the thread, which inherits nothing from the caller's. */
+  /** Starts the thread. It inherits neither thread locals nor the context class loader. */
   public void start() {
     Thread thread = new Thread(null, this::run, "meshspan-reporter", 0, false);
-    thread.setContextClassLoader(Reporter.class.getClassLoader());
+    thread.setContextClassLoader(SpanReporter.class.getClassLoader());
     thread.setDaemon(true);
     thread.start();
   }
@@ -86,7 +95,7 @@ public final class Reporter {
     try {
       Meshspan meshspan = host.open(identity);
       while (!host.isClosed() && !isStopped()) {
-        runRound(new NodeSpans(identity, meshspan, System.nanoTime(), Instant.now()));
+        runRound(new NodeSpans(identity, meshspan, nanoTime(), Instant.now()));
         Thread.interrupted(); // an interrupt would end every wait at once
         LockSupport.parkNanos(ROUND);
       }

@@ -7,10 +7,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class PeerLinksTest {
-  private final Node node = new Node(1);
-  private final PeerLinks links = new PeerLinks(node.reporter, node::now);
-  private final PeerConnection fetches = links.connection(2, "fetches");
-  private final PeerConnection votes = links.connection(2, "votes");
+  private final SimulatedNode node = new SimulatedNode("db", "1");
+  private final PeerLinks links = new PeerLinks(node.reporter());
+  private final PeerConnection fetches = links.connection("2", "fetches");
+  private final PeerConnection votes = links.connection("2", "votes");
 
   private List<String> changes() {
     return node.values("mesh.link_change", "mesh.peer.id", "mesh.link.state", "mesh.link.reason");
@@ -32,7 +32,7 @@ final class PeerLinksTest {
   }
 
   @Test
-  void aLinkThatIsDownIsRepeatedUntilNobodyTriesIt() {
+  void aLinkThatIsDownIsRepeatedUntilItIsUnused() {
     node.run(2, fetches::answered);
     node.run(12, () -> fetches.failed(LinkReason.REFUSED));
     node.run(20);
@@ -43,7 +43,7 @@ final class PeerLinksTest {
   @Test
   void aRequestTimesOutOnlyAfterTheTimeForWhichThePeerMayHoldIt() {
     node.run(1, fetches::answered);
-    fetches.expect(5 * Reporter.SECOND);
+    fetches.expect(5 * SpanReporter.SECOND);
     node.run(7);
     assertThat(changes()).containsExactly("db-2 up");
     node.run(1);
@@ -58,10 +58,10 @@ final class PeerLinksTest {
   }
 
   @Test
-  void aNodeThatStoodStillDoesNotBlameItsPeers() {
+  void aNodeThatWasPausedDoesNotBlameItsPeers() {
     node.run(2, fetches::answered);
     fetches.expect(0);
-    node.standStill(15);
+    node.advanceMillis(15_000);
     votes.failed(LinkReason.TIMED_OUT);
     node.run(2.5);
     node.run(5, fetches::answered);

@@ -46,7 +46,7 @@ final class ProbeScheduleTest {
         LongStream.range(0, 1000)
             .mapToObj(log -> new ProbeSchedule(64 * log))
             .filter(schedule -> schedule.take(EPOCH, 0, 64_000))
-            .filter(schedule -> schedule.take(EPOCH + 16_000, 16 * Reporter.SECOND, 64_000))
+            .filter(schedule -> schedule.take(EPOCH + 16_000, 16 * SpanReporter.SECOND, 64_000))
             .count();
     assertThat(early).isBetween(249L, 251L);
   }

@@ -11,24 +11,25 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class RaftMemberTest {
-  private static final RaftGroup GROUP = new RaftGroup(RaftProtocol.KRAFT, "metadata");
-  private static final List<Long> VOTERS = List.of(1L, 2L, 3L);
+  private static final RaftGroupDescriptor GROUP =
+      new RaftGroupDescriptor(RaftProtocol.KRAFT, "metadata", /* observesAllVotes= */ true);
+  private static final List<String> VOTERS = List.of("1", "2", "3");
   private static final LogEntry ENTRY = new LogEntry(4, 70, 2, 1_790_000_000_000L);
 
-  private final Node node = new Node(1);
-  private final RaftMember member = new RaftMember(node.reporter, GROUP);
+  private final SimulatedNode node = new SimulatedNode("db", "1");
+  private final RaftMember member = new RaftMember(node.reporter(), GROUP);
   private final ReplicatedLog log = member.log();
 
   private void propose() {
-    member.update(new RaftStatus(RaftRole.LEADER, 4, 1, VOTERS));
+    member.update(new RaftStatus(RaftRole.LEADER, 4, "1", VOTERS));
     log.proposed(ENTRY.index());
-    log.proposedProbe(ENTRY, System.nanoTime(), VOTERS);
+    log.probeProposed(ENTRY, node.now(), VOTERS);
   }
 
   @Test
   void reportsEachChangeAndThenOnceASecond() {
-    member.update(new RaftStatus(RaftRole.CANDIDATE, 4, RaftStatus.NO_LEADER, VOTERS));
-    node.run(3, () -> member.update(new RaftStatus(RaftRole.FOLLOWER, 4, 2, VOTERS)));
+    member.update(new RaftStatus(RaftRole.CANDIDATE, 4, null, VOTERS));
+    node.run(3, () -> member.update(new RaftStatus(RaftRole.FOLLOWER, 4, "2", VOTERS)));
     assertThat(node.values("raft.status", "mesh.node.id", "raft.role", "raft.leader.id"))
         .hasSize(2 + 3)
         .startsWith("db-1 candidate")
@@ -38,15 +39,15 @@ final class RaftMemberTest {
   @Test
   void aProbeIsOneTraceAtTheLeaderAndAFollowerRefersToItsOwnCopy() {
     propose();
-    log.acknowledged(2, 69);
-    log.acknowledged(3, 70);
+    log.acknowledged("2", 69);
+    log.acknowledged("3", 70);
     log.committed(70);
     node.run(1);
     assertThat(node.spans("raft.commit")).as("while a voter lacks the entry").isEmpty();
-    log.acknowledged(2, 75);
+    log.acknowledged("2", 75);
     node.run(1);
-    Node follower = new Node(3);
-    new RaftMember(follower.reporter, GROUP).log().storedProbe(ENTRY, System.nanoTime());
+    SimulatedNode follower = new SimulatedNode("db", "3");
+    new RaftMember(follower.reporter(), GROUP).log().probeStored(ENTRY, follower.now());
     follower.run(1);
 
     SpanData commit = node.spans("raft.commit").get(0);
@@ -81,7 +82,7 @@ final class RaftMemberTest {
   @Test
   void aDeposedLeaderCallsNoFollowerUnreachable() {
     propose();
-    member.update(new RaftStatus(RaftRole.FOLLOWER, 5, 2, VOTERS));
+    member.update(new RaftStatus(RaftRole.FOLLOWER, 5, "2", VOTERS));
     node.run(7);
     assertThat(node.spans("raft.log_replicate")).isEmpty();
   }
@@ -89,24 +90,41 @@ final class RaftMemberTest {
   @Test
   void recordsTheLongestFlushOfASecond() {
     for (long seconds : new long[] {1, 300, 2}) {
-      log.flushed(System.nanoTime() - seconds * Reporter.SECOND);
+      log.flushed(node.now() - seconds * SpanReporter.SECOND);
     }
     node.run(3);
-    assertThat(node.spans("raft.log_flush"))
-        .singleElement()
-        .satisfies(
-            span ->
-                assertThat(span.getEndEpochNanos() - span.getStartEpochNanos())
-                    .isGreaterThanOrEqualTo(300 * Reporter.SECOND));
+    assertThat(node.values("raft.log_flush", "duration")).containsExactly("300000ms");
+  }
+
+  @Test
+  void nodeIdsAreTextAndNumbersKeepTheirOrder() {
+    String uuid = "0f8fad5b-d9cb-469f-a165-70867728950e";
+    member.update(new RaftStatus(RaftRole.FOLLOWER, 4, uuid, List.of("10", uuid, "9")));
+    node.run(1);
+
+    assertThat(node.last("raft.status", "raft.leader.id", "raft.voters"))
+        .isEqualTo("db-%1$s [db-9, db-10, db-%1$s]".formatted(uuid));
+  }
+
+  @Test
+  void anElectionWithoutSeenVotesHasACountOnlyIfTheHooksSeeAllVotes() {
+    RaftGroupDescriptor partial =
+        new RaftGroupDescriptor(RaftProtocol.KRAFT, "other", /* observesAllVotes= */ false);
+    member.startElection().endElection(5, ElectionOutcome.LOST);
+    new RaftMember(node.reporter(), partial).startElection().endElection(5, ElectionOutcome.LOST);
+    node.run(1);
+
+    assertThat(node.values("raft.leader_election", "raft.group.id", "raft.votes.received"))
+        .containsExactly("metadata 1", "other");
   }
 
   @Test
   void anElectionCountsTheCandidatesOwnVoteOnce() {
-    Candidacy candidacy = member.stand();
-    candidacy.voted(1, true);
-    candidacy.voted(2, true);
-    candidacy.voted(3, false);
-    candidacy.endElection(5, ElectionOutcome.WON);
+    ElectionAttempt attempt = member.startElection();
+    attempt.voted("1", true);
+    attempt.voted("2", true);
+    attempt.voted("3", false);
+    attempt.endElection(5, ElectionOutcome.WON);
     node.run(1);
     assertThat(node.values("raft.leader_election", "raft.term", "raft.votes.received"))
         .containsExactly("5 2");

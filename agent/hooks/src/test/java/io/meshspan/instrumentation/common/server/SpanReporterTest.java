@@ -9,10 +9,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-final class ReporterTest {
+final class SpanReporterTest {
   private final ServerHost original = ServerHost.current();
   private final List<String> warnings = new ArrayList<>();
-  private final Node node = new Node(1);
+  private final SimulatedNode node = new SimulatedNode("db", "1");
 
   @BeforeEach
   void collectWarnings() {
@@ -33,30 +33,31 @@ final class ReporterTest {
   @Test
   void aTaskThatThrowsIsLoggedOnceAndKeepsNoOtherFromRunning() {
     AtomicInteger rounds = new AtomicInteger();
-    node.reporter.everyRound(
-        spans -> {
-          throw new NoSuchMethodError();
-        });
-    node.reporter.everyRound(spans -> rounds.incrementAndGet());
+    node.reporter()
+        .everyRound(
+            spans -> {
+              throw new NoSuchMethodError();
+            });
+    node.reporter().everyRound(spans -> rounds.incrementAndGet());
     node.run(100);
     assertThat(rounds).hasValue(200);
     assertThat(warnings).singleElement().asString().startsWith("Tracing of db-1 failed");
-    assertThat(node.reporter.isStopped()).isFalse();
+    assertThat(node.reporter().isStopped()).isFalse();
   }
 
   @Test
   void aStormOfFailuresSwitchesTheHooksOff() {
     for (int i = 0; i < 200; i++) {
-      node.reporter.failed(new ClassCastException());
+      node.reporter().failed(new ClassCastException());
     }
-    assertThat(node.reporter.isStopped()).isTrue();
+    assertThat(node.reporter().isStopped()).isTrue();
   }
 
   @Test
   void aFullQueueDropsReportsAndSaysSo() {
     AtomicInteger reports = new AtomicInteger();
     for (int i = 0; i < 10_000; i++) {
-      node.reporter.submit(spans -> reports.incrementAndGet());
+      node.reporter().submit(spans -> reports.incrementAndGet());
     }
     node.run(1);
     assertThat(reports).hasValue(4096);
