@@ -27,14 +27,9 @@
     <module>libraries/spring-boot-starter</module>
     <module>libraries/spring-boot-starter/boot3</module>
     <module>agent/hooks</module>
-    <module>systems/kafka</module>
-    <module>systems/zookeeper</module>
-    <module>systems/fixture</module>
-    <module>systems/kafka/cluster</module>
-    <module>systems/ratis</module>
-    <module>systems/pekko</module>
-    <module>systems/java-spiffe</module>
+    <module>systems</module>
     <module>agent</module>
+    <module>agent/testing</module>
     <module>server/model</module>
     <module>server/store</module>
     <module>server/store-clickhouse</module>
@@ -142,6 +137,8 @@
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-pekko</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-java-spiffe</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-model</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-agent-extension</artifactId><version>${project.version}</version><classifier>classes</classifier></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-agent-testing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-query</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-diagnosis</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store</artifactId><version>${project.version}</version></dependency>

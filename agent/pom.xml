@@ -30,10 +30,7 @@
     <!-- packaged, under other names where they stand beside the application's classes; optional, so that a build which
          takes the extension from a repository gets nothing else -->
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-sdk</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-ratis</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-pekko</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-kafka</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-zookeeper</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-systems</artifactId><version>${project.version}</version><type>pom</type><optional>true</optional></dependency>
     <!-- packaged in the stand-alone agent; the extension uses that of OpenTelemetry's agent -->
     <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>${byte-buddy.version}</version><optional>true</optional></dependency>
     <!-- those of OpenTelemetry's agent -->
@@ -52,7 +49,7 @@
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-distributed-data_2.13</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-netty</artifactId><version>${ratis.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-backend</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-agent-testing</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <!-- the clients of the servers under test -->
@@ -75,22 +72,6 @@
   <build>
     <finalName>meshspan-agent-extension</finalName>
     <plugins>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>hooks</id>
-            <goals><goal>add-source</goal></goals>
-            <configuration>
-              <sources>
-                <source>../systems/ratis/src/agent/java</source>
-                <source>../systems/pekko/src/agent/java</source>
-              </sources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
@@ -118,6 +99,14 @@
         <artifactId>maven-jar-plugin</artifactId>
         <!-- The shaded jar replaces this one, and a second build must not shade it again. -->
         <configuration><forceCreation>true</forceCreation></configuration>
+        <executions>
+          <execution>
+            <!-- The classes before shading, for tests in other modules. -->
+            <id>classes</id>
+            <goals><goal>jar</goal></goals>
+            <configuration><classifier>classes</classifier></configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -209,6 +198,7 @@
             <goals><goal>build-classpath</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
+              <excludeTypes>pom</excludeTypes>
               <outputProperty>agent.dependencies</outputProperty>
               <silent>true</silent>
             </configuration>

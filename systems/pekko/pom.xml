@@ -22,15 +22,4 @@
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <!-- src/agent has the hooks. The module agent compiles them, so that this library neither has them nor needs Byte Buddy. -->
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <configuration><java><includes><include>src/*/java/**/*.java</include></includes></java></configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

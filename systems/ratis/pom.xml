@@ -42,12 +42,6 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
-      <plugin>
-        <!-- src/agent has the hooks. The module agent compiles them, so that this library neither has them nor needs Byte Buddy. -->
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <configuration><java><includes><include>src/*/java/**/*.java</include></includes></java></configuration>
-      </plugin>
     </plugins>
   </build>
 
