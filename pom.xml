@@ -38,11 +38,16 @@
     <module>server/ui</module>
     <module>server/backend</module>
     <module>demo/mesh</module>
+    <module>cli/common</module>
+    <module>demo/launcher</module>
+    <module>demo/load</module>
     <module>cli</module>
     <module>examples/spring-service/boot3</module>
     <module>examples/spring-service</module>
     <module>bench/service</module>
     <module>bench</module>
+    <module>integration-tests/cli</module>
+    <module>integration-tests/docs</module>
     <module>integration-tests/ui</module>
   </modules>
 
@@ -149,6 +154,10 @@
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-backend</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-backend</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-cli</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-cli-common</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-demo-launcher</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-demo-load</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-mesh</artifactId><version>${project.version}</version></dependency>
       <!-- OpenTelemetry first: its BOM decides the version of everything of its own -->
       <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-bom</artifactId><version>${opentelemetry.version}</version><type>pom</type><scope>import</scope></dependency>

@@ -18,7 +18,8 @@
   <dependencies>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId></dependency>
     <!-- for the synthetic mesh and its histogram; the command itself runs as a process -->
-    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-cli</artifactId></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-demo-load</artifactId></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-kafka-cluster</artifactId></dependency>
     <!-- starts ClickHouse -->
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store-clickhouse</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

@@ -12,36 +12,24 @@
   <description>The meshspan command.</description>
 
   <properties>
-    <test.forks>2</test.forks>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The bill of materials lists what is in the jar. -->
     <includeProvidedScope>false</includeProvidedScope>
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-backend</artifactId></dependency>
-    <!-- used by the synthetic mesh -->
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-cli-common</artifactId></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-demo-launcher</artifactId></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-demo-load</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-sdk</artifactId></dependency>
     <!-- so that "meshspan config" tries a file that an application will read -->
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-extension-declarative-config</artifactId><scope>runtime</scope></dependency>
-    <!-- The reader's, which has to be in the jar; and for tests of deploy/. -->
+    <!-- parses that file -->
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-log</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store-clickhouse</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- parquet-java, with stand-ins for the few classes of Hadoop that it names -->
     <dependency><groupId>blue.strategic.parquet</groupId><artifactId>parquet-floor</artifactId></dependency>
-    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-kafka-cluster</artifactId></dependency>
-    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>runtime</scope></dependency>
-    <dependency>
-      <!-- Only its runnable jar, which tests start as processes: built before, never on a class path here. -->
-      <groupId>io.meshspan</groupId><artifactId>meshspan-mesh</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <!-- reads deploy/ -->
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
@@ -49,8 +37,22 @@
 
   <build>
     <plugins>
-      <!-- What tests the jars as processes comes after they are packaged. -->
-      <plugin><artifactId>maven-failsafe-plugin</artifactId></plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-helpers</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration>
+              <includes>
+                <include>**/CommandOutput.class</include>
+                <include>**/MeshspanProcess.class</include>
+                <include>**/ParquetSpans*.class</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- One runnable jar, target/meshspan.jar. It holds no mesh: that is a jar and a process of its own. -->
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>

@@ -13,7 +13,9 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.meshspan.store.clickhouse.ClickHouseOptions;
 
-@AnalyzeClasses(packages = "io.meshspan.cli", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(
+    packages = {"io.meshspan.cli", "io.meshspan.demo"},
+    importOptions = ImportOption.DoNotIncludeTests.class)
 final class ArchitectureTest {
   @ArchTest
   static final ArchRule theMeshIsAJarAndAProcessOfItsOwn =
@@ -32,7 +34,7 @@ final class ArchitectureTest {
           .resideInAnyPackage("org.apache.kafka..", "io.meshspan.fixture.kafka.client");
 
   @ArchTest
-  static final ArchRule theBackendIsKnownByItsDoor =
+  static final ArchRule usesOnlyTheBackendsEntryPoints =
       noClasses()
           .should()
           .dependOnClassesThat(
@@ -57,7 +59,7 @@ final class ArchitectureTest {
   static final ArchRule theSyntheticMeshKnowsNoNetworkAndNoBackend =
       noClasses()
           .that()
-          .resideInAPackage("io.meshspan.cli.load.mesh..")
+          .resideInAPackage("io.meshspan.demo.load.mesh..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(

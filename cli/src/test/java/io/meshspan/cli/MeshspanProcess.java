@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +27,8 @@ import java.util.concurrent.TimeUnit;
 /** A process of the runnable jar. */
 public final class MeshspanProcess implements AutoCloseable {
   public static final Duration PATIENCE = Duration.ofSeconds(90);
-  public static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
+  public static final Path REPOSITORY = repository();
+  public static final Path JAR = REPOSITORY.resolve("cli/target/meshspan.jar");
 
   private final Process process;
   private final Queue<String> out = new ConcurrentLinkedQueue<>();
@@ -39,9 +41,17 @@ public final class MeshspanProcess implements AutoCloseable {
     read(process.getErrorStream(), err);
   }
 
+  private static Path repository() {
+    Path folder = Path.of("").toAbsolutePath();
+    while (!Files.exists(folder.resolve("mvnw"))) {
+      folder = folder.getParent();
+    }
+    return folder;
+  }
+
   public static MeshspanProcess start(String... arguments) {
     return start(
-        new ProcessBuilder(command(Path.of("target", "meshspan.jar"), List.of(), arguments)));
+        new ProcessBuilder(command(JAR, List.of(), arguments)));
   }
 
   /** Like {@link #start(String...)}, with temporary files and the nodes' data in this folder. */
@@ -49,12 +59,12 @@ public final class MeshspanProcess implements AutoCloseable {
       Path folder, Map<String, String> environment, String... arguments) {
     List<String> options = List.of("-Djava.io.tmpdir=" + folder);
     ProcessBuilder builder =
-        new ProcessBuilder(command(Path.of("target", "meshspan.jar"), options, arguments));
+        new ProcessBuilder(command(JAR, options, arguments));
     builder.environment().putAll(environment);
     return start(builder);
   }
 
-  static List<String> command(Path jar, List<String> options, String... arguments) {
+  public static List<String> command(Path jar, List<String> options, String... arguments) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     if (Runtime.version().feature() >= 24) { // like the launcher
@@ -82,7 +92,7 @@ public final class MeshspanProcess implements AutoCloseable {
         .toList();
   }
 
-  static MeshspanProcess start(ProcessBuilder builder) {
+  public static MeshspanProcess start(ProcessBuilder builder) {
     try {
       return new MeshspanProcess(builder.start());
     } catch (IOException e) {

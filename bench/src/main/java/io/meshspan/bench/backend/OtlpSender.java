@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.bench.diagnosis.ServiceTraffic;
 import io.meshspan.bench.store.Senders;
-import io.meshspan.cli.load.mesh.Histogram;
+import io.meshspan.demo.load.mesh.Histogram;
 import io.meshspan.store.model.Span;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,7 +2,7 @@ package io.meshspan.bench.backend;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.meshspan.cli.load.mesh.Histogram;
+import io.meshspan.demo.load.mesh.Histogram;
 
 /** Latencies and sizes of the responses to a query. Not thread-safe. */
 final class QueryTimings {

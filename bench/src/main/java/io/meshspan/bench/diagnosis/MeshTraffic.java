@@ -1,6 +1,6 @@
 package io.meshspan.bench.diagnosis;
 
-import io.meshspan.cli.load.mesh.SyntheticMesh;
+import io.meshspan.demo.load.mesh.SyntheticMesh;
 import io.opentelemetry.exporter.internal.otlp.traces.TraceRequestMarshaler;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.sdk.common.CompletableResultCode;

@@ -2,7 +2,7 @@ package io.meshspan.bench.kafka;
 
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
-import io.meshspan.cli.demo.BundledJar;
+import io.meshspan.cli.common.BundledJar;
 import io.meshspan.fixture.kafka.Broker;
 import io.meshspan.fixture.kafka.KafkaJars;
 import io.meshspan.fixture.kafka.client.OrderProducer;

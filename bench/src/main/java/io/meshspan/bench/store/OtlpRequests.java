@@ -1,6 +1,6 @@
 package io.meshspan.bench.store;
 
-import io.meshspan.cli.load.mesh.SyntheticMesh;
+import io.meshspan.demo.load.mesh.SyntheticMesh;
 import io.opentelemetry.exporter.internal.otlp.traces.TraceRequestMarshaler;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.trace.data.SpanData;

@@ -1,7 +1,7 @@
 package io.meshspan.bench.store;
 
-import io.meshspan.cli.load.mesh.Histogram;
-import io.meshspan.cli.load.mesh.RareValues;
+import io.meshspan.demo.load.mesh.Histogram;
+import io.meshspan.demo.load.mesh.RareValues;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.series.SeriesLimits;
 import io.meshspan.query.series.TimeGrid;

@@ -3,7 +3,7 @@ package io.meshspan.bench.store;
 import com.sun.management.OperatingSystemMXBean;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
 import io.meshspan.backend.receive.otlp.OtlpDecoder;
-import io.meshspan.cli.load.mesh.Histogram;
+import io.meshspan.demo.load.mesh.Histogram;
 import io.meshspan.store.AppendOutcome;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.model.Span;

@@ -1,7 +1,7 @@
 package io.meshspan.cli.attach;
 
-import io.meshspan.cli.command.UserErrorException;
-import io.meshspan.cli.demo.BundledJar;
+import io.meshspan.cli.common.BundledJar;
+import io.meshspan.cli.common.UserErrorException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

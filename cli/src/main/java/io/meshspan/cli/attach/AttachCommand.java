@@ -1,6 +1,6 @@
 package io.meshspan.cli.attach;
 
-import io.meshspan.cli.command.VersionProvider;
+import io.meshspan.cli.common.VersionProvider;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.meshspan.cli.attach;
 
-import io.meshspan.cli.command.VersionProvider;
+import io.meshspan.cli.common.VersionProvider;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -2,7 +2,7 @@ package io.meshspan.cli.check;
 
 import static java.util.Objects.requireNonNull;
 
-import io.meshspan.cli.remote.TrustedCertificates;
+import io.meshspan.cli.common.TrustedCertificates;
 import java.net.URI;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;

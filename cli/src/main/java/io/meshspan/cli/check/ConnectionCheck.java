@@ -1,6 +1,6 @@
 package io.meshspan.cli.check;
 
-import io.meshspan.cli.command.ProgramName;
+import io.meshspan.cli.common.ProgramName;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;

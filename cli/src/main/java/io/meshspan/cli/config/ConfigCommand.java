@@ -3,7 +3,7 @@ package io.meshspan.cli.config;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.meshspan.cli.command.VersionProvider;
+import io.meshspan.cli.common.VersionProvider;
 import io.meshspan.sdk.Configuration;
 import java.io.PrintWriter;
 import java.util.Locale;

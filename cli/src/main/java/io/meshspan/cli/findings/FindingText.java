@@ -1,7 +1,7 @@
 package io.meshspan.cli.findings;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.meshspan.cli.command.Printable;
+import io.meshspan.cli.common.Printable;
 import io.meshspan.diagnosis.support.Times;
 import java.net.URI;
 import java.time.Clock;

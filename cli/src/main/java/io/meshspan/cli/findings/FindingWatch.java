@@ -3,7 +3,7 @@ package io.meshspan.cli.findings;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.common.UserErrorException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,8 +2,8 @@ package io.meshspan.cli.findings;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.meshspan.cli.command.Printable;
-import io.meshspan.cli.command.VersionProvider;
+import io.meshspan.cli.common.Printable;
+import io.meshspan.cli.common.VersionProvider;
 import io.meshspan.cli.remote.QueryOptions;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;

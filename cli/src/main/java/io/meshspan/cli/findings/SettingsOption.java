@@ -1,8 +1,8 @@
 package io.meshspan.cli.findings;
 
 import io.meshspan.api.catalog.NearestName;
-import io.meshspan.cli.command.Printable;
-import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.common.Printable;
+import io.meshspan.cli.common.UserErrorException;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.settings.InvalidSettingsException;

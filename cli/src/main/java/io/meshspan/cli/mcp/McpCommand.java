@@ -1,6 +1,6 @@
 package io.meshspan.cli.mcp;
 
-import io.meshspan.cli.command.VersionProvider;
+import io.meshspan.cli.common.VersionProvider;
 import io.meshspan.cli.remote.QueryOptions;
 import java.io.BufferedReader;
 import java.io.IOException;

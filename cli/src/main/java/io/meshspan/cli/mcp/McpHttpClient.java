@@ -3,7 +3,7 @@ package io.meshspan.cli.mcp;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.common.UserErrorException;
 import io.meshspan.cli.remote.RemoteBackend;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.meshspan.cli.remote;
 
-import io.meshspan.cli.command.ProgramName;
-import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.common.ProgramName;
+import io.meshspan.cli.common.UserErrorException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -1,5 +1,6 @@
 package io.meshspan.cli.remote;
 
+import io.meshspan.cli.common.TrustedCertificates;
 import io.meshspan.log.text.NotTextException;
 import io.meshspan.log.text.TextFile;
 import java.io.IOException;

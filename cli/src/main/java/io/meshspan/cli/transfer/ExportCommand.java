@@ -1,8 +1,8 @@
 package io.meshspan.cli.transfer;
 
-import io.meshspan.cli.command.DurationConverter;
-import io.meshspan.cli.command.UserErrorException;
-import io.meshspan.cli.command.VersionProvider;
+import io.meshspan.cli.common.DurationConverter;
+import io.meshspan.cli.common.UserErrorException;
+import io.meshspan.cli.common.VersionProvider;
 import io.meshspan.cli.remote.QueryOptions;
 import io.meshspan.cli.remote.RemoteBackend;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.meshspan.cli.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.common.UserErrorException;
 import io.meshspan.cli.remote.RemoteBackend;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package io.meshspan.cli.transfer;
 
-import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.common.UserErrorException;
 import java.time.Duration;
 import java.util.function.Consumer;
 

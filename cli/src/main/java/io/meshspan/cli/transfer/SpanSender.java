@@ -3,7 +3,7 @@ package io.meshspan.cli.transfer;
 import io.meshspan.backend.file.FileReport;
 import io.meshspan.backend.file.FileReport.Kind;
 import io.meshspan.backend.file.SpanInFile;
-import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.common.UserErrorException;
 import io.meshspan.cli.remote.RemoteBackend;
 import io.meshspan.proto.rpc.Status;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;

@@ -2,7 +2,7 @@ package io.meshspan.cli.transfer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.common.UserErrorException;
 import io.meshspan.cli.remote.RemoteBackend;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package io.meshspan.cli.command;
+package io.meshspan.cli.up;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.WRITE;

@@ -1,7 +1,7 @@
 package io.meshspan.cli.up;
 
 import io.meshspan.backend.MessageLimit;
-import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.common.UserErrorException;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 

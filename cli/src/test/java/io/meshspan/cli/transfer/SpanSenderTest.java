@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpHandler;
 import io.meshspan.backend.file.FileReport;
 import io.meshspan.backend.file.SpanFileReader;
-import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.common.UserErrorException;
 import io.meshspan.cli.remote.RemoteOptions;
 import io.meshspan.proto.rpc.Status;
 import java.io.ByteArrayInputStream;

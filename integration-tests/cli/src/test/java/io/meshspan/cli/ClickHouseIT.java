@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * lists.
  */
 final class ClickHouseIT {
-  private static final Path JAR = Path.of("target", "meshspan.jar");
+  private static final Path JAR = MeshspanProcess.JAR;
 
   @TempDir Path folder;
 

@@ -129,7 +129,7 @@ final class LauncherIT {
   @Tag("soak")
   void theFirstBackendWritesAnArchiveOfClassesForLaterCommands() throws Exception {
     Path lib = Files.createDirectory(folder.resolve("lib"));
-    Path jar = Files.copy(Path.of("target", "meshspan.jar"), lib.resolve("meshspan.jar"));
+    Path jar = Files.copy(MeshspanProcess.JAR, lib.resolve("meshspan.jar"));
     Files.copy(SCRIPT.resolveSibling("meshspan.flags"), lib.resolve("meshspan.flags"));
     Files.copy(SCRIPT, Files.createDirectory(folder.resolve("bin")).resolve("meshspan"));
     File cache = folder.resolve("cache/meshspan/class-data").toFile();

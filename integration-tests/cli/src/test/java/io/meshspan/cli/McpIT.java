@@ -1,9 +1,8 @@
-package io.meshspan.cli.mcp;
+package io.meshspan.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.api.FilePermissions;
-import io.meshspan.cli.MeshspanProcess;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

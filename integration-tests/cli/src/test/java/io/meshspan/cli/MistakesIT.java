@@ -85,7 +85,7 @@ final class MistakesIT {
 
   @Test
   void explainsHowToInstallTheMesh() throws Exception {
-    Path alone = Files.copy(Path.of("target", "meshspan.jar"), folder.resolve("meshspan.jar"));
+    Path alone = Files.copy(MeshspanProcess.JAR, folder.resolve("meshspan.jar"));
     ProcessBuilder builder =
         new ProcessBuilder(MeshspanProcess.command(alone, List.of(), "demo"))
             .directory(folder.toFile());
@@ -136,7 +136,7 @@ final class MistakesIT {
     try (MeshspanProcess load =
         MeshspanProcess.startIn(folder, Map.of(), "load", "--endpoint", endpoint)) {
       saysInOneLine(load, endpoint);
-      assertThat(load.err()).contains("java -jar " + Path.of("target", "meshspan.jar") + " up");
+      assertThat(load.err()).contains("java -jar " + MeshspanProcess.JAR + " up");
     }
   }
 }

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.api.OneMeshAtATime;
-import io.meshspan.cli.demo.DemoApi;
+import io.meshspan.demo.launcher.DemoApi;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class NodeIT {
   private static final Path PAGE = MeshspanProcess.REPOSITORY.resolve("docs/demo.md");
   private static final String SECTION = "\n## Nodes\n";
-  private static final Path JAR = Path.of("target", "meshspan.jar").toAbsolutePath();
+  private static final Path JAR = MeshspanProcess.JAR;
   private static final String OTLP_PORT = "4318";
 
   private final int offset = MeshspanProcess.freePortOffset();

@@ -294,13 +294,13 @@ final class TransferIT {
     Path piped = folder.resolve("piped");
     List<String> export =
         MeshspanProcess.command(
-            Path.of("target", "meshspan.jar"), List.of(), "export", "--endpoint", page(from), "-");
+            MeshspanProcess.JAR, List.of(), "export", "--endpoint", page(from), "-");
     assertThat(new ProcessBuilder(export).redirectOutput(piped.toFile()).start().waitFor())
         .isZero();
     assertThat(Files.readAllLines(piped)).hasSize(6);
     List<String> command =
         MeshspanProcess.command(
-            Path.of("target", "meshspan.jar"), List.of(), "import", "--endpoint", otlp(to), "-");
+            MeshspanProcess.JAR, List.of(), "import", "--endpoint", otlp(to), "-");
     try (MeshspanProcess process =
         MeshspanProcess.start(new ProcessBuilder(command).redirectInput(piped.toFile()))) {
       assertThat(process.awaitEnd()).isZero();
@@ -366,7 +366,7 @@ final class TransferIT {
     assertThat(Files.size(file)).isGreaterThan(60_000_000);
     List<String> command =
         MeshspanProcess.command(
-            Path.of("target", "meshspan.jar"),
+            MeshspanProcess.JAR,
             List.of("-Xmx40m"),
             "import",
             "--endpoint",

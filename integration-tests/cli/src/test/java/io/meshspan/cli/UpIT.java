@@ -167,7 +167,7 @@ final class UpIT {
 
   @Test
   void jarIsSmallerThanFortyFourMegabytes() throws Exception {
-    assertThat(Files.size(Path.of("target", "meshspan.jar"))).isLessThan(44_000_000);
+    assertThat(Files.size(MeshspanProcess.JAR)).isLessThan(44_000_000);
   }
 
   @Test

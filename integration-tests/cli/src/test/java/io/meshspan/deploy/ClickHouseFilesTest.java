@@ -1,9 +1,10 @@
-package io.meshspan.cli;
+package io.meshspan.deploy;
 
-import static io.meshspan.cli.Manifests.texts;
+import static io.meshspan.deploy.Manifests.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.meshspan.cli.MeshspanCli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ final class ClickHouseFilesTest {
         List.of(compose().at("/x-meshspan/command"), container("meshspan").path("args"))) {
       List<String> arguments = texts(command);
       assertThat(
-              new CommandLine(new MeshspanCli())
+              new CommandLine(MeshspanCli.class)
                   .parseArgs(arguments.toArray(String[]::new))
                   .subcommand()
                   .hasMatchedOption("--store-password-file"))

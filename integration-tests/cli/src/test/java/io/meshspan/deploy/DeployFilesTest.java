@@ -1,9 +1,10 @@
-package io.meshspan.cli;
+package io.meshspan.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.meshspan.cli.MeshspanCli;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ import picocli.CommandLine;
 
 /** Checks {@code deploy/} without containers: files, ports, images and commands. */
 final class DeployFilesTest {
-  private static final Path DEPLOY = Path.of("..", "deploy").toAbsolutePath().normalize();
+  private static final Path DEPLOY = Manifests.DEPLOY;
   private static final Pattern PUBLISHED = Pattern.compile("127\\.0\\.0\\.1:(\\d+):(\\d+)/?(|udp)");
   private static final Pattern BASE = Pattern.compile("(?m)^FROM (\\S+)");
   private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"");
@@ -122,7 +123,7 @@ final class DeployFilesTest {
             words ->
                 assertThatCode(
                         () ->
-                            new CommandLine(new MeshspanCli())
+                            new CommandLine(MeshspanCli.class)
                                 .parseArgs(words.toArray(String[]::new)))
                     .as(String.join(" ", words))
                     .doesNotThrowAnyException())

@@ -1,11 +1,12 @@
-package io.meshspan.cli;
+package io.meshspan.deploy;
 
-import static io.meshspan.cli.Manifests.DEPLOY;
-import static io.meshspan.cli.Manifests.texts;
+import static io.meshspan.deploy.Manifests.DEPLOY;
+import static io.meshspan.deploy.Manifests.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.backend.Ports;
+import io.meshspan.cli.MeshspanProcess;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;

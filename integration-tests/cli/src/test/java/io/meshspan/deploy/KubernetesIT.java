@@ -1,14 +1,15 @@
-package io.meshspan.cli;
+package io.meshspan.deploy;
 
-import static io.meshspan.cli.Manifests.texts;
+import static io.meshspan.deploy.Manifests.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.api.OneMeshAtATime;
-import io.meshspan.cli.Manifests.Start;
-import io.meshspan.cli.demo.BundledJar;
-import io.meshspan.cli.demo.DemoApi;
+import io.meshspan.cli.MeshspanProcess;
+import io.meshspan.cli.common.BundledJar;
+import io.meshspan.demo.launcher.DemoApi;
+import io.meshspan.deploy.Manifests.Start;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

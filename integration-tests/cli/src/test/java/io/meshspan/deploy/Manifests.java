@@ -1,7 +1,8 @@
-package io.meshspan.cli;
+package io.meshspan.deploy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.meshspan.cli.MeshspanProcess;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.meshspan.cli;
+package io.meshspan.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,7 +29,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** Checks {@code deploy/scale-out/} without a Collector or containers. */
 final class ScaleOutFilesTest {
-  private static final Path FOLDER = Path.of("..", "deploy", "scale-out");
+  private static final Path FOLDER = Manifests.DEPLOY.resolve("scale-out");
   private static final Set<String> PROFILES = Set.of("opensearch", "cassandra", "tempo");
 
   /** A condition in OTTL: the name of a span, or an attribute and its value. */

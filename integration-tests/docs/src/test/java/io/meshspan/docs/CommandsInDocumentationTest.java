@@ -1,8 +1,10 @@
-package io.meshspan.cli;
+package io.meshspan.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.cli.demo.FaultKind;
+import io.meshspan.cli.MeshspanCli;
+import io.meshspan.cli.MeshspanProcess;
+import io.meshspan.demo.launcher.FaultKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +100,7 @@ final class CommandsInDocumentationTest {
   }
 
   private static void parse(String command) {
-    new CommandLine(new MeshspanCli()).parseArgs(keys(command));
+    new CommandLine(MeshspanCli.class).parseArgs(keys(command));
   }
 
   private static String[] keys(String command) {

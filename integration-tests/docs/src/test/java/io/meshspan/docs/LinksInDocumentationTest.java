@@ -1,4 +1,4 @@
-package io.meshspan.mesh;
+package io.meshspan.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

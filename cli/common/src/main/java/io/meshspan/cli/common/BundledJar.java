@@ -1,6 +1,5 @@
-package io.meshspan.cli.demo;
+package io.meshspan.cli.common;
 
-import io.meshspan.cli.command.UserErrorException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.meshspan.cli.up;
+package io.meshspan.cli.common;
 
 import java.net.URI;
 import java.net.URISyntaxException;

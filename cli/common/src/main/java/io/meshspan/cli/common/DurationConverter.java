@@ -1,4 +1,4 @@
-package io.meshspan.cli.command;
+package io.meshspan.cli.common;
 
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

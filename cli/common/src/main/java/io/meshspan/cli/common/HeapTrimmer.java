@@ -1,4 +1,4 @@
-package io.meshspan.cli.command;
+package io.meshspan.cli.common;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.VMOption.Origin;

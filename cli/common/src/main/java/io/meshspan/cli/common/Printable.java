@@ -1,4 +1,4 @@
-package io.meshspan.cli.command;
+package io.meshspan.cli.common;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

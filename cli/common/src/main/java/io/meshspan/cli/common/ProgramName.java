@@ -1,4 +1,4 @@
-package io.meshspan.cli.command;
+package io.meshspan.cli.common;
 
 import java.io.File;
 import java.util.regex.Matcher;

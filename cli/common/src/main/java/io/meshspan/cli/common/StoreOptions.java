@@ -1,10 +1,9 @@
-package io.meshspan.cli.up;
+package io.meshspan.cli.common;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.meshspan.backend.access.AccessException;
 import io.meshspan.backend.access.SecretFile;
-import io.meshspan.cli.remote.TrustedCertificates;
 import io.meshspan.store.clickhouse.ClickHouseOptions;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.meshspan.cli.remote;
+package io.meshspan.cli.common;
 
 import static java.util.Objects.requireNonNull;
 

@@ -1,4 +1,4 @@
-package io.meshspan.cli.command;
+package io.meshspan.cli.common;
 
 /** An error that the user can fix. The message is one line that says what is wrong and how. */
 public final class UserErrorException extends RuntimeException {

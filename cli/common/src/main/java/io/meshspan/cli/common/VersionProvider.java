@@ -1,4 +1,4 @@
-package io.meshspan.cli.command;
+package io.meshspan.cli.common;
 
 import io.meshspan.backend.Backend;
 import picocli.CommandLine.IVersionProvider;

@@ -1,2 +1,2 @@
 /** Shared by the subcommands: option types, user errors and the program's name. */
-package io.meshspan.cli.command;
+package io.meshspan.cli.common;

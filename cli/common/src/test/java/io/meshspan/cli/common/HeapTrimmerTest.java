@@ -1,4 +1,4 @@
-package io.meshspan.cli.command;
+package io.meshspan.cli.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,9 +1,9 @@
-package io.meshspan.cli.demo;
+package io.meshspan.demo.launcher;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.meshspan.cli.command.ProgramName;
-import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.common.ProgramName;
+import io.meshspan.cli.common.UserErrorException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

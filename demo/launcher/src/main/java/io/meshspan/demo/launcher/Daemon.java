@@ -1,4 +1,4 @@
-package io.meshspan.cli.demo;
+package io.meshspan.demo.launcher;
 
 /** Starts the background threads of a demo. */
 final class Daemon {

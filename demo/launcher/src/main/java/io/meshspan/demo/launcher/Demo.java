@@ -1,9 +1,9 @@
-package io.meshspan.cli.demo;
+package io.meshspan.demo.launcher;
 
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
-import io.meshspan.cli.command.ProgramName;
-import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.common.ProgramName;
+import io.meshspan.cli.common.UserErrorException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;

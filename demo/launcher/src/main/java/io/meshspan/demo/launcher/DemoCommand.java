@@ -1,15 +1,16 @@
-package io.meshspan.cli.demo;
+package io.meshspan.demo.launcher;
 
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Ports;
-import io.meshspan.cli.command.DurationConverter;
-import io.meshspan.cli.command.HeapTrimmer;
-import io.meshspan.cli.command.PortOffset;
-import io.meshspan.cli.command.UserErrorException;
-import io.meshspan.cli.command.VersionProvider;
+import io.meshspan.cli.common.BundledJar;
+import io.meshspan.cli.common.DurationConverter;
+import io.meshspan.cli.common.HeapTrimmer;
+import io.meshspan.cli.common.PortOffset;
+import io.meshspan.cli.common.StoreOptions;
+import io.meshspan.cli.common.UserErrorException;
+import io.meshspan.cli.common.VersionProvider;
 import io.meshspan.fixture.FixtureException;
 import io.meshspan.fixture.kafka.KafkaJars;
-import io.meshspan.cli.up.StoreOptions;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;

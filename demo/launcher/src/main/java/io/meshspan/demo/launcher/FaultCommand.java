@@ -1,9 +1,9 @@
-package io.meshspan.cli.demo;
+package io.meshspan.demo.launcher;
 
-import io.meshspan.cli.command.DurationConverter;
-import io.meshspan.cli.command.PortOffset;
-import io.meshspan.cli.command.UserErrorException;
-import io.meshspan.cli.command.VersionProvider;
+import io.meshspan.cli.common.DurationConverter;
+import io.meshspan.cli.common.PortOffset;
+import io.meshspan.cli.common.UserErrorException;
+import io.meshspan.cli.common.VersionProvider;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;

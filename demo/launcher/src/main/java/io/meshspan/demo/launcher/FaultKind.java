@@ -1,7 +1,7 @@
-package io.meshspan.cli.demo;
+package io.meshspan.demo.launcher;
 
 import io.meshspan.api.catalog.NearestName;
-import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.common.UserErrorException;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,10 +1,10 @@
-package io.meshspan.cli.demo;
+package io.meshspan.demo.launcher;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.common.UserErrorException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
-package io.meshspan.cli.demo;
+package io.meshspan.demo.launcher;
 
-import io.meshspan.cli.command.DurationConverter;
-import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.common.DurationConverter;
+import io.meshspan.cli.common.UserErrorException;
 import io.meshspan.log.text.NotTextException;
 import io.meshspan.log.text.TextFile;
 import java.io.IOException;

@@ -1,6 +1,7 @@
-package io.meshspan.cli.demo;
+package io.meshspan.demo.launcher;
 
-import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.common.BundledJar;
+import io.meshspan.cli.common.UserErrorException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

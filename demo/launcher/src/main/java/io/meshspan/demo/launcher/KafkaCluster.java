@@ -1,6 +1,6 @@
-package io.meshspan.cli.demo;
+package io.meshspan.demo.launcher;
 
-import io.meshspan.cli.command.ProgramName;
+import io.meshspan.cli.common.ProgramName;
 import io.meshspan.fixture.kafka.Broker;
 import io.meshspan.fixture.kafka.BrokerPorts;
 import io.meshspan.fixture.kafka.KafkaJars;

@@ -1,4 +1,4 @@
-package io.meshspan.cli.demo;
+package io.meshspan.demo.launcher;
 
 import io.meshspan.fixture.kafka.Broker;
 import java.util.List;

@@ -1,6 +1,6 @@
-package io.meshspan.cli.demo;
+package io.meshspan.demo.launcher;
 
-import io.meshspan.cli.command.VersionProvider;
+import io.meshspan.cli.common.VersionProvider;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
-package io.meshspan.cli.demo;
+package io.meshspan.demo.launcher;
 
-import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.common.UserErrorException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

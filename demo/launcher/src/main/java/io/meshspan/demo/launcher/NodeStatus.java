@@ -1,4 +1,4 @@
-package io.meshspan.cli.demo;
+package io.meshspan.demo.launcher;
 
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.meshspan.cli.demo;
+package io.meshspan.demo.launcher;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

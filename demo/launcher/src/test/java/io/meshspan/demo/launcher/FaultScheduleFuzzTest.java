@@ -1,8 +1,8 @@
-package io.meshspan.cli.demo;
+package io.meshspan.demo.launcher;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.common.UserErrorException;
 import io.meshspan.log.fuzz.FuzzTarget;
 import io.meshspan.log.fuzz.Mutator;
 import java.nio.file.Path;

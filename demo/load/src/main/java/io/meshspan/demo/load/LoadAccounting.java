@@ -1,4 +1,4 @@
-package io.meshspan.cli.load;
+package io.meshspan.demo.load;
 
 import io.meshspan.sdk.export.BatchExport;
 import io.meshspan.sdk.export.ExporterHealth;

@@ -1,10 +1,10 @@
-package io.meshspan.cli.load;
+package io.meshspan.demo.load;
 
 import io.meshspan.api.catalog.NearestName;
-import io.meshspan.cli.command.DurationConverter;
-import io.meshspan.cli.command.UserErrorException;
-import io.meshspan.cli.command.VersionProvider;
-import io.meshspan.cli.load.mesh.Family;
+import io.meshspan.cli.common.DurationConverter;
+import io.meshspan.cli.common.UserErrorException;
+import io.meshspan.cli.common.VersionProvider;
+import io.meshspan.demo.load.mesh.Family;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

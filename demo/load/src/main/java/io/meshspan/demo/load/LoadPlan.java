@@ -1,6 +1,6 @@
-package io.meshspan.cli.load;
+package io.meshspan.demo.load;
 
-import io.meshspan.cli.load.mesh.Family;
+import io.meshspan.demo.load.mesh.Family;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

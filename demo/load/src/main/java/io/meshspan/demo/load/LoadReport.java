@@ -1,10 +1,10 @@
-package io.meshspan.cli.load;
+package io.meshspan.demo.load;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.meshspan.cli.command.UserErrorException;
-import io.meshspan.cli.load.mesh.Family;
-import io.meshspan.cli.load.mesh.Histogram;
+import io.meshspan.cli.common.UserErrorException;
+import io.meshspan.demo.load.mesh.Family;
+import io.meshspan.demo.load.mesh.Histogram;
 import io.meshspan.sdk.export.SpanPlace;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
-package io.meshspan.cli.load;
+package io.meshspan.demo.load;
 
-import io.meshspan.cli.load.mesh.Histogram;
-import io.meshspan.cli.load.mesh.SyntheticMesh;
+import io.meshspan.demo.load.mesh.Histogram;
+import io.meshspan.demo.load.mesh.SyntheticMesh;
 import io.meshspan.sdk.export.BatchExport;
 import io.meshspan.sdk.export.BatchSettings;
 import io.meshspan.sdk.export.Target;

@@ -1,7 +1,7 @@
-package io.meshspan.cli.load;
+package io.meshspan.demo.load;
 
-import io.meshspan.cli.command.ProgramName;
-import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.common.ProgramName;
+import io.meshspan.cli.common.UserErrorException;
 import io.meshspan.sdk.export.OtlpExporter;
 import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
 import io.opentelemetry.exporter.otlp.trace.OtlpGrpcSpanExporter;

@@ -1,6 +1,6 @@
-package io.meshspan.cli.load;
+package io.meshspan.demo.load;
 
-import io.meshspan.cli.load.mesh.Histogram;
+import io.meshspan.demo.load.mesh.Histogram;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SpanExporter;

@@ -1,10 +1,10 @@
-package io.meshspan.cli.load;
+package io.meshspan.demo.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
-import io.meshspan.cli.load.OtlpTarget.Protocol;
+import io.meshspan.demo.load.OtlpTarget.Protocol;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.trace.ReadWriteSpan;

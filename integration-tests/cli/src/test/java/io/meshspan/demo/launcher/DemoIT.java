@@ -1,4 +1,4 @@
-package io.meshspan.cli.demo;
+package io.meshspan.demo.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

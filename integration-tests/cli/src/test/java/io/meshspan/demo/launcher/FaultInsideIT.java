@@ -1,4 +1,4 @@
-package io.meshspan.cli.demo;
+package io.meshspan.demo.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.api.OneMeshAtATime;
 import io.meshspan.cli.MeshspanProcess;
-import io.meshspan.cli.command.UserErrorException;
+import io.meshspan.cli.common.UserErrorException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

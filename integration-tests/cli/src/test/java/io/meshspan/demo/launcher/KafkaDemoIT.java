@@ -1,4 +1,4 @@
-package io.meshspan.cli.demo;
+package io.meshspan.demo.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -44,7 +44,7 @@ final class KafkaDemoIT {
 
   @Test
   void kafkaIsNotInTheCommandsJar() throws IOException {
-    try (JarFile jar = new JarFile("target/meshspan.jar")) {
+    try (JarFile jar = new JarFile(MeshspanProcess.JAR.toFile())) {
       assertThat(jar.stream().filter(entry -> entry.getName().startsWith("org/apache/kafka")))
           .isEmpty();
     }

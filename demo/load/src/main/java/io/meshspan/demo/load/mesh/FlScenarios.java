@@ -1,4 +1,4 @@
-package io.meshspan.cli.load.mesh;
+package io.meshspan.demo.load.mesh;
 
 import io.meshspan.api.fl.AggregationStrategy;
 import io.meshspan.api.fl.FlSpans;

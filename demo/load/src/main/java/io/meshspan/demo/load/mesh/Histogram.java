@@ -1,4 +1,4 @@
-package io.meshspan.cli.load.mesh;
+package io.meshspan.demo.load.mesh;
 
 /** A histogram of durations with a precision of 4 % and a fixed size of 16 KB. Not thread-safe. */
 public final class Histogram {

@@ -1,4 +1,4 @@
-package io.meshspan.cli.load.mesh;
+package io.meshspan.demo.load.mesh;
 
 import io.meshspan.api.propagation.TraceContext;
 import io.meshspan.api.raft.CatchUpMode;

@@ -1,4 +1,4 @@
-package io.meshspan.cli.load.mesh;
+package io.meshspan.demo.load.mesh;
 
 /** Attribute values that occur about once in {@value #SPANS_APART} spans, to test searches. */
 public final class RareValues {

@@ -1,4 +1,4 @@
-package io.meshspan.cli.load.mesh;
+package io.meshspan.demo.load.mesh;
 
 import java.util.Map;
 import java.util.Set;

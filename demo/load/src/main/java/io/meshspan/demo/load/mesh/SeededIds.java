@@ -1,4 +1,4 @@
-package io.meshspan.cli.load.mesh;
+package io.meshspan.demo.load.mesh;
 
 import io.opentelemetry.api.trace.SpanId;
 import io.opentelemetry.api.trace.TraceId;

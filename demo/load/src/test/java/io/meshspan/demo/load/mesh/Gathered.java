@@ -1,4 +1,4 @@
-package io.meshspan.cli.load.mesh;
+package io.meshspan.demo.load.mesh;
 
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.sdk.common.CompletableResultCode;

@@ -1,2 +1,2 @@
 /** Checks the exported spans of the synthetic mesh. */
-package io.meshspan.cli.load.mesh;
+package io.meshspan.demo.load.mesh;

@@ -1,0 +1,34 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.meshspan</groupId>
+    <artifactId>meshspan-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>meshspan-docs-tests</artifactId>
+  <description>Checks the links, commands, examples and generated pages of the manual.</description>
+
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-cli</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-cli</artifactId><type>test-jar</type><scope>test</scope></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin><artifactId>maven-jar-plugin</artifactId><configuration><skipIfEmpty>true</skipIfEmpty></configuration></plugin>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <!-- There is no target/classes: only tests are compiled. -->
+        <configuration><compilerArgs combine.children="append"><arg>-Xlint:-path</arg></compilerArgs></configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>
