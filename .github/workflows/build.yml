@@ -1,24 +1,60 @@
 name: build
 
-on: [push, pull_request]
+on:
+  push:
+    branches: [main]
+  pull_request:
 
 permissions:
   contents: read
 
+concurrency:
+  group: build-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
 jobs:
-  # The README's two commands, as a person types them.
+  verify:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with: { distribution: temurin, java-version: 17, cache: maven }
+      - run: .ci/run verify
+
+  # The other parts of .ci/run, each on a machine of its own.
+  part:
+    needs: verify
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [process, cluster, browser, clickhouse, release, sources]
+    name: ${{ matrix.part }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with: { distribution: temurin, java-version: 17, cache: maven }
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: ${{ runner.temp }}/bin/micromamba
+          init-shell: none
+      - run: PATH="$PATH:$RUNNER_TEMP/bin" .ci/run ${{ matrix.part }}
+
+  # The README's two commands on the other platforms, as a person types them.
   commands:
+    needs: verify
     strategy:
       fail-fast: false
       matrix:
         include:
-          - { os: ubuntu-latest, java: 17 }
           - { os: ubuntu-latest, java: 25 }
           - { os: macos-latest, java: 17 }
           - { os: windows-latest, java: 17 }
     name: ${{ matrix.os }}, Java ${{ matrix.java }}
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 120
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
