@@ -1,4 +1,5 @@
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
 import java.io.BufferedReader;
 import java.io.File;
@@ -16,52 +17,29 @@ import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Builds the jars that a meshspan command needs, where one is missing or older than its sources;
  * run by both launchers. Arguments: the source folder, then the command's own.
  */
 final class IncrementalBuild {
-  private static final List<String> COMMAND =
-      List.of(
-          "pom.xml",
-          ".mvn",
-          "conventions",
-          "codegen",
-          "log",
-          "api",
-          "sdk",
-          "store",
-          "query",
-          "diagnosis",
-          "backend",
-          "cli");
-  private static final List<String> MESH =
-      List.of(
-          "pom.xml",
-          ".mvn",
-          "conventions",
-          "codegen",
-          "log",
-          "api",
-          "sdk",
-          "instrumentation",
-          "mesh");
-  private static final List<String> AGENT =
-      List.of(
-          "pom.xml",
-          ".mvn",
-          "conventions",
-          "codegen",
-          "log",
-          "api",
-          "sdk",
-          "instrumentation",
-          "agent");
+  /** What every jar is built from. The script {@code meshspan} has the same lists. */
+  private static final List<String> COMMON_SOURCES =
+      List.of("pom.xml", ".mvn", "conventions", "libraries", "systems");
+
+  private static final Jar COMMAND =
+      new Jar("the command", "cli", "meshspan.jar", List.of("server", "cli", "demo"));
+  private static final Jar MESH =
+      new Jar("the mesh", "demo/mesh", "meshspan-mesh.jar", List.of("demo"));
+  private static final Jar AGENT =
+      new Jar("the agent", "agent", "meshspan-agent.jar", List.of("agent"));
   private static final Pattern MODULE =
       Pattern.compile("\\[INFO] Building (\\S+) .*\\[(\\d+/\\d+)]");
   private static final Pattern COLOUR = Pattern.compile("\\x1b\\[[0-9;]*m");
   private static final int MOST_ERRORS = 20;
+
+  private record Jar(String title, String module, String file, List<String> sources) {}
 
   public static void main(String[] args) throws Exception {
     Path home = Path.of(args[0]).toAbsolutePath().normalize();
@@ -72,36 +50,35 @@ final class IncrementalBuild {
     boolean needsAgent =
         !Collections.disjoint(command, List.of("attach", "detach"))
             || command.containsAll(List.of("demo", "kafka"));
-    List<String> others = new ArrayList<>();
-    if (needsMesh && isStale(home, "demo/mesh/target/meshspan-mesh.jar", MESH)) {
-      others.add("mesh");
+    List<Jar> stale = new ArrayList<>();
+    for (Jar jar : List.of(COMMAND, MESH, AGENT)) {
+      boolean isNeeded = jar == MESH ? needsMesh : jar != AGENT || needsAgent;
+      if (isNeeded && isStale(home, jar)) {
+        stale.add(jar);
+      }
     }
-    if (needsAgent && isStale(home, "agent/target/meshspan-agent.jar", AGENT)) {
-      others.add("agent");
-    }
-    if (!others.isEmpty()) { // modules that all need are built once
+    if (!stale.isEmpty()) {
       build(
           home,
-          "cli," + String.join(",", others),
-          "the command and the " + String.join(" and the ", others));
-    } else if (isStale(home, "cli/target/meshspan.jar", COMMAND)) {
-      build(home, "cli", "the command");
+          stale.stream().map(Jar::module).collect(joining(",")),
+          stale.stream().map(Jar::title).collect(joining(" and ")));
     }
   }
 
-  private static boolean isStale(Path home, String jar, List<String> sources) throws IOException {
-    if (!Files.exists(home.resolve(jar))) {
+  private static boolean isStale(Path home, Jar jar) throws IOException {
+    Path path = home.resolve(jar.module()).resolve("target").resolve(jar.file());
+    if (!Files.exists(path)) {
       return true;
     }
-    FileTime built = Files.getLastModifiedTime(home.resolve(jar));
+    FileTime built = Files.getLastModifiedTime(path);
     List<Path> newer = new ArrayList<>();
-    for (String source : sources) {
+    for (String source : Stream.concat(COMMON_SOURCES.stream(), jar.sources().stream()).toList()) {
       Files.walkFileTree(
           home.resolve(source),
           new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-              return folder.endsWith("target")
+              return folder.endsWith("target") || folder.endsWith("src/test")
                   ? FileVisitResult.SKIP_SUBTREE
                   : FileVisitResult.CONTINUE;
             }
@@ -126,7 +103,7 @@ final class IncrementalBuild {
     System.err.println(
         "meshspan: building "
             + what
-            + " (the first time this fetches its libraries and takes a few minutes)");
+            + " (the first build also fetches its libraries)");
     Path log = home.resolve("target").resolve("meshspan-build.log");
     Files.createDirectories(log.getParent());
     Files.deleteIfExists(
@@ -142,7 +119,8 @@ final class IncrementalBuild {
             modules,
             "-am",
             "package",
-            "-DskipTests"));
+            "-Pquick",
+            "-Dmaven.test.skip"));
     Process build =
         new ProcessBuilder(maven).directory(home.toFile()).redirectErrorStream(true).start();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> end(build)));

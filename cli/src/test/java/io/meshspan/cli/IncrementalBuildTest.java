@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the program in {@code .mvn/wrapper} that both launchers run before the command. */
-@Tag("slow")
+@Tag("process")
 final class IncrementalBuildTest {
   private static final Path PROGRAM =
       MeshspanProcess.REPOSITORY.resolve(".mvn/wrapper/IncrementalBuild.java");
@@ -34,16 +34,10 @@ final class IncrementalBuildTest {
         List.of(
             ".mvn",
             "conventions",
-            "codegen",
-            "log",
-            "api",
-            "sdk",
-            "store",
-            "query",
-            "diagnosis",
-            "backend",
+            "libraries/sdk/src/test",
+            "systems",
+            "server",
             "agent",
-            "instrumentation",
             "cli/target",
             "demo/mesh/target")) {
       Files.createDirectories(sources.resolve(folder));
@@ -89,20 +83,25 @@ final class IncrementalBuildTest {
   }
 
   @Test
-  void buildsTheMeshOnlyForTheDemo() throws Exception {
-    Files.createFile(sources.resolve("mesh/Changed.java"));
-    assertThat(run("up").err()).isEmpty();
-    MeshspanProcess build = run("demo");
-    assertThat(build.err()).contains("building the command and the mesh", "  2/13 meshspan-api");
-    assertThat(build.process().exitValue()).isZero();
-    assertThat(log()).contains("-pl cli,demo/mesh -am package -DskipTests");
+  void doesNotBuildAfterATestChanged() throws Exception {
+    Files.createFile(sources.resolve("libraries/sdk/src/test/ChangedTest.java"));
+    assertThat(run("demo").err()).isEmpty();
   }
 
   @Test
-  void buildsTheAgentInsteadOfTheMeshForTheKafkaDemo() throws Exception {
-    Files.createFile(sources.resolve("mesh/Changed.java"));
-    assertThat(run("demo", "kafka").err()).contains("building the command and the agent");
-    assertThat(log()).contains("-pl cli,agent -am package");
+  void buildsTheMeshOnlyForTheDemo() throws Exception {
+    Files.createFile(sources.resolve("libraries/sdk/Changed.java"));
+    assertThat(run("up").err()).contains("building the command (");
+    MeshspanProcess build = run("demo");
+    assertThat(build.err()).contains("building the command and the mesh", "  2/13 meshspan-api");
+    assertThat(build.process().exitValue()).isZero();
+    assertThat(log()).contains("-pl cli,demo/mesh -am package -Pquick -Dmaven.test.skip");
+  }
+
+  @Test
+  void theKafkaDemoBuildsOnlyTheAgentAfterTheOtherDemo() throws Exception {
+    assertThat(run("demo", "kafka").err()).contains("building the agent (");
+    assertThat(log()).contains("-pl agent -am package");
   }
 
   @Test
