@@ -21,6 +21,12 @@ if [ "${major:-0}" -lt 17 ]; then
   exit 1
 fi
 
+# Modules are built in parallel, except with the tests that need the machine to themselves. The first -T wins.
+case " $* " in
+  *[P,\ ]integration[,\ ]* | *[P,\ ]soak[,\ ]*) ;;
+  *) set -- "$@" -T1C ;;
+esac
+
 home="${MAVEN_USER_HOME:-$HOME/.m2}/wrapper/dists/meshspan-maven-3.9.16"
 if [ -x "$home/bin/mvn" ]; then
   exec "$home/bin/mvn" "$@"

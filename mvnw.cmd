@@ -22,4 +22,7 @@ java "%~dp0.mvn\wrapper\FetchMaven.java" "%~dp0.mvn\wrapper\maven-wrapper.proper
 if errorlevel 1 exit /b 1
 
 :run
-"%maven%" %*
+rem Modules are built in parallel, except with the tests that need the machine to themselves. The first -T wins.
+set "threads=-T1C"
+for %%a in (%*) do for %%p in (integration -Pintegration soak -Psoak) do if "%%~a"=="%%p" set "threads="
+"%maven%" %* %threads%

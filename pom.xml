@@ -58,6 +58,7 @@
     <test.jvm>-XX:+UnlockDiagnosticVMOptions -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:-BytecodeVerificationRemote</test.jvm>
     <!-- Each JVM has to warm up, so only modules with many tests have more than one. -->
     <test.forks>1</test.forks>
+    <test.forkCount>${test.forks}</test.forkCount>
     <!-- Tags of tests: see CONTRIBUTING.md. -->
     <test.soak>false</test.soak>
     <test.groups/>
@@ -330,7 +331,7 @@
             <argLine>${test.jvm}</argLine>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
-            <forkCount>${test.forks}</forkCount>
+            <forkCount>${test.forkCount}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
@@ -353,7 +354,7 @@
             <argLine>${test.jvm}</argLine>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
-            <forkCount>${test.forks}</forkCount>
+            <forkCount>${test.forkCount}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
@@ -450,6 +451,7 @@
       <id>integration</id>
       <properties>
         <part>${test.parts}</part>
+        <test.forkCount>1</test.forkCount>
         <test.groups>${part}</test.groups>
         <test.excludedGroups>soak</test.excludedGroups>
       </properties>
@@ -459,6 +461,7 @@
       <id>soak</id>
       <properties>
         <test.soak>true</test.soak>
+        <test.forkCount>1</test.forkCount>
         <test.groups>soak,rounds</test.groups>
         <test.excludedGroups/>
       </properties>
