@@ -16,10 +16,8 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.Tag;
 
 @AnalyzeClasses(packages = "io.meshspan.api", importOptions = ImportOption.DoNotIncludeTests.class)
-@Tag("slow")
 class ArchitectureTest {
   private static final String[] HAND_WRITTEN = {
     "io.meshspan.api",

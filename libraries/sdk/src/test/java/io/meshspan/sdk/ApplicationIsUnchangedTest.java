@@ -28,7 +28,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the SDK leaves the application's threads, exceptions and JVM as they are. */
-@Tag("slow")
 final class ApplicationIsUnchangedTest {
   private static final ThreadLocal<String> SESSION = new InheritableThreadLocal<>();
 
@@ -59,6 +58,7 @@ final class ApplicationIsUnchangedTest {
     return threads.stream().filter(thread -> thread.getName().startsWith("meshspan-")).toList();
   }
 
+  @Tag("process")
   @Test
   void aProcessKeepsItsPropertiesThreadsAndDirectories() throws Exception {
     Path work = Files.createDirectory(folder.resolve("work"));

@@ -17,10 +17,8 @@ import io.meshspan.api.catalog.SpanCatalog;
 import io.meshspan.api.core.DirectTracer;
 import io.meshspan.sdk.otlp.DelegatingSpan;
 import io.meshspan.sdk.otlp.Flagged;
-import org.junit.jupiter.api.Tag;
 
 @AnalyzeClasses(packages = "io.meshspan.sdk", importOptions = ImportOption.DoNotIncludeTests.class)
-@Tag("slow")
 final class ArchitectureTest {
   @ArchTest
   static final ArchRule noClassDependsOnABackend =

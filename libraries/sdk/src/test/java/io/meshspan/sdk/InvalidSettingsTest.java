@@ -43,7 +43,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * listed here as free text.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
 @Tag("rounds")
 final class InvalidSettingsTest {
   private static final boolean IS_SOAK = Boolean.getBoolean("test.soak");

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests an application that is killed during an outage of the backend. {@code bench/run outage}
  * does this for ten minutes and shows the counts.
  */
-@Tag("slow")
+@Tag("process")
 final class KillTest {
   private static final int SECONDS = Integer.getInteger("outage.seconds", 6);
   private static final int PER_SECOND = Integer.getInteger("outage.rate", 400);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** Stops real processes. A busy machine adds pauses and lengthens them, which is allowed for. */
-@Tag("slow")
+@Tag("process")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no signal to stop a process with.")
 final class PausesTest {
   private static final String GC_TIME = "mesh.pause.gc_time";
@@ -139,7 +139,6 @@ final class PausesTest {
     assertCollection(SERIAL, "MarkSweepCompact", "opentelemetry");
   }
 
-  @Tag("soak")
   @Test
   void soIsOneOfG1WithMeshspansEngine() throws Exception {
     assertCollection("-XX:+UseG1GC", "G1 Old Generation", "meshspan");
@@ -156,7 +155,6 @@ final class PausesTest {
     }
   }
 
-  @Tag("soak")
   @Test
   void aConcurrentCycleIsNoPause() throws Exception {
     try (PausedApplication application = start("-XX:+UseZGC", LOW_THRESHOLD)) {
@@ -168,7 +166,6 @@ final class PausesTest {
     }
   }
 
-  @Tag("soak")
   @Test
   void aStormOfShortCollectionsGivesASpanASecond() throws Exception {
     try (PausedApplication application = start(SERIAL)) {
@@ -181,7 +178,6 @@ final class PausesTest {
     }
   }
 
-  @Tag("soak")
   @Test
   void withoutJdkManagementOnlyTheCauseIsUnknown() throws Exception {
     try (PausedApplication application =
@@ -192,7 +188,6 @@ final class PausesTest {
     }
   }
 
-  @Tag("soak")
   @Test
   void aThresholdOfZeroTurnsPausesOff() throws Exception {
     try (PausedApplication application = start(SERIAL, "-Dmeshspan.pause.threshold=0")) {
@@ -203,7 +198,6 @@ final class PausesTest {
     }
   }
 
-  @Tag("soak")
   @Test
   void throttlingIsRecorded() throws Exception {
     Path group = Path.of("/sys/fs/cgroup/cpu", "meshspan-test-" + ProcessHandle.current().pid());

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what processes send and log when they end. */
-@Tag("slow")
+@Tag("process")
 final class ProcessEndTest {
   private final Backend backend = Backend.start(BackendConfig.onFreePorts());
   private final ReceivedTraces received = new ReceivedTraces(backend);

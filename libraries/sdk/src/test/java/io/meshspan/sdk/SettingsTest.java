@@ -13,7 +13,6 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests properties together with settings in code. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
 final class SettingsTest {
   @RegisterExtension final TemporaryProperties properties = new TemporaryProperties();
   private final Backend backend = Backend.start(BackendConfig.onFreePorts());

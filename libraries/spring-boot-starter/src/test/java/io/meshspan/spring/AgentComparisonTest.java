@@ -33,7 +33,7 @@ import reactor.core.publisher.Hooks;
  * and compares the spans' names, kinds, statuses, events, and their attributes' types and values.
  */
 @Timeout(400) // s
-@Tag("soak")
+@Tag("process")
 class AgentComparisonTest {
   /**
    * Every difference that remains. Each must occur.

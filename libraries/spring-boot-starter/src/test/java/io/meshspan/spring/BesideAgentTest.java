@@ -15,7 +15,7 @@ import org.springframework.web.client.RestClient;
 
 /** Runs the service of {@link ServiceTest} with OpenTelemetry's Java agent. */
 @Timeout(180) // s
-@Tag("slow")
+@Tag("process")
 class BesideAgentTest {
   /** Requests one order from itself, and ends. */
   static final class Application {

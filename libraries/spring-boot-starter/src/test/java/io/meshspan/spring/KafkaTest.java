@@ -33,7 +33,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Tests a producer and a listener with a real broker. */
 @Timeout(180) // s
-@Tag("soak")
+@Tag("cluster")
 class KafkaTest {
   private static KafkaBroker broker;
 

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.meshspan.api.OneMeshAtATime;
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.examples.shop.ShopSystem.Fault;
@@ -25,12 +24,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Breaks the running example in seven ways, and checks what a backend reports as the cause. */
 @Tag("soak")
-@ExtendWith(OneMeshAtATime.class)
 class ShopFaultsIT {
   private static final Duration TO_FIND = Duration.ofSeconds(30);
   private static final Duration TO_RECOVER = Duration.ofMinutes(2);

@@ -34,7 +34,7 @@ import org.springframework.web.client.RestClient;
 
 /** Tests the shop with real databases and a backend. */
 @Timeout(300) // s
-@Tag("slow")
+@Tag("process")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ShopTest {
   private final Deque<AutoCloseable> started = new ArrayDeque<>();
@@ -58,9 +58,6 @@ class ShopTest {
                     + postgres.port()
                     + "/postgres",
                 "--spring.data.redis.port=" + redis.port(),
-                // the first calls are slow while other modules are built
-                "--spring.data.redis.timeout=1m",
-                "--spring.http.clients.read-timeout=1m",
                 "--shop.raft.port=" + FreePorts.one(),
                 "--shop.raft.directory=" + folder,
                 "--otel.exporter.otlp.endpoint=http://localhost:" + backend.otlpHttpPort()));

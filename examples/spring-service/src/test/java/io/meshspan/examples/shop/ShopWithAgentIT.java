@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.meshspan.api.FreePorts;
-import io.meshspan.api.OneMeshAtATime;
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.spring.ReceivedSpans;
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,8 +25,7 @@ import org.springframework.web.client.RestClient;
 
 /** Tests the packaged shop with the Java agent instead of the starter, on Spring Boot 4 and 3.5. */
 @Timeout(300) // s
-@Tag("soak")
-@ExtendWith(OneMeshAtATime.class)
+@Tag("process")
 class ShopWithAgentIT {
   private static final Path AGENT = Path.of("target", "agent", "opentelemetry-javaagent.jar");
   private static final Path EXTENSION =

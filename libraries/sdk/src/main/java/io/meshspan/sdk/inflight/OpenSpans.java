@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
@@ -24,7 +23,6 @@ import java.util.concurrent.locks.LockSupport;
  * are never closed. Allocates no memory per span, and never blocks or throws. Thread-safe.
  */
 public final class OpenSpans {
-  private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final AttributeKey<String> SERVICE_NAME = AttributeKey.stringKey("service.name");
 
   private final RecentSpanSlots recent = new RecentSpanSlots();
@@ -33,10 +31,18 @@ public final class OpenSpans {
   private final LeakReport leaks = new LeakReport(locations);
   private final ScopeLeakDetector scopes = new ScopeLeakDetector(locations, leaks);
   private final AtomicBoolean isStarted = new AtomicBoolean();
+  private final long intervalNanos;
   private volatile boolean isClosed;
 
   /** Creates a tracker without spans. */
-  public OpenSpans() {}
+  public OpenSpans() {
+    this(Duration.ofSeconds(1));
+  }
+
+  /** The interval is the time between sweeps, and the age at which a span is long-running. */
+  OpenSpans(Duration interval) {
+    intervalNanos = interval.toNanos();
+  }
 
   /**
    * Returns a processor that observes spans before {@code next}, and is shut down with it. Call it
@@ -84,7 +90,7 @@ public final class OpenSpans {
 
   private void run() {
     while (!isClosed) {
-      DaemonThreads.park(INTERVAL_NANOS);
+      DaemonThreads.park(intervalNanos);
       try {
         locations.renewBudget();
         scopes.sweep();
@@ -101,7 +107,7 @@ public final class OpenSpans {
 
   /** Moves a span to the long-running ones once it is old enough. */
   private boolean isMoved(ReadableSpan span, long thread, ThreadNames names) {
-    return span.getLatencyNanos() >= INTERVAL_NANOS
+    return span.getLatencyNanos() >= intervalNanos
         && longRunning.add(id(span), span, names.of(thread), "");
   }
 

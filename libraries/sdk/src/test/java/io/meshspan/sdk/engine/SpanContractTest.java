@@ -27,14 +27,12 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests spans of both engines, separately and together in a trace. */
-@Tag("slow")
 class SpanContractTest {
   private final InMemorySpanExporter ended = InMemorySpanExporter.create();
 

@@ -43,14 +43,12 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which responses count as success, and when batches are retried. */
-@Tag("slow")
 final class BackendAnswersTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   // A strong reference: the log manager would otherwise discard the logger with its handler.

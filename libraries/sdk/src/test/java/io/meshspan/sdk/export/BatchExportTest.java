@@ -36,7 +36,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +43,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests normal and malfunctioning exporters, and the span accounting. */
-@Tag("slow")
 final class BatchExportTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final int ROOM = 1_000;
@@ -424,6 +422,10 @@ final class BatchExportTest {
     assertThat(counts.exported() + counts.lost()).isEqualTo(60_000);
   }
 
+  private static void awaitQueueBelow(BatchExport export, int spans) {
+    await().pollInterval(Duration.ofMillis(2)).atMost(LONG).until(() -> waiting(export) < spans);
+  }
+
   @Test
   void burstsAreSpooledAndDeliveredInOrder() {
     CountDownLatch busy = new CountDownLatch(1);
@@ -441,7 +443,7 @@ final class BatchExportTest {
       message.add("span-" + i);
       recordSpans(tracer, "span-" + i, 1);
       if (i % (ROOM / 4) == 0) { // limited by the disk, not the machine
-        await().atMost(LONG).until(() -> waiting(export) < ROOM / 2);
+        awaitQueueBelow(export, ROOM / 2);
       }
     }
     busy.countDown();
@@ -462,7 +464,7 @@ final class BatchExportTest {
     Tracer tracer = tracer(export);
     for (int i = 0; i < 20; i++) {
       recordSpans(tracer, "a", ROOM / 4);
-      await().atMost(LONG).until(() -> waiting(export) < ROOM / 4);
+      awaitQueueBelow(export, ROOM / 4);
     }
 
     ExporterHealth health = export.health().get(0);

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs in a process of its own, since scopes are not watched if the context was used before the
  * start.
  */
-@Tag("slow")
+@Tag("process")
 final class LeakTest {
   @TempDir private Path directory;
 

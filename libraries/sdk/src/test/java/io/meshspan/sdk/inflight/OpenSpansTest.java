@@ -20,15 +20,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 final class OpenSpansTest {
   private static final int MORE_THAN_ARE_HELD = 25_000;
+  private static final Duration SWEEP_INTERVAL = Duration.ofMillis(100);
   private static final Duration LONG = Duration.ofSeconds(60);
 
-  private final OpenSpans open = new OpenSpans();
+  private final OpenSpans open = new OpenSpans(SWEEP_INTERVAL);
   private final SpanProcessor processor = open.before(SpanProcessor.composite());
   private final SdkTracerProvider provider =
       SdkTracerProvider.builder().addSpanProcessor(processor).build();
@@ -69,7 +68,7 @@ final class OpenSpansTest {
     Span span = start("long");
     await()
         .atMost(LONG)
-        .until(() -> open.now(1).spans().get(0).age().compareTo(Duration.ofSeconds(3)) > 0);
+        .until(() -> open.now(1).spans().get(0).age().compareTo(SWEEP_INTERVAL.multipliedBy(3)) > 0);
 
     span.end();
 
@@ -129,7 +128,7 @@ final class OpenSpansTest {
     Span old = start("old");
     await()
         .atMost(LONG)
-        .until(() -> open.now(1).spans().get(0).age().compareTo(Duration.ofSeconds(3)) > 0);
+        .until(() -> open.now(1).spans().get(0).age().compareTo(SWEEP_INTERVAL.multipliedBy(3)) > 0);
     young.end();
     old.end();
     Thread other = new Thread(elsewhere::end);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Under an agent the detector starts before the application's main method. */
-@Tag("slow")
+@Tag("process")
 public final class EarlyStartTest {
   /** The application's own. */
   public static final class OwnLogManager extends LogManager {}

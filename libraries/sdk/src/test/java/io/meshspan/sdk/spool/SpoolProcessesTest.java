@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes that are killed, or share a directory. */
-@Tag("slow")
+@Tag("process")
 final class SpoolProcessesTest {
   private static final int ROUNDS = 10;
 
