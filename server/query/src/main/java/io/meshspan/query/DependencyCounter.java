@@ -1,6 +1,6 @@
 package io.meshspan.query;
 
-import io.meshspan.store.CallObserver;
+import io.meshspan.store.ServiceCallObserver;
 import io.meshspan.store.TraceVisitor.Next;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Counts calls between services within a time limit. */
-final class DependencyCounter implements CallObserver {
+final class DependencyCounter implements ServiceCallObserver {
   private static final int CALLS_BETWEEN_CHECKS = 256;
 
   private final Map<String, Map<String, long[]>> calls = new HashMap<>();

@@ -1,7 +1,7 @@
 package io.meshspan.query;
 
 import io.meshspan.query.nodes.NodeDirectory;
-import io.meshspan.store.CallObserver;
+import io.meshspan.store.ServiceCallObserver;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.node.MeshId;
@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Counts calls between instances within a time limit. An instance is a service on a node. */
-final class InstanceCallCounter implements CallObserver {
+final class InstanceCallCounter implements ServiceCallObserver {
   private final DependencyCounter count;
   private final NodeDirectory directory;
   private final IdentityHashMap<Resource, String> names = new IdentityHashMap<>();

@@ -1,6 +1,6 @@
 package io.meshspan.query;
 
-import io.meshspan.store.CallObserver;
+import io.meshspan.store.ServiceCallObserver;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.TraceVisitor.Next;
@@ -95,8 +95,8 @@ final class QueryContext {
     return true;
   }
 
-  CallObserver checkingCalls(CallObserver observer) {
-    return new CallObserver() {
+  ServiceCallObserver checkingCalls(ServiceCallObserver observer) {
+    return new ServiceCallObserver() {
       @Override
       public Next accept(String caller, String callee) {
         countStep();

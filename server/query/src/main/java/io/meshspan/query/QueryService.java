@@ -8,9 +8,9 @@ import io.meshspan.query.nodes.NodeDirectory;
 import io.meshspan.query.nodes.ResourcePredicates;
 import io.meshspan.query.traceql.plan.SpanAccess;
 import io.meshspan.store.AttributeKey;
-import io.meshspan.store.CallObserver;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.Operation;
+import io.meshspan.store.ServiceCallObserver;
 import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate;
@@ -430,7 +430,7 @@ public final class QueryService implements SpanAccess {
   }
 
   /** The spans of a remote store are joined in this process, which needs a memory permit. */
-  private void readCalls(TimeRange range, CallObserver observer) {
+  private void readCalls(TimeRange range, ServiceCallObserver observer) {
     QueryContext current = context();
     if (!store.isRemote()) {
       store.calls(range, current.checkingCalls(observer));

@@ -5,7 +5,7 @@ import io.meshspan.store.model.Resource;
 
 /** Receives calls between services. */
 @FunctionalInterface
-public interface CallObserver {
+public interface ServiceCallObserver {
   /**
    * Receives a call: a span of the callee has a parent in the caller, which may be the same
    * service. Called on the thread that queries the store.

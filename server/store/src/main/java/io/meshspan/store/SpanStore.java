@@ -105,7 +105,7 @@ public interface SpanStore extends AutoCloseable {
    * spans have the parent's id, as in Zipkin, each of their services is a caller, unless they are
    * in different segments.
    */
-  default void calls(TimeRange range, CallObserver observer) {
+  default void calls(TimeRange range, ServiceCallObserver observer) {
     scan(TraceFilter.of(range), trace -> new TraceCalls(trace).report(range, observer));
   }
 

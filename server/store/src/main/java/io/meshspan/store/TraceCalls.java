@@ -19,7 +19,7 @@ final class TraceCalls {
   }
 
   /** Passes on the calls whose callee started in the range. */
-  Next report(TimeRange range, CallObserver observer) {
+  Next report(TimeRange range, ServiceCallObserver observer) {
     Map<SpanId, Set<String>> callers = new HashMap<>();
     for (Span span : trace.spans()) {
       callers

@@ -139,7 +139,7 @@ public final class NaiveStore implements SpanStore {
   }
 
   @Override
-  public void calls(TimeRange range, CallObserver observer) {
+  public void calls(TimeRange range, ServiceCallObserver observer) {
     for (List<Span> trace : traces.values()) {
       for (Span callee : trace) {
         if (range.contains(callee.startEpochNanos())) {

@@ -142,7 +142,7 @@ public final class SameAnswers {
         });
     store.calls(
         range,
-        new CallObserver() {
+        new ServiceCallObserver() {
           @Override
           public Next accept(String caller, String callee) {
             calls.merge(caller + " -> " + callee, 1, Integer::sum);

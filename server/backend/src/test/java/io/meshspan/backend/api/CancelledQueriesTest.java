@@ -11,7 +11,7 @@ import io.meshspan.backend.api.meshspan.MeshspanApi;
 import io.meshspan.backend.api.tempo.TempoApi;
 import io.meshspan.query.BackendStatistics;
 import io.meshspan.query.QueryService;
-import io.meshspan.store.CallObserver;
+import io.meshspan.store.ServiceCallObserver;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.TraceVisitor;
@@ -149,8 +149,8 @@ final class CancelledQueriesTest {
             return visitor.visit(trace);
           };
     }
-    if (shownTo instanceof CallObserver observer) {
-      return (CallObserver)
+    if (shownTo instanceof ServiceCallObserver observer) {
+      return (ServiceCallObserver)
           (caller, callee) -> {
             shown.incrementAndGet();
             gate.acquireUninterruptibly();

@@ -1,6 +1,6 @@
 package io.meshspan.store.clickhouse;
 
-import io.meshspan.store.CallObserver;
+import io.meshspan.store.ServiceCallObserver;
 import io.meshspan.store.StoreWarning;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceSample;
@@ -28,7 +28,7 @@ final class Calls {
 
   private Calls() {}
 
-  static void read(Session session, TimeRange range, CallObserver observer) {
+  static void read(Session session, TimeRange range, ServiceCallObserver observer) {
     TimeRange wide = range.widenedBy(MARGIN_NANOS);
     if (Samples.spansIn(session, wide) > Samples.MAX_SPANS) {
       wide = Samples.withMargin(range);
@@ -78,7 +78,7 @@ final class Calls {
     }
   }
 
-  private static Map<Call, Long> join(List<Row> rows, CallObserver observer) {
+  private static Map<Call, Long> join(List<Row> rows, ServiceCallObserver observer) {
     Map<Id, List<Row>> byId = new HashMap<>();
     for (Row row : rows) {
       List<Row> same = byId.computeIfAbsent(row.id(), any -> new ArrayList<>(1));

@@ -2,9 +2,9 @@ package io.meshspan.store.clickhouse;
 
 import io.meshspan.store.AppendOutcome;
 import io.meshspan.store.AttributeKey;
-import io.meshspan.store.CallObserver;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.Operation;
+import io.meshspan.store.ServiceCallObserver;
 import io.meshspan.store.SharedDocuments;
 import io.meshspan.store.SpanFeed;
 import io.meshspan.store.SpanGrouping;
@@ -216,7 +216,7 @@ public final class ClickHouseStore implements SpanStore {
   }
 
   @Override
-  public void calls(TimeRange range, CallObserver observer) {
+  public void calls(TimeRange range, ServiceCallObserver observer) {
     Calls.read(session, range, observer);
   }
 

@@ -1,6 +1,6 @@
 package io.meshspan.store.disk;
 
-import io.meshspan.store.CallObserver;
+import io.meshspan.store.ServiceCallObserver;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.SpanId;
@@ -20,12 +20,12 @@ import java.util.Set;
  */
 final class CallerLookup {
   private final List<TraceSource> sources;
-  private final CallObserver observer;
+  private final ServiceCallObserver observer;
   private final BlockCache cache = new BlockCache();
   private Optional<TraceId> last = Optional.empty();
   private final Map<SpanId, Set<String>> callers = new HashMap<>();
 
-  CallerLookup(List<TraceSource> sources, CallObserver observer) {
+  CallerLookup(List<TraceSource> sources, ServiceCallObserver observer) {
     this.sources = sources;
     this.observer = observer;
   }

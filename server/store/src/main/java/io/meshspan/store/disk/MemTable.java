@@ -5,9 +5,9 @@ import static java.util.stream.Collectors.toList;
 
 import io.meshspan.store.AppendOutcome;
 import io.meshspan.store.AttributeKey;
-import io.meshspan.store.CallObserver;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.Operation;
+import io.meshspan.store.ServiceCallObserver;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanProjection;
 import io.meshspan.store.SpanRollups;
@@ -325,7 +325,7 @@ final class MemTable implements TraceSource {
     return Next.CONTINUE;
   }
 
-  Next calls(TimeRange range, CallObserver known, CallerLookup unresolved) {
+  Next calls(TimeRange range, ServiceCallObserver known, CallerLookup unresolved) {
     for (MemTableTrace trace : byId.values()) {
       if (trace.mayHaveSpanIn(range) && trace.calls(range, known, unresolved) == Next.STOP) {
         return Next.STOP;

@@ -1,6 +1,6 @@
 package io.meshspan.store.disk;
 
-import io.meshspan.store.CallObserver;
+import io.meshspan.store.ServiceCallObserver;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanProjection;
@@ -243,7 +243,7 @@ final class MemTableTrace {
    * @param known receives calls whose caller is known
    * @param unresolved receives all others
    */
-  Next calls(TimeRange range, CallObserver known, CallerLookup unresolved) {
+  Next calls(TimeRange range, ServiceCallObserver known, CallerLookup unresolved) {
     List<Span> spans = visible();
     boolean isSimple = elsewhere.isEmpty() && spans.size() <= MAX_SEARCHED_SPANS;
     for (Span span : spans) {

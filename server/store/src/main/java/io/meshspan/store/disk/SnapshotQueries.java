@@ -1,9 +1,9 @@
 package io.meshspan.store.disk;
 
 import io.meshspan.store.AttributeKey;
-import io.meshspan.store.CallObserver;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.Operation;
+import io.meshspan.store.ServiceCallObserver;
 import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanProjection;
@@ -98,7 +98,7 @@ abstract class SnapshotQueries implements SpanStore {
   }
 
   @Override
-  public void calls(TimeRange range, CallObserver observer) {
+  public void calls(TimeRange range, ServiceCallObserver observer) {
     Snapshot now = snapshot();
     for (MemTable memTable : now.memTables()) {
       CallerLookup callers = new CallerLookup(now.sources(), observer);

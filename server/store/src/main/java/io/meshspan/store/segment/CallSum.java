@@ -1,6 +1,6 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.CallObserver;
+import io.meshspan.store.ServiceCallObserver;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.model.Resource;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.Set;
  */
 public record CallSum(Set<Resource> callers, Resource callee, long calls) {
   /** Passes sums on. Callers that the observer gives the same name count once. */
-  public static Next pass(List<CallSum> sums, CallObserver to) {
+  public static Next pass(List<CallSum> sums, ServiceCallObserver to) {
     for (CallSum sum : sums) {
       for (String caller : sum.namesOfCallers(to)) {
         if (to.accept(caller, to.nameOf(sum.callee), sum.calls) == Next.STOP) {
@@ -24,7 +24,7 @@ public record CallSum(Set<Resource> callers, Resource callee, long calls) {
     return Next.CONTINUE;
   }
 
-  private List<String> namesOfCallers(CallObserver naming) {
+  private List<String> namesOfCallers(ServiceCallObserver naming) {
     return callers.size() == 1
         ? List.of(naming.nameOf(callers.iterator().next()))
         : callers.stream().map(naming::nameOf).distinct().toList();
