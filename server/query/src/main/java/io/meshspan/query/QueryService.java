@@ -21,8 +21,8 @@ import io.meshspan.store.SpanStore;
 import io.meshspan.store.StoreCounts;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
+import io.meshspan.store.TraceIdSample;
 import io.meshspan.store.TraceQuery;
-import io.meshspan.store.TraceSample;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.Trace;
@@ -262,8 +262,8 @@ public final class QueryService implements SpanAccess {
         context().checkingSpans(observer));
   }
 
-  /** Passes the matching traces of a {@link TraceSample} to the visitor, in any order. */
-  public void sample(TraceFilter filter, TraceSample sample, TraceVisitor visitor) {
+  /** Passes the matching traces of a {@link TraceIdSample} to the visitor, in any order. */
+  public void sample(TraceFilter filter, TraceIdSample sample, TraceVisitor visitor) {
     QueryContext current = context();
     current.enter();
     try {

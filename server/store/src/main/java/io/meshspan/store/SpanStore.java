@@ -91,7 +91,7 @@ public interface SpanStore extends AutoCloseable {
    * Passes the matching traces of a sample to a visitor, each once, in any order. Unless the sample
    * has all traces, they may lack spans that start far from the range.
    */
-  default void sample(TraceFilter filter, TraceSample sample, TraceVisitor visitor) {
+  default void sample(TraceFilter filter, TraceIdSample sample, TraceVisitor visitor) {
     scan(
         filter,
         TraceVisitor.asLongAs(

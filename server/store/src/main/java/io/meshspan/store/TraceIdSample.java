@@ -7,22 +7,22 @@ import io.meshspan.store.model.TraceId;
  *
  * @param oneIn a power of two
  */
-public record TraceSample(long oneIn) {
-  public static final TraceSample ALL = new TraceSample(1);
+public record TraceIdSample(long oneIn) {
+  public static final TraceIdSample ALL = new TraceIdSample(1);
 
   /** The hash is the low half of the id times this, unsigned. Stored rows depend on it. */
   public static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
-  public TraceSample {
+  public TraceIdSample {
     if (oneIn < 1 || Long.bitCount(oneIn) != 1) {
       throw new IllegalArgumentException("a sample is one in a power of two, not in " + oneIn);
     }
   }
 
   /** The largest sample of so many spans that is expected to have at most {@code budget}. */
-  public static TraceSample within(long budget, long spans) {
+  public static TraceIdSample within(long budget, long spans) {
     long oneIn = (spans - 1) / budget + 1;
-    return oneIn <= 1 ? ALL : new TraceSample(Long.highestOneBit(oneIn - 1) * 2);
+    return oneIn <= 1 ? ALL : new TraceIdSample(Long.highestOneBit(oneIn - 1) * 2);
   }
 
   public boolean isAll() {

@@ -56,7 +56,7 @@ public final class SameAnswers {
     assertThat(sampled(store, filter))
         .as("%s", filter)
         .containsAll(sampled(model, filter))
-        .allMatch(new TraceSample(2)::contains);
+        .allMatch(new TraceIdSample(2)::contains);
     TraceId id = history.traceId();
     assertThat(store.trace(id)).isEqualTo(model.trace(id));
     assertThat(store.contains(id)).isEqualTo(model.contains(id));
@@ -217,7 +217,7 @@ public final class SameAnswers {
     Set<TraceId> ids = new HashSet<>();
     store.sample(
         filter,
-        new TraceSample(2),
+        new TraceIdSample(2),
         trace -> {
           ids.add(trace.id());
           return Next.CONTINUE;

@@ -4,7 +4,7 @@ import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TraceFilter;
-import io.meshspan.store.TraceSample;
+import io.meshspan.store.TraceIdSample;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.model.Trace;
@@ -40,13 +40,13 @@ final class RemoteSample {
   }
 
   /** Larger samples than the first are given up after {@code timeForRare}. */
-  SampledScan.Result read(TraceSample first, Duration timeForRare) {
-    TraceSample sample = first;
+  SampledScan.Result read(TraceIdSample first, Duration timeForRare) {
+    TraceIdSample sample = first;
     Reading reading = read(sample, () -> true);
     Deadline deadline = new Deadline(timeForRare);
     while (!sample.isAll() && reading.matches < WANTED_MATCHES / 2) {
-      TraceSample larger =
-          TraceSample.within(2L * WANTED_MATCHES, (reading.matches + 1) * sample.oneIn());
+      TraceIdSample larger =
+          TraceIdSample.within(2L * WANTED_MATCHES, (reading.matches + 1) * sample.oneIn());
       Reading next = read(larger, () -> !deadline.isExpired());
       if (!next.isComplete) {
         break;
@@ -57,7 +57,7 @@ final class RemoteSample {
     return new SampledScan.Result(reading.traffic, 1 / (double) sample.oneIn(), 1);
   }
 
-  private Reading read(TraceSample sample, BooleanSupplier hasTime) {
+  private Reading read(TraceIdSample sample, BooleanSupplier hasTime) {
     Reading reading = new Reading();
     BooleanSupplier continues =
         () -> {

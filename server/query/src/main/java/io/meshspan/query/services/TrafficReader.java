@@ -7,7 +7,7 @@ import io.meshspan.store.SpanPredicate.Place;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
-import io.meshspan.store.TraceSample;
+import io.meshspan.store.TraceIdSample;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.Status;
 import io.meshspan.store.model.Trace;
@@ -159,7 +159,7 @@ final class TrafficReader {
       SpanPredicate test, Predicate<Trace> isWanted, int spans, Duration timeForRare) {
     return remoteSpans > budget
         ? new RemoteSample(queries, new TraceFilter(range, test), isWanted)
-            .read(TraceSample.within(spans / 2, remoteSpans), timeForRare)
+            .read(TraceIdSample.within(spans / 2, remoteSpans), timeForRare)
         : new SampledScan(
                 queries, range, test, isWanted, remoteSpans > 0 ? budget : spans, deadline)
             .read();

@@ -3,7 +3,7 @@ package io.meshspan.store.clickhouse;
 import io.meshspan.store.ServiceCallObserver;
 import io.meshspan.store.StoreWarning;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.TraceSample;
+import io.meshspan.store.TraceIdSample;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.model.Resource;
 import java.time.Duration;
@@ -33,7 +33,7 @@ final class Calls {
     if (Samples.spansIn(session, wide) > Samples.MAX_SPANS) {
       wide = Samples.withMargin(range);
     }
-    TraceSample sample = TraceSample.within(Samples.MAX_SPANS, Samples.spansIn(session, wide));
+    TraceIdSample sample = TraceIdSample.within(Samples.MAX_SPANS, Samples.spansIn(session, wide));
     long oneIn = sample.oneIn();
     if (!sample.isAll()) {
       session

@@ -16,7 +16,7 @@ import io.meshspan.store.StoreCounts;
 import io.meshspan.store.StoreWarning;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
-import io.meshspan.store.TraceSample;
+import io.meshspan.store.TraceIdSample;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.model.FragmentMerger;
@@ -188,7 +188,7 @@ public final class ClickHouseStore implements SpanStore {
 
   @Override
   public void scan(TraceFilter filter, TraceVisitor visitor) {
-    new TraceScan(session, lookup(), filter, TraceSample.ALL, visitor).run();
+    new TraceScan(session, lookup(), filter, TraceIdSample.ALL, visitor).run();
   }
 
   @Override
@@ -202,7 +202,7 @@ public final class ClickHouseStore implements SpanStore {
   }
 
   @Override
-  public void sample(TraceFilter filter, TraceSample sample, TraceVisitor visitor) {
+  public void sample(TraceFilter filter, TraceIdSample sample, TraceVisitor visitor) {
     TimeRange range = Samples.withMargin(filter.range());
     if (sample.isAll() || Samples.spansIn(session, range) / sample.oneIn() > Samples.MAX_SPANS) {
       new TraceScan(session, lookup(), filter, sample, visitor).run();

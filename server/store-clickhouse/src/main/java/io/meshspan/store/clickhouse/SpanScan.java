@@ -7,7 +7,7 @@ import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate.Place;
 import io.meshspan.store.SpanProjection;
 import io.meshspan.store.StoreWarning;
-import io.meshspan.store.TraceSample;
+import io.meshspan.store.TraceIdSample;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.bytes.LongSet;
 import io.meshspan.store.model.AttributeValue;
@@ -107,7 +107,7 @@ final class SpanScan {
       observe(observer);
       return;
     }
-    TraceSample sample = sampleFor(!projection.keys().isEmpty() || !condition.keys().isEmpty());
+    TraceIdSample sample = sampleFor(!projection.keys().isEmpty() || !condition.keys().isEmpty());
     long weight = sample.oneIn();
     sql.select(
         "(argMax((trace_high, trace_low, start), nanos) AS slowest).1, slowest.2, toInt64(1), toInt64(0), slowest.3, max(nanos), source, name, kind, status, "
@@ -138,17 +138,17 @@ final class SpanScan {
   }
 
   /** All spans, unless the indexes leave more than can be read in some seconds. */
-  private TraceSample sampleFor(boolean readsAttributes) {
+  private TraceIdSample sampleFor(boolean readsAttributes) {
     long budget = readsAttributes ? MAX_ROWS_WITH_ATTRIBUTES : MAX_ROWS;
     if (Samples.spansIn(session, projection.range()) <= budget) {
-      return TraceSample.ALL;
+      return TraceIdSample.ALL;
     }
     sql.select("toInt64(sum(rows)) FROM (EXPLAIN ESTIMATE SELECT start" + from() + ")");
     long rows = session.shards().list(sql, RowReader::int64).stream().mapToLong(each -> each).sum();
     if (rows <= budget) {
-      return TraceSample.ALL;
+      return TraceIdSample.ALL;
     }
-    long oneIn = Math.max(Tiers.LARGEST.oneIn(), TraceSample.within(budget, rows).oneIn());
+    long oneIn = Math.max(Tiers.LARGEST.oneIn(), TraceIdSample.within(budget, rows).oneIn());
     session
         .shards()
         .warn(
@@ -156,7 +156,7 @@ final class SpanScan {
             "This is estimated from one trace in "
                 + oneIn
                 + "; rare values may be missing. A shorter range or a span's name makes it exact.");
-    return new TraceSample(oneIn);
+    return new TraceIdSample(oneIn);
   }
 
   private SpanCursor cursor(Sum sum) {

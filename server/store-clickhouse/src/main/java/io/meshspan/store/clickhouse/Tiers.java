@@ -1,21 +1,21 @@
 package io.meshspan.store.clickhouse;
 
-import io.meshspan.store.TraceSample;
+import io.meshspan.store.TraceIdSample;
 import io.meshspan.store.model.TraceId;
 import java.util.List;
 import java.util.stream.LongStream;
 
 /**
  * The column {@code tier}, which is in the primary key and keeps the spans of small {@link
- * TraceSample}s together. A sample is then read without the other spans.
+ * TraceIdSample}s together. A sample is then read without the other spans.
  */
 final class Tiers {
   /** Tier n has the traces of the n-th of these samples that no later one has. */
-  private static final List<TraceSample> SAMPLES =
-      LongStream.of(1, 16, 64, 256, 1_024, 16_384).mapToObj(TraceSample::new).toList();
+  private static final List<TraceIdSample> SAMPLES =
+      LongStream.of(1, 16, 64, 256, 1_024, 16_384).mapToObj(TraceIdSample::new).toList();
 
   /** The largest sample that is cheaper to read than all spans. */
-  static final TraceSample LARGEST = SAMPLES.get(1);
+  static final TraceIdSample LARGEST = SAMPLES.get(1);
 
   private Tiers() {}
 
@@ -28,7 +28,7 @@ final class Tiers {
   }
 
   /** A condition that passes the spans of a sample. */
-  static String where(TraceSample sample) {
+  static String where(TraceIdSample sample) {
     if (sample.isAll()) {
       return "1";
     }
@@ -38,7 +38,7 @@ final class Tiers {
         + (SAMPLES.contains(sample)
             ? ""
             : " AND reinterpretAsUInt64(trace_low) * "
-                + Long.toUnsignedString(TraceSample.MULTIPLIER)
+                + Long.toUnsignedString(TraceIdSample.MULTIPLIER)
                 + " <= "
                 + sample.maxHash());
   }

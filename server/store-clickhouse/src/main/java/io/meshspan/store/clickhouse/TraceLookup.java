@@ -4,8 +4,8 @@ import io.meshspan.store.IncomingLink;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.StoreWarning;
 import io.meshspan.store.TimeRange;
+import io.meshspan.store.TraceIdSample;
 import io.meshspan.store.TracePosition;
-import io.meshspan.store.TraceSample;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.model.FragmentMerger;
 import io.meshspan.store.model.Span;
@@ -143,7 +143,7 @@ final class TraceLookup {
   }
 
   /** Reads the spans of a sample that start in a range. Returns none if {@code onIdle} stops it. */
-  List<Trace> readAll(TimeRange range, TraceSample sample, Supplier<Next> onIdle) {
+  List<Trace> readAll(TimeRange range, TraceIdSample sample, Supplier<Next> onIdle) {
     Map<TraceId, List<SpanRows.Row>> rows = new HashMap<>();
     Sql sql =
         new Sql()

@@ -2,8 +2,8 @@ package io.meshspan.store.clickhouse;
 
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
+import io.meshspan.store.TraceIdSample;
 import io.meshspan.store.TracePosition;
-import io.meshspan.store.TraceSample;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.clickhouse.TraceLookup.Extent;
@@ -38,7 +38,7 @@ final class TraceScan {
   private final Session session;
   private final TraceLookup lookup;
   private final TraceFilter filter;
-  private final TraceSample sample;
+  private final TraceIdSample sample;
   private final TraceVisitor visitor;
   private final Set<TraceId> seen = new HashSet<>();
   private final Queue<Extent> waiting = new PriorityQueue<>(Comparator.comparing(Extent::position));
@@ -51,7 +51,7 @@ final class TraceScan {
       Session session,
       TraceLookup lookup,
       TraceFilter filter,
-      TraceSample sample,
+      TraceIdSample sample,
       TraceVisitor visitor) {
     this.session = session;
     this.lookup = lookup;
