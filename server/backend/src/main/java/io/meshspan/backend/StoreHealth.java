@@ -18,15 +18,15 @@ final class StoreHealth {
   /** Why spans cannot be stored, in one line; empty when they can. */
   Optional<String> error() {
     return store
-        .trouble()
-        .or(() -> archive.trouble().map(text -> "archive: " + text))
+        .writeError()
+        .or(() -> archive.writeError().map(text -> "archive: " + text))
         .map(text -> text.lines().findFirst().orElse(text));
   }
 
   DiskStatistics statistics() {
     try {
       return new DiskStatistics(
-          store.bytes() + archive.bytes(), error().or(store::damage).or(archive::damage));
+          store.bytes() + archive.bytes(), error().or(store::fileWarning).or(archive::fileWarning));
     } catch (IOException e) {
       // The size of the segments is known without reading the directory.
       return new DiskStatistics(

@@ -142,7 +142,7 @@ public final class DiskStore extends SnapshotQueries {
   }
 
   /** Why the disk cannot be written; empty if it can. */
-  public Optional<String> trouble() {
+  public Optional<String> writeError() {
     return Stream.of(commits.error(), compaction.error())
         .filter(error -> !error.isEmpty())
         .findFirst();
@@ -152,7 +152,7 @@ public final class DiskStore extends SnapshotQueries {
    * A problem with stored files that does not prevent writing: a damaged part of a segment, or
    * unneeded files that cannot be deleted.
    */
-  public Optional<String> damage() {
+  public Optional<String> fileWarning() {
     for (Segment segment : snapshot().segments()) {
       for (Segment.DamagedBlock block : segment.damagedBlocks()) {
         return Optional.of(

@@ -29,11 +29,12 @@ final class FullDiskTest {
       room.set(50);
       assertThat(store.append(List.of(Spans.of(1)))).isEqualTo(new Refused(Reason.FULL));
       assertThat(store.append(List.of(Spans.of(1)))).isEqualTo(new Refused(Reason.FULL));
-      assertThat(store.trouble()).hasValueSatisfying(text -> assertThat(text).contains("No space"));
+      assertThat(store.writeError())
+          .hasValueSatisfying(text -> assertThat(text).contains("No space"));
       assertThat(store.trace(Spans.trace(0)).orElseThrow().spans()).containsExactly(Spans.of(0));
       room.set(Long.MAX_VALUE);
       assertThat(store.append(List.of(Spans.of(1)))).isEqualTo(new Stored(1, 0, 0));
-      assertThat(store.trouble()).isEmpty();
+      assertThat(store.writeError()).isEmpty();
     }
     try (DiskStore again = open(1_000)) {
       assertThat(again.recovery().skipped()).isEmpty();
@@ -63,7 +64,7 @@ final class FullDiskTest {
         assertThat(again.append(List.of(Spans.of(number)))).isInstanceOf(Stored.class);
       }
       await().until(() -> !again.snapshot().segments().isEmpty());
-      assertThat(again.trouble()).isEmpty();
+      assertThat(again.writeError()).isEmpty();
       assertThat(again.counts().spans()).isEqualTo(Math.max(taken, 20));
     }
   }
@@ -94,12 +95,12 @@ final class FullDiskTest {
     DiskStoreOptions options = DiskStoreOptions.standard().memTableSpans(1);
     try (DiskStore store = DiskStore.open(directory, options, damaging, Clock.systemUTC())) {
       store.append(List.of(Spans.of(0)));
-      await().until(() -> store.trouble().isPresent());
+      await().until(() -> store.writeError().isPresent());
       assertThat(new StoreFiles(directory).segments()).isEmpty();
       isDamaged.set(false);
       store.maintain();
       await().until(() -> store.segmentSpans() == 1);
-      assertThat(store.trouble()).isEmpty();
+      assertThat(store.writeError()).isEmpty();
     }
   }
 

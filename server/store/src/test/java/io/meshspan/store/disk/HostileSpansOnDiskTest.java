@@ -65,7 +65,7 @@ final class HostileSpansOnDiskTest {
     try (DiskStore store = DiskStore.open(directory, options)) {
       assertThat(store.recovery().skipped()).as("seed %d", seed).isEmpty();
       assertSame(store, model, sent, hostile, seed);
-      assertThat(store.trouble()).as("seed %d", seed).isEmpty();
+      assertThat(store.writeError()).as("seed %d", seed).isEmpty();
     }
   }
 

@@ -39,7 +39,7 @@ final class RefusedDeletesTest {
     refused = file -> file.toString().endsWith(".segment");
     try (DiskStore store = open()) {
       merge(store);
-      assertThat(store.trouble()).isEmpty();
+      assertThat(store.writeError()).isEmpty();
       assertThat(files(".segment")).hasSize(MERGED + 1);
       await().untilAsserted(() -> assertThat(store.bytes()).isEqualTo(bytes()));
     }
@@ -98,11 +98,12 @@ final class RefusedDeletesTest {
       store.compaction.expire();
       assertThat(store.counts().spans()).isZero();
       assertThat(store.bytes()).isEqualTo(bytes()).isPositive();
-      assertThat(store.damage()).as("it may still go by itself").isEmpty();
+      assertThat(store.fileWarning()).as("it may still go by itself").isEmpty();
       clock.passes(LATER);
       String refusedFile = files(".segment").get(0).toString();
-      assertThat(store.damage()).hasValueSatisfying(text -> assertThat(text).contains(refusedFile));
-      assertThat(store.trouble()).as("spans are taken").isEmpty();
+      assertThat(store.fileWarning())
+          .hasValueSatisfying(text -> assertThat(text).contains(refusedFile));
+      assertThat(store.writeError()).as("spans are taken").isEmpty();
     }
     try (DiskStore store = DiskStore.open(directory, options(), disk(), Clock.systemUTC())) {
       assertThat(store.counts().spans()).as("with a longer retention").isZero();
@@ -118,7 +119,7 @@ final class RefusedDeletesTest {
     for (int number = 0; number < 3; number++) {
       try (DiskStore store = open()) {
         append(store, number);
-        assertThat(store.trouble()).isEmpty();
+        assertThat(store.writeError()).isEmpty();
       }
     }
     DiskStoreOptions options = options().with(new Retention(Duration.ofHours(1), 1L << 30));
