@@ -21,5 +21,7 @@
     <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>${byte-buddy.version}</version><scope>provided</scope></dependency>
     <!-- only so that javac can read Byte Buddy's class files without a warning -->
     <dependency><groupId>com.github.spotbugs</groupId><artifactId>spotbugs-annotations</artifactId><version>${spotbugs.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-common</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-testing</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -2,14 +2,7 @@ package io.meshspan.instrumentation.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.api.Meshspan;
-import io.meshspan.instrumentation.common.server.NodeSpans;
-import io.meshspan.instrumentation.common.server.ServerIdentity;
-import io.opentelemetry.sdk.OpenTelemetrySdk;
-import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
-import io.opentelemetry.sdk.trace.SdkTracerProvider;
-import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
-import java.time.Instant;
+import io.meshspan.instrumentation.common.server.SimulatedNode;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -25,24 +18,18 @@ final class AssignmentsTest {
 
   /** Gives all partitions of a topic one assignment, and returns the values of the spans. */
   private List<Collection<Object>> assign(int partitions, Assignment assignment) {
-    InMemorySpanExporter exporter = InMemorySpanExporter.create();
-    SdkTracerProvider provider =
-        SdkTracerProvider.builder().addSpanProcessor(SimpleSpanProcessor.create(exporter)).build();
-    Meshspan meshspan = Meshspan.of(OpenTelemetrySdk.builder().setTracerProvider(provider).build());
-    assignments
-        .update(
+    SimulatedNode node = new SimulatedNode("kafka", "1");
+    PartitionChanges changes =
+        assignments.update(
             Map.of("id", new Object()),
             image ->
                 IntStream.range(0, partitions)
                     .boxed()
                     .collect(
-                        Collectors.toMap(i -> new PartitionName("orders", i), i -> assignment)))
-        .record(
-            new NodeSpans(new ServerIdentity("kafka", "1", ""), meshspan, 0, Instant.now()),
-            new BrokerRegistrations());
-    return exporter.getFinishedSpanItems().stream()
-        .map(span -> span.getAttributes().asMap().values())
-        .toList();
+                        Collectors.toMap(i -> new PartitionName("orders", i), i -> assignment)));
+    node.reporter().submit(spans -> changes.record(spans, new BrokerRegistrations()));
+    node.run(0.5);
+    return node.spans().stream().map(span -> span.getAttributes().asMap().values()).toList();
   }
 
   @Test

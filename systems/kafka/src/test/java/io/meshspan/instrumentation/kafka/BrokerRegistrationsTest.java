@@ -27,7 +27,7 @@ final class BrokerRegistrationsTest {
   }
 
   @Test
-  void aBrokerThatWasAtWorkIsFencedUntilItIsRemoved() {
+  void aBrokerThatWasActiveIsFencedUntilItIsRemoved() {
     changeTo(1, false, false);
     assertThat(changeTo(1, true, false)).containsExactly(BrokerState.FENCED);
     assertThat(changeTo(1, true, false)).isEmpty();

@@ -13,13 +13,13 @@ final class PartitionNameTest {
     "eu-1.orders-2-17, eu-1.orders-2, 17",
     "orders-3.0123456789abcdef0123456789abcdef-future, orders, 3"
   })
-  void readsTheFolderOfALog(String folder, String topic, int number) {
-    assertThat(PartitionName.ofDirectory(folder)).contains(new PartitionName(topic, number));
+  void readsTheDirectoryOfALog(String directory, String topic, int number) {
+    assertThat(PartitionName.ofDirectory(directory)).contains(new PartitionName(topic, number));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "orders", "-3", "orders-99999999999"})
-  void anotherFolderIsNoPartition(String folder) {
-    assertThat(PartitionName.ofDirectory(folder)).isEmpty();
+  void anotherDirectoryIsNoPartition(String directory) {
+    assertThat(PartitionName.ofDirectory(directory)).isEmpty();
   }
 }
