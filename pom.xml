@@ -28,6 +28,7 @@
     <module>libraries/spring-boot-starter/boot3</module>
     <module>agent/hooks</module>
     <module>systems</module>
+    <module>agent/packager</module>
     <module>agent</module>
     <module>agent/testing</module>
     <module>server/model</module>
@@ -46,6 +47,7 @@
     <module>examples/spring-service</module>
     <module>bench/service</module>
     <module>bench</module>
+    <module>integration-tests/agent</module>
     <module>integration-tests/cli</module>
     <module>integration-tests/docs</module>
     <module>integration-tests/ui</module>

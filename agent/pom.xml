@@ -12,14 +12,10 @@
   <description>Meshspan for applications that run with OpenTelemetry's Java agent. The module also builds the stand-alone agent.</description>
 
   <properties>
-    <!-- what the extension is compiled for, and the agents that it is tested in -->
+    <!-- what the extension is compiled for; agent/testing has the versions that it is tested in -->
     <opentelemetry-agent-api.version>2.31.1-alpha</opentelemetry-agent-api.version>
-    <opentelemetry-agent.oldest>2.25.0</opentelemetry-agent.oldest>
-    <opentelemetry-agent.newest>2.34.0</opentelemetry-agent.newest>
     <!-- The bill of materials lists what the jars contain. -->
     <includeProvidedScope>false</includeProvidedScope>
-    <!-- the newest Pekko is ${pekko.version} -->
-    <pekko.oldest>1.0.1</pekko.oldest>
     <kafka.oldest>3.9.2</kafka.oldest>
     <kafka.newest>4.3.1</kafka.newest>
     <zookeeper.oldest>3.8.0</zookeeper.oldest>
@@ -41,14 +37,8 @@
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api-incubator</artifactId><version>${opentelemetry.version}-alpha</version><scope>provided</scope></dependency>
     <!-- only so that javac can read Byte Buddy's class files without a warning -->
     <dependency><groupId>com.github.spotbugs</groupId><artifactId>spotbugs-annotations</artifactId><version>${spotbugs.version}</version><scope>provided</scope></dependency>
-    <!-- the application's -->
-    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><scope>provided</scope></dependency>
-    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId><scope>provided</scope></dependency>
-    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster-typed_2.13</artifactId><scope>provided</scope></dependency>
-    <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-distributed-data_2.13</artifactId><scope>provided</scope></dependency>
-    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-netty</artifactId><version>${ratis.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><scope>test</scope></dependency>
+    <!-- run by the build -->
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-agent-packager</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-agent-testing</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
@@ -79,7 +69,7 @@
             <id>default-compile</id>
             <configuration>
               <excludes><exclude>io/meshspan/agent/entry/**</exclude><exclude>io/meshspan/agent/boot/**</exclude></excludes>
-              <!-- Strings are joined by plain code: what Java links for that at run time holds up the start of an application. -->
+              <!-- String concatenation by invokedynamic would slow the application's start. -->
               <compilerArgs combine.children="append"><arg>-XDstringConcat=inline</arg></compilerArgs>
             </configuration>
           </execution>
@@ -111,17 +101,15 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
+        <configuration><skip>false</skip><classpathScope>compile</classpathScope></configuration>
         <executions>
           <execution>
-            <!-- Which classes the hooks of each library need, and what they use of it. -->
-            <id>helpers</id>
-            <phase>process-test-classes</phase>
+            <id>index</id>
+            <phase>process-classes</phase>
             <goals><goal>java</goal></goals>
             <configuration>
-              <skip>false</skip>
-              <classpathScope>test</classpathScope>
-              <mainClass>io.meshspan.agent.build.HelperLists</mainClass>
-              <arguments><argument>${project.build.outputDirectory}/META-INF/meshspan</argument></arguments>
+              <mainClass>io.meshspan.agent.packager.HookIndex</mainClass>
+              <arguments><argument>${project.build.outputDirectory}</argument></arguments>
             </configuration>
           </execution>
           <execution>
@@ -129,9 +117,7 @@
             <phase>package</phase>
             <goals><goal>java</goal></goals>
             <configuration>
-              <skip>false</skip>
-              <classpathScope>test</classpathScope>
-              <mainClass>io.meshspan.agent.build.AgentJar</mainClass>
+              <mainClass>io.meshspan.agent.packager.AgentJar</mainClass>
               <arguments>
                 <argument>${project.build.directory}/meshspan-agent.jar</argument>
                 <argument>${project.build.outputDirectory}</argument>
@@ -155,7 +141,8 @@
                 <filter>
                   <artifact>io.meshspan:*</artifact>
                   <excludes>
-                    <!-- for a compiler, for OpenTelemetry's configuration file, and for Pekko where the jar is on its class path -->
+                    <!-- for the packager, a compiler, OpenTelemetry's configuration file, and a library on the application's class path -->
+                    <exclude>META-INF/services/*LibraryHooks</exclude>
                     <exclude>META-INF/services/javax.annotation.processing.Processor</exclude>
                     <exclude>META-INF/services/*ComponentProvider</exclude>
                     <exclude>io/meshspan/api/processor/**</exclude>
@@ -201,96 +188,6 @@
               <excludeTypes>pom</excludeTypes>
               <outputProperty>agent.dependencies</outputProperty>
               <silent>true</silent>
-            </configuration>
-          </execution>
-          <execution>
-            <id>agent</id>
-            <phase>process-test-resources</phase>
-            <goals><goal>copy</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/agent</outputDirectory>
-              <artifactItems>
-                <artifactItem><groupId>io.opentelemetry.javaagent</groupId><artifactId>opentelemetry-javaagent</artifactId><version>${opentelemetry-agent.oldest}</version></artifactItem>
-                <artifactItem><groupId>io.opentelemetry.javaagent</groupId><artifactId>opentelemetry-javaagent</artifactId><version>${opentelemetry-agent.newest}</version></artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <!-- a Ratis that must be left alone, and the supported ones before ${ratis.version} -->
-          <execution>
-            <id>ratis-3.0</id>
-            <phase>process-test-resources</phase>
-            <goals><goal>copy</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/ratis-3.0</outputDirectory>
-              <artifactItems>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId><version>3.0.1</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-common</artifactId><version>3.0.1</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>3.0.1</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-api</artifactId><version>3.0.1</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>3.0.1</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-proto</artifactId><version>3.0.1</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>3.0.1</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-server-api</artifactId><version>3.0.1</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-thirdparty-misc</artifactId><version>1.0.5</version></artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <execution>
-            <id>ratis-3.1</id>
-            <phase>process-test-resources</phase>
-            <goals><goal>copy</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/ratis-3.1</outputDirectory>
-              <artifactItems>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId><version>3.1.0</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-common</artifactId><version>3.1.0</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>3.1.0</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-api</artifactId><version>3.1.0</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>3.1.0</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-netty</artifactId><version>3.1.0</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-proto</artifactId><version>3.1.0</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>3.1.0</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-server-api</artifactId><version>3.1.0</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-thirdparty-misc</artifactId><version>1.0.6</version></artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <execution>
-            <id>ratis-3.2</id>
-            <phase>process-test-resources</phase>
-            <goals><goal>copy</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/ratis-3.2</outputDirectory>
-              <artifactItems>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId><version>3.2.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-common</artifactId><version>3.2.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>3.2.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-api</artifactId><version>3.2.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>3.2.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-netty</artifactId><version>3.2.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-proto</artifactId><version>3.2.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>3.2.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-server-api</artifactId><version>3.2.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-thirdparty-misc</artifactId><version>1.0.11</version></artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <execution>
-            <id>oldest-pekko</id>
-            <phase>process-test-resources</phase>
-            <goals><goal>copy</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/oldest-pekko</outputDirectory>
-              <artifactItems>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-actor_2.13</artifactId><version>${pekko.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster_2.13</artifactId><version>${pekko.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-coordination_2.13</artifactId><version>${pekko.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-distributed-data_2.13</artifactId><version>${pekko.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-pki_2.13</artifactId><version>${pekko.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-protobuf-v3_2.13</artifactId><version>${pekko.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-remote_2.13</artifactId><version>${pekko.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-stream_2.13</artifactId><version>${pekko.oldest}</version></artifactItem>
-              </artifactItems>
             </configuration>
           </execution>
           <!-- Kafka and ZooKeeper, in the versions that ServerJars.java names -->

@@ -22,8 +22,10 @@
     <module>kafka</module>
     <module>kafka/cluster</module>
     <module>pekko</module>
+    <module>pekko/agent-tests</module>
     <module>pekko/hooks</module>
     <module>ratis</module>
+    <module>ratis/agent-tests</module>
     <module>ratis/hooks</module>
     <module>zookeeper</module>
   </modules>

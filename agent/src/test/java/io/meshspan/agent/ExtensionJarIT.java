@@ -2,8 +2,7 @@ package io.meshspan.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.agent.build.Libraries;
-import io.meshspan.agent.fixture.Agents;
+import io.meshspan.instrumentation.common.hooks.LibraryHooks;
 import io.opentelemetry.javaagent.extension.instrumentation.InstrumentationModule;
 import io.opentelemetry.sdk.autoconfigure.spi.traces.ConfigurableSamplerProvider;
 import io.opentelemetry.sdk.autoconfigure.spi.traces.ConfigurableSpanExporterProvider;
@@ -17,17 +16,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks the services of the packaged extension without starting an agent. */
 final class ExtensionJarIT {
+  private static final Path EXTENSION = Path.of("target", "meshspan-agent-extension.jar");
   private static final int JAVA_8 = 52;
   private static final int MAJOR_VERSION_OFFSET = 6;
 
   @Test
   void everyServiceCanBeLoadedByJava8() throws IOException {
-    try (FileSystem jar = FileSystems.newFileSystem(Agents.EXTENSION);
+    try (FileSystem jar = FileSystems.newFileSystem(EXTENSION);
         Stream<Path> files = Files.list(jar.getPath("META-INF", "services"))) {
       List<String> services = new ArrayList<>();
       for (Path file : files.toList()) {
@@ -51,17 +53,29 @@ final class ExtensionJarIT {
   }
 
   @Test
-  void everyLibraryHasAModule() throws Exception {
-    List<String> modules =
-        ServiceLoader.load(InstrumentationModule.class).stream()
-            .map(provider -> provider.type().getSimpleName() + "Library")
-            .toList();
-
-    assertThat(Libraries.all())
+  void everyLibraryHasAModuleThatTheNameMeshspanTurnsOff() {
+    assertThat(ServiceLoader.load(LibraryHooks.class))
         .isNotEmpty()
-        .extracting(library -> library.getClass().getSimpleName())
-        .as("add a class to Modules and ModuleEntry, and list the latter as a service")
-        .isSubsetOf(modules);
+        .allSatisfy(
+            library ->
+                assertThat(ServiceLoader.load(InstrumentationModule.class))
+                    .filteredOn(
+                        module ->
+                            module.instrumentationNames().containsAll(library.instrumentationNames()))
+                    .singleElement()
+                    .matches(module -> module.instrumentationNames().contains("meshspan")));
+  }
+
+  @Test
+  void theModulesHaveTheNamesThatTheManualGives() throws IOException {
+    String manual = Files.readString(Path.of("..", "docs", "agent.md"));
+    String section = manual.split("\n## Remove", 2)[1].split("\n## ", 2)[0];
+    Stream<String> documented =
+        Pattern.compile("meshspan-[a-z-]+").matcher(section).results().map(MatchResult::group);
+
+    assertThat(ServiceLoader.load(InstrumentationModule.class))
+        .flatMap(InstrumentationModule::instrumentationNames)
+        .containsAll(documented.toList());
   }
 
   private static <T> void assertSameNames(Class<T> service, Function<T, String> name) {

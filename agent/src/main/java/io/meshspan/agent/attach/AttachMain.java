@@ -12,7 +12,7 @@ public final class AttachMain {
       """
       Usage: java -jar meshspan-agent.jar PID [endpoint=URL] [SETTING=VALUE ...]
              java -jar meshspan-agent.jar PID detach
-      Adds Meshspan's agent to a running Kafka or ZooKeeper server, or takes it out.
+      Adds Meshspan's agent to a running server, or removes it.
       To start a program with it: java -javaagent:meshspan-agent.jar=endpoint=URL ...""";
 
   private AttachMain() {}

@@ -19,7 +19,7 @@ import java.util.zip.ZipFile;
  */
 public class AgentLoader extends ClassLoader {
   /** The agent itself, Meshspan's API and its SDK. */
-  public static final String RUNTIME = "meshspan/runtime/";
+  private static final String RUNTIME = "meshspan/runtime/";
 
   /** Byte Buddy, and the code that uses it. */
   public static final String WEAVER = "meshspan/weaver/";
@@ -62,7 +62,7 @@ public class AgentLoader extends ClassLoader {
   }
 
   /** The name of a class file or resource in the jar. */
-  public static String entryName(String folder, String resource) {
+  private static String entryName(String folder, String resource) {
     return folder + resource + (resource.endsWith(".class") ? "data" : "");
   }
 

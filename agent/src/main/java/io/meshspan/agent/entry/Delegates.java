@@ -1,5 +1,6 @@
 package io.meshspan.agent.entry;
 
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.logging.Logger;
 
@@ -13,12 +14,15 @@ final class Delegates {
   private Delegates() {}
 
   /** A new instance of a class with a public constructor; empty if the JVM is too old. */
-  static <T> Optional<T> create(Class<T> type, String className) {
+  static <T> Optional<T> create(Class<T> type, String className, String... arguments) {
     if (!IS_SUPPORTED) {
       return Optional.empty();
     }
+    Class<?>[] parameters = new Class<?>[arguments.length];
+    Arrays.fill(parameters, String.class);
     try {
-      return Optional.of(Class.forName(className).asSubclass(type).getConstructor().newInstance());
+      Class<? extends T> delegate = Class.forName(className).asSubclass(type);
+      return Optional.of(delegate.getConstructor(parameters).newInstance((Object[]) arguments));
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("Meshspan's extension cannot instantiate " + className, e);
     }

@@ -8,14 +8,15 @@ import java.util.List;
 import net.bytebuddy.matcher.ElementMatcher;
 
 /**
- * Entry point for an instrumentation module. To add a module, add a subclass here and list it in
- * {@code META-INF/services}. A module's methods take effect only if this class forwards them.
+ * Entry point for an instrumentation module. The build generates a subclass for each library, and
+ * lists it as a service. A module's methods take effect only if this class forwards them.
  */
 public abstract class ModuleEntry extends InstrumentationModule {
   private final InstrumentationModule module;
 
-  private ModuleEntry(String className) {
-    this(Delegates.create(InstrumentationModule.class, className).orElseGet(EmptyModule::new));
+  /** For the generated subclasses. The argument names an implementation of {@code LibraryHooks}. */
+  ModuleEntry(String hooksClass) {
+    this(create("io.meshspan.agent.library.LibraryModule", hooksClass));
   }
 
   private ModuleEntry(InstrumentationModule module) {
@@ -25,59 +26,16 @@ public abstract class ModuleEntry extends InstrumentationModule {
     this.module = module;
   }
 
-  /** Entry point for {@code Modules.RatisServer}. */
-  public static final class RatisServer extends ModuleEntry {
-    /** For the service loader. */
-    public RatisServer() {
-      super("io.meshspan.agent.library.Modules$RatisServer");
-    }
-  }
-
-  /** Entry point for {@code Modules.RatisClient}. */
-  public static final class RatisClient extends ModuleEntry {
-    /** For the service loader. */
-    public RatisClient() {
-      super("io.meshspan.agent.library.Modules$RatisClient");
-    }
-  }
-
-  /** Entry point for {@code Modules.RatisEnvelope}. */
-  public static final class RatisEnvelope extends ModuleEntry {
-    /** For the service loader. */
-    public RatisEnvelope() {
-      super("io.meshspan.agent.library.Modules$RatisEnvelope");
-    }
-  }
-
-  /** Entry point for {@code Modules.Kafka}. */
-  public static final class Kafka extends ModuleEntry {
-    /** For the service loader. */
-    public Kafka() {
-      super("io.meshspan.agent.library.Modules$Kafka");
-    }
-  }
-
-  /** Entry point for {@code Modules.ZooKeeper}. */
-  public static final class ZooKeeper extends ModuleEntry {
-    /** For the service loader. */
-    public ZooKeeper() {
-      super("io.meshspan.agent.library.Modules$ZooKeeper");
-    }
-  }
-
-  /** Entry point for {@code Modules.Pekko}. */
-  public static final class Pekko extends ModuleEntry {
-    /** For the service loader. */
-    public Pekko() {
-      super("io.meshspan.agent.library.Modules$Pekko");
-    }
+  private static InstrumentationModule create(String className, String... arguments) {
+    return Delegates.create(InstrumentationModule.class, className, arguments)
+        .orElseGet(EmptyModule::new);
   }
 
   /** Entry point for {@code TracedModule}. */
   public static final class Traced extends ModuleEntry {
     /** For the service loader. */
     public Traced() {
-      super("io.meshspan.agent.traced.TracedModule");
+      super(create("io.meshspan.agent.traced.TracedModule"));
     }
   }
 

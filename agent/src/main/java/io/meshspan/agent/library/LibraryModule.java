@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import net.bytebuddy.description.type.TypeDescription;
 import net.bytebuddy.matcher.ElementMatcher;
 
@@ -29,7 +30,7 @@ import net.bytebuddy.matcher.ElementMatcher;
  * The advice calls one class, the module's root. The build lists the classes that the root needs,
  * which the agent injects beside the library, and the members of the library that they use.
  */
-public abstract class LibraryModule extends InstrumentationModule {
+public final class LibraryModule extends InstrumentationModule {
   private static final Logger LOGGER = Logger.getLogger("io.meshspan.agent");
 
   /** A library may have several modules and class loaders, but gets each line only once. */
@@ -39,13 +40,21 @@ public abstract class LibraryModule extends InstrumentationModule {
       Collections.synchronizedMap(new WeakHashMap<>());
   private final LibraryHooks library;
 
-  LibraryModule(LibraryHooks library, String name, String... groups) {
-    super(name, groups);
+  /** For the entry class, which calls it by reflection. */
+  public LibraryModule(String hooksClass) throws ReflectiveOperationException {
+    this(Class.forName(hooksClass).asSubclass(LibraryHooks.class).getConstructor().newInstance());
+  }
+
+  private LibraryModule(LibraryHooks library) {
+    super(
+        library.instrumentationNames().get(0),
+        Stream.concat(library.instrumentationNames().stream().skip(1), Stream.of("meshspan"))
+            .toArray(String[]::new));
     this.library = library;
   }
 
   @Override
-  public final ElementMatcher.Junction<ClassLoader> classLoaderMatcher() {
+  public ElementMatcher.Junction<ClassLoader> classLoaderMatcher() {
     return hasClassesNamed(library.markerClass()).and(this::fits);
   }
 
@@ -68,7 +77,7 @@ public abstract class LibraryModule extends InstrumentationModule {
   }
 
   @Override
-  public final List<TypeInstrumentation> typeInstrumentations() {
+  public List<TypeInstrumentation> typeInstrumentations() {
     Map<String, List<Hook>> byClass = new LinkedHashMap<>();
     for (Hook hook : library.hooks()) {
       byClass.computeIfAbsent(hook.className(), any -> new ArrayList<>()).add(hook);
@@ -77,12 +86,12 @@ public abstract class LibraryModule extends InstrumentationModule {
   }
 
   @Override
-  public final List<String> getAdditionalHelperClassNames() {
+  public List<String> getAdditionalHelperClassNames() {
     return BuildLists.helpers(library);
   }
 
   @Override
-  public final boolean isHelperClass(String name) {
+  public boolean isHelperClass(String name) {
     return name.startsWith("io.meshspan.agent.");
   }
 

@@ -16,9 +16,6 @@ import java.util.logging.Level;
  * so that method loads as few classes as it can.
  */
 public final class AgentSession implements Session, HookTransformer.Listener {
-  private static final String NOTHING_FOUND =
-      "this JVM runs no Kafka server, ZooKeeper ensemble, Ratis or Pekko cluster";
-
   /** How long an attach waits until a hook has learnt the node's id and the SDK has started. */
   private static final Duration ATTACH_LIMIT = Duration.ofSeconds(20);
 
@@ -125,7 +122,7 @@ public final class AgentSession implements Session, HookTransformer.Listener {
     if (transformer.installations().isEmpty()) {
       String reason =
           embedded.isEmpty()
-              ? NOTHING_FOUND
+              ? nothingFound()
               : embedded + " is traced only from its start; restart the process with -javaagent";
       return status
           .await(Duration.ZERO)
@@ -203,13 +200,17 @@ public final class AgentSession implements Session, HookTransformer.Listener {
     throw new ClassNotFoundException(owner); // of an earlier session
   }
 
+  private String nothingFound() {
+    return "this JVM runs no supported server or cluster (" + index.names() + ")";
+  }
+
   /** Says that there is nothing to trace, unless a library is loaded first. */
-  private static final class Notice implements Runnable {
+  private final class Notice implements Runnable {
     @Override
     public void run() {
       try {
         Thread.sleep(NOTICE_DELAY.toMillis());
-        AgentLogger.AGENT.info("Meshspan traces nothing so far: " + NOTHING_FOUND + ".");
+        AgentLogger.AGENT.info("Meshspan traces nothing so far: " + nothingFound() + ".");
       } catch (InterruptedException e) {
         // There is something to trace, or the agent has ended.
       }

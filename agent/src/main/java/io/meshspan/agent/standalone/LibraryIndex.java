@@ -6,29 +6,39 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The classes whose loading shows that a library is in use. The build writes the list, so that a
- * JVM without such a library loads no hooks. Each line is a class name and a {@code LibraryHooks}.
+ * JVM without such a library loads no hooks. Each line has that class, the class of the {@code
+ * LibraryHooks}, and the library's name.
  */
-public final class LibraryIndex {
-  public static final String RESOURCE = "META-INF/meshspan/triggers";
+final class LibraryIndex {
+  private static final String RESOURCE = "META-INF/meshspan/triggers";
 
+  private final Set<String> names = new LinkedHashSet<>();
   private final Map<String, List<String>> libraries = new HashMap<>();
 
   LibraryIndex() {
     try (InputStream content = LibraryIndex.class.getClassLoader().getResourceAsStream(RESOURCE)) {
       for (String line :
           new String(content.readAllBytes(), StandardCharsets.UTF_8).split("\n", 0)) {
-        String[] names = line.split(" ", 2);
-        libraries.putIfAbsent(names[0], new ArrayList<>());
-        libraries.get(names[0]).add(names[1]);
+        String[] fields = line.split(" ", 3);
+        libraries.putIfAbsent(fields[0], new ArrayList<>());
+        libraries.get(fields[0]).add(fields[1]);
+        names.add(fields[2]);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** The names of all libraries, separated by commas. */
+  String names() {
+    return String.join(", ", names);
   }
 
   /** The names of the {@code LibraryHooks} that a class calls for; usually none. */

@@ -3,13 +3,9 @@ package io.meshspan.agent.standalone;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * A library or server that is traced.
- *
- * @param name such as {@code Apache Kafka}
- */
+/** A library or server that is traced. */
 record Product(String name, Optional<String> version) {
-  /** The last word of the name in lower case, such as {@code kafka}. */
+  /** The last word of the name in lower case. */
   String system() {
     return name.substring(name.lastIndexOf(' ') + 1).toLowerCase(Locale.ROOT);
   }

@@ -1,27 +1,14 @@
 package io.meshspan.agent.weave;
 
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.meshspan.agent.build.Libraries;
 import io.meshspan.api.Meshspan;
 import io.meshspan.instrumentation.common.hooks.Hook;
-import java.util.List;
 import net.bytebuddy.dynamic.ClassFileLocator;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class DynamicCallsTest {
-  @Test
-  void allAdviceCanBeLinked() throws Exception {
-    List<Hook> hooks = Libraries.all().stream().flatMap(each -> each.hooks().stream()).toList();
-
-    for (Hook hook : hooks) {
-      assertThatCode(() -> rewrite(hook.advice())).as(hook.toString()).doesNotThrowAnyException();
-    }
-  }
-
   @ParameterizedTest
   @ValueSource(classes = {ReadsAField.class, GetsAnOwnType.class, TestsAType.class})
   void adviceThatTheLibrarysLoaderCouldNotResolveIsRefused(Class<?> advice) {

@@ -54,7 +54,7 @@ public final class JavaProcess {
 
   /** Returns the option that adds OpenTelemetry's Java agent, in the newest version built with. */
   public static String agentOption() {
-    try (Stream<Path> agents = Files.list(Path.of("agent", "target", "agent"))) {
+    try (Stream<Path> agents = Files.list(Path.of("agent/testing/target/opentelemetry-agents"))) {
       return "-javaagent:" + agents.max(Comparator.naturalOrder()).orElseThrow();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

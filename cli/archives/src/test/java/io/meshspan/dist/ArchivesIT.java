@@ -80,7 +80,7 @@ final class ArchivesIT {
       long backend = installed.up(FreePorts.offsetForMesh());
       Map<String, String> refusals =
           Map.of(
-              "attach %d --endpoint http://localhost:1", "this JVM runs no Kafka server",
+              "attach %d --endpoint http://localhost:1", "this JVM runs no supported server",
               "attach %d --endpoint localhost", "is not an http or https URL",
               "attach %d --set OTEL_SERVCE_NAME=a,b", "write OTEL_SERVICE_NAME",
               "detach %d", "is not attached to process " + backend);

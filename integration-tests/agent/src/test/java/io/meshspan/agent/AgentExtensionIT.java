@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(180) // s
 final class AgentExtensionIT {
   private static final String LIBRARIES =
-      "opentelemetry-(api|context|common)|slf4j-api|ratis-(?!trace)|metrics";
+      "opentelemetry-(api|context|common)|slf4j-api|ratis-";
 
   @AutoClose private final TestBed testBed = TestBed.start();
   @TempDir Path folder;
@@ -32,6 +32,7 @@ final class AgentExtensionIT {
   @ParameterizedTest
   @MethodSource("io.meshspan.agent.fixture.Agents#tested")
   @Tag("rounds")
+  @Tag("process")
   void tracesARequestFromHttpToTheRaftLog(Path agent) throws Exception {
     ApplicationProcess prices =
         startAndRequest(

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a process with the agent announces its start and its orderly stop. */
 @Timeout(180) // s
-@Tag("soak")
+@Tag("process")
 final class LifecycleIT {
   @AutoClose private final TestBed testBed = TestBed.start();
   private final Application idle = testBed.application(Idle.class).agent(Agents.newest());

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs both of Meshspan's agents on real JVMs that are too old for them. */
 @Timeout(180) // s
+@Tag("process")
 final class OldJavaIT {
   private static final String PROGRAM =
       """

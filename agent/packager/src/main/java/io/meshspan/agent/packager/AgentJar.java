@@ -1,13 +1,8 @@
-package io.meshspan.agent.build;
+package io.meshspan.agent.packager;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import io.meshspan.agent.boot.AgentLoader;
-import io.meshspan.agent.boot.MeshspanAgent;
-import io.meshspan.agent.standalone.LibraryIndex;
-import io.meshspan.instrumentation.common.hooks.Hook;
-import io.meshspan.instrumentation.common.hooks.LibraryHooks;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -28,7 +23,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Writes {@code meshspan-agent.jar}. All but the entry classes go into the folders of {@link
+ * Writes {@code meshspan-agent.jar}. All but the entry classes go into the folders of {@code
  * AgentLoader}. Of the large libraries it takes only the classes that others mention.
  */
 public final class AgentJar {
@@ -57,7 +52,7 @@ public final class AgentJar {
       Can-Retransform-Classes: true
 
       """
-          .formatted(MeshspanAgent.class.getName());
+          .formatted("io.meshspan.agent.boot.MeshspanAgent");
 
   /** Makes the jar reproducible. */
   private static final LocalDateTime TIME = LocalDateTime.of(2026, 1, 1, 0, 0);
@@ -69,7 +64,7 @@ public final class AgentJar {
   private AgentJar() {}
 
   /** The arguments are the jar, and class paths with its contents. */
-  public static void main(String[] arguments) throws Exception {
+  public static void main(String[] arguments) throws IOException {
     AgentJar jar = new AgentJar();
     for (String classPath : List.of(arguments).subList(1, arguments.length)) {
       for (String entry : classPath.split(File.pathSeparator, 0)) {
@@ -108,7 +103,7 @@ public final class AgentJar {
     }
   }
 
-  private void addResources() throws Exception {
+  private void addResources() {
     input.keySet().stream()
         .filter(RESOURCES.asMatchPredicate())
         .forEach(name -> add(name, input.get(name)));
@@ -121,18 +116,7 @@ public final class AgentJar {
                         .lines()
                         .filter(line -> line.matches("io\\.(?!meshspan\\.agent\\.).*"))
                         .map(Relocation::relocated))));
-    add(LibraryIndex.RESOURCE, lines(Libraries.all().stream().flatMap(AgentJar::triggers)));
-  }
-
-  /**
-   * A server's jars are also on the class path of its tools, so only its marker counts. A library
-   * may load a hooked class first, and run it before it loads its marker.
-   */
-  private static Stream<String> triggers(LibraryHooks library) {
-    Stream<String> hooked =
-        library.isServer() ? Stream.empty() : library.hooks().stream().map(Hook::className);
-    return Stream.concat(Stream.of(library.markerClass()), hooked)
-        .map(trigger -> trigger + " " + library.getClass().getName());
+    add("META-INF/meshspan/triggers", lines(HookIndex.triggers()));
   }
 
   private static byte[] lines(Stream<String> lines) {
@@ -140,16 +124,17 @@ public final class AgentJar {
   }
 
   private void add(String name, byte[] content) {
-    output.put(AgentLoader.entryName(folderOf(name), Relocation.relocated(name)), content);
+    String suffix = name.endsWith(".class") ? "data" : "";
+    output.put(folderOf(name) + Relocation.relocated(name) + suffix, content);
   }
 
   private static String folderOf(String name) {
     if (name.matches("(net/bytebuddy|io/meshspan/agent/weave)/.*")) {
-      return AgentLoader.WEAVER;
+      return "meshspan/weaver/";
     }
     return name.matches("io/meshspan/instrumentation/(?!common/).*")
-        ? AgentLoader.HOOKS
-        : AgentLoader.RUNTIME;
+        ? "meshspan/hooks/"
+        : "meshspan/runtime/";
   }
 
   /** Replaces the file, since a running JVM may have the old one open. */

@@ -1,4 +1,4 @@
-package io.meshspan.agent.build;
+package io.meshspan.agent.packager;
 
 import java.io.IOException;
 import java.net.URISyntaxException;

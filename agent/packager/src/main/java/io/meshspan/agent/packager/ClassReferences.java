@@ -1,9 +1,11 @@
-package io.meshspan.agent.build;
+package io.meshspan.agent.packager;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.ClassWriter;
 import net.bytebuddy.jar.asm.commons.ClassRemapper;
@@ -21,12 +23,24 @@ final class ClassReferences extends Remapper {
 
   static ClassReferences of(String className) throws IOException {
     ClassReferences references = new ClassReferences();
+    read(className)
+        .accept(new ClassRemapper(new ClassWriter(0), references), ClassReader.SKIP_DEBUG);
+    return references;
+  }
+
+  /** The superclass and the interfaces. Loads no class, since the library's are absent. */
+  static List<String> supertypesOf(String className) throws IOException {
+    ClassReader type = read(className);
+    return Stream.concat(Stream.of(type.getSuperName()), Stream.of(type.getInterfaces()))
+        .map(name -> name.replace('/', '.'))
+        .toList();
+  }
+
+  private static ClassReader read(String className) throws IOException {
     String file = className.replace('.', '/') + ".class";
     try (InputStream content = ClassReferences.class.getClassLoader().getResourceAsStream(file)) {
-      new ClassReader(content.readAllBytes())
-          .accept(new ClassRemapper(new ClassWriter(0), references), ClassReader.SKIP_DEBUG);
+      return new ClassReader(content.readAllBytes());
     }
-    return references;
   }
 
   Set<String> classes() {

@@ -1,4 +1,4 @@
-package io.meshspan.agent.build;
+package io.meshspan.agent.packager;
 
 import io.meshspan.api.Meshspan;
 import io.meshspan.instrumentation.common.hooks.LibraryHooks;
@@ -15,22 +15,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Writes the lists that {@code BuildLists} reads, as part of the build: the classes that a
+ * Writes the lists that {@code BuildLists} reads: the classes that a
  * library's hooks need, superclasses first and named as in the extension's jar, and the classes,
  * methods and fields of the library that these use.
  */
-public final class HelperLists {
+final class HelperLists {
   private HelperLists() {}
 
-  /** The argument is the output directory. */
-  public static void main(String[] arguments) throws Exception {
-    Path folder = Files.createDirectories(Path.of(arguments[0]));
-    for (LibraryHooks library : Libraries.all()) {
-      write(folder, library);
-    }
-  }
-
-  private static void write(Path folder, LibraryHooks library) throws Exception {
+  static void write(Path folder, LibraryHooks library) throws IOException, URISyntaxException {
     String root = library.getClass().getPackageName() + "." + library.root();
     String libraryPackage = library.markerClass().replaceFirst("^((\\w+\\.){1,3}).*", "$1");
     Set<String> names = new TreeSet<>(classesBeside(Meshspan.class)); // the API uses reflection
@@ -51,7 +43,7 @@ public final class HelperLists {
     Files.write(folder.resolve(library.root() + ".references"), references);
     Set<String> ordered = new LinkedHashSet<>();
     for (String name : names) {
-      add(Class.forName(name, false, HelperLists.class.getClassLoader()), names, ordered);
+      add(name, names, ordered);
     }
     Files.write(
         folder.resolve(library.root() + ".helpers"),
@@ -63,13 +55,12 @@ public final class HelperLists {
         "^io\\.meshspan\\.(api|instrumentation)\\.", "io.meshspan.agent.shaded.$1.");
   }
 
-  private static void add(Class<?> type, Set<String> names, Set<String> ordered) {
-    if (type != null && names.contains(type.getName()) && !ordered.contains(type.getName())) {
-      add(type.getSuperclass(), names, ordered);
-      for (Class<?> each : type.getInterfaces()) {
-        add(each, names, ordered);
+  private static void add(String name, Set<String> names, Set<String> ordered) throws IOException {
+    if (names.contains(name) && !ordered.contains(name)) {
+      for (String supertype : ClassReferences.supertypesOf(name)) {
+        add(supertype, names, ordered);
       }
-      ordered.add(type.getName());
+      ordered.add(name);
     }
   }
 

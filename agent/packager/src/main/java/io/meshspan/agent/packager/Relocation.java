@@ -1,7 +1,5 @@
-package io.meshspan.agent.build;
+package io.meshspan.agent.packager;
 
-import io.meshspan.agent.standalone.AgentLogger;
-import io.meshspan.agent.standalone.AgentProperties;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Set;
@@ -24,8 +22,8 @@ import net.bytebuddy.utility.OpenedClassReader;
  * <ul>
  *   <li>OpenTelemetry and OkHttp get other packages, or OpenTelemetry's agent would instrument them
  *       and trace the exports.
- *   <li>{@link AgentLogger} replaces the JDK's logger.
- *   <li>The SDK reads system properties through {@link AgentProperties}.
+ *   <li>{@code AgentLogger} replaces the JDK's logger.
+ *   <li>The SDK reads system properties through {@code AgentProperties}.
  * </ul>
  */
 final class Relocation extends Remapper {
@@ -34,8 +32,10 @@ final class Relocation extends Remapper {
   private static final Pattern SLASHED = Pattern.compile("^(/?)(io/opentelemetry|okhttp3)/");
   private static final Pattern SDK = Pattern.compile("io/(opentelemetry|meshspan/sdk)/.*");
   private static final String LOGGER = "java/util/logging/Logger";
+  private static final String AGENT_LOGGER = "io/meshspan/agent/standalone/AgentLogger";
+  private static final String AGENT_PROPERTIES = "io/meshspan/agent/standalone/AgentProperties";
 
-  /** Calls methods that {@link AgentLogger} lacks, but runs only on Android. */
+  /** Calls methods that {@code AgentLogger} lacks, but runs only on Android. */
   private static final String ANDROID = "okhttp3/internal/platform/android/";
 
   private final Set<String> mentioned = new TreeSet<>();
@@ -70,7 +70,7 @@ final class Relocation extends Remapper {
   public String map(String internalName) {
     mentioned.add(internalName + ".class");
     return internalName.equals(LOGGER)
-        ? Type.getInternalName(AgentLogger.class)
+        ? AGENT_LOGGER
         : relocated(internalName);
   }
 
@@ -119,12 +119,17 @@ final class Relocation extends Remapper {
       }
       boolean readsProperty = owner.equals("java/lang/System") && method.startsWith("getPropert");
       return readsProperty && SDK.matcher(className).matches()
-          ? Type.getInternalName(AgentProperties.class)
+          ? AGENT_PROPERTIES
           : owner;
     }
 
     private void requireInLogger(String name, String descriptor) {
-      Method[] methods = AgentLogger.class.getMethods();
+      Method[] methods;
+      try {
+        methods = Class.forName(AGENT_LOGGER.replace('/', '.')).getMethods();
+      } catch (ClassNotFoundException e) {
+        throw new IllegalStateException("the agent's classes are not on the class path", e);
+      }
       if (Arrays.stream(methods)
           .noneMatch(
               each ->

@@ -1,2 +1,2 @@
-/** Programs that the build runs. They are among the tests, so that no jar contains them. */
-package io.meshspan.agent.build;
+/** Programs that the agent's build runs. No agent jar contains them. */
+package io.meshspan.agent.packager;

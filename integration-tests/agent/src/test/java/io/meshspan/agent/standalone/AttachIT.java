@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Attaches the stand-alone agent to processes that the test starts, and detaches it. */
 @Timeout(180) // s
 @EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere only JVMs with hsperfdata are found")
+@Tag("process")
 final class AttachIT {
   @AutoClose private final TestBed testBed = TestBed.start();
 
@@ -72,13 +73,12 @@ final class AttachIT {
   }
 
   @Test
-  @Tag("soak")
   void aJvmWithoutAServerIsLeftAsItWas() throws Exception {
     ApplicationProcess idle = start(testBed.application(Idle.class));
 
     Attachment.run(idle.pid(), "detach").assertRefused("is not attached");
     Attachment.run(idle.pid(), "endpont=http://127.0.0.1:1").assertRefused("write endpoint");
-    Attachment.run(idle.pid()).assertRefused("this JVM runs no Kafka server");
+    Attachment.run(idle.pid()).assertRefused("this JVM runs no supported server or cluster (Apache Kafka, ");
     Attachment.run(idle.pid(), "detach").assertRefused("is not attached");
     assertThat(Attachment.run(idle.pid(), "now").status()).isEqualTo(2);
 
@@ -86,7 +86,6 @@ final class AttachIT {
   }
 
   @Test
-  @Tag("soak")
   void aJvmThatForbidsAnAttachIsNotSignalled() throws Exception {
     ApplicationProcess idle =
         start(testBed.application(Idle.class).jvmOptions("-XX:+DisableAttachMechanism"));

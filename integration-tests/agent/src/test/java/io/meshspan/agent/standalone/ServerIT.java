@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The stand-alone agent on a real server: its identity, its exit, and other agents. */
 @Timeout(180) // s
-@Tag("soak")
 final class ServerIT {
   @AutoClose private final TestBed testBed = TestBed.start();
   private SingleServer single;
@@ -31,20 +30,16 @@ final class ServerIT {
   }
 
   @Test
-  void anExitWithoutASignalIsNotAnnouncedAsAStop() throws Exception {
-    // Only the flush at the exit sends spans, and a busy machine may exceed its limit.
-    await()
-        .atMost(TestBed.TIMEOUT)
-        .until(
-            () -> {
-              startAndFail();
-              return !testBed.spans("mesh.node_start").isEmpty();
-            });
+  void aServerReportsItsStatusUnderItsOwnId() throws Exception {
+    single.start(single.application().standalone(""));
 
-    assertThat(testBed.spans("mesh.node_stop")).isEmpty();
+    assertThat(testBed.awaitSpan("raft.status").attributes())
+        .containsEntry("mesh.node.id", "zookeeper-7");
   }
 
-  private void startAndFail() throws Exception {
+  @Test
+  @Tag("process")
+  void anExitWithoutASignalIsNotAnnouncedAsAStop() throws Exception {
     ApplicationProcess server =
         single.start(
             single.application().standalone("").environment("OTEL_BSP_SCHEDULE_DELAY", "600000"));
@@ -52,9 +47,13 @@ final class ServerIT {
     assertThat(server.ask("loggers")).doesNotContain("meshspan", "opentelemetry", "okhttp");
     server.writeLine("fail");
     assertThat(server.awaitExit()).isEqualTo(1);
+
+    assertThat(testBed.spans("mesh.node_start")).as("flushed at the exit").hasSize(1);
+    assertThat(testBed.spans("mesh.node_stop")).isEmpty();
   }
 
   @Test
+  @Tag("process")
   void theNodeKeepsTheIdThatItsPeersUse() throws Exception {
     ApplicationProcess server =
         single.start(
@@ -74,6 +73,7 @@ final class ServerIT {
   }
 
   @Test
+  @Tag("process")
   void theArgumentOverridesTheEnvironmentAndASilentBackendDoesNotPreventTheExit() throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       String endpoint = "http://127.0.0.1:" + silent.getLocalPort();
@@ -93,6 +93,7 @@ final class ServerIT {
   }
 
   @Test
+  @Tag("soak")
   void opentelemetrysAgentNeitherBreaksTheHooksNorTracesTheExports() throws Exception {
     ApplicationProcess server =
         single.start(
@@ -108,6 +109,7 @@ final class ServerIT {
   }
 
   @Test
+  @Tag("process")
   void withTheExtensionOnlyThatTraces() throws Exception {
     ApplicationProcess server =
         single.start(single.application().standalone("").agent(Agents.newest()));

@@ -2,8 +2,8 @@ package io.meshspan.agent.standalone;
 
 import io.meshspan.agent.fixture.Application;
 import io.meshspan.agent.fixture.ApplicationProcess;
+import io.meshspan.agent.fixture.ClassPaths;
 import io.meshspan.agent.fixture.TestBed;
-import io.meshspan.agent.server.ServerJars;
 import io.meshspan.api.FreePorts;
 import io.meshspan.examples.Coordinator;
 import java.io.IOException;
@@ -17,7 +17,7 @@ import java.util.jar.Manifest;
 /** A ZooKeeper ensemble of one server, {@code zookeeper-7}: the real server that starts fastest. */
 record SingleServer(TestBed testBed, Path folder) {
   Application application() {
-    return testBed.application(Coordinator.class).classPath(ServerJars.newestZooKeeper());
+    return testBed.application(Coordinator.class).classPath(ClassPaths.libraries("zookeeper|netty-|commons-io|metrics-core|snappy|slf4j-api"));
   }
 
   /** Adds the watcher of {@link Coordinator} behind the application's agents, and starts it. */

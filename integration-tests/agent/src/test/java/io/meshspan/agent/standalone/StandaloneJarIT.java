@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,7 @@ final class StandaloneJarIT {
   }
 
   @Test
+  @Tag("process")
   void withoutALibraryItLoadsNeitherByteBuddyNorTheSdkAndSaysNothing(@TempDir Path folder)
       throws Exception {
     Path loaded = folder.resolve("classes.txt");
@@ -76,6 +78,7 @@ final class StandaloneJarIT {
   }
 
   @Test
+  @Tag("process")
   void aTypoInTheArgumentIsOneLineAndTheApplicationRuns() throws Exception {
     assertThat(run(idle().standalone("endpont=http://127.0.0.1:1")))
         .isEqualTo(
@@ -84,6 +87,7 @@ final class StandaloneJarIT {
   }
 
   @Test
+  @Tag("process")
   void aSecondCopyIsIgnoredWithOneLine() throws Exception {
     assertThat(run(idle().standalone("").standalone(""))).hasLineCount(1).contains("given twice");
   }

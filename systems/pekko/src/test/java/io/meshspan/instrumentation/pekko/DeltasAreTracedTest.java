@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Tests three replicas that exchange deltas only. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
+@Tag("cluster")
 final class DeltasAreTracedTest {
   private PekkoCluster cluster;
 

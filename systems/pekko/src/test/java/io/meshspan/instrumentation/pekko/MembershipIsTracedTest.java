@@ -15,7 +15,7 @@ import org.apache.pekko.actor.Address;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("cluster")
 final class MembershipIsTracedTest {
   private static final String DISCOVERY = "mesh.node_discovery";
 

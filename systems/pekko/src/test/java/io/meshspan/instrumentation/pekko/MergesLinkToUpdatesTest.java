@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
+@Tag("cluster")
 final class MergesLinkToUpdatesTest {
   private static final String BROADCAST = "crdt.broadcast";
   private static final String MERGE = "crdt.merge";

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Tests the reasons for the order of rollout and removal in docs/guide/crdt.md. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
+@Tag("cluster")
 final class RolloutTest {
   private static final Key<GSet<String>> PLAIN = GSetKey.create("plain");
 

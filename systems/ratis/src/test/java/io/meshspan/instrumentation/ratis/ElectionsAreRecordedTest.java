@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("cluster")
 final class ElectionsAreRecordedTest {
   private static final String ELECTION = "raft.leader_election";
 

@@ -4,15 +4,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The hooks of one library, and all that a version must have for them. The agent's build finds the
- * implementations whose name ends in {@code Library}.
+ * The hooks of one library, and all that a version must have for them. List each implementation in
+ * {@code META-INF/services}; the agent's build finds it there.
  *
  * <p>Advice suppresses every {@code Throwable}. Of Meshspan's classes it uses only public static
  * methods, and only with types of the JDK or the library.
  */
 public interface LibraryHooks {
-  /** The library's name in the log, such as {@code Apache Kafka}. */
+  /** The library's name in the log. Its last word, in lower case, is the system's name. */
   String name();
+
+  /**
+   * The names that turn these hooks off in OpenTelemetry's agent, the most specific one first. The
+   * default is {@code meshspan-} and the last part of the implementation's package.
+   */
+  default List<String> instrumentationNames() {
+    return List.of("meshspan-" + getClass().getPackageName().replaceFirst(".*\\.", ""));
+  }
 
   /** A class that all versions have. Without it, nothing is checked or logged. */
   String markerClass();

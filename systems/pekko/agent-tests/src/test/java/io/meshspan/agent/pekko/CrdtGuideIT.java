@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Runs the program of docs/guide/crdt.md. */
 @Timeout(180) // s
-@Tag("soak")
+@Tag("cluster")
 final class CrdtGuideIT {
   @AutoClose private final TestBed testBed = TestBed.start();
 

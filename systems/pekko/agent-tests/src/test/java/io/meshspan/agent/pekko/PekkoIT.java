@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that the library and the agent only observe a Pekko application without tracing code. */
 @Timeout(300) // s
+@Tag("cluster")
 final class PekkoIT {
   private static final String DISCOVERY = "mesh.node_discovery";
   private static final String CART = "GSet [apple, bread]";
@@ -198,9 +199,6 @@ final class PekkoIT {
   private Application member(Application application, int port) {
     return application.jvmOptions(
         "-Dpekko.actor.provider=cluster",
-        "-Dpekko.actor.creation-timeout=90s",
-        "-Dpekko.logger-startup-timeout=90s",
-        "-Dpekko.remote.artery.bind.bind-timeout=90s",
         "-Dpekko.remote.artery.canonical.hostname=127.0.0.1",
         "-Dpekko.remote.artery.canonical.port=" + port,
         "-Dpekko.cluster.seed-nodes.0=pekko://shop@127.0.0.1:" + seedPort,

@@ -9,11 +9,13 @@ import io.meshspan.api.FreePorts;
 import io.meshspan.examples.RaftSpans;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(180) // s
+@Tag("process")
 final class RaftGuideIT {
   @AutoClose private final TestBed testBed = TestBed.start();
 

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the backend shows of a Ratis cluster, by library and by agent. */
 @Timeout(300) // s
 @Tag("rounds")
+@Tag("cluster")
 final class RatisIsTracedIT {
   private static final List<String> SERVERS = List.of("n0", "n1", "n2");
 

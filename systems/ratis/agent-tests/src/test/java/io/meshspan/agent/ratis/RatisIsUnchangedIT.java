@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tracing can be added to a part of a Ratis cluster and removed again, by library and by agent. */
 @Timeout(300) // s
 @Tag("rounds")
+@Tag("cluster")
 final class RatisIsUnchangedIT {
   private static final String UNCHANGED = "sameSettings=true sameStateMachine=true rpcOfRatis=true";
 
@@ -126,7 +127,6 @@ final class RatisIsUnchangedIT {
   }
 
   @Test
-  @Tag("soak")
   void hooksThatThrowChangeNothing() throws Exception {
     NotesGroup group =
         new NotesGroup(testBed, new Setup(Way.AGENT, Setup.NEWEST, GRPC), directory, 3);

@@ -57,7 +57,7 @@ final class VersionsTest {
   }
 
   @Test
-  void aRepackagedRatisWithoutAVersionIsJudgedByItsClasses() throws IOException {
+  void aRepackagedRatisWithoutAVersionIsCheckedByItsClasses() throws IOException {
     try (URLClassLoader ratis =
         loader(Setup.OLDEST, jar -> true, file -> file.endsWith(".class"))) {
       assertThat(new LibraryCheck(ratis).problem(new RatisServerLibrary())).isEmpty();

@@ -17,7 +17,7 @@ public final class RatisClientLibrary extends RatisLibrary {
 
   /** For the agents, which call it by reflection. */
   public RatisClientLibrary() {
-    super(CLIENT + "RaftClientImpl", "RatisClientHooks");
+    super("client", CLIENT + "RaftClientImpl", "RatisClientHooks");
   }
 
   @Override

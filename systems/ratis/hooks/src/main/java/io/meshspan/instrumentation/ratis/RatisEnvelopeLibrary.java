@@ -19,7 +19,7 @@ public final class RatisEnvelopeLibrary extends RatisLibrary {
 
   /** For the agents, which call it by reflection. */
   public RatisEnvelopeLibrary() {
-    super(STATE_MACHINE, "RatisEnvelopeHooks");
+    super("envelopes", STATE_MACHINE, "RatisEnvelopeHooks");
   }
 
   @Override

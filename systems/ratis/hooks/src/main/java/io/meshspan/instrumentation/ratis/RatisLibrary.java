@@ -1,14 +1,17 @@
 package io.meshspan.instrumentation.ratis;
 
 import io.meshspan.instrumentation.common.hooks.LibraryHooks;
+import java.util.List;
 import java.util.Optional;
 
 /** The hooks of a part of Ratis. An application may have the client without the server. */
 abstract class RatisLibrary implements LibraryHooks {
+  private final String part;
   private final String markerClass;
   private final String root;
 
-  RatisLibrary(String markerClass, String root) {
+  RatisLibrary(String part, String markerClass, String root) {
+    this.part = part;
     this.markerClass = markerClass;
     this.root = root;
   }
@@ -16,6 +19,11 @@ abstract class RatisLibrary implements LibraryHooks {
   @Override
   public final String name() {
     return "Apache Ratis";
+  }
+
+  @Override
+  public final List<String> instrumentationNames() {
+    return List.of("meshspan-ratis-" + part, "meshspan-ratis");
   }
 
   @Override

@@ -29,7 +29,7 @@ public final class RatisServerLibrary extends RatisLibrary {
 
   /** For the agents, which call it by reflection. */
   public RatisServerLibrary() {
-    super(DIVISION, "RatisServerHooks");
+    super("server", DIVISION, "RatisServerHooks");
   }
 
   @Override

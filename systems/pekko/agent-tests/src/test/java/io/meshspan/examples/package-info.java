@@ -1,0 +1,2 @@
+/** Pekko applications that the tests run. */
+package io.meshspan.examples;

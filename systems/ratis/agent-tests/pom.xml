@@ -1,0 +1,103 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.meshspan</groupId>
+    <artifactId>meshspan-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+  <artifactId>meshspan-instrumentation-ratis-agent-tests</artifactId>
+  <description>Tests of Apache Ratis in processes with the library and with the agent.</description>
+
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-agent-testing</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-agent-extension</artifactId><classifier>classes</classifier><scope>test</scope></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-sdk</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-ratis-hooks</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-netty</artifactId><version>${ratis.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><scope>test</scope></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin><artifactId>maven-jar-plugin</artifactId><configuration><skipIfEmpty>true</skipIfEmpty></configuration></plugin>
+      <plugin><artifactId>maven-failsafe-plugin</artifactId></plugin>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <!-- an unsupported version, and the supported ones before ${ratis.version} -->
+          <execution>
+            <id>ratis-3.0</id>
+            <phase>process-test-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/ratis-3.0</outputDirectory>
+              <artifactItems>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId><version>3.0.1</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-common</artifactId><version>3.0.1</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>3.0.1</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-api</artifactId><version>3.0.1</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>3.0.1</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-proto</artifactId><version>3.0.1</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>3.0.1</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-server-api</artifactId><version>3.0.1</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-thirdparty-misc</artifactId><version>1.0.5</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
+            <id>ratis-3.1</id>
+            <phase>process-test-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/ratis-3.1</outputDirectory>
+              <artifactItems>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId><version>3.1.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-common</artifactId><version>3.1.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>3.1.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-api</artifactId><version>3.1.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>3.1.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-netty</artifactId><version>3.1.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-proto</artifactId><version>3.1.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>3.1.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-server-api</artifactId><version>3.1.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-thirdparty-misc</artifactId><version>1.0.6</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
+            <id>ratis-3.2</id>
+            <phase>process-test-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/ratis-3.2</outputDirectory>
+              <artifactItems>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId><version>3.2.2</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-common</artifactId><version>3.2.2</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>3.2.2</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-api</artifactId><version>3.2.2</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>3.2.2</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-netty</artifactId><version>3.2.2</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-proto</artifactId><version>3.2.2</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>3.2.2</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-server-api</artifactId><version>3.2.2</version></artifactItem>
+                <artifactItem><groupId>org.apache.ratis</groupId><artifactId>ratis-thirdparty-misc</artifactId><version>1.0.11</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

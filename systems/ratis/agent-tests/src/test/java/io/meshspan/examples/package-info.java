@@ -1,0 +1,2 @@
+/** The program of the guide to Raft. */
+package io.meshspan.examples;
