@@ -6,7 +6,7 @@ import io.meshspan.diagnosis.state.StateStore;
 import io.meshspan.diagnosis.support.Times;
 import java.nio.file.Path;
 
-/** Keeps what is usual for services across restarts, or for another backend. */
+/** Persists the baselines of services, for a restart or for another backend. */
 public final class BaselinesFile {
   public static final int VERSION = 1;
 
@@ -20,12 +20,15 @@ public final class BaselinesFile {
     this.file = file;
   }
 
-  /** The time between two writes, which take longer the more baselines there are. */
+  /**
+   * Returns the interval between writes. It grows with the number of baselines, as the cost of a
+   * write does.
+   */
   public static long intervalNanos(Diagnosis diagnosis) {
     return 2 * Times.MINUTE + diagnosis.baselineCount() * 5L * Times.MILLI;
   }
 
-  /** To be called before the first span. */
+  /** Loads the baselines. Call it before the first span. */
   public void readInto(Diagnosis diagnosis, long now) {
     var unused =
         file.read(

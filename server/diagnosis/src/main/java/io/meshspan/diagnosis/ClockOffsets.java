@@ -17,19 +17,19 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Estimates by how much the clocks in a recording are ahead, from calls between processes. A file
- * has no times of arrival, and a clock that is far off would put its spans out of order.
+ * Estimates the clock offset of each process in a recording, from calls between processes. A file
+ * has no arrival times, so a wrong clock would put its spans out of order.
  *
- * <p>Each process gets one offset, so a clock that jumps during the recording gets none.
+ * <p>Each process gets one offset. A clock that jumps during the recording is not corrected.
  */
 final class ClockOffsets {
-  /** Smaller errors do not disturb the order. */
+  /** Smaller offsets do not change the order of spans, and are ignored. */
   private static final long MIN_OFFSET = SECOND;
 
   private static final int MIN_CALLS = 3;
   private static final int MAX_CALLS = 1_000;
 
-  /** By process and peer: by how much the peer was ahead in each call. */
+  /** The peer's offset in each call, by process and peer. */
   private final IdentityHashMap<Resource, Map<Resource, List<Long>>> calls =
       new IdentityHashMap<>();
 
@@ -80,7 +80,9 @@ final class ClockOffsets {
     }
   }
 
-  /** Aligns the processes that are connected to this one. Most of them are taken to be right. */
+  /**
+   * Computes the offsets of all processes that are connected to this one, relative to their median.
+   */
   private void alignFrom(Resource first) {
     if (offsets.putIfAbsent(first, 0L) != null) {
       return;
@@ -104,7 +106,9 @@ final class ClockOffsets {
     connected.forEach(each -> offsets.merge(each, -median, Long::sum));
   }
 
-  /** The offset that four fifths of the calls show. */
+  /**
+   * Returns the median offset, or empty if there are too few calls or their middle 80 % disagree.
+   */
   private static OptionalLong agreed(List<Long> aheads) {
     Collections.sort(aheads);
     long low = aheads.get(aheads.size() / 10);

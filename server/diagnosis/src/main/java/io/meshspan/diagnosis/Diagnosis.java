@@ -24,7 +24,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The diagnosis, driven by its caller's clock in epoch nanoseconds. Not thread-safe. */
+/**
+ * Runs all rules on a stream of spans. The caller supplies the time, in epoch nanoseconds. Not
+ * thread-safe.
+ */
 public final class Diagnosis {
   /** How often {@link #evaluate} must be called. */
   public static final Duration INTERVAL = Duration.ofMillis(500);
@@ -41,15 +44,15 @@ public final class Diagnosis {
     blindSpots.set(BlindSpot.Reason.IGNORED_KINDS, settings.ignoredKinds().size());
   }
 
-  /** Continues the findings of an earlier run. To be called first. */
+  /** Restores the findings of an earlier run of the backend. Call it before any other method. */
   public void restore(List<Finding> stored, long savedAt, long now) {
     log.restore(stored, savedAt, now);
     log.open().toList().forEach(open -> rules.restore(open, now));
   }
 
   /**
-   * Continues the findings of another backend that has read the same spans, with their ids. Own
-   * findings that it lacks are added if they are open, or too recent for it.
+   * Merges in the findings of another backend that has read the same spans, and keeps their ids.
+   * Local findings that it lacks are kept if they are open, or newer than its last evaluation.
    *
    * @param evaluatedAt when that backend last evaluated its rules
    */
@@ -59,9 +62,9 @@ public final class Diagnosis {
   }
 
   /**
-   * Takes the {@link #baselines} of an earlier run. To be called before the first span.
+   * Restores the {@link #baselines} of an earlier run. Call it before the first span.
    *
-   * @throws IllegalArgumentException if they are damaged
+   * @throws IllegalArgumentException if they are malformed
    */
   void restoreBaselines(Iterable<JsonNode> baselines, long now) {
     BaselinesJson.read(baselines, rules.services(), now);
@@ -72,25 +75,27 @@ public final class Diagnosis {
     return rules.services().size();
   }
 
-  /** What is usual for each service. */
+  /** Returns the baselines as one JSON object for each service. */
   Stream<JsonNode> baselines() {
     return BaselinesJson.write(rules.services());
   }
 
-  /** Takes spans that arrive now. */
+  /** Processes spans that arrive at {@code now}. */
   public void observe(List<Span> batch, long now) {
     rules.observe(batch, now);
   }
 
-  /** Notes spans that arrived and will not be observed. Their absence then proves nothing. */
+  /**
+   * Records that spans were dropped before the diagnosis. Rules then do not report them as missing.
+   */
   public void skip(long spans, long now) {
     blindSpots.add(BlindSpot.Reason.OVERLOAD, spans);
     rules.onSpansSkipped(now);
   }
 
   /**
-   * Notes that the backend may not have taken spans in this time. Until a node is heard again, or a
-   * grace period is over, its silence proves nothing, and open findings do not expire.
+   * Records an interval in which the backend may not have accepted spans. Until a node sends again
+   * or its grace period ends, it is not reported as silent, and open findings do not expire.
    *
    * <p>Call it before the evaluation at {@code until}, once for each part of a longer interruption.
    */
@@ -107,7 +112,7 @@ public final class Diagnosis {
     return log.settle(now);
   }
 
-  /** Stops missing a node, and ends its findings. Returns false if there is no such node. */
+  /** Stops tracking a node and ends its findings. Returns false if the node is unknown. */
   public boolean forget(MeshId mesh, String node) {
     return nodes.forget(mesh, node);
   }
@@ -116,7 +121,7 @@ public final class Diagnosis {
     return nodes.contains(mesh, node);
   }
 
-  /** The names of all nodes, which {@link #forget} takes. */
+  /** Returns the node names of each mesh, as {@link #forget} expects them. */
   public SortedMap<MeshId, SortedSet<String>> nodeNames() {
     SortedMap<MeshId, SortedSet<String>> names = new TreeMap<>();
     for (Node node : nodes.all()) {
@@ -130,7 +135,7 @@ public final class Diagnosis {
     return log.findings();
   }
 
-  /** Visits all nodes. */
+  /** Computes the coverage. Takes time proportional to the number of nodes. */
   public Coverage coverage(long now) {
     SortedMap<MeshId, Integer> nodesByMesh = new TreeMap<>();
     int learning = 0;
@@ -149,7 +154,7 @@ public final class Diagnosis {
     return new Coverage(nodesByMesh, rules.isForming(now), blindSpots.list(), rules.health(now));
   }
 
-  /** A span without what no rule reads, to hold many of them. */
+  /** Returns a copy of the span with only the fields that rules read, to save memory. */
   Span reduce(Span span, Resource resource) {
     return rules.reduce(span, resource);
   }

@@ -11,13 +11,13 @@ public interface FindingSource {
   /** The findings at the last evaluation, oldest first. */
   List<Finding> findings();
 
-  /** What is watched; some seconds old if there are thousands of nodes. */
+  /** Returns the coverage. With thousands of nodes it may be several seconds old. */
   Coverage coverage();
 
   /**
-   * Stops missing a node, and ends its findings. May block.
+   * Stops tracking a node and ends its findings. May block.
    *
-   * @return false if there is no such node
+   * @return false if the node is unknown
    */
   boolean forget(MeshId mesh, String node);
 
@@ -27,6 +27,8 @@ public interface FindingSource {
   /** Adds a listener for findings that begin, change, end or are withdrawn. It must not block. */
   void addListener(Consumer<List<Finding>> listener);
 
-  /** Whether the findings are this process's own, and not a copy of another one's. */
+  /**
+   * Returns true if this process computes the findings, and false if it copies another backend's.
+   */
   boolean isSpeaker();
 }

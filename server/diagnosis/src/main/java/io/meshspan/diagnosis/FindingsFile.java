@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps findings across restarts. */
+/** Persists findings across restarts. */
 final class FindingsFile {
   private static final int VERSION = 1;
 

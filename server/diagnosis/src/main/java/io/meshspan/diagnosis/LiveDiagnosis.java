@@ -24,16 +24,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The diagnosis of a running backend. It runs on a thread of its own, so that a slow rule never
- * delays a sender of spans. Thread-safe.
+ * Runs the diagnosis in a backend. It has its own thread, so that a slow rule never delays
+ * ingestion. Thread-safe.
  */
 public final class LiveDiagnosis implements FindingSource, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LiveDiagnosis.class);
 
-  /** While findings are open, so that a restart knows how long they have lasted. */
+  /** The save interval while findings are open. After a restart it tells how long they lasted. */
   private static final long SAVE_EVERY = 30 * SECOND;
 
-  /** Saving takes longer the more there are, and so happens less often. */
+  /**
+   * The minimum time between saves, per finding, because the cost of a save grows with their
+   * number.
+   */
   private static final long PAUSE_FOR_EACH_FINDING = 30 * MILLI;
 
   /** Often enough that the queue stays short. */
@@ -54,7 +57,7 @@ public final class LiveDiagnosis implements FindingSource, AutoCloseable {
   private volatile List<Finding> findings;
   private volatile Coverage coverage;
 
-  // Used by the diagnosis's thread alone.
+  // Confined to the diagnosis thread.
   private final Diagnosis diagnosis;
   private long drains;
   private long savedAt;
@@ -94,7 +97,9 @@ public final class LiveDiagnosis implements FindingSource, AutoCloseable {
     return TimeUnit.MILLISECONDS.toNanos(clock.millis());
   }
 
-  /** Queues spans that were stored. Never waits; the list must not change afterwards. */
+  /**
+   * Queues spans that were stored. Never blocks. The caller must not change the list afterwards.
+   */
   public void observe(List<Span> batch) {
     if (!batch.isEmpty()) {
       queue.offer(batch, now());
@@ -108,7 +113,10 @@ public final class LiveDiagnosis implements FindingSource, AutoCloseable {
     }
   }
 
-  /** A scheduled task that throws never runs again. A large query may exhaust the heap briefly. */
+  /**
+   * Catches failures, because a scheduled task that throws never runs again. That includes
+   * {@code OutOfMemoryError}: a large query may exhaust the heap briefly.
+   */
   private void guarded(Runnable task) {
     try {
       task.run();
@@ -195,7 +203,7 @@ public final class LiveDiagnosis implements FindingSource, AutoCloseable {
     }
     thread.shutdown();
     try {
-      // A write must not outlast the lock of the data directory.
+      // A write must finish before the data directory is unlocked.
       var unused = thread.awaitTermination(3, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -16,9 +16,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The diagnosis of recorded spans, as if each had arrived just after its end. Not thread-safe. */
+/** Diagnoses recorded spans, as if each had arrived just after its end. Not thread-safe. */
 public final class Replay {
-  /** Nothing changes any more after so long without spans. */
+  /** After this time without spans no finding changes, so the replay skips to the next span. */
   private static final long IDLE = 7 * MINUTE;
 
   private final Diagnosis diagnosis;
@@ -45,12 +45,12 @@ public final class Replay {
     return spans.size();
   }
 
-  /** Runs the diagnosis, once. Findings that last to the end of the recording stay open. */
+  /** Runs the diagnosis. Call it once. Findings that last to the end of the recording stay open. */
   public List<Finding> run() {
     return runAfter(List.of(), List.of());
   }
 
-  /** What was watched, after {@link #run}. */
+  /** Returns the coverage. Call it after {@link #run}. */
   public Coverage coverage() {
     return diagnosis.coverage(now);
   }

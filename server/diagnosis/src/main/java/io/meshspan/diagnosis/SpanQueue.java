@@ -7,9 +7,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Hands batches from receiving threads to the diagnosis. Bounded, and free of locks. */
+/** A bounded, lock-free queue of batches from the receiving threads to the diagnosis thread. */
 final class SpanQueue {
-  /** Half a second at the highest rates that a backend takes. */
+  /** Half a second of spans at a backend's highest ingestion rate. */
   static final int MAX_SPANS = 50_000;
 
   private final Queue<Batch> batches = new ConcurrentLinkedQueue<>();
@@ -18,7 +18,7 @@ final class SpanQueue {
 
   private record Batch(List<Span> spans, long arrivedAt) {}
 
-  /** Counts a batch as refused if the queue is full. */
+  /** Adds a batch, or counts its spans as dropped if the queue is full. */
   void offer(List<Span> spans, long now) {
     if (size.get() >= MAX_SPANS) {
       refused.addAndGet(spans.size());
@@ -28,7 +28,7 @@ final class SpanQueue {
     }
   }
 
-  /** Passes on what has arrived until now. Called by one thread. */
+  /** Passes the queued batches to the diagnosis. Only one thread may call it. */
   void drainTo(Diagnosis diagnosis, long now) {
     for (int left = size.get(); left > 0 && !batches.isEmpty(); ) {
       Batch batch = batches.remove();

@@ -7,25 +7,25 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import java.util.Arrays;
 
 /**
- * The usual durations of something: a histogram with four buckets for each doubling, which slowly
- * forgets. Durations are in nanoseconds.
+ * The normal durations of an operation: a decaying histogram with four buckets per power of two.
+ * Durations are in nanoseconds.
  */
 public final class Baseline {
   private static final int MIN_VALUES = 5;
 
-  /** A young baseline forgets quickly, because its first values are those of a cold process. */
+  /** A baseline decays faster for this long, because its first values come from a cold process. */
   private static final long YOUNG = 2 * MINUTE;
 
   private static final int YOUNG_CAPACITY = 128;
 
-  /** With one value a second, a gradual slowdown is not learnt for about ten minutes. */
+  /** At one value per second, a gradual slowdown takes about ten minutes to enter the baseline. */
   private static final int CAPACITY = 1_024;
 
   private static final int UNIT_BITS = 12;
   private static final int MAX_BUCKET = 4 * 32;
   private static final short[] EMPTY = {};
 
-  /** From the bucket {@link #first} on. */
+  /** The bucket counts, starting with bucket {@link #first}. */
   private short[] counts = EMPTY;
 
   private short first;
@@ -40,7 +40,9 @@ public final class Baseline {
     return total >= MIN_VALUES;
   }
 
-  /** Whether a duration is twice the 90th percentile, and at least a margin above it. */
+  /**
+   * Returns true if a duration exceeds the 90th percentile by a factor of two and by the margin.
+   */
   public boolean isSlow(long duration, long margin) {
     return isKnown() && duration > high + Math.max(high, margin);
   }
@@ -54,7 +56,7 @@ public final class Baseline {
     return quantile(0.5);
   }
 
-  /** When it learnt its first value. */
+  /** Returns when the first value was added. */
   public long createdAt() {
     return createdAt;
   }
@@ -94,7 +96,10 @@ public final class Baseline {
     total = (short) (total + count);
   }
 
-  /** Carries remainders on, so that rare durations keep their share. */
+  /**
+   * Halves the counts. Remainders carry over to the next bucket, so rare durations keep their
+   * share.
+   */
   private void halve() {
     int remainder = 0;
     for (int i = 0; i < counts.length; i++) {
@@ -127,7 +132,10 @@ public final class Baseline {
     return (((4L + bucket % 4) << (bucket / 4)) - 4) << UNIT_BITS;
   }
 
-  /** The first bucket and the counts, such as {@code 31 2 40 7}; "" if it is not yet known. */
+  /**
+   * Serializes the first bucket's index and the counts, such as {@code 31 2 40 7}; "" if there are
+   * too few values.
+   */
   public String save() {
     if (!isKnown()) {
       return "";
@@ -140,9 +148,9 @@ public final class Baseline {
   }
 
   /**
-   * Takes the text of {@link #save}.
+   * Parses the output of {@link #save}.
    *
-   * @throws IllegalArgumentException if it is damaged
+   * @throws IllegalArgumentException if it is malformed
    */
   public void restore(String text, long now) {
     reset();

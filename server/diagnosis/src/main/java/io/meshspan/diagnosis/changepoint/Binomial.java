@@ -1,10 +1,13 @@
 package io.meshspan.diagnosis.changepoint;
 
-/** Compares two shares. */
+/** The likelihood-ratio test for two binomial proportions. */
 public final class Binomial {
   private Binomial() {}
 
-  /** The log-likelihood ratio of two samples having their own shares, against one for both. */
+  /**
+   * Returns the log-likelihood ratio of two samples having different proportions, against the same
+   * one.
+   */
   public static double evidence(double share, double size, double otherShare, double otherSize) {
     double pooled = (size * share + otherSize * otherShare) / (size + otherSize);
     return size * divergence(share, pooled) + otherSize * divergence(otherShare, pooled);

@@ -7,25 +7,32 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import java.util.List;
 
 /**
- * Tests whether bad requests have become more frequent. It tries each recent second as the onset,
- * and compares the requests before and after it by a binomial likelihood ratio.
+ * Detects a change point in the proportion of bad (slow or failed) requests. It tries each recent
+ * second as the onset, and compares the requests before and after it by a binomial likelihood
+ * ratio.
  */
 public final class ChangeTest {
-  /** The log-likelihood ratio of a change: by chance about once in a million tests. */
+  /**
+   * The log-likelihood ratio that counts as a change. Chance exceeds it about once in a million
+   * tests.
+   */
   public static final double ALARM = 12;
 
   private static final double SUSPICION = 2;
   private static final double NOTABLE = 4;
 
-  /** A change lasts: it has bad requests in this many seconds, over this time. */
+  /**
+   * A change needs bad requests in at least this many seconds, spread over
+   * {@link #LASTING_SECONDS}.
+   */
   private static final int MIN_BAD_SECONDS = 4;
 
   private static final int LASTING_SECONDS = 8;
 
-  /** From this share on, bad requests count in full. */
+  /** If at least this share of requests is bad, their evidence is not discounted. */
   private static final double MOST = 0.9;
 
-  /** More votes do not make the past more certain, since it drifts. */
+  /** Caps the sample size of the history, because normal behaviour drifts. */
   private static final int MAX_PAST_VOTES = 1_000;
 
   private static final int RECOVERY_SECONDS = 15;
@@ -33,13 +40,13 @@ public final class ChangeTest {
   private static final long WITHOUT_VOTES = 5 * MINUTE;
   private static final int MIN_EXTRA_REQUESTS = 20;
 
-  /** What {@link #evaluate} finds. */
+  /** The result of {@link #evaluate}. */
   public enum State {
     /** No recent request was bad; there is nothing to evaluate until one is. */
     IDLE,
     USUAL,
     CHANGED,
-    /** The change has lasted so long that it is the new normal. Returned once. */
+    /** The change has lasted so long that it becomes the baseline. Returned once. */
     ADOPTED
   }
 
@@ -53,7 +60,7 @@ public final class ChangeTest {
   private boolean isNotable;
   private boolean hasNewVotes;
 
-  /** Adds a vote that counts as usual, whatever it says. */
+  /** Adds an observation directly to the history, even if it is bad. */
   public void addToPast(Vote vote) {
     lastVoteAt = Math.max(lastVoteAt, vote.end());
     history.add(vote.end() / SECOND, 1, vote.weight(), vote.isBad() ? vote.weight() : 0);
@@ -75,32 +82,44 @@ public final class ChangeTest {
     return isChanged;
   }
 
-  /** Whether bad requests may be more than chance, so that they must not be learnt as usual. */
+  /**
+   * Returns true if there is weak evidence of a change. Bad requests must then stay out of
+   * baselines.
+   */
   public boolean isSuspicious() {
     return isChanged || shift.evidence() >= SUSPICION;
   }
 
-  /** Whether bad requests may be more than chance, however small their share is. */
+  /**
+   * Like {@link #isSuspicious}, but also true if the share of bad requests is below the policy's
+   * minimum.
+   */
   public boolean isNotable() {
     return isNotable || isSuspicious();
   }
 
-  /** Whether the latest requests are still bad. A change outlasts that by some seconds. */
+  /**
+   * Returns false while a change fades: the latest requests are good, but the change has not ended
+   * yet.
+   */
   public boolean isOngoing() {
     return !isChanged || isOngoing;
   }
 
-  /** The most likely change, however weak its evidence is. */
+  /** Returns the most likely change point, even if its evidence is weak. */
   public Shift shift() {
     return shift;
   }
 
-  /** Of the bad requests in the past. */
+  /** Returns the share of bad requests in the history. */
   public double usualShare() {
     return history.share();
   }
 
-  /** The votes since a recent time; estimated from the usual rate if none was bad. */
+  /**
+   * Counts the observations since a recent time. If none was bad, estimates them from the normal
+   * rate.
+   */
   public Tally since(long time) {
     Tally sum = window == null ? new Tally(0) : window.since(time);
     if (window == null && lastVoteAt >= time) {
@@ -188,7 +207,7 @@ public final class ChangeTest {
     boolean hasGrown = history.rate > 0 && weight - expected >= MIN_EXTRA_REQUESTS;
     // Too few requests were expected to tell whether they are still good.
     boolean wasIdle = expected < 3;
-    // The usual rate is nearer to that of the good requests than to that of all.
+    // The normal rate is closer to the rate of good requests than to the total rate.
     boolean isMoreTraffic =
         hasGrown
             && weight >= 1.5 * expected
@@ -213,19 +232,22 @@ public final class ChangeTest {
         : 0;
   }
 
-  /** Bad requests come in clusters, so that a minority of them proves less than it seems to. */
+  /**
+   * Returns the factor for the evidence. Bad requests are correlated, so a small share of them is
+   * discounted.
+   */
   private static double weight(Policy policy, Tally after, double usualShare) {
     if (after.share() < Math.max(policy.minShare(), usualShare + policy.minShare() / 2)) {
       return 0;
     }
     if (after.extremeWeight >= MOST * after.weight && usualShare < policy.minShare()) {
-      return 2; // nearly all have passed a second, far higher limit
+      return 2; // nearly all are extremely slow
     }
     double majority = Math.min(1, after.share() / MOST);
     return policy.minorityWeight() + (1 - policy.minorityWeight()) * majority * majority;
   }
 
-  /** One stall, or two, are no change. */
+  /** Returns true if the bad requests persist. One or two short stalls are not a change. */
   private boolean lasts(Policy policy, int onset) {
     List<Tally> seconds = window.seconds;
     int badSeconds = 0;
@@ -239,7 +261,10 @@ public final class ChangeTest {
     return badSeconds >= MIN_BAD_SECONDS && lastBad - seconds.get(onset).second >= LASTING_SECONDS;
   }
 
-  /** Between the usual share and that of the change. */
+  /**
+   * Returns the share below which requests count as normal again. It lies between the normal share
+   * and the changed one.
+   */
   private double lowShare(Policy policy) {
     double usual = shift.usualShare();
     return usual
@@ -263,7 +288,7 @@ public final class ChangeTest {
     double evidence =
         ratio(policy, all, shift.usualShare(), history.votes)
             * weight(policy, all, shift.usualShare());
-    // While the fault fades, the figures stay those of its height.
+    // While the fault fades, keep reporting the figures of its peak.
     boolean isFading =
         window.latest(3, enough / 2).share() < all.share() && all.share() < shift.share();
     boolean isStillBad = window.latest(3, 1).share() >= lowShare(policy);
@@ -286,20 +311,20 @@ public final class ChangeTest {
     return expected >= MIN_EXTRA_REQUESTS && window.goodWeight() < expected / 4;
   }
 
-  /** Replaces the past with so many votes, of which this share was bad. */
+  /** Replaces the history with this many observations, of which {@code share} were bad. */
   public void assumePast(float votes, double share) {
     history.reset(votes, share);
   }
 
-  /** The past as text. */
+  /** Serializes the history. */
   public String save() {
     return history.save();
   }
 
   /**
-   * Takes the text of {@link #save}.
+   * Parses the output of {@link #save}.
    *
-   * @throws IllegalArgumentException if it is damaged
+   * @throws IllegalArgumentException if it is malformed
    */
   public void restore(String text) {
     history.restore(text);

@@ -2,7 +2,7 @@ package io.meshspan.diagnosis.changepoint;
 
 import java.util.Arrays;
 
-/** How often requests came, and how often they were bad, before the present window. It fades. */
+/** The rate of requests and the share of bad ones before the current window. Old counts decay. */
 final class History {
   private static final double MILLION = 1e6;
   private static final int FADES_ABOVE = 2_000;
@@ -13,7 +13,7 @@ final class History {
   float weight;
   float badWeight;
 
-  /** Requests a second; 0 if unknown. */
+  /** Requests per second; 0 if unknown. */
   float rate;
 
   private float weightOfPeriod;
@@ -55,7 +55,9 @@ final class History {
     return weight == 0 ? 0 : badWeight / weight;
   }
 
-  /** Votes, and in millionths the share of bad ones and the rate. */
+  /**
+   * Serializes the count, the share of bad requests and the rate. The last two are in millionths.
+   */
   String save() {
     return Math.round(votes)
         + " "

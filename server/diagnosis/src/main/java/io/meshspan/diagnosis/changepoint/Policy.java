@@ -1,14 +1,15 @@
 package io.meshspan.diagnosis.changepoint;
 
 /**
- * When a rise of bad requests is a change.
+ * The thresholds at which an increase of bad requests counts as a change.
  *
- * @param minShare of the requests that must be bad
- * @param minOddsRatio of a request being bad, after the change against before
- * @param minChance bad requests are never assumed to have been rarer than this
- * @param priorVotes good votes that are assumed beyond the real past
- * @param minorityWeight of the evidence if few requests are bad; it rises to 1 with their share
- * @param adoptAfter a change that lasts this long is the new normal
+ * @param minShare the minimum share of bad requests
+ * @param minOddsRatio the minimum ratio of the odds of a bad request after and before the change
+ * @param minChance the lower bound for the earlier share of bad requests
+ * @param priorObservations good observations that are added to the history as a prior
+ * @param minorityWeight the factor for the evidence if few requests are bad; it rises to 1 with
+ *     their share
+ * @param newNormalAfter nanoseconds after which a change becomes the baseline
  */
 public record Policy(
     double minShare,

@@ -3,16 +3,17 @@ package io.meshspan.diagnosis.changepoint;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
 /**
- * The requests since the time at which bad ones most likely became frequent.
+ * The most likely onset of a change, and the requests since then.
  *
  * @param evidence the log-likelihood ratio of a change at that time against none
  * @param since the start of the first bad request
- * @param lastBad the end of the latest
- * @param share of the bad requests
- * @param usualShare of the bad requests before
- * @param badVotes how many bad requests were seen
- * @param isMoreTraffic whether the bad requests came on top of the usual ones, which are still good
- * @param growth the rate of requests against the usual one; 1 if that is unknown
+ * @param lastBad the end of the latest bad request
+ * @param share the share of bad requests since the change
+ * @param usualShare the share of bad requests before it
+ * @param badObservations how many bad requests were seen
+ * @param isMoreTraffic whether the bad requests are additional traffic, while the normal traffic is
+ *     still good
+ * @param growth the request rate divided by the normal one; 1 if that is unknown
  */
 public record Shift(
     double evidence,

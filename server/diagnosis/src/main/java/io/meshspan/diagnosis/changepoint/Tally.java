@@ -2,15 +2,15 @@ package io.meshspan.diagnosis.changepoint;
 
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
-/** The votes of some time. Shares are those of their weights. */
+/** The counts and weights of the observations in an interval. Shares are computed from weights. */
 public final class Tally {
   /**
-   * A second counts as at most this many votes. Requests that run at once are not independent: one
+   * A second counts as at most this many observations. Concurrent requests are not independent: one
    * garbage collection delays them all.
    */
   private static final int MAX_VOTES_A_SECOND = 10;
 
-  /** Since 1970; only for the votes of one second. */
+  /** The epoch second; 0 if the counts cover several seconds. */
   final long second;
 
   long firstBadStart = Long.MAX_VALUE;
@@ -26,12 +26,12 @@ public final class Tally {
     this.second = second;
   }
 
-  /** The number of independent votes. */
+  /** Returns the number of independent observations. */
   public double votes() {
     return votes;
   }
 
-  /** Of the bad requests; 0 without any. */
+  /** Returns the share of bad requests; 0 if there are no requests. */
   public double share() {
     return weight == 0 ? 0 : Math.min(1, badWeight / weight);
   }
@@ -49,7 +49,7 @@ public final class Tally {
     }
   }
 
-  /** Adds the votes of a second, scaled down if they are many. */
+  /** Adds the counts of one second, scaled down to the limit per second. */
   void addSecond(Tally other) {
     float scale = Math.min(1, MAX_VOTES_A_SECOND / other.votes);
     votes += scale * other.votes;

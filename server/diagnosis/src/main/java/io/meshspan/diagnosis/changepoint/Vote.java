@@ -1,13 +1,13 @@
 package io.meshspan.diagnosis.changepoint;
 
 /**
- * Whether one request was good or bad.
+ * Whether one request was good or bad (slow or failed).
  *
- * @param isExtreme whether it was bad by far
+ * @param isExtreme whether it was ten times slower than the threshold
  * @param start when it began
  * @param end when it ended, close to the backend's time
- * @param weight how many requests it stands for; more than 1 if they are sampled
- * @param expected how often requests of its operation are usually bad; 0 if unknown
+ * @param weight how many requests it represents; more than 1 if they are sampled
+ * @param expected the normal share of bad requests of its operation; 0 if unknown
  */
 public record Vote(
     boolean isBad, boolean isExtreme, long start, long end, float weight, float expected) {

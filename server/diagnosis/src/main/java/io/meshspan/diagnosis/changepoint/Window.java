@@ -6,20 +6,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Recent votes by second, from a bad one on. */
+/** A sliding window of observations, by second. It opens with a bad observation. */
 final class Window {
-  /** It has this many seconds, or more until it has enough votes. */
+  /** The length of the window. It is longer while it has too few observations. */
   private static final int SECONDS = 60;
 
   private static final int MIN_VOTES = 20;
   private static final int MAX_SECONDS = 1_800;
 
-  /** Ascending. */
+  /** Oldest first. */
   final List<Tally> seconds = new ArrayList<>();
 
   private float votes;
 
-  /** Returns false for a good vote from before the window. */
+  /**
+   * Adds an observation. Returns false, and ignores it, if it is good and older than the window.
+   */
   boolean add(Vote vote) {
     long second = vote.end() / SECOND;
     int index = seconds.size();
@@ -37,7 +39,10 @@ final class Window {
     return true;
   }
 
-  /** Removes the old seconds, and with {@code trims} the good ones that would come first. */
+  /**
+   * Removes expired seconds. If {@code trims} is set, also removes leading seconds without a bad
+   * request.
+   */
   void slide(long now, boolean trims, Consumer<Tally> onRemoved) {
     int removed = 0;
     for (Tally oldest : seconds) {
@@ -66,7 +71,7 @@ final class Window {
     return sum;
   }
 
-  /** The latest votes: of at least so many seconds, and at least so many. */
+  /** Sums the latest seconds until both minimums are reached. */
   Tally latest(int minSeconds, double minVotes) {
     Tally sum = new Tally(0);
     for (int i = seconds.size() - 1; i >= 0; i--) {
@@ -78,7 +83,7 @@ final class Window {
     return sum;
   }
 
-  /** In seconds. */
+  /** Returns the length in seconds. */
   long length() {
     return lastSecond() - seconds.get(0).second;
   }

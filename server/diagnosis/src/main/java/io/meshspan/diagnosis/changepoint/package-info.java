@@ -1,2 +1,2 @@
-/** Learns what is usual, and tests whether and since when that has changed. */
+/** Baselines, and change-point detection on the share of slow or failed requests. */
 package io.meshspan.diagnosis.changepoint;

@@ -8,9 +8,9 @@ import io.meshspan.store.model.TraceId;
 import java.util.Optional;
 
 /**
- * What is kept of a span while it waits for its parent.
+ * The fields of a span that are needed to join it with its parent.
  *
- * @param parent the id under which the parent is in {@link RecentSpans}
+ * @param parent the parent's key in {@link RecentSpans}
  * @param isHop whether it is a message that crossed one link
  * @param isLinked whether the parent is in another trace
  */

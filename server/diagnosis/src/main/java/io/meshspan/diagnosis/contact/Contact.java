@@ -3,11 +3,11 @@ package io.meshspan.diagnosis.contact;
 import io.meshspan.diagnosis.node.Node;
 
 /**
- * Proof that one node has heard another: a span whose parent is on that node.
+ * Evidence that one node has reached another: a span whose parent is on another node.
  *
  * @param offset the child's start minus the parent's, each by the clock of its node
- * @param callerWaited if the child answers a call, the duration of that call; else {@link #NO_CALL}
- *     or {@link #FAILED_CALL}
+ * @param callerWaited the duration of the parent if it is a client span; else {@link #NO_CALL} or
+ *     {@link #FAILED_CALL}
  */
 public record Contact(Node from, Child child, long offset, long callerWaited) {
   public static final long NO_CALL = -1;
@@ -17,20 +17,20 @@ public record Contact(Node from, Child child, long offset, long callerWaited) {
     return child.node();
   }
 
-  /** Whether a client span of {@code from} was answered by the child. */
+  /** Returns true if the child is the server span of a client span of {@code from}. */
   public boolean isCall() {
     return callerWaited != NO_CALL;
   }
 
   /**
-   * About when the child started, in the backend's time. Its end would hide a partition, since
-   * calls that time out end seconds later.
+   * Estimates when the child started, in the backend's time. Using its end would hide a partition,
+   * because calls that time out end seconds later.
    */
   public long at() {
     return child.arrivedAt() - Math.min(child.duration(), child.arrivedAt());
   }
 
-  /** About when the parent started. The nodes may have lost contact right afterwards. */
+  /** Estimates when the parent started. The nodes may have lost contact right afterwards. */
   public long earliest() {
     return at() - Math.min(Math.max(0, offset), at());
   }

@@ -25,7 +25,7 @@ public final class ContactFinder {
   private final Consumer<Child> onAnswer;
   private final List<Child> arrived = new ArrayList<>();
 
-  /** The children without a parent, for each round since they arrived. */
+  /** Children whose parent has not arrived, grouped by evaluation, newest first. */
   private final Deque<List<Child>> waiting = new ArrayDeque<>();
 
   private int tried;
@@ -35,7 +35,8 @@ public final class ContactFinder {
   /**
    * Creates a finder.
    *
-   * @param onAnswer takes each server span whose parent is an untyped client span, also on one node
+   * @param onServerSpan receives each server span whose parent is an untyped client span, also
+   *     within one node
    */
   public ContactFinder(RecentSpans recent, Consumer<Contact> listener, Consumer<Child> onAnswer) {
     this.onAnswer = onAnswer;
@@ -73,18 +74,18 @@ public final class ContactFinder {
             span.parent().isEmpty()));
   }
 
-  /** Spans were not observed, so that a missing child proves nothing. */
+  /** Records that spans were dropped. A missing child is then no evidence of a lost message. */
   public void onSpansSkipped(long now) {
     overflowedAt = now;
   }
 
-  /** Looks for the parents of a batch, which are mostly in it, and so in the processor's cache. */
+  /** Joins the latest batch. Most parents are in the same batch, and so in the CPU cache. */
   public void joinBatch() {
     arrived.subList(tried, arrived.size()).removeIf(this::join);
     tried = arrived.size();
   }
 
-  /** Looks for parents: of new children, and of others at growing intervals. */
+  /** Joins new children, and retries older ones with exponential backoff. */
   public void join() {
     waiting.addFirst(new ArrayList<>(arrived));
     arrived.clear();

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Node and start of recent spans, by id. A direct-mapped cache of 8 MB: a span may replace any
- * other, so rules must draw no conclusion from a missing one. At 10,000 spans a second, four of
- * five are still there after five seconds.
+ * The node and start time of recent spans, by id. It is a direct-mapped cache of 8 MB: any span may
+ * evict another, so a missing span is no evidence. At 10,000 spans per second, 80 % are still there
+ * after five seconds.
  */
 public final class RecentSpans {
   public static final int MISSING = -1;
@@ -26,22 +26,26 @@ public final class RecentSpans {
   private static final int TIMES = ID + 2;
   private static final int MARK = ID + 3;
   private static final int FIELDS = 4;
-  // The times have the arrival in milliseconds in their upper half, and a call's duration below.
-  // The mark has the tag in its lower half, then this bit, then the number of the node.
+  // TIMES has the arrival in milliseconds in its upper half, and a call's duration in its lower
+  // half. MARK has the tag in its lower half, then this bit, then the node's number.
   private static final long HAS_REMOTE_CHILD = 1L << 32;
   private static final int NODE_SHIFT = 33;
 
-  /** By number, modulo the length. A reference for each span would be a second cache miss. */
+  /**
+   * Indexed by node number, modulo the length. A reference in each slot would cost a second cache
+   * miss.
+   */
   private final Node[] nodes = new Node[8 * Nodes.MAX_NODES];
 
   private long[] fields; // allocated with the first span
   private int[] slots = new int[2];
 
   /**
-   * Adds a span of a batch that was prefetched: by its id, as the root of its trace, and by its
-   * alias.
+   * Adds a span under its id, under its trace if it is the root, and under its alias. Call
+   * {@link #prefetch} for its batch first.
    *
-   * @param tag lets a child recognise its parent: the hash of a received message, else of the name
+   * @param tag lets a child recognise its parent: the hash of a received message, else of the
+   *     span's name
    */
   public void add(Span span, Node node, int tag, boolean isTyped, long now) {
     long waited = Contact.NO_CALL;
@@ -74,8 +78,8 @@ public final class RecentSpans {
   }
 
   /**
-   * Loads the slots of a batch into the processor's cache. Loads in a tight loop overlap; between
-   * other work, each would wait for memory by itself.
+   * Loads the slots of a batch into the CPU cache. Loads in a tight loop overlap; between other
+   * work, each would stall separately.
    */
   public void prefetch(List<Span> batch) {
     if (fields == null) {
@@ -120,7 +124,7 @@ public final class RecentSpans {
     return (int) ((id * 0x9E3779B97F4A7C15L) >>> (Long.SIZE - BITS));
   }
 
-  /** The id under which the root of a trace is added, too. */
+  /** Returns the key under which the root span of a trace is stored. */
   public static long rootOf(TraceId trace) {
     return ~trace.low() ^ trace.high();
   }
@@ -133,12 +137,12 @@ public final class RecentSpans {
     return (int) (fields[slot * FIELDS + MARK] >>> NODE_SHIFT);
   }
 
-  /** By the node's clock. */
+  /** Returns the start time, by the node's clock. */
   long start(int slot) {
     return fields[slot * FIELDS + START];
   }
 
-  /** How long before this time it arrived; negative if it came later. */
+  /** Returns the time from the span's arrival to {@code now}; negative if it arrived later. */
   public long age(int slot, long now) {
     return ((int) (now / MILLI) - (int) (fields[slot * FIELDS + TIMES] >> 32)) * MILLI;
   }

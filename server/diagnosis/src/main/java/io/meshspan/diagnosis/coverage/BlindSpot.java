@@ -2,9 +2,9 @@ package io.meshspan.diagnosis.coverage;
 
 import java.util.Locale;
 
-/** Something that the diagnosis did not watch, so that a fault there may have no finding. */
+/** A gap in the diagnosis's coverage. A fault there may have no finding. */
 public record BlindSpot(Reason reason, long count) {
-  /** Why something was not watched. */
+  /** The cause of a gap in coverage. */
   public enum Reason {
     STORE_UNREACHABLE(
         false, "The diagnosis is blind: this backend has not reached its store for %,d s."),
@@ -49,7 +49,7 @@ public record BlindSpot(Reason reason, long count) {
       this.template = template;
     }
 
-    /** Whether the count is a total since the start, and not the present number. */
+    /** Returns true if the count is a total since the start, and false if it is a current value. */
     public boolean isCumulative() {
       return isCumulative;
     }

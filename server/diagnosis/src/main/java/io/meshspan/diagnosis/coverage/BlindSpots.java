@@ -4,7 +4,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Counts what is not watched. Not thread-safe. */
+/** Counts the gaps in coverage. Not thread-safe. */
 public final class BlindSpots {
   private final Map<BlindSpot.Reason, long[]> counts = new EnumMap<>(BlindSpot.Reason.class);
 
@@ -16,12 +16,12 @@ public final class BlindSpots {
     counts.put(reason, new long[] {count});
   }
 
-  /** Adds 1 with each run. */
+  /** Returns a task that increments the count. */
   public Runnable counter(BlindSpot.Reason reason) {
     return () -> add(reason, 1);
   }
 
-  /** Those with a count above 0. */
+  /** Returns the blind spots with a count above 0. */
   public List<BlindSpot> list() {
     return counts.entrySet().stream()
         .map(each -> new BlindSpot(each.getKey(), each.getValue()[0]))

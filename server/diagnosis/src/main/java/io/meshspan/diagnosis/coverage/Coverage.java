@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What the absence of findings is worth.
+ * What the diagnosis monitors and what it misses. It tells whether "no findings" means "healthy".
  *
- * @param nodesByMesh the number of nodes that are watched, by the order of the meshes' names
- * @param isForming whether a mesh is starting, so that the absence of findings says little
+ * @param nodesByMesh the number of monitored nodes in each mesh
+ * @param isForming whether a mesh is still starting, so that faults may not be reported yet
  * @param blindSpots those with a count above 0
  */
 public record Coverage(
@@ -20,7 +20,7 @@ public record Coverage(
     boolean isForming,
     List<BlindSpot> blindSpots,
     List<RuleHealth> rules) {
-  /** Nothing is watched. */
+  /** The coverage of a diagnosis that monitors nothing. */
   public static final Coverage NONE = new Coverage(new TreeMap<>(), false, List.of(), List.of());
 
   public Coverage {
@@ -29,12 +29,14 @@ public record Coverage(
     rules = List.copyOf(rules);
   }
 
-  /** The number of nodes that are watched, in all meshes. */
+  /** Returns the number of monitored nodes in all meshes. */
   public int nodes() {
     return nodesByMesh.values().stream().mapToInt(Integer::intValue).sum();
   }
 
-  /** How long to wait before counting again, which takes longer the more nodes there are. */
+  /**
+   * Returns the refresh interval. It grows with the number of nodes, as the cost of a refresh does.
+   */
   public long refreshNanos() {
     return nodes() * 4L * Times.MILLI;
   }

@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Coverage in JSON, for other backends. */
+/** Serializes {@link Coverage} for other backends. */
 public final class CoverageJson {
   private CoverageJson() {}
 
@@ -31,7 +31,7 @@ public final class CoverageJson {
     return json;
   }
 
-  /** Leaves out the blind spots of a newer version. */
+  /** Parses coverage. Ignores blind spots that this version does not know. */
   public static Coverage read(JsonNode json) {
     SortedMap<MeshId, Integer> meshes = new TreeMap<>();
     json.path("meshes").forEachEntry((name, nodes) -> meshes.put(new MeshId(name), nodes.asInt()));

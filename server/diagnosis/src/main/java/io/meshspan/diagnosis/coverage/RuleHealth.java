@@ -1,9 +1,10 @@
 package io.meshspan.diagnosis.coverage;
 
 /**
- * Whether a rule works. A rule that throws loses that span or evaluation; the others go on.
+ * The health of a rule. A rule that throws misses that span or evaluation; other rules are
+ * unaffected.
  *
- * @param failures since the start
+ * @param failures the number of exceptions since the start
  * @param lastError "" if it has never failed
  * @param isHealthy whether it has not failed for a minute
  */

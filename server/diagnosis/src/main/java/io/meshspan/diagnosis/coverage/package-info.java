@@ -1,2 +1,2 @@
-/** What the diagnosis watches, and what it does not. */
+/** What the diagnosis monitors, and where it has gaps. */
 package io.meshspan.diagnosis.coverage;

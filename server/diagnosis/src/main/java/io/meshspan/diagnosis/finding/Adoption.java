@@ -14,10 +14,12 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /**
- * Merges the findings that another backend has published with those of this one, which has read the
- * same spans. Published findings keep their ids, incidents and times. An own finding of the same
- * fault may end one. Other own findings get new ids, unless they are over and the other backend had
- * time to find them.
+ * Merges the findings that another backend has published with the local ones. Both backends have
+ * read the same spans.
+ *
+ * <p>Published findings keep their ids, incidents and times, but a local finding of the same fault
+ * may end one. Other local findings get new ids. They are dropped if they have ended and the other
+ * backend had time to find them.
  */
 final class Adoption {
   /** Two backends see a fault begin and end within this time of each other. */
@@ -27,7 +29,7 @@ final class Adoption {
   private final Map<Long, Long> ownSince = new HashMap<>();
   private final List<Long> addedIds = new ArrayList<>();
 
-  /** The new ids of own findings. */
+  /** The new id of each local finding, by its old id. */
   private final Map<Long, Long> newIds = new HashMap<>();
 
   /**
@@ -71,7 +73,9 @@ final class Adoption {
     return one.until().orElse(Long.MAX_VALUE) < other.report().since() - TOLERANCE;
   }
 
-  /** Own findings come oldest first, so the latest one decides whether an open fault is over. */
+  /**
+   * Local findings come oldest first, so the latest one decides whether an open fault has ended.
+   */
   private void match(Finding own, Finding published) {
     newIds.put(own.id(), published.id());
     ownSince.put(published.id(), own.report().since());
@@ -82,7 +86,7 @@ final class Adoption {
   }
 
   /**
-   * @param incidents the new ids of own incidents
+   * @param incidents the new id of each local incident, by its old id
    */
   private void add(Finding own, Map<Long, Long> incidents) {
     long id = newIds.get(own.id());
@@ -106,7 +110,7 @@ final class Adoption {
     return List.copyOf(merged.values());
   }
 
-  /** By id: when the own finding of the same fault began. */
+  /** Returns when the matching local finding began, by the id of the published one. */
   Map<Long, Long> ownSince() {
     return Collections.unmodifiableMap(ownSince);
   }

@@ -4,13 +4,13 @@ import java.util.Locale;
 
 /** How well a finding is supported, in ascending order. */
 public enum Confidence {
-  /** A hint that may have a harmless reason. It never fires an alert. */
+  /** A hint that may have a harmless cause. It never fires an alert. */
   POSSIBLE,
-  /** One sign. The absence of spans is never more than that. */
+  /** One piece of evidence. Missing spans alone never give more. */
   LIKELY,
-  /** Two independent signs. */
+  /** Two independent pieces of evidence. */
   VERY_LIKELY,
-  /** The system says so: the node itself, or a protocol's verdict. */
+  /** The system reports it: the node itself, or its protocol. */
   CERTAIN;
 
   /** For example {@code very likely}. */

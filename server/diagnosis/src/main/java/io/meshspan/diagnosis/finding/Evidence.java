@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
-/** Spans that show a finding, as the registry declares them. Absent texts are "". */
+/** The registry's declaration of the spans that indicate a kind of finding. Absent texts are "". */
 public record Evidence(
     String span,
     Optional<SpanKind> spanKind,

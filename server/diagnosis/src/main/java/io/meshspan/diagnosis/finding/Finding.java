@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Something that is or was wrong.
+ * An ongoing or past fault.
  *
  * @param id counts from 1
  * @param foundAt when it was first reported
- * @param until empty while it lasts
+ * @param until empty while it is open
  * @param incident the id of the incident's first finding
  * @param cause the id of the finding that explains this one
  * @param changes related changes shortly before it began
- * @param isWithdrawn whether late spans disproved it; it has ended then, and is not kept
+ * @param isWithdrawn whether late spans disproved it; it is then ended and removed
  */
 public record Finding(
     long id,

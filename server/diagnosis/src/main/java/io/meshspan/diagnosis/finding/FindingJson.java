@@ -91,7 +91,7 @@ public final class FindingJson {
         json.path("withdrawn").asBoolean());
   }
 
-  /** Findings that were stored before there were meshes lack mesh, title and evidence. */
+  /** Findings that older versions stored have no mesh, title or evidence. */
   private static Report report(JsonNode json) {
     String kind = json.required("kind").asText();
     List<Subject> subjects = SubjectJson.ofFinding(json);

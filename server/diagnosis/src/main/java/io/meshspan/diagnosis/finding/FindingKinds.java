@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The registry's declarations for the diagnosis.
+ * The kinds of finding and the span names that the registry declares.
  *
  * @param spans the names of all typed spans
  */
@@ -48,7 +48,10 @@ public record FindingKinds(Map<String, FindingKind> byName, Set<String> spans) {
         registry.path("spans").propertyStream().map(Map.Entry::getKey).collect(Collectors.toSet()));
   }
 
-  /** A stored finding may have a kind that this build does not declare. */
+  /**
+   * Returns a kind, or a placeholder if this build does not declare it. Stored findings may have
+   * such kinds.
+   */
   public FindingKind get(String name) {
     FindingKind kind = byName.get(name);
     return kind != null ? kind : new FindingKind(name, name, "", "", List.of(), Set.of(), 0);

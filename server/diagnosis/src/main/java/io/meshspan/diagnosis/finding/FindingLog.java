@@ -20,19 +20,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The latest findings. A report opens a finding or confirms it. It ends with a counter-proof, or
- * when it is no longer reported. Not thread-safe.
+ * The open and recent findings. A report opens or confirms a finding. It ends when a rule ends it,
+ * or when it is no longer reported. Not thread-safe.
  */
 public final class FindingLog {
-  /** How long a finding stays open after its last report, unless its rule knows better. */
+  /** How long a finding stays open after its last report, unless its rule sets another time. */
   public static final long EXPIRY = 20 * SECOND;
 
   private static final int MAX_FINDINGS = 1_000;
 
-  /** Leaves room for history while very many things are wrong. */
+  /** Lower than {@link #MAX_FINDINGS}, to leave room for ended findings. */
   private static final int MAX_OPEN = 500;
 
-  /** A process that crashes within this time of its start continues the crash before it. */
+  /** Crashes that follow each other within this time belong to one incident. */
   private static final long CRASH_LOOP = 5 * MINUTE;
 
   private final Incidents incidents;
@@ -44,7 +44,7 @@ public final class FindingLog {
   private final Set<Long> updated = new LinkedHashSet<>();
   private final List<Finding> withdrawn = new ArrayList<>();
 
-  /** By id: when an adopted finding began according to this backend's rules. */
+  /** When a merged finding began according to this backend's rules, by id. */
   private final Map<Long, Long> ownSince = new HashMap<>();
 
   private long lastId;
@@ -62,7 +62,10 @@ public final class FindingLog {
     this.onDropped = onDropped;
   }
 
-  /** Adds the findings of an earlier run. Open ones have a minute to be confirmed. */
+  /**
+   * Adds the findings of an earlier run. Open ones expire unless a rule confirms them within a
+   * minute.
+   */
   public void restore(List<Finding> stored, long savedAt, long now) {
     for (Finding each : stored) {
       all.put(each.id(), each);
@@ -75,7 +78,7 @@ public final class FindingLog {
   }
 
   /**
-   * Replaces the findings by those of another backend; see {@link Adoption}.
+   * Merges in the findings of another backend; see {@link Adoption}.
    *
    * @param evaluatedAt when that backend last evaluated its rules
    */
@@ -103,7 +106,7 @@ public final class FindingLog {
     return finding.report().since() == since || Objects.equals(ownSince.get(finding.id()), since);
   }
 
-  /** Spans are held up, so that a finding without reports may still be true. */
+  /** Keeps findings from expiring while spans are delayed, since rules cannot confirm them. */
   public void suspendExpiry(long now) {
     suspendedAt = now;
   }
@@ -113,7 +116,7 @@ public final class FindingLog {
   }
 
   /**
-   * Opens a finding, or updates the open one of this topic.
+   * Opens a finding, or updates the open one with this key.
    *
    * @param lastSeen when the fault was last seen; the finding's end if it expires
    * @param keepFor how long it stays open without another report
@@ -132,8 +135,9 @@ public final class FindingLog {
   }
 
   /**
-   * A finding that has just ended, after this fault began: its counter-proof was a span that
-   * arrived late. An absent node has really been back, so only more news of the same absence count.
+   * Returns the ended finding that this report reopens, if any. That is one that a late span ended
+   * after this fault began. An absence is reopened only by a report with the same start, because
+   * the node did come back.
    */
   private Optional<Finding> continued(Report report, long lastSeen) {
     return latest(report.topic())
@@ -210,7 +214,7 @@ public final class FindingLog {
     if (known == null) {
       return;
     }
-    // An absence expires because spans have arrived, all others because none have.
+    // An absence expires because spans arrive. Other findings expire because none do.
     if (suspendedAt == NEVER || topic.isAbsence()) {
       end(topic, known.lastSeen());
     } else {
@@ -218,12 +222,15 @@ public final class FindingLog {
     }
   }
 
-  /** Confirms a finding without news, if it is open. */
+  /** Extends a finding's expiry, if it is open. */
   public void keep(Topic topic, long now) {
     open.computeIfPresent(topic.stable(), (key, old) -> new Open(old.id(), now, now + EXPIRY));
   }
 
-  /** Removes the finding that began at this time, if there is one. Its consequences stay. */
+  /**
+   * Removes the finding that began at this time, if any. Its consequences become incidents of their
+   * own.
+   */
   public void withdraw(Topic topic, long since) {
     Optional<Finding> found = latest(topic).filter(each -> beganAt(each, since));
     if (found.isEmpty()) {
@@ -247,12 +254,12 @@ public final class FindingLog {
     return open.values().stream().map(each -> all.get(each.id()).report());
   }
 
-  /** The open finding of a topic. */
+  /** Returns the open finding with this key. */
   public Optional<Report> find(Topic topic) {
     return findOpen(topic).map(Finding::report);
   }
 
-  /** The latest finding of a topic, also if it has ended. */
+  /** Returns the latest finding with this key, open or ended. */
   public Optional<Report> findLatest(Topic topic) {
     return latest(topic).map(Finding::report);
   }
@@ -268,8 +275,8 @@ public final class FindingLog {
   }
 
   /**
-   * Makes an open finding the consequence of the latest one of another topic. If it was the other's
-   * cause until now, the two change places.
+   * Makes an open finding a consequence of the latest finding with another key. If it was that
+   * finding's cause, the link is reversed.
    */
   public void explain(Topic effectTopic, Topic causeTopic) {
     Finding effect = findOpen(effectTopic).orElse(null);
@@ -287,16 +294,16 @@ public final class FindingLog {
     if (effect.cause().isEmpty()
         && cause.cause().isEmpty()
         && effect.incident() < cause.incident()) {
-      cause = cause.inIncident(effect.incident(), OptionalLong.empty()); // it keeps its alert
+      cause = cause.inIncident(effect.incident(), OptionalLong.empty()); // the incident keeps its alert
       move(cause);
     }
     move(effect.inIncident(cause.incident(), OptionalLong.of(cause.id())));
   }
 
   /**
-   * Notes a change, which is shown with the findings that it may have caused.
+   * Records a change, to be shown with the findings that it may have caused.
    *
-   * @param reach they begin within this time
+   * @param reach how long after the change such findings may begin
    */
   public void changed(Change change, long reach, Predicate<Topic> mayCause) {
     changes.add(change, reach, mayCause);
@@ -334,7 +341,10 @@ public final class FindingLog {
     return finding.until().orElseGet(() -> open.get(keyOf(finding)).lastSeen());
   }
 
-  /** Compares only pairs in which one has changed: there may be a thousand findings. */
+  /**
+   * Links findings to their causes. Compares only pairs in which one has changed, as there may be a
+   * thousand findings.
+   */
   private void linkCauses(long now) {
     Set<Long> changed = Set.copyOf(updated);
     Set<MeshId> meshes =
@@ -368,7 +378,7 @@ public final class FindingLog {
     }
   }
 
-  /** Takes a finding's consequences along to its new incident. */
+  /** Stores a finding, and moves its consequences to its incident. */
   private void move(Finding moved) {
     put(moved);
     for (Finding each : consequencesOf(moved.id())) {

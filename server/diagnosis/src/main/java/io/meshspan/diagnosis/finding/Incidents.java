@@ -20,7 +20,7 @@ final class Incidents {
     this.endOf = endOf;
   }
 
-  /** The latest of the candidates, all of its mesh, that explain a finding. */
+  /** Returns the latest candidate that explains a finding. All candidates must be in its mesh. */
   Optional<Finding> causeOf(Finding effect, Stream<Finding> candidates, Map<Long, Finding> all) {
     return candidates
         .filter(cause -> explains(cause, effect) && !descendsFrom(cause, effect, all))
@@ -38,7 +38,7 @@ final class Incidents {
             : first.topic().overlaps(second.topic()) || changesRoutes(first, second));
   }
 
-  /** A partition also upsets the routes of the nodes on its larger side. */
+  /** A partition also disturbs routing on its larger side, whose nodes are not its subjects. */
   private static boolean changesRoutes(Report first, Report second) {
     return first.kind().equals("partition") && second.kind().equals("routing-loop");
   }
@@ -47,7 +47,7 @@ final class Incidents {
     return report.subjects().stream().anyMatch(Subject.OfFunction.class::isInstance);
   }
 
-  /** Kinds may explain each other, but findings must not. */
+  /** Detects cycles: two kinds may explain each other, but two findings must not. */
   static boolean descendsFrom(Finding finding, Finding ancestor, Map<Long, Finding> all) {
     Finding each = finding;
     for (int i = 0; i < all.size() && each != null && each.id() != ancestor.id(); i++) {

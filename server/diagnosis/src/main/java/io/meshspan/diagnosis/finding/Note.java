@@ -3,18 +3,18 @@ package io.meshspan.diagnosis.finding;
 import io.meshspan.diagnosis.support.Texts;
 import java.util.Locale;
 
-/** A further sentence of a finding. */
+/** An additional sentence of a finding. */
 public record Note(Type type, String sentence) {
   private static final int MAX_SENTENCE = 500;
 
   public enum Type {
-    /** What requests at an entry point suffer. */
+    /** How requests at an entry point are affected. */
     IMPACT,
-    /** What sets the bad requests apart from the good ones. */
+    /** What distinguishes the bad requests from the good ones. */
     COMMON,
     /** The versions of a service that run side by side. */
     VERSIONS,
-    /** Why the finding ended while its fault goes on. */
+    /** Why the finding ended although its fault continues. */
     ENDING;
 
     public String label() {

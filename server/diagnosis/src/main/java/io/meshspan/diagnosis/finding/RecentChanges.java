@@ -21,7 +21,7 @@ final class RecentChanges {
     }
   }
 
-  /** Those shortly before a finding began, newest first. */
+  /** Returns up to three changes that may have caused a finding, newest first. */
   List<Change> before(Report report) {
     return entries.stream()
         .filter(each -> each.at() < report.since())

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What a rule sees now.
+ * The content of a finding, as its rule last reported it.
  *
- * @param namesMesh whether there are several meshes, so that the subjects' texts say which
- * @param title of its kind, in plain words
- * @param sentence has no times of day, which depend on the reader's time zone
+ * @param namesMesh whether subjects are shown with their mesh, because there are several
+ * @param title the title of its kind
+ * @param sentence contains no time of day, which would depend on the reader's time zone
  */
 public record Report(
     Topic topic,
@@ -76,7 +76,7 @@ public record Report(
     return evidence.stream().map(each -> each.trace().hex()).toList();
   }
 
-  /** This report after an earlier one of the same finding. */
+  /** Merges this report with the previous one of the same finding. */
   Report after(Report old) {
     return new Report(
         topic,

@@ -8,10 +8,10 @@ import io.meshspan.store.model.TraceId;
 import java.util.Optional;
 
 /**
- * A span that shows a finding.
+ * A reference to a span that is evidence for a finding.
  *
- * @param spanId empty if only the trace is known; name and node are "" then
- * @param durationNanos of the span, or of the part of it that is slow
+ * @param spanId empty if only the trace is known; name and node are then ""
+ * @param durationNanos the duration of the span, or of its slow part
  */
 public record SpanRef(
     TraceId trace, Optional<SpanId> spanId, String name, String node, long durationNanos) {
@@ -33,7 +33,7 @@ public record SpanRef(
   /** For example {@code raft.commit on node-2, 301 ms}; "" if only the trace is known. */
   public String text() {
     String duration =
-        durationNanos == 0 ? "" : ", " + Times.text(durationNanos); // a report has none
+        durationNanos == 0 ? "" : ", " + Times.text(durationNanos); // status spans have no duration
     return name.isEmpty() ? "" : name + " on " + node + duration;
   }
 }

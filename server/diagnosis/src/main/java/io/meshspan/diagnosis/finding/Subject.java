@@ -14,7 +14,10 @@ public sealed interface Subject {
 
   /** A member or a replica. */
   record OfNode(String name, boolean isMember) implements Subject {
-    /** A replica becomes a member with its first typed span, and is the same subject then. */
+    /**
+     * Ignores {@code isMember}: a replica becomes a member with its first typed span, and stays the
+     * same subject.
+     */
     @Override
     public boolean equals(Object other) {
       return other instanceof OfNode node && name.equals(node.name);
@@ -68,7 +71,7 @@ public sealed interface Subject {
   /** A ledger's account. */
   record OfAccount(String text) implements Subject {}
 
-  /** No particular node. */
+  /** The mesh as a whole. */
   enum Whole implements Subject {
     MESH;
 

@@ -38,7 +38,7 @@ final class SubjectJson {
     return subject instanceof Subject.OfNode node ? json.put("member", node.isMember()) : json;
   }
 
-  /** Reads the subjects of a finding, also of one that has only their texts. */
+  /** Reads the subjects of a finding. Older versions stored only their texts. */
   static List<Subject> ofFinding(JsonNode finding) {
     if (finding.has("about")) {
       return finding.get("about").valueStream().map(SubjectJson::read).toList();

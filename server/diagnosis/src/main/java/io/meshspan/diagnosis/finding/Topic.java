@@ -5,9 +5,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What makes two reports the same finding. */
+/** Identifies a finding: reports with equal keys update the same finding. */
 public record Topic(MeshId mesh, String kind, List<Subject> subjects) {
-  /** The kinds of one absence, before and after its cause is known. */
+  /**
+   * The kinds of a node's absence. {@code silent} becomes {@code kill} or {@code pause} once the
+   * cause is known.
+   */
   public static final Set<String> ABSENCE = Set.of("silent", "kill", "pause");
 
   public Topic {
@@ -18,7 +21,7 @@ public record Topic(MeshId mesh, String kind, List<Subject> subjects) {
     return new Topic(mesh, kind, List.of(subject));
   }
 
-  /** Equal for all kinds that one finding can have over time. */
+  /** Returns a key that stays the same when the kind of an absence changes. */
   public Topic stable() {
     return isAbsence() ? new Topic(mesh, "silent", subjects) : this;
   }
@@ -27,7 +30,7 @@ public record Topic(MeshId mesh, String kind, List<Subject> subjects) {
     return ABSENCE.contains(kind);
   }
 
-  /** Whether both are of one mesh, and are about all of it or have a node in common. */
+  /** Returns true if both are in one mesh and share a node, or one is about the whole mesh. */
   boolean overlaps(Topic other) {
     return mesh.equals(other.mesh)
         && (subjects.contains(Subject.Whole.MESH)

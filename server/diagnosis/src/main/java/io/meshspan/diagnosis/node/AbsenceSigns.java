@@ -7,15 +7,20 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import java.util.Collection;
 import java.util.Map;
 
-/** The signs that a node is gone. {@link Lifecycle} turns them into states. */
+/**
+ * Decides whether a node is overdue, unreachable or missing. {@link Lifecycle} turns that into
+ * states.
+ */
 final class AbsenceSigns {
   /** A replica's share of the work varies more than a member's. */
   private static final long MIN_REPLICA_SILENCE = 15 * SECOND;
 
-  /** A rolling update takes a pod of a StatefulSet away for this long, and does not announce it. */
+  /** A rolling update takes a StatefulSet's pod down for up to this long, without a stop span. */
   private static final long POD_RESTART = 2 * MINUTE;
 
-  /** A replica is missed once its share of the service's requests would have been this many. */
+  /**
+   * A replica is missing once it should have served this many requests, going by its past share.
+   */
   private static final int MIN_MISSED_REQUESTS = 20;
 
   /** OpenTelemetry's exporters send a batch every five seconds. */
@@ -25,7 +30,7 @@ final class AbsenceSigns {
 
   private long skippedAt = NEVER;
 
-  /** Spans were not observed, so that a silence until now proves nothing. */
+  /** Records that spans were dropped. Silence is then counted from now. */
   void onSpansSkipped(long now) {
     skippedAt = now;
   }
@@ -34,7 +39,7 @@ final class AbsenceSigns {
     return now - Math.max(skippedAt, node.activity().lastSeenAt());
   }
 
-  /** When a node that nobody has failed to reach is overdue at the earliest. */
+  /** Returns the earliest time at which a node is overdue, unless a peer fails to reach it. */
   static long overdueAt(Node node) {
     Activity activity = node.activity();
     return activity.lastSeenAt()
@@ -71,7 +76,11 @@ final class AbsenceSigns {
         : failures.stream().anyMatch(each -> now - each.at() > BATCH_DELAY);
   }
 
-  /** In an idle cluster, nodes that lose each other say so once, and one of them says it last. */
+  /**
+   * Returns the failures to reach a node since its last span. In an idle cluster, two nodes that
+   * lose each other each report it once. Such mutual reports are ignored, or the node that reported
+   * first would look dead.
+   */
   private static Collection<Failure> failuresOf(Node node) {
     return node.failuresSinceSeen().entrySet().stream()
         .filter(
@@ -85,7 +94,10 @@ final class AbsenceSigns {
         .toList();
   }
 
-  /** A failure detector has waited already, so this needs no baseline: the cluster may be idle. */
+  /**
+   * Returns true if a peer's failure detector has declared the node lost. That needs no baseline,
+   * so it also works in an idle cluster.
+   */
   private boolean isDeclaredLost(Node node, long now) {
     long wait = Math.min(node.activity().silenceLimit(true), BATCH_DELAY);
     return failuresOf(node).stream()
@@ -96,7 +108,7 @@ final class AbsenceSigns {
                         > (node.activity().hasBaseline() ? wait : BATCH_DELAY));
   }
 
-  /** Whether the node would have sent spans by now, to judge by its past and by its peers. */
+  /** Returns true if the node should have sent spans by now, going by its past and by its peers. */
   boolean isMissed(Node node, long now) {
     long limit = node.activity().silenceLimit(false);
     if (!node.activity().hasBaseline() || silence(node, now) <= limit || isStarting(node, now)) {
@@ -107,7 +119,7 @@ final class AbsenceSigns {
           node.isMember() && node.service().isInLargeCluster() ? POD_RESTART : MIN_REPLICA_SILENCE;
       return silence(node, now) > least && wouldHaveServed(node);
     }
-    // If the peers were silent too, there is no work, or the spans are held up on their way.
+    // If the peers are silent too, the cluster is idle or all spans are delayed.
     Peers peers = countPeersGoingOn(node, limit);
     return peers.goingOn() > 0 && 2 * peers.goingOn() >= peers.all();
   }
@@ -134,7 +146,7 @@ final class AbsenceSigns {
           && its.firstSeenAt() <= lastSeenAt
           && its.lastSeenAt() > lastSeenAt - its.silenceLimit(false)) {
         all++;
-        // Most of the time, since the peer's spans arrive in batches.
+        // Two thirds of the limit are enough, because the peer's spans arrive in batches.
         goingOn += its.lastSeenAt() - Math.max(lastSeenAt, its.resumedAt()) > limit * 2 / 3 ? 1 : 0;
       }
     }

@@ -6,14 +6,14 @@ import static io.meshspan.diagnosis.support.Times.NEVER;
 import io.meshspan.store.model.Span;
 import java.util.Optional;
 
-/** When a node's spans arrive, and how long it usually goes without. */
+/** Tracks when a node's spans arrive, and learns the normal gaps between them. */
 public final class Activity {
   private static final int MIN_GAPS = 6;
 
-  /** Fewer gaps say little about the longest. */
+  /** With fewer gaps the longest one is unreliable, and the silence limit is higher. */
   private static final int FEW_GAPS = 40;
 
-  /** The longest gap is that of this many to twice as many. */
+  /** The longest gap is taken over one to two windows of this many gaps. */
   private static final int WINDOW = 128;
 
   /** Spools and Collectors deliver late spans within this time. */
@@ -42,10 +42,10 @@ public final class Activity {
   }
 
   /**
-   * Takes a span.
+   * Records a span.
    *
    * @param isCurrent false for an old span, which shows only that the node is alive
-   * @param isMissing whether the node's absence is a fault
+   * @param isMissing whether the node is currently reported as missing
    */
   void add(Span span, boolean isCurrent, boolean isMissing, long now) {
     long silence = now - lastSeenAt;
@@ -62,13 +62,13 @@ public final class Activity {
       gap.add(span, now);
     }
     long end = span.endEpochNanos();
-    // A clock that is set back by much must not stop the node's time.
+    // Follow a clock that was set back by much, or the node's time would stand still.
     if (isCurrent && (end > lastEnd || end < lastEnd - 2 * MINUTE)) {
       lastEnd = end;
     }
   }
 
-  /** A peer has reached the node. */
+  /** Records that a peer has reached the node. */
   void onSignOfLife(long now) {
     lastEnd = lastEnd == NEVER ? NEVER : spanTime(now);
     lastSeenAt = now;
@@ -76,12 +76,15 @@ public final class Activity {
     grace = null;
   }
 
-  /** The backend may not have taken the node's spans in this time. */
+  /** Records an interval in which the backend may not have accepted the node's spans. */
   void onInterruption(long from, long until) {
     grace = grace == null ? new GracePeriod(from, until - from) : grace.plus(until - from);
   }
 
-  /** Whether its spans may be waiting for a retry after an interruption of the backend. */
+  /**
+   * Returns true during the grace period after an interruption of the backend, while the node may
+   * still retry.
+   */
   boolean isAwaited(long now) {
     return grace != null && now < grace.endsAt();
   }
@@ -92,9 +95,9 @@ public final class Activity {
   }
 
   /**
-   * Measures the gap between spans, once for each evaluation.
+   * Learns the gap since the last evaluation. Call it once per evaluation.
    *
-   * @param state before it is updated
+   * @param state the node's state before this evaluation
    */
   void update(NodeState state, long startedAt, long now) {
     long length = lastSeenAt - countedAt;
@@ -103,9 +106,9 @@ public final class Activity {
         resumedAt = lastSeenAt;
       }
       if (wasInterrupted) {
-        wasInterrupted = false; // as a usual gap, an outage would hide silences of its length
+        wasInterrupted = false; // learning an outage as a normal gap would hide silences of its length
       } else if (state == NodeState.SUSPECTED) {
-        // Silences that recur without another sign become usual, step by step.
+        // Repeated silences without other evidence gradually become normal.
         count(Math.min(length, 2 * longestGap()));
       } else if (state != NodeState.DOWN && countedAt > startedAt + Lifecycle.SETTLING / 2) {
         count(length);
@@ -126,7 +129,7 @@ public final class Activity {
     }
   }
 
-  /** Forgets the usual gaps, since fewer spans are kept from now on. */
+  /** Resets the learnt gaps, because the sampler keeps fewer spans from now on. */
   void onSamplingReduced(long now) {
     gaps = 0;
     longestInWindow = 0;
@@ -139,12 +142,15 @@ public final class Activity {
     return gaps >= MIN_GAPS;
   }
 
-  /** The longest usual time without spans. */
+  /** Returns the longest normal time without spans. */
   public long longestGap() {
     return Math.max(longestInWindow, longestBefore);
   }
 
-  /** The time without spans that is a silence; less if a peer has failed to reach the node. */
+  /**
+   * Returns the time without spans after which the node is silent. It is shorter if a peer has
+   * failed to reach the node.
+   */
   public long silenceLimit(boolean isWitnessed) {
     long longest = longestGap();
     return isWitnessed
@@ -152,7 +158,10 @@ public final class Activity {
         : Math.max(minSilence, gaps < FEW_GAPS ? longest * 4 : longest * 5 / 2);
   }
 
-  /** A time of the backend as the node's spans would have it: by its clock, and before delivery. */
+  /**
+   * Converts a backend time to the time of the node's spans, removing clock offset and delivery
+   * delay.
+   */
   public long spanTime(long at) {
     return lastEnd == NEVER ? at : lastEnd + (at - lastSeenAt);
   }
@@ -170,7 +179,7 @@ public final class Activity {
     return resumedAt;
   }
 
-  /** When its sampler, or a peer's, last began to keep much less. */
+  /** Returns when its sampling rate, or a peer's, last fell by half or more. */
   public long samplingReducedAt() {
     return samplingReducedAt;
   }

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** All nodes, by key and by name. At its limit it drops those that were not seen for longest. */
+/** All nodes, by key and by name. When it is full it evicts the least recently seen. */
 final class Directory {
   private final Map<MeshId, Mesh> meshes = new HashMap<>();
   private final BoundedMap<NodeKey, Node> byKey;
@@ -69,7 +69,10 @@ final class Directory {
         key, process, isAlone, name -> mesh.named(name) != null && !mesh.named(name).equals(self));
   }
 
-  /** Adds a member that has sent no span, until a node with its name or alias appears. */
+  /**
+   * Adds a placeholder for a member that has sent no span. A node with that name or alias replaces
+   * it.
+   */
   Node addStandIn(MeshId id, String name, long now) {
     NodeKey key = new NodeKey(id, "", "\n" + name, true); // no process has an id with a line break
     Node node =

@@ -5,7 +5,7 @@ import io.meshspan.diagnosis.finding.SpanRef;
 /**
  * A failed attempt to reach a node.
  *
- * @param isVerdict whether a failure detector has declared the node lost
+ * @param isFromFailureDetector whether a failure detector has declared the node lost
  */
 public record Failure(long at, Cause cause, boolean isVerdict, SpanRef span) {
   /** How the attempt failed. */

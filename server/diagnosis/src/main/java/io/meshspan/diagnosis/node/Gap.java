@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A time in which no spans of a node arrived, and what the spans after it say about that time. The
- * node was frozen if its operations lasted through the gap, and working if some began or ended in
+ * An interval in which no spans of a node arrived, and what later spans reveal about it. The node
+ * was frozen if operations lasted through the gap. It was working if operations began or ended in
  * it.
  */
 public final class Gap {
@@ -35,8 +35,8 @@ public final class Gap {
    * Creates a gap.
    *
    * @param from the end of the last span before it
-   * @param length by the times of arrival
-   * @param usual a shorter time without spans is no gap
+   * @param length its length, by arrival times
+   * @param usual the longest time without spans that is still normal
    */
   Gap(long from, long length, long usual, long returnedAt) {
     this.from = from;
@@ -72,12 +72,12 @@ public final class Gap {
     }
   }
 
-  /** A request that was long already when the gap began is no sign of a freeze. */
+  /** A request that was already long when the gap began is no evidence of a freeze. */
   private boolean isStream(Span span) {
     return span.kind() == SpanKind.SERVER && span.startEpochNanos() < from - usual;
   }
 
-  /** Takes a request that began this long after it was sent, while its caller waited. */
+  /** Records a request that began {@code delay} after it was sent, while its caller waited. */
   public void addDelayedCall(SpanRef request, long start, long delay) {
     if (delay > length / 2 && Math.abs(start - until) < usual) {
       delayedCall = request;
@@ -95,7 +95,7 @@ public final class Gap {
     }
   }
 
-  /** Whether the node has worked all the time, so that its spans were only slow or late. */
+  /** Returns true if late spans show that the node worked throughout the gap. */
   public boolean isFilled() {
     int longest = 0;
     for (int slice = 0; slice < SLICES; ) {
@@ -115,7 +115,7 @@ public final class Gap {
     return wasWaiting ? List.of() : List.copyOf(covering);
   }
 
-  /** Whether it would be a silence even if no peer had missed the node. */
+  /** Returns true if the gap is long enough to count even if no peer failed to reach the node. */
   public boolean isLong() {
     return until - from > 2 * usual;
   }

@@ -3,11 +3,11 @@ package io.meshspan.diagnosis.node;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 /**
- * Interruptions of the backend since a node's last span. Its sender may be waiting to retry, so its
- * silence proves nothing until a grace period is over.
+ * The time after an interruption of the backend in which a node is not reported as silent, because
+ * its exporter may be waiting to retry.
  *
- * @param beganAt when the first interruption began
- * @param length of all interruptions together
+ * @param beganAt when the first interruption since the node's last span began
+ * @param length the total length of those interruptions
  */
 record GracePeriod(long beganAt, long length) {
   /** An exporter's timeout, or the time that a load balancer takes to drop a backend. */
@@ -21,8 +21,9 @@ record GracePeriod(long beganAt, long length) {
   }
 
   /**
-   * The end of the grace period, which grows with the interruption as a backoff does. All time
-   * between interruptions counts towards it, so a backend that keeps crashing hides no dead node.
+   * Returns the end of the grace period, which grows with the interruption like a backoff. Time
+   * between interruptions counts towards it, so a backend that keeps crashing cannot hide a dead
+   * node.
    */
   long endsAt() {
     return beganAt + length + Math.min(MAX_GRACE, MIN_GRACE + length);

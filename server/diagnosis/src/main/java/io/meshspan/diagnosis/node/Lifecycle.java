@@ -27,13 +27,16 @@ final class Lifecycle {
   /** A node needs this long to join after a start. */
   static final long SETTLING = 15 * SECOND;
 
-  /** A process that starts or stops may do so for this long. */
+  /** Starting or stopping a process may take this long. */
   static final long START_OR_STOP = 45 * SECOND;
 
-  /** By then a replica's work has gone to the others, or somebody has been told. */
+  /**
+   * A missing replica counts as scaled down after this time. Its work has moved, or an alert has
+   * fired.
+   */
   private static final long REPLICA_IS_MISSED = 5 * MINUTE;
 
-  /** Replicas come and go; a member is remembered for longer. */
+  /** How long a node without spans is remembered. Replicas come and go; members are kept longer. */
   private static final long REPLICA_IS_KEPT = 15 * MINUTE;
 
   private static final long MEMBER_IS_KEPT = 24 * 60 * MINUTE;
@@ -79,7 +82,7 @@ final class Lifecycle {
     enter(NodeState.LEFT);
   }
 
-  /** For a member that was missing when an earlier run of the backend ended. */
+  /** Restores the state of a member that was missing when the backend last stopped. */
   void restoreAsMissing() {
     enter(NodeState.SUSPECTED);
   }
@@ -120,7 +123,7 @@ final class Lifecycle {
     return now - startedAt <= SETTLING;
   }
 
-  /** Empty while the node is not overdue. */
+  /** Returns the next state of an overdue node; empty if its state does not change. */
   private Optional<NodeState> whileQuiet(AbsenceSigns signs, long now) {
     if (!signs.isOverdue(node, now)) {
       return Optional.empty();
@@ -145,7 +148,7 @@ final class Lifecycle {
     return isGone ? NodeState.LEFT : state;
   }
 
-  /** Whether the node need not be remembered any longer. */
+  /** Returns true if the node has been gone long enough to be removed. */
   boolean hasExpired(long now) {
     boolean isCountedOn = node.isMember() && state != NodeState.LEFT;
     return now - node.activity().lastSeenAt() > (isCountedOn ? MEMBER_IS_KEPT : REPLICA_IS_KEPT);

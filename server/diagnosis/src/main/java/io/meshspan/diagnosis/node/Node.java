@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** A member or a replica, over the lifetimes of its processes. */
+/** A cluster member or a service replica. It outlives its processes. */
 public final class Node {
-  /** Enough peers to judge by, however large the mesh is. */
+  /** The most peers that a node is compared with, however large the mesh is. */
   private static final int SOME_PEERS = 32;
 
   private static final int MAX_FAILURES = 64;
@@ -39,7 +39,7 @@ public final class Node {
   private final Map<Node, Failure> failures = new LinkedHashMap<>();
   private String name;
 
-  /** The members that it works with, and itself; empty for a replica. */
+  /** This member and its peers; empty for a replica. */
   private Set<Node> cluster = Set.of();
 
   private boolean isMember;
@@ -86,7 +86,7 @@ public final class Node {
     }
   }
 
-  /** By number, so that the order of maps, and with it a replay, is the same in each run. */
+  /** Hashes by number, so that map order, and therefore a replay, is deterministic. */
   @Override
   public int hashCode() {
     return number * 0x9E3779B9;
@@ -97,7 +97,7 @@ public final class Node {
     return this == other;
   }
 
-  /** Ascending by first span. */
+  /** Returns the node's number. Nodes are numbered in the order in which they appear. */
   public int number() {
     return number;
   }
@@ -119,7 +119,7 @@ public final class Node {
     return mesh;
   }
 
-  /** The topic of a finding about this node. */
+  /** Returns the key of a finding about this node. */
   public Topic topic(String kind) {
     return Topic.of(mesh(), kind, subject());
   }
@@ -128,7 +128,7 @@ public final class Node {
     return new Subject.OfNode(name, isMember());
   }
 
-  /** Whether a new process would have another resource. */
+  /** Returns true if a restart changes the resource attributes, and so is detectable. */
   public boolean showsRestarts() {
     return firstProcess != null && firstProcess.showsRestarts();
   }
@@ -163,12 +163,12 @@ public final class Node {
     return key.isNamed();
   }
 
-  /** Whether its peers count on it; if not, it is a replica. */
+  /** Returns true for a cluster member, on which its peers depend, and false for a replica. */
   public boolean isMember() {
     return isMember;
   }
 
-  /** Whether it has sent typed spans, or others have named it in theirs. */
+  /** Returns true if it has sent typed spans, or another node's typed spans name it. */
   boolean speaksProtocol() {
     return speaksProtocol;
   }
@@ -186,7 +186,7 @@ public final class Node {
     }
   }
 
-  /** Makes two members of one mesh peers, and with them their peers. */
+  /** Makes two members of one mesh peers, and merges their clusters. */
   @SuppressWarnings("ReferenceEquality")
   public void worksWith(Node other) {
     if (cluster != other.cluster && isMember() && other.isMember() && mesh().equals(other.mesh())) {
@@ -199,8 +199,8 @@ public final class Node {
   }
 
   /**
-   * The nodes that should go on while this one does, and itself: the replicas of its service, or
-   * the members that it works with. A member that works with none has all of its mesh.
+   * Returns this node and its peers. A replica's peers are the replicas of its service. A member's
+   * are those of its cluster, or all members of the mesh if its cluster is unknown.
    */
   public Set<Node> peersAndSelf() {
     if (!isMember()) {
@@ -217,7 +217,10 @@ public final class Node {
     return peersAndSelf().size() > 1;
   }
 
-  /** Whether it is a replica whose end is routine. */
+  /**
+   * Returns true for a replica that may end without a fault, such as a job or a pod that is scaled
+   * down.
+   */
   boolean mayLeave(long now) {
     return !isMember()
         && (workload() == Workload.JOB
@@ -225,7 +228,10 @@ public final class Node {
             || (isPod() && service.isInLargeCluster()));
   }
 
-  /** Notes a failed attempt; of those since this node's last span, the first that says why. */
+  /**
+   * Records a failed attempt to reach this node. Keeps each caller's first failure with a known
+   * cause since the node's last span.
+   */
   public void missedBy(Node caller, Failure failure) {
     if (isRetired) {
       return;
@@ -249,7 +255,8 @@ public final class Node {
   }
 
   /**
-   * Notes that a peer's failure detector sees this node. Returns whether that peer had missed it.
+   * Records that a peer's failure detector sees this node. Returns true if that peer had failed to
+   * reach it.
    */
   public boolean reachedBy(Node caller, long now) {
     boolean wasMissed = failures.remove(caller) != null;
@@ -259,7 +266,7 @@ public final class Node {
     return wasMissed;
   }
 
-  /** Forgets attempts long after which both nodes were heard. */
+  /** Removes a failure once both nodes have sent spans a minute after it. */
   void dropOldFailures() {
     failures
         .entrySet()
@@ -284,7 +291,10 @@ public final class Node {
     return since;
   }
 
-  /** A call of a service that uses this node's, if such calls have failed since its last span. */
+  /**
+   * Returns a failed call from a client of this node's service, if such calls have failed since the
+   * node's last span.
+   */
   public Optional<SpanRef> unansweredCall(long now) {
     return service.callers().stream()
         .flatMap(caller -> caller.unanswered().after(activity.lastSeenAt(), now).stream())
@@ -295,12 +305,12 @@ public final class Node {
     return lifecycle.state();
   }
 
-  /** Whether nothing says that it is gone. */
+  /** Returns true unless the node is missing, has left or is no longer tracked. */
   public boolean isUp() {
     return !isRetired && !state().isMissing() && state() != NodeState.LEFT;
   }
 
-  /** Whether it has been up long enough that its behaviour counts. */
+  /** Returns true if the node is up and past its start-up phase. */
   public boolean isSettled(long now) {
     return isUp() && now - startedAt() > Lifecycle.SETTLING;
   }
@@ -314,12 +324,12 @@ public final class Node {
     return lifecycle.startedAt();
   }
 
-  /** Since when it has run without a start or an unusual gap. */
+  /** Returns the end of its start-up phase or of its last unusual gap, whichever is later. */
   public long steadySince() {
     return Math.max(activity.resumedAt(), startedAt() + Lifecycle.SETTLING);
   }
 
-  /** When it last started, or came back from an unusual gap. */
+  /** Returns when it last started, was missing, or resumed after an unusual gap. */
   public long steadyAt() {
     return Math.max(activity.resumedAt(), Math.max(startedAt(), missingAt()));
   }
@@ -329,7 +339,7 @@ public final class Node {
     return lifecycle.missingAt();
   }
 
-  /** Whether it is no longer watched. */
+  /** Returns true if the node is no longer tracked. */
   public boolean isRetired() {
     return isRetired;
   }
@@ -357,12 +367,15 @@ public final class Node {
     return sampling;
   }
 
-  /** Whether its state can change now. Most nodes need no look between two of their batches. */
+  /**
+   * Returns true if its state may change now. Most nodes need no update between two of their
+   * batches.
+   */
   boolean isDue(long now) {
     return now >= dueAt;
   }
 
-  /** Nothing changes until this time, unless there is news of the node. */
+  /** Skips updates until this time, unless a span or a failure arrives. */
   void dueAt(long time) {
     dueAt = time;
   }

@@ -2,12 +2,12 @@ package io.meshspan.diagnosis.node;
 
 /** The state of a node. {@link Lifecycle} has the transitions. */
 public enum NodeState {
-  /** Its process is young, so that its behaviour does not count yet. */
+  /** Its process has just started, so rules ignore its behaviour. */
   STARTING,
   RUNNING,
-  /** It sends no spans, and nothing suggests that it should. */
+  /** It sends no spans, and none are expected. */
   IDLE,
-  /** It sends no spans, while its peers go on. */
+  /** It sends no spans, while its peers do. */
   SUSPECTED,
   /** It sends no spans, and others fail to reach it. */
   DOWN,

@@ -21,13 +21,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The nodes that are watched. */
+/** Tracks all nodes: assigns spans to them and updates their states. */
 public final class Nodes {
   public static final int MAX_NODES = 10_000;
 
   private static final int MAX_NAME = 200;
 
-  /** Rules do not wait for a node that sends more rarely: a large cluster always has one. */
+  /**
+   * After an interruption, rules do not wait for nodes with longer gaps. A large cluster always has
+   * one.
+   */
   private static final long MAX_AWAITED_GAP = 10 * SECOND;
 
   private static final String START = "mesh.node_start";
@@ -57,10 +60,10 @@ public final class Nodes {
   }
 
   /**
-   * Takes a span, and returns its node. Returns null if rules must skip the span, which is then
-   * counted as a blind spot.
+   * Records a span and returns its node. Returns null if rules must skip the span, which then
+   * counts as a blind spot.
    *
-   * @param isRead whether a rule reads spans of its name
+   * @param isRead whether a rule subscribes to spans of its name
    */
   public Node add(Span span, boolean isTyped, boolean isRead, long now) {
     Sender sender = senders.of(span.resource(), now);
@@ -130,18 +133,20 @@ public final class Nodes {
     }
   }
 
-  /** Notes that a peer has seen this member leave in an orderly way. */
+  /** Records that a peer has seen this member leave gracefully. */
   public void onLeft(Node node, long now) {
     node.runs().onStop();
     node.lifecycle().onStop(now);
   }
 
-  /** Spans were not observed, so that a silence until now proves nothing. */
+  /** Records that spans were dropped. Silence is then counted from now. */
   public void onSpansSkipped(long now) {
     signs.onSpansSkipped(now);
   }
 
-  /** The backend may not have taken spans in this time, so that their senders have to retry. */
+  /**
+   * Records an interval in which the backend may not have accepted spans, so that exporters retry.
+   */
   public void onInterruption(long from, long until) {
     for (Node node : all()) {
       node.activity().onInterruption(from, until);
@@ -151,7 +156,10 @@ public final class Nodes {
     awaited = all().size();
   }
 
-  /** The number of active nodes that have not been heard since an interruption, and may be late. */
+  /**
+   * Returns the number of active nodes that have sent nothing since an interruption and are in
+   * their grace period.
+   */
   public int awaited() {
     return awaited;
   }
@@ -169,7 +177,7 @@ public final class Nodes {
         continue;
       }
       if (node.sampling().takeDecrease() && !reduced.contains(node)) {
-        // Peers mostly get the same setting, and their next span may be far away.
+        // Peers usually get the same sampler, but may not send a span for a long time.
         reduced.addAll(node.peersAndSelf());
       }
       node.activity().update(node.state(), node.startedAt(), now);
@@ -218,7 +226,7 @@ public final class Nodes {
         || !node.failures().isEmpty();
   }
 
-  /** The nodes that are missing, have had a gap lately, or that others have failed to reach. */
+  /** Returns the nodes that are missing, had a recent gap, or that others have failed to reach. */
   public List<Node> noteworthy() {
     return noteworthy;
   }
@@ -233,7 +241,10 @@ public final class Nodes {
     return restarts;
   }
 
-  /** The nodes whose spans are over a minute old or ahead when they arrive, and that age. */
+  /**
+   * Returns the age of spans on arrival, for nodes where it is more than a minute in either
+   * direction.
+   */
   public Map<Node, Long> shifts() {
     return Collections.unmodifiableMap(shifts);
   }
@@ -250,7 +261,10 @@ public final class Nodes {
     return Optional.ofNullable(node != null ? node : reporter.service().directory().find(id));
   }
 
-  /** Like {@link #find}, but adds a member that has sent no span: the cluster may be idle. */
+  /**
+   * Like {@link #find}, but adds a placeholder for an unknown member. In an idle cluster it may
+   * have sent no span.
+   */
   public Optional<Node> findOrAdd(Node reporter, String name, long now) {
     String id = name.strip();
     return find(reporter, id)
@@ -258,7 +272,7 @@ public final class Nodes {
             () ->
                 id.isEmpty() || id.length() > MAX_NAME
                     ? Optional.empty()
-                    // It was last seen before the report.
+                    // Its last sign of life must precede the report.
                     : Optional.of(directory.addStandIn(reporter.mesh(), id, now - SECOND)));
   }
 
@@ -271,9 +285,9 @@ public final class Nodes {
   }
 
   /**
-   * Marks a member as missing that an earlier run or another backend has missed since this time.
+   * Marks a member as missing because an earlier run or another backend reported it so.
    *
-   * @return empty if it is known to be back, or to have left
+   * @return empty if the member has come back or has left
    */
   public Optional<Node> restoreMissing(MeshId mesh, String name, long since) {
     Node node =
@@ -291,7 +305,7 @@ public final class Nodes {
     return Optional.of(node);
   }
 
-  /** Returns false if there is no such node. It is watched again once it sends a span. */
+  /** Stops tracking a node until it sends another span. Returns false if the node is unknown. */
   public boolean forget(MeshId mesh, String name) {
     Optional<Node> node = directory.named(mesh, name);
     node.ifPresent(directory::remove);
@@ -303,7 +317,7 @@ public final class Nodes {
     return directory.named(mesh, name).isPresent();
   }
 
-  /** Whether nodes have announced their start, and most are too young to be judged. */
+  /** Returns true if a node has just announced its start, and most nodes are still starting. */
   public boolean isForming(long now) {
     return now - announcedAt < Lifecycle.SETTLING
         && 2 * all().stream().filter(node -> node.isSettled(now)).count()
@@ -314,7 +328,7 @@ public final class Nodes {
     return directory.hasSeveralMeshes();
   }
 
-  /** A view, in no order. */
+  /** Returns an unordered view. */
   public Collection<Node> all() {
     return directory.all();
   }

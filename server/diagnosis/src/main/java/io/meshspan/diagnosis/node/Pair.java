@@ -5,9 +5,9 @@ import io.meshspan.diagnosis.finding.Topic;
 import java.util.List;
 import java.util.Set;
 
-/** Two nodes, in either order. */
+/** An unordered pair of nodes. */
 public record Pair(Node low, Node high) {
-  /** Bounds the state of a rule. */
+  /** The most pairs that a rule tracks. */
   public static final int MAX_PAIRS = 50_000;
 
   public static Pair of(Node one, Node other) {
@@ -18,7 +18,7 @@ public record Pair(Node low, Node high) {
     return low.isRetired() || high.isRetired();
   }
 
-  /** Whether one of the two is in each set. */
+  /** Returns true if one node is in each set. */
   public boolean isBetween(Set<Node> one, Set<Node> other) {
     return (one.contains(low) && other.contains(high))
         || (one.contains(high) && other.contains(low));
@@ -28,7 +28,7 @@ public record Pair(Node low, Node high) {
     return List.of(low, high);
   }
 
-  /** The topic of a finding about their link. */
+  /** Returns the key of a finding about their link. */
   public Topic topic(String kind) {
     return Topic.of(low.mesh(), kind, Subject.OfLink.between(low.name(), high.name()));
   }

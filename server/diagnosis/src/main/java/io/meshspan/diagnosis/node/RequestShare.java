@@ -30,11 +30,14 @@ final class RequestShare {
     }
   }
 
-  /** How many requests it would have had since its last one, had it kept its share. */
+  /**
+   * Estimates how many requests the replica would have served since its last one, at its past
+   * share.
+   */
   double missedRequests() {
     long ownBefore = own - older.own();
     long othersBefore = ofServiceWhenSeen - older.ofService() - ownBefore;
-    // A replica that had nearly all requests may have had work of its own.
+    // Cap the ratio: a replica with nearly all requests may have had work of its own.
     double ratio = Math.min(2, (double) ownBefore / Math.max(1, othersBefore));
     return ratio * (service.requests() - ofServiceWhenSeen);
   }

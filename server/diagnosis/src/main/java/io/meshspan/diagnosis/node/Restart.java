@@ -6,7 +6,7 @@ import io.meshspan.diagnosis.finding.SpanRef;
  * A node's process was replaced without announcing its stop.
  *
  * @param from the end of the old process's last span
- * @param until the end of the new one's first span
+ * @param until the end of the new process's first span
  * @param evidence the first span of the new process
  */
 public record Restart(Node node, Kind kind, long from, long until, SpanRef evidence) {
@@ -16,11 +16,14 @@ public record Restart(Node node, Kind kind, long from, long until, SpanRef evide
     CRASH,
     /** It crashed, or somebody restarted it. */
     UNEXPLAINED,
-    /** It may well be part of a rolling update, and counts only if it recurs. */
+    /** It is probably part of a rolling update, and is reported only if it recurs. */
     PROBABLY_ROLLOUT,
     /** The new process has another version or pod. */
     ROLLOUT,
-    /** An earlier restart with this {@code from} was none: the old process runs beside the new. */
+    /**
+     * Retracts the restart with the same {@code from}: the old process still runs beside the new
+     * one.
+     */
     DISPROVED
   }
 }

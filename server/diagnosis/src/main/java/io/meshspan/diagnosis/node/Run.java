@@ -8,7 +8,7 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.ProcessIdentity;
 
-/** The work of one process as one node. */
+/** The lifetime of one process as one node. */
 final class Run {
   final ProcessIdentity process;
   final Node node;
@@ -17,10 +17,13 @@ final class Run {
   long lastEnd;
   long lastSeenAt;
 
-  /** The number of moments at which its spans have arrived. */
+  /** The number of distinct times at which its spans have arrived. */
   int arrivals;
 
-  /** Whether it has answered requests or consumed messages, and so does not end by itself. */
+  /**
+   * Whether it has served requests or consumed messages. Such a process is expected to keep
+   * running.
+   */
   boolean hasServed;
 
   /** The end of its {@code mesh.node_start}. */
@@ -44,7 +47,7 @@ final class Run {
     hasServed |= span.kind() == SpanKind.SERVER || span.kind() == SpanKind.CONSUMER;
   }
 
-  /** Whether both have worked at the same time. Hosts' clocks may differ a little. */
+  /** Returns true if both ran at the same time, allowing for small clock differences. */
   boolean overlaps(Run other) {
     return Math.min(lastEnd, other.lastEnd) - Math.max(firstEnd, other.firstEnd) > SECOND
         || (firstEnd < other.firstEnd && lastEnd - other.firstEnd > 2 * SECOND);

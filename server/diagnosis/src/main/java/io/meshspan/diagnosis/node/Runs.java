@@ -16,13 +16,13 @@ import java.util.stream.Stream;
 final class Runs {
   private static final int MAX_RUNS = 32;
 
-  /** A worker with little to do may take this long to show that it still runs. */
+  /** An overlap is remembered this long, because an idle worker sends spans rarely. */
   private static final long OVERLAP_IS_KEPT = 10 * MINUTE;
 
   private final List<Run> runs = new ArrayList<>(2);
   private long overlappedAt = NEVER;
 
-  /** Adds a run, and returns the one of its service that it may succeed. */
+  /** Adds a run, and returns the run of the same service that it may replace. */
   Optional<Run> add(Run run) {
     Optional<Run> old = siblingsOf(run).max(Comparator.comparingLong(each -> each.lastEnd));
     if (runs.size() >= MAX_RUNS) {
@@ -60,7 +60,9 @@ final class Runs {
     overlappedAt = now;
   }
 
-  /** Whether processes have overlapped lately, so that a new one says nothing about the others. */
+  /**
+   * Returns true if processes have recently run concurrently. A new process is then not a restart.
+   */
   boolean hasWorkers(long now) {
     return overlappedAt != NEVER && now - overlappedAt < OVERLAP_IS_KEPT;
   }

@@ -6,12 +6,12 @@ import static io.meshspan.store.model.SamplingThreshold.RANGE;
 import io.meshspan.store.model.SamplingThreshold;
 import io.meshspan.store.model.TraceId;
 
-/** What a node's sampler keeps, by the thresholds in its spans: {@code ot=th:c} keeps a quarter. */
+/** A node's sampling rate, from the thresholds in its spans: {@code ot=th:c} keeps a quarter. */
 public final class Sampling {
   /** A threshold that is not seen for this long is no longer in force. */
   private static final long EXPIRY = 60 * SECOND;
 
-  /** The highest recent one: a tail sampler keeps unusual traces with a lower one. */
+  /** The highest recent threshold. A tail sampler keeps unusual traces with a lower one. */
   private long threshold;
 
   private long seenAt;
@@ -19,7 +19,7 @@ public final class Sampling {
   private String lastState = "";
   private long lastThreshold;
 
-  /** Takes the trace state of a span. */
+  /** Records the trace state of a span. */
   void add(String traceState, long now) {
     if (!traceState.equals(lastState)) {
       lastThreshold = SamplingThreshold.of(traceState);
@@ -31,7 +31,7 @@ public final class Sampling {
     }
   }
 
-  /** How many requests the node's latest span stands for. */
+  /** Returns the adjusted count of the node's latest span. */
   public float lastWeight() {
     return (float) SamplingThreshold.adjustedCount(lastThreshold);
   }
@@ -44,7 +44,7 @@ public final class Sampling {
     return (trace.low() & (RANGE - 1)) >= threshold;
   }
 
-  /** Whether it keeps at most half as much as when this last returned true. */
+  /** Returns true, once, if the sampling rate has fallen by half or more. */
   boolean takeDecrease() {
     boolean isLess = RANGE - threshold <= (RANGE - thresholdOfBaseline) / 2;
     thresholdOfBaseline = isLess ? threshold : Math.min(threshold, thresholdOfBaseline);

@@ -4,7 +4,7 @@ import io.meshspan.store.node.ProcessIdentity;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A process that sends spans, and the nodes that it works as. */
+/** A process that sends spans, and the nodes that it hosts. */
 final class Sender {
   private static final int ENOUGH_SPANS = 100;
 
@@ -12,10 +12,10 @@ final class Sender {
   final boolean isIgnored;
   final SpanAge age = new SpanAge();
 
-  /** By the ids in its spans, if they differ from the resource's. */
+  /** The runs of the nodes that its spans name, by id, if that differs from the resource's. */
   final Map<String, Run> named = new HashMap<>(2);
 
-  /** For spans without an id of their own; null before the first. */
+  /** The run for spans without a node id; null before the first. */
   Run main;
 
   long lastSeenAt;
@@ -33,9 +33,9 @@ final class Sender {
   }
 
   /**
-   * Whether to look for a node id in a typed span. Loading its attributes is a tenth of the work,
-   * and needless if no rule reads them and the process has shown that it is the one node that its
-   * resource names.
+   * Returns true if a typed span may name another node. Reading the attribute costs a tenth of the
+   * processing time. It is skipped if no rule reads the span and the process has only ever been the
+   * node that its resource names.
    */
   boolean mayNameNode(boolean isRead) {
     typedSpans = Math.min(typedSpans + 1, ENOUGH_SPANS);

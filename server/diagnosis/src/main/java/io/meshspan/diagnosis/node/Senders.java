@@ -20,7 +20,7 @@ final class Senders {
   private final BoundedMap<ProcessIdentity, Sender> byIdentity =
       new BoundedMap<>(MAX_PROCESSES, sender -> sender.lastSeenAt, () -> {});
 
-  /** Reading an identity takes as long as diagnosing dozens of spans. */
+  /** A cache: computing an identity costs as much as diagnosing dozens of spans. */
   private final Map<Resource, ProcessIdentity> identities = new HashMap<>();
 
   // Consecutive spans nearly always have the same resource.
@@ -83,8 +83,8 @@ final class Senders {
   }
 
   /**
-   * A member that is the only node of its service needs no id: the service's name is its name. A
-   * new process is taken for its successor, until the two overlap.
+   * Finds a member without an id that is the only node of its service. A new process of that
+   * service counts as its restart, unless the two overlap.
    */
   private Optional<Node> memberWithoutId(NodeKey key) {
     return directory
@@ -104,7 +104,10 @@ final class Senders {
     }
   }
 
-  /** The other spans of a process with one node are that node's, too. */
+  /**
+   * Adds a node that a span names. If the process hosts no other, its remaining spans belong to
+   * that node too.
+   */
   private void host(Sender sender, String id, Run run) {
     sender.named.values().removeIf(each -> each.node.isRetired());
     sender.named.put(id, run);

@@ -13,7 +13,7 @@ public final class Service {
   /** In a cluster with this many pods, some are always being replaced. */
   private static final int LARGE_CLUSTER = 100;
 
-  /** A service whose replicas have changed within this time is one that scales. */
+  /** A service counts as autoscaled for this long after a replica has joined or left. */
   private static final long CHANGE_IS_KEPT = 24 * 60 * MINUTE;
 
   private static final int MAX_CALLERS = 32;
@@ -61,12 +61,12 @@ public final class Service {
     leftAt = now;
   }
 
-  /** When a node last joined that was not there from the start. */
+  /** Returns when a node last joined after the service's start-up phase. */
   long joinedAt() {
     return joinedAt;
   }
 
-  /** Whether replicas have come or gone before. */
+  /** Returns true if replicas have joined or left recently. */
   boolean scales(long now) {
     long changedAt = Math.max(joinedAt, leftAt);
     return changedAt != NEVER && now - changedAt < CHANGE_IS_KEPT;
@@ -76,7 +76,7 @@ public final class Service {
     return mesh.pods() >= LARGE_CLUSTER;
   }
 
-  /** Whether none of its nodes is watched any longer. */
+  /** Returns true if none of its nodes is tracked any longer. */
   public boolean isGone() {
     return nodes.isEmpty();
   }
@@ -93,7 +93,7 @@ public final class Service {
     return requests;
   }
 
-  /** Notes that a client span of that service had a server span of this one. */
+  /** Records that another service calls this one. */
   public void addCaller(Service caller) {
     if (!callers.contains(caller)) {
       callers.removeIf(Service::isGone);
@@ -107,7 +107,7 @@ public final class Service {
     return Collections.unmodifiableSet(callers);
   }
 
-  /** The calls of this service to others. */
+  /** Returns this service's outgoing calls that got no response. */
   UnansweredCalls unanswered() {
     return unanswered;
   }

@@ -7,25 +7,25 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import io.meshspan.diagnosis.support.Times;
 
 /**
- * Tells a process's current spans from imported or spooled ones. Spans that keep pace with time are
- * current however old they seem: the process has a wrong clock, or a Collector holds them back.
+ * Distinguishes a process's live spans from imported or spooled ones. Spans with a constant age
+ * count as live however old they seem: the process has a wrong clock, or a Collector delays them.
  */
 final class SpanAge {
   private static final long MAX_AGE = MINUTE;
 
-  /** Spans that are further from the usual age may have a new one. */
+  /** An age that differs more from the normal one may be the start of a new offset. */
   private static final long USUAL = MAX_AGE / 2;
 
   /** The age of the newest span of a batch varies by about the exporter's delay. */
   private static final long JITTER = 6 * SECOND;
 
-  /** Spans must keep pace for this long. */
+  /** A new age must stay constant for this long to become the normal one. */
   private static final long PROOF = 15 * SECOND;
 
-  /** The usual age, or 0 if it is small; negative for spans from the future. */
+  /** The normal age, or 0 if it is small. Negative for spans from the future. */
   private long shift;
 
-  // The spans of another age: when they began to keep pace, and the latest.
+  // Arrival and end time of the first and of the latest batch with a new age.
   private long paceAt = NEVER;
   private long paceEnd;
   private long batchAt = NEVER;
@@ -62,7 +62,7 @@ final class SpanAge {
     }
   }
 
-  /** The usual age if it is beyond {@link #MAX_AGE}, else 0. */
+  /** Returns the normal age if it exceeds {@link #MAX_AGE}, else 0. */
   long shift() {
     return Math.abs(shift) < MAX_AGE ? 0 : shift;
   }

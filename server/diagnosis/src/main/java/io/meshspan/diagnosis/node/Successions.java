@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Decides whether a node's new process has replaced its old one, and whether that was orderly. */
+/** Detects that a node's new process has replaced its old one, and classifies the restart. */
 final class Successions {
-  /** A process that sent spans less often than this was a short job. */
+  /** A process with fewer batches counts as a short job. */
   private static final int MIN_ARRIVALS = 6;
 
-  /** After a longer time, the old process may have ended at any moment and for any reason. */
+  /** After a longer downtime, nothing can be said about why the old process ended. */
   private static final long MAX_DOWNTIME = 6 * MINUTE;
 
   /** Late spans of the old process may disprove a restart for this long. */
@@ -46,9 +46,10 @@ final class Successions {
   }
 
   /**
-   * Creates it.
+   * Creates a detector.
    *
-   * @param onOverlap takes a run that works beside the one that it seemed to succeed
+   * @param onOverlap receives a run that turns out to be concurrent with the one it seemed to
+   *     replace
    */
   Successions(Consumer<Run> onOverlap) {
     this.onOverlap = onOverlap;
@@ -61,7 +62,10 @@ final class Successions {
     interruptedUntil = until;
   }
 
-  /** A process that stops does not wait for a backend that is away. */
+  /**
+   * A stop span may be lost during an interruption, since a stopping process does not wait for the
+   * backend.
+   */
   private boolean mayHaveLostStop(Run run) {
     return Math.min(run.lastSeenAt, run.lastEnd) <= interruptedUntil
         && run.lastSeenAt > interruptedFrom - run.node.activity().silenceLimit(false);
@@ -76,7 +80,7 @@ final class Successions {
     }
   }
 
-  /** Takes a {@code mesh.node_start}. A restarted container may have the very same resource. */
+  /** Handles a {@code mesh.node_start}. A restarted container may have an identical resource. */
   void onAnnouncedStart(Run run, Span span, long now) {
     long start = span.startEpochNanos();
     boolean isAgain =
@@ -103,7 +107,7 @@ final class Successions {
     node.lifecycle().onStart(now);
   }
 
-  /** Returns the restarts that have become known. */
+  /** Returns the restarts that were detected since the last call. */
   List<Restart> update(long now) {
     if (pending.isEmpty() && restarts.isEmpty()) {
       return List.of();
@@ -142,7 +146,7 @@ final class Successions {
     return succession.decidedAt != NEVER && now - succession.decidedAt > DOUBT;
   }
 
-  /** What remains of a kind if the old process may have announced its stop in vain. */
+  /** Weakens the kind of a restart whose stop span may have been lost. */
   private static Restart.Kind doubted(Restart.Kind kind, boolean wasMissing) {
     if (kind == Restart.Kind.ROLLOUT) {
       return kind;
@@ -155,7 +159,7 @@ final class Successions {
     restarts.add(new Restart(next.node, kind, succession.from, next.firstEnd, next.firstSpan));
   }
 
-  /** Empty if the old process's end is routine. */
+  /** Classifies a restart; empty if the old process was expected to end. */
   private static Optional<Restart.Kind> kindOf(Succession succession, long now) {
     Run old = succession.old;
     Node node = old.node;

@@ -11,18 +11,18 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/** A service's latest calls of other services that failed without a response. */
+/** A service's latest outgoing calls that failed without a response. */
 final class UnansweredCalls {
   private static final int KEPT = 64;
   private static final int MIN_CALLS = 3;
 
-  /** How far back the usual rate of failures is taken from. */
+  /** The period over which the normal failure rate is measured. */
   private static final long PAST = 10 * MINUTE;
 
   /** Calls time out, and load balancers notice, within this time of a replica's end. */
   private static final long AFTERMATH = 40 * SECOND;
 
-  /** A failure may arrive before the last batch of the replica that it missed. */
+  /** A failed call may arrive before the last batch of the replica that it failed to reach. */
   private static final long EARLY = 5 * SECOND;
 
   private final Deque<Long> times = new ArrayDeque<>();
@@ -41,7 +41,7 @@ final class UnansweredCalls {
     }
   }
 
-  /** One of the calls, if far more than usual have failed just after this time. */
+  /** Returns one of the calls, if far more than normal have failed just after this time. */
   Optional<SpanRef> after(long time, long now) {
     long from = time - EARLY;
     if (now - time > AFTERMATH || times.isEmpty() || times.peekLast() < from) {

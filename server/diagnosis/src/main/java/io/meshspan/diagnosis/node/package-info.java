@@ -1,8 +1,8 @@
 /**
- * The nodes that the diagnosis watches: which one sent a span, who its peers are, and its state.
- * All state is bounded, and none is thread-safe.
+ * Tracks nodes: which one sent a span, its peers, and its state. All state is bounded. No class is
+ * thread-safe.
  *
- * <p>Times named {@code now} or {@code …At} are the backend's, since a node's clock may be wrong.
- * Times named {@code …End}, {@code from} or {@code since} are those of the spans.
+ * <p>Times named {@code now} or {@code …At} are by the backend's clock, since a node's clock may be
+ * wrong. Times named {@code …End}, {@code from} or {@code since} are by the node's clock.
  */
 package io.meshspan.diagnosis.node;

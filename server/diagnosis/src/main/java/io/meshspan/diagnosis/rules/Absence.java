@@ -23,16 +23,16 @@ final class Absence {
   /** Null while the node is missing. */
   Gap gap;
 
-  /** Whether it began as an absence ended that one operation explained. */
+  /** Whether it began just after an absence whose only evidence was one long operation. */
   boolean followsOperation;
 
-  /** Whether one span that lasted through the gap is all that speaks for a freeze. */
+  /** Whether the only evidence of a freeze is one span that lasted through the gap. */
   boolean isOneOperation;
 
-  /** Whether the first spans after the gap were looked at. */
+  /** Whether the first spans after the gap have been examined. */
   boolean isConcluded;
 
-  /** Whether no later span can change what it was. */
+  /** Whether later spans can no longer change its kind. */
   boolean isFinal;
 
   Absence(Node node, long since) {

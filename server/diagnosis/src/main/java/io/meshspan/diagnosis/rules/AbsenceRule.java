@@ -32,8 +32,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reports nodes that are or were gone: {@code silent}, or {@code kill} and {@code pause} once there
- * is evidence of the cause. The absence of spans is one sign, and no evidence of either.
+ * Reports nodes that are or were absent: {@code silent}, or {@code kill} and {@code pause} once
+ * there is evidence of the cause. Missing spans alone do not show the cause.
  */
 final class AbsenceRule implements Rule {
   private final Nodes nodes;
@@ -60,7 +60,7 @@ final class AbsenceRule implements Rule {
     spans.addContacts(AbsenceRule::onContact);
   }
 
-  /** A request that began only long after it was sent has found the node frozen. */
+  /** A request that began long after it was sent is evidence that the node was frozen. */
   private static void onContact(Contact contact) {
     boolean hasWaited =
         contact.callerWaited() == Contact.FAILED_CALL || contact.callerWaited() >= contact.offset();
@@ -112,7 +112,10 @@ final class AbsenceRule implements Rule {
     absences.entrySet().removeIf(each -> isOver(each.getKey(), each.getValue(), now));
   }
 
-  /** Ends an absence that had no gap: the node has left, or was forgotten. */
+  /**
+   * Returns true if an absence need not be tracked any longer. Ends its finding if the node left or
+   * was removed.
+   */
   private boolean isOver(Node node, Absence absence, long now) {
     if (!node.isRetired() && (node.state().isMissing() || absence.gap != null)) {
       return !node.state().isMissing() && node.activity().gap().isEmpty();
@@ -176,7 +179,7 @@ final class AbsenceRule implements Rule {
                 || failures.size() > 1
                 || failures.values().stream().anyMatch(Failure::isVerdict));
     if (node.lastSpan().isEmpty() && failures.isEmpty()) {
-      reporter.keep(absence.topic, now); // restored: nothing new is known
+      reporter.keep(absence.topic, now); // restored from an earlier run, with no new evidence
       return;
     }
     reporter.report(
@@ -191,7 +194,7 @@ final class AbsenceRule implements Rule {
   }
 
   private Absence begin(Node node) {
-    // A crash or freeze that is over may still be open, to be noticed.
+    // The finding of an earlier crash or freeze may still be open for alerting.
     reporter.expire(node.topic(SILENT));
     long lastSeenAt = node.activity().lastSeenAt();
     // A member of an idle cluster may have sent its last span hours before it was lost.

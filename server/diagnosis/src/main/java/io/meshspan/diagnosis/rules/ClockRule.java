@@ -29,14 +29,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds a wrong clock by spans that are out of order with their parents on other nodes. */
+/** Detects clock skew from spans that are out of order with their parents on other nodes. */
 final class ClockRule implements Rule {
   private static final String KIND = "clock-skew";
 
   /** Long enough for a few calls of a quiet service. */
   private static final long WINDOW = MINUTE;
 
-  /** With one peer, the time to wait for others to tell which of the two is wrong. */
+  /**
+   * With only one peer, wait this long for other nodes to show which of the two clocks is wrong.
+   */
   private static final long WAIT = 3 * SECOND;
 
   private static final int MIN_VIOLATIONS = 3;
@@ -51,7 +53,7 @@ final class ClockRule implements Rule {
   private final long tolerance;
   private final Deque<Violation> violations = new ArrayDeque<>();
 
-  /** For each node in a violation, its latest contacts in order: by peer, one in each direction. */
+  /** The latest consistent contacts of each node in a violation: one per peer and direction. */
   private final Map<Node, Map<Peer, Contact>> inOrder = new HashMap<>();
 
   private final Map<Node, Long> provenAt = new HashMap<>();
@@ -59,7 +61,10 @@ final class ClockRule implements Rule {
 
   /** A contact that shows that one clock is behind the other by at least the skew. */
   private record Violation(Node behind, Node ahead, long skew, Contact contact) {
-    /** Whether the child began after its caller had the answer, and not before its parent. */
+    /**
+     * Returns true if the child began after its parent ended, and false if it began before its
+     * parent.
+     */
     boolean isLate() {
       return contact.to().equals(ahead);
     }
@@ -91,7 +96,7 @@ final class ClockRule implements Rule {
 
   private void onContact(Contact contact) {
     Child child = contact.child();
-    // Only a server's span cannot begin before its cause. A consumer's may begin with its poll.
+    // Only a server span must begin after its parent. A consumer span may begin with its poll.
     boolean beginsWithCause = child.kind() == SpanKind.SERVER && !child.isLinked();
     long early = -contact.offset() - (beginsWithCause ? 0 : child.duration());
     long late =
@@ -140,7 +145,7 @@ final class ClockRule implements Rule {
   }
 
   private void explainViolations(long now) {
-    // Two nodes that have been in order since were wrong for a while, or not at all.
+    // Drop violations between nodes that have had consistent contacts since.
     violations.removeIf(this::isOutdated);
     List<Violation> unexplained = new ArrayList<>(violations);
     while (unexplained.size() >= MIN_VIOLATIONS) {
@@ -156,7 +161,7 @@ final class ClockRule implements Rule {
     return latest != null && latest.child().arrivedAt() - old.child().arrivedAt() > 2 * WAIT;
   }
 
-  /** The node that disagrees with most others, and agrees with fewest. */
+  /** Returns the node that disagrees with the most peers and agrees with the fewest. */
   private Suspect likeliest(List<Violation> unexplained) {
     Map<Suspect, List<Violation>> explained = new LinkedHashMap<>();
     for (Violation each : unexplained) {
@@ -216,12 +221,12 @@ final class ClockRule implements Rule {
     }
   }
 
-  /** The time of a contact by the clock that is not suspected. */
+  /** Returns the time of a contact by the clock that is not suspected. */
   private static long rightTime(Child child, Violation violation, Suspect suspect) {
     return child.start() - (child.node().equals(suspect.node()) ? violation.contact().offset() : 0);
   }
 
-  /** A wrong clock shifts all calls alike; a queue does not. */
+  /** Clock skew shifts all calls by the same amount; queueing does not. */
   private static boolean isSteady(List<Violation> own) {
     long[] offsets =
         own.stream().mapToLong(each -> Math.abs(each.contact().offset())).sorted().toArray();
@@ -239,7 +244,10 @@ final class ClockRule implements Rule {
         .toList();
   }
 
-  /** If most nodes are off, the backend's clock or their Collector is the cause. */
+  /**
+   * Reports nodes whose spans arrive with a constant age. If most do, the backend's clock or a
+   * Collector is the cause.
+   */
   private void reportShifts(long now) {
     if (2 * nodes.shifts().size() >= nodes.all().size()) {
       return;
@@ -248,7 +256,7 @@ final class ClockRule implements Rule {
         .shifts()
         .forEach(
             (node, age) -> {
-              // A Collector holds up the spans of all peers.
+              // A Collector would delay the spans of all peers.
               boolean hasPunctualPeer =
                   node.somePeers().stream().anyMatch(peer -> !nodes.shifts().containsKey(peer));
               if (!provenAt.containsKey(node) && (age < 0 || hasPunctualPeer)) {

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Passes each outermost call of a contract on once, with its sender: the node that started its
- * trace, else its account. Every node executes a transaction, and a node that catches up does so
- * again.
+ * Passes each outermost contract call to the rule once, with its sender: the node that started its
+ * trace, else its account. Deduplication is needed because every node executes a transaction, and
+ * again when it catches up.
  */
 final class ContractCalls implements Rule {
   private static final String SPAN = "contract.call";
@@ -26,7 +26,7 @@ final class ContractCalls implements Rule {
   private static final int MAX_TEXT = 200;
   private static final int SEEN_BITS = 14;
 
-  /** A call that is so much younger than its root is executed again. */
+  /** A call that arrives this long after its root span is a re-execution. */
   private static final long MAX_DELAY = 30 * SECOND;
 
   /** The sender's span ends once it has the receipt. */
@@ -37,13 +37,13 @@ final class ContractCalls implements Rule {
   private int evaluations;
   private final List<Call> pending = new ArrayList<>();
 
-  /** Hashes of recent calls. One may replace another, which then counts twice at worst. */
+  /** Hashes of recent calls. After a collision, a call may count twice. */
   private final long[] seen = new long[1 << SEEN_BITS];
 
   /** Commits that are replayed, or that lack the trace of their sender, by span id. */
   private final Map<Long, Commit> commits = new LinkedHashMap<>();
 
-  /** The id is the hash code of the transaction's. */
+  /** {@code id} is the hash code of the transaction's id. */
   private record Commit(int id, String account, boolean isReplayed) {}
 
   record Call(
@@ -57,7 +57,7 @@ final class ContractCalls implements Rule {
       double gasUsed,
       double gasLimit,
       String error) {
-    /** Tells errors apart, with their arguments; never 0. */
+    /** Returns a hash of the error and its arguments; never 0. */
     int errorCode() {
       return error.hashCode() | 1;
     }
@@ -93,7 +93,10 @@ final class ContractCalls implements Rule {
     }
   }
 
-  /** The id is that of the trace, or of the transaction. */
+  /**
+   * Returns true the first time that it sees a call. {@code id} identifies the trace or the
+   * transaction.
+   */
   private boolean isFirst(long id, String function) {
     long hash = (id ^ (long) function.hashCode() << 32) * 0x9E3779B97F4A7C15L;
     int slot = (int) (hash >>> (Long.SIZE - SEEN_BITS));
@@ -122,7 +125,7 @@ final class ContractCalls implements Rule {
 
   @Override
   public void evaluate(long now) {
-    // The sender of a call that has waited for a while is looked for less often.
+    // Calls that have waited for over a second are retried less often.
     boolean triesAll = ++evaluations % 4 == 0;
     pending.removeIf(
         call ->

@@ -37,7 +37,7 @@ final class ContractRule implements Rule {
 
   /** The calls of a function. */
   private static final class History {
-    /** The codes of their errors; 0 for none. */
+    /** The error codes of past calls; 0 for a call that was not reverted. */
     final Samples usualErrors = new Samples(256);
 
     final Samples gasUsed = new Samples(64);
@@ -46,7 +46,7 @@ final class ContractRule implements Rule {
     long usedAt;
   }
 
-  /** The reverted calls of a sender since its last other one. */
+  /** A sender's consecutive reverted calls. */
   private static final class Streak {
     final List<ContractCalls.Call> reverts = new ArrayList<>();
     long lastAt;
@@ -69,7 +69,7 @@ final class ContractRule implements Rule {
             String change = ContractCalls.shortened(Attributes.text(span, "dao.proposal.change"));
             Sentence sentence =
                 change.isEmpty() ? Sentence.PROPOSAL_EXECUTED : Sentence.PROPOSAL_EXECUTED_WITH;
-            // A vote alters what a contract accepts.
+            // A proposal may change what a contract accepts.
             reporter.changed(node.mesh(), REVERT, sentence.with(change), span);
           }
         });
@@ -85,7 +85,7 @@ final class ContractRule implements Rule {
     Streak streak = history.senders.computeIfAbsent(sender, any -> new Streak());
     boolean isReverted = call.outcome().equals("reverted");
     if (!streak.reverts.isEmpty() && (!isReverted || now - streak.lastAt > 2 * WINDOW)) {
-      // Reverts that recur become usual, unless they were a fault.
+      // Reverts enter the baseline, unless they were reported as a fault.
       if (!reporter.isOpen(Topic.of(call.mesh(), REVERT, sender))) {
         streak.reverts.stream().limit(8).forEach(each -> history.usualErrors.add(each.errorCode()));
       }

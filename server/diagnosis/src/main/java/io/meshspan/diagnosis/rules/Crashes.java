@@ -18,7 +18,7 @@ import java.util.Map;
 final class Crashes {
   private static final String KIND = "kill";
 
-  /** A crash is over at once, but its finding stays open until alerts have seen it. */
+  /** A crash has no duration, but its finding stays open this long so that alerting sees it. */
   private static final long KEEP_OPEN = MINUTE;
 
   /** Kubernetes waits up to five minutes before it restarts a container that keeps crashing. */
@@ -37,9 +37,9 @@ final class Crashes {
   }
 
   /**
-   * Takes a restart.
+   * Records a restart.
    *
-   * @param isWitnessed whether others have failed to reach the node
+   * @param isConfirmedByPeer whether others have failed to reach the node
    */
   void add(Restart restart, long since, boolean isWitnessed, long now) {
     Node node = restart.node();

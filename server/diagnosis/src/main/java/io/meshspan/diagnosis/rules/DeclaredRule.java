@@ -34,7 +34,7 @@ final class DeclaredRule implements Rule {
   private final FindingKind kind;
   private final Evidence evidence;
 
-  /** The topics since the last evaluation; one report of each is enough. */
+  /** The findings reported since the last evaluation. One report of each is enough. */
   private final Set<Topic> reported = new HashSet<>();
 
   DeclaredRule(Nodes nodes, Reporter reporter, FindingKind kind, Evidence evidence) {
@@ -73,7 +73,7 @@ final class DeclaredRule implements Rule {
             : Stream.concat(ofEvent.stream(), span.attributes().stream()).toList();
     Subject subject = subject(attributes, node);
     if (subject.text().isEmpty() || subject.text().length() > MAX_SUBJECT) {
-      return; // a guess could accuse a healthy node
+      return; // guessing the subject could blame a healthy node
     }
     Topic topic = Topic.of(node.mesh(), kind.name(), subject);
     if (reported.size() >= MAX_REPORTS || !reported.add(topic)) {

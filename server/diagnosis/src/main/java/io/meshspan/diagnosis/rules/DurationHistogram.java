@@ -1,6 +1,6 @@
 package io.meshspan.diagnosis.rules;
 
-/** The past durations of an operation, by powers of two. Old ones fade. */
+/** A decaying histogram of an operation's durations, with one bucket per power of two. */
 final class DurationHistogram {
   /** The first bucket ends at about 1 ms, the last begins at over an hour. */
   private static final int FIRST_BIT = 20;
@@ -26,10 +26,10 @@ final class DurationHistogram {
   }
 
   /**
-   * The chance that an operation takes about this long or longer. Beyond all that were seen, it
-   * halves with each doubling.
+   * Returns the probability that an operation takes about this long or longer. Beyond the longest
+   * duration seen, it halves with each doubling.
    *
-   * @param own how many of the added ones are being judged, and do not count
+   * @param own how many of the added durations are the ones under test, and are excluded
    */
   double chanceOf(long nanos, int own) {
     int bucket = bucketOf(nanos);

@@ -10,7 +10,7 @@ import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the errors of a rule from the other rules, and knows the rule's health. */
+/** Catches a rule's exceptions, so that other rules keep running, and tracks its health. */
 final class Fence {
   private static final Logger LOG = LoggerFactory.getLogger(Fence.class);
   private static final int MAX_ERROR = 300;

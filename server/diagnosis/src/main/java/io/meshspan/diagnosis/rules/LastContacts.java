@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** When each pair of members last heard each other. */
+/** Tracks when each pair of members last had contact. */
 final class LastContacts implements Rule {
   private final BoundedMap<Pair, Last> byPair;
   private long cleanedAt;
@@ -22,7 +22,7 @@ final class LastContacts implements Rule {
     final Pair pair;
     long at = NEVER;
     long count;
-    Child child; // null if only a failure detector has told
+    Child child; // null if only a failure detector reported the contact
 
     Last(Pair pair) {
       this.pair = pair;

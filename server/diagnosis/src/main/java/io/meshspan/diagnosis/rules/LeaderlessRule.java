@@ -24,8 +24,8 @@ import java.util.function.Predicate;
 
 /**
  * Finds a Raft group without a leader or a majority: {@code split-vote} if elections fail in rising
- * terms, else {@code no-leader}. One server that is cut off also keeps standing for election, so
- * the servers that stand or are missing must be enough to break the majority, unless a pre-vote has
+ * terms, else {@code no-leader}. A single server that is cut off also keeps starting elections. So
+ * the candidates and the missing servers together must break the majority, unless a pre-vote has
  * passed.
  */
 final class LeaderlessRule implements Rule, RaftGroups.Listener {
@@ -33,7 +33,7 @@ final class LeaderlessRule implements Rule, RaftGroups.Listener {
   private static final String NO_LEADER = "no-leader";
   private static final int MIN_FAILURES = 3;
 
-  /** In an idle group, the servers that have not been heard for this long may be gone. */
+  /** In an idle group, servers without spans for this long may be gone. */
   private static final long MIN_UNHEARD = 30 * SECOND;
 
   private final Nodes nodes;
@@ -133,7 +133,7 @@ final class LeaderlessRule implements Rule, RaftGroups.Listener {
         now);
   }
 
-  /** Empty if the other servers may well have a leader. */
+  /** Returns empty if the other servers may have a leader. */
   private static Optional<Confidence> confidence(RaftGroup group, long now) {
     RaftGroup.Candidacies failed = group.failing;
     Predicate<Node> saysSo =
@@ -165,7 +165,10 @@ final class LeaderlessRule implements Rule, RaftGroups.Listener {
     return 2 * servers.stream().filter(isOut.negate()).count() <= servers.size();
   }
 
-  /** A leader that has lost its followers need not stand for election. */
+  /**
+   * Finds a lost majority without failed elections. A leader that has lost its followers may start
+   * none.
+   */
   private void findLostMajority(RaftGroup group, long now) {
     int size = 0;
     List<Node> down = new ArrayList<>();

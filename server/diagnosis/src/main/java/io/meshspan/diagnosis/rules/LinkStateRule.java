@@ -31,10 +31,10 @@ final class LinkStateRule implements Rule {
   private static final Map<String, String> KINDS =
       Map.of("down", "cut", "lossy", "drop", "slow", "delay");
 
-  /** The time in which the death of an end shows. */
+  /** How long to wait in case one of the two nodes has died. */
   private static final long CONFIRMATION = SECOND;
 
-  /** The time in which a partition or a frozen node shows, and in which a second end reports. */
+  /** How long to wait for a partition, a frozen node, or the other end's report. */
   private static final long HOLD_BACK = 8 * SECOND;
 
   /** The time that a link needs to recover after the fault of a node. */
@@ -122,7 +122,9 @@ final class LinkStateRule implements Rule {
     }
   }
 
-  /** A link that is known to be cut says nothing about a node whose spans are a little late. */
+  /**
+   * A repeated report of a known cut is no evidence against a node whose spans are slightly late.
+   */
   private boolean isOldNews(LinkState link, End old, String reason) {
     return old != null
         && old.reason().equals(reason)
@@ -198,7 +200,7 @@ final class LinkStateRule implements Rule {
     if (now - link.explainedAt <= RECOVERY) {
       return false;
     }
-    // Links that fail together have a common cause, unless none shows.
+    // Links that fail together usually have a common cause, so wait longer for it.
     boolean isAlone =
         links.values().stream()
             .filter(

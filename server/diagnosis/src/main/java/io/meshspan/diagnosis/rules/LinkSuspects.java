@@ -4,9 +4,9 @@ import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Pair;
 import io.meshspan.diagnosis.verdict.Reporter;
 
-/** Tells the faults of a link from the effects of a fault of its nodes. */
+/** Distinguishes faults of a link from the effects of a fault of its nodes. */
 record LinkSuspects(PartitionRule partitions, Reporter reporter) {
-  /** Whether something else explains that this link does not work. */
+  /** Returns true if a partition or the state of one of its nodes explains the link's failure. */
   boolean isExplained(Pair link, long now) {
     return isUnfit(link.low(), now) || isUnfit(link.high(), now) || partitions.separates(link);
   }

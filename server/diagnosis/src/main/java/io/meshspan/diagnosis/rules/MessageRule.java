@@ -60,7 +60,7 @@ final class MessageRule implements Rule {
   private final Deque<Sent> pending = new ArrayDeque<>();
   private final BoundedMap<Pair, Traffic> links;
 
-  /** The links with a slow or lost message that has not been looked at. */
+  /** The links with a slow or lost message that has not been evaluated. */
   private final Set<Traffic> suspicious = new LinkedHashSet<>();
 
   private final Deque<Sent> returned = new ArrayDeque<>();
@@ -108,8 +108,8 @@ final class MessageRule implements Rule {
   }
 
   /**
-   * Equal for a CONSUMER span, and a PRODUCER span below it that returns the message. A reply is in
-   * the same trace, but has another id.
+   * Returns a hash that is equal for a CONSUMER span and a child PRODUCER span that sends the same
+   * message back. A reply is in the same trace, but has another message id.
    */
   static int tag(Span span) {
     String neighbour =
@@ -219,7 +219,7 @@ final class MessageRule implements Rule {
       return;
     }
     boolean isLost = !recent.hasRemoteChild(slot);
-    // Messages that arrive meanwhile are left out too, or the baseline would be too good.
+    // Skip delivered messages in that time too, or the baseline would be biased.
     if (!isSteady(pair, sent.at()) || (isLost && suspects.isExplained(pair, now))) {
       return;
     }
@@ -234,7 +234,7 @@ final class MessageRule implements Rule {
     }
   }
 
-  /** Whether no known fault can have met a message since this time. */
+  /** Returns true if no known fault can have affected a message since this time. */
   private boolean isSteady(Pair pair, long since) {
     long from = since - TRANSIT;
     return pair.low().steadySince() < from

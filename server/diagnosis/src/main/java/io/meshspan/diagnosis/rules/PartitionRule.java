@@ -30,13 +30,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds two groups of members that both go on, have tried and failed to reach each other, and have
- * no contact. Members that merely stop talking, like followers after an election, are healthy.
+ * Finds network partitions: two groups of running members that have failed to reach each other and
+ * have no contact. Members that only stop exchanging messages, like followers after an election,
+ * are healthy.
  */
 final class PartitionRule implements Rule {
   private static final String KIND = "partition";
 
-  /** The time without contact, in which a frozen node would show. */
+  /** How long to wait without contact, to rule out a frozen node. */
   private static final long CONFIRMATION = 3 * SECOND;
 
   /** Failures of one partition are reported within this time of each other. */
@@ -55,7 +56,7 @@ final class PartitionRule implements Rule {
   private final Map<Node, Long> unansweredAt = new HashMap<>();
 
   /**
-   * The smaller group, and the other one.
+   * A partition between the smaller {@code group} and the {@code others}.
    *
    * @param beganAt in the backend's time
    */
@@ -178,7 +179,7 @@ final class PartitionRule implements Rule {
       Set<Node> group, Set<Node> others, Map<Pair, Failure> failures, long now) {
     Split sides = new Split(group, others, topic(group), NEVER, NEVER, List.of());
     List<Pair> failing = failures.keySet().stream().filter(sides::separates).toList();
-    // One link that fails is a cut.
+    // A single failing link is a cut, not a partition.
     boolean isAlone = others.size() > 1 && unansweredAt.keySet().containsAll(group);
     if (failing.size() < (isAlone ? 1 : 2)) {
       return Optional.empty();
@@ -210,7 +211,10 @@ final class PartitionRule implements Rule {
             >= MIN_CONTACTS;
   }
 
-  /** In an idle cluster, a node's own report of the others is its only span. */
+  /**
+   * Returns true if the node has sent spans since the failure. In an idle cluster, its failure
+   * report is its only span.
+   */
   private static boolean hasGoneOn(Node node, long beganAt, long failedAt) {
     Activity activity = node.activity();
     return activity.lastSeenAt()
@@ -256,7 +260,10 @@ final class PartitionRule implements Rule {
     return side.stream().allMatch(node -> node.isRetired() || node.state() == NodeState.LEFT);
   }
 
-  /** Returns false until both sides have been heard for a while. */
+  /**
+   * Restores an open partition. Returns false until the nodes of its smaller side have been up for
+   * a while.
+   */
   private boolean resume(Report open, long now) {
     Map<Boolean, Set<Node>> sides =
         nodes.all().stream()

@@ -30,8 +30,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Takes what nodes say of their own pauses. A long one, or many in a row, is a finding with its
- * cause. A shorter one is shown with the findings that follow it.
+ * Reports the pauses that nodes measure themselves. A long pause, or many in a row, is a finding
+ * with its cause. A shorter one is shown as a change with the findings that follow it.
  */
 final class Pauses {
   static final String SPAN = "mesh.node_pause";
@@ -131,7 +131,7 @@ final class Pauses {
         new Verdict(node.topic(PAUSE), Confidence.CERTAIN, since, until, statement, evidence), now);
   }
 
-  /** Names what took a tenth of the time or more. */
+  /** Describes the causes that account for at least a tenth of the time. */
   private static Statement causeOf(List<Span> pauses) {
     long total = pauses.stream().mapToLong(Pauses::lengthOf).sum();
     long collecting = sum(pauses, "mesh.pause.gc_time");
@@ -158,7 +158,7 @@ final class Pauses {
     return (isKnown ? Sentence.NOT_COLLECTION : Sentence.NO_CAUSE).with();
   }
 
-  /** One span may sum up a storm of pauses, and the times between them. */
+  /** Returns the time paused. One span may cover a burst of pauses and the time between them. */
   private static long lengthOf(Span pause) {
     return Double.isNaN(Attributes.number(pause, LENGTH))
         ? pause.durationNanos()

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Notes what nodes say of their peers: who cannot be reached, who has left, and who is who. */
+/** Records what nodes report about their peers: failures to reach them, departures and aliases. */
 final class PeerReports implements Rule {
   private static final String LOST = "mesh.node.lost";
   private static final String LEFT = "mesh.node.left";
@@ -58,7 +58,7 @@ final class PeerReports implements Rule {
   private void onReplication(Span span, Node node, long now) {
     if (span.kind() == SpanKind.CLIENT
         && Attributes.text(span, "raft.replication.outcome").equals("unreachable")
-        && !Quorums.covers(span)) { // those servers report their links, and sooner
+        && !Quorums.covers(span)) { // those servers report link changes, which arrive sooner
       Failure failure =
           new Failure(now, Failure.Cause.UNKNOWN, false, SpanRef.of(span, node.name()));
       nodes

@@ -15,17 +15,17 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What is known of one Raft group: its servers, its leader, and elections that are failing. */
+/** The rules' state for one Raft group: its servers, its failed elections and its findings. */
 final class RaftGroup {
-  /** A group that starts needs a while to find a leader that stays. */
+  /** A new group may need this long to elect a stable leader. */
   static final long FORMING = MINUTE;
 
-  /** Larger groups do not exist; more ids mean that servers were replaced. */
+  /** More ids than this mean that servers were replaced. */
   private static final int MAX_SERVERS = 32;
 
   final MeshId mesh;
 
-  /** "" for spans without one. */
+  /** "" if its spans have no group id. */
   final String id;
 
   final Set<Node> servers = new LinkedHashSet<>();
@@ -38,7 +38,7 @@ final class RaftGroup {
   /** When it last committed or elected a leader. */
   long progressAt;
 
-  /** Null unless {@code Quorums} judges whether it has a leader. */
+  /** The group's name if its servers report their status, else null. */
   Statement ownName;
 
   /** Null if unknown. */
@@ -50,20 +50,20 @@ final class RaftGroup {
   /** Null while no candidacy has failed since the last progress. */
   Candidacies failing;
 
-  /** Of its findings; null before the first. */
+  /** The subjects of its findings; null before the first. */
   List<Subject> subjects;
 
   /** Whether it has a finding that its next commit ends. */
   boolean isReported;
 
-  /** Candidacies that failed one after another. */
+  /** Consecutive failed candidacies. */
   static final class Candidacies {
     final long beganAt;
     final long since;
     final Set<Node> candidates = new LinkedHashSet<>();
     final List<SpanRef> evidence = new ArrayList<>();
 
-    /** Whether a majority has said in a pre-vote that it has no leader. */
+    /** Whether a pre-vote has passed, which shows that a majority has no leader. */
     boolean isConfirmed;
 
     int count;
@@ -104,7 +104,7 @@ final class RaftGroup {
     return new Topic(mesh, kind, subjects);
   }
 
-  /** What a sentence calls it. */
+  /** Returns the group's name for sentences. */
   Statement name() {
     if (ownName != null) {
       return ownName;

@@ -25,9 +25,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Follows the elections and commits of each Raft group, for the rules about its leader. */
+/** Tracks the elections and commits of each Raft group, for the rules about its leader. */
 final class RaftGroups implements Rule {
-  /** Candidacies that failed longer ago say nothing about the present. */
+  /** Older failed candidacies are ignored. */
   private static final long STALE = MINUTE;
 
   private static final int MAX_GROUPS = 10_000;
@@ -42,7 +42,7 @@ final class RaftGroups implements Rule {
   private final Set<RaftGroup> failing = new LinkedHashSet<>();
   private final List<Listener> listeners = new ArrayList<>();
 
-  /** The first group with an id, and whether there are more. */
+  /** The id of each mesh's only named group; empty if it has several. */
   private final Map<MeshId, Optional<String>> onlyGroup = new HashMap<>();
 
   private RaftGroup last;
@@ -53,7 +53,7 @@ final class RaftGroups implements Rule {
     /** Called before the group knows its new leader. */
     default void onElected(RaftGroup group, Node leader, Span span, long now) {}
 
-    /** Called when a group in trouble commits, or has elected a leader. */
+    /** Called when a group with an open finding commits or elects a leader. */
     default void onRecovered(RaftGroup group, Span span) {}
   }
 
@@ -102,7 +102,7 @@ final class RaftGroups implements Rule {
     return new RaftGroup(key.mesh(), key.id(), now);
   }
 
-  /** Chooses the subjects of a group's findings. They stay while one is open. */
+  /** Chooses the subjects of a group's findings. They must not change while one is open. */
   void name(RaftGroup group) {
     boolean isOneOfSeveral =
         !group.id.isEmpty() && onlyGroup.getOrDefault(group.mesh, Optional.empty()).isEmpty();
@@ -147,7 +147,7 @@ final class RaftGroups implements Rule {
     }
   }
 
-  /** A follower counts for the majority, also if it sends no commits. */
+  /** Adds followers to the group. They count for the majority even if they send no commit spans. */
   private void onReplication(Span span, Node node, long now) {
     if (span.kind() == SpanKind.SERVER) {
       var unused = groupOf(span, node, now);

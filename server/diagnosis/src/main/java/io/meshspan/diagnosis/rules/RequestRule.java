@@ -17,7 +17,7 @@ import java.util.Collection;
 
 /** Compares services, their calls and their queues with their own past. */
 final class RequestRule implements Rule {
-  /** The tests count by the second. */
+  /** The detectors count by the second, so more frequent evaluations add nothing. */
   private static final long EVALUATE_EVERY = 900 * MILLI;
 
   private final BlindSpots blindSpots;
@@ -57,7 +57,7 @@ final class RequestRule implements Rule {
   @Override
   public void evaluate(long now) {
     requests.flush(now);
-    // What other rules find about a faulty service must join its incident before it is an alert.
+    // Other rules' findings about a faulty service must join its incident before they alert.
     if (Math.abs(now - evaluatedAt) >= EVALUATE_EVERY || faults.hasFaults()) {
       evaluatedAt = now;
       graph.update(now);

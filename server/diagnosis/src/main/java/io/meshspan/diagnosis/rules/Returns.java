@@ -14,9 +14,9 @@ import io.meshspan.diagnosis.verdict.Sentence;
 import io.meshspan.diagnosis.verdict.Verdict;
 import java.time.Duration;
 
-/** Decides what a gap was, once the node's process is back: a freeze, a silence, or nothing. */
+/** Classifies a gap once the node's process is back: a freeze, a silence, or only late spans. */
 final class Returns {
-  /** The spans that tell a gap's cause come in the first batches after it. */
+  /** The spans that reveal a gap's cause arrive within this time after it. */
   private static final long FIRST_BATCHES = SECOND;
 
   private final Reporter reporter;
@@ -47,12 +47,12 @@ final class Returns {
     }
   }
 
-  /** The same process is back, or one that cannot be told from it. */
+  /** Classifies a gap after which the same process, or an indistinguishable one, is back. */
   private void conclude(Node node, Absence absence, long now) {
     Gap gap = absence.gap;
     gap.coveringSpans().forEach(span -> absence.evidence.add(0, SpanRef.of(span, node.name())));
     gap.delayedCall().ifPresent(call -> absence.evidence.add(0, call));
-    // A caller without an answer counts twice: with the silence, it makes a freeze very likely.
+    // A delayed or unanswered call counts twice: with the silence, it makes a freeze very likely.
     int signs =
         gap.coveringSpans().size()
             + (gap.delayedCall().isPresent() ? 2 : 0)
@@ -62,7 +62,7 @@ final class Returns {
     if (absence.isOneOperation && absence.followsOperation) {
       reporter.withdraw(absence.topic, absence.since); // one slow operation after another
     } else if (!absence.isReported) {
-      // It was never missed: it is a replica, or its peers stood still too.
+      // It was not reported as missing: it is a replica, or its peers were silent too.
       if (signs > 1 && gap.isLong()) {
         absence.isReported = true;
         reporter.report(verdict(node, absence, PAUSE, Sentence.WAS_FROZEN, confidence), now);

@@ -7,14 +7,14 @@ import io.meshspan.diagnosis.node.Node;
 import io.meshspan.store.model.Span;
 import java.util.function.Consumer;
 
-/** Finds one kind of fault, or a few related ones. */
+/** Detects one kind of fault, or a few related ones. {@link Rules} registers all rules. */
 interface Rule {
-  /** Receives current spans. */
+  /** Receives each span on arrival. */
   interface Handler {
     void on(Span span, Node node, long now);
   }
 
-  /** Registers what a rule reads. */
+  /** The spans that a rule can subscribe to. A span is typed if the registry declares its name. */
   interface Subscriptions {
     /** Typed spans with one name. */
     void add(String spanName, Handler handler);
@@ -36,12 +36,12 @@ interface Rule {
 
   default void subscribe(Subscriptions spans) {}
 
-  /** Takes a finding that was open in an earlier run of the backend. */
+  /** Restores a finding that was open in an earlier run of the backend. */
   default void restore(Report open, long now) {}
 
   /**
-   * Whether it weighs the spans of some nodes against those of others. It is then not evaluated
-   * while spans are held up, as it would blame the wrong ones.
+   * Returns true if the rule compares nodes with each other. Such a rule is not evaluated while
+   * spans are delayed, because it would blame the wrong nodes.
    */
   default boolean comparesNodes() {
     return false;

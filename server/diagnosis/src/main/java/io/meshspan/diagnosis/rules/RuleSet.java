@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Rules behind their fences, and what each has subscribed to. */
+/** The registered rules and their subscriptions. Each rule runs inside a {@link Fence}. */
 final class RuleSet {
   private final Runnable onFailure;
   private final Map<String, Fence> fences = new LinkedHashMap<>();

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** All rules, and the pass over spans that feeds them. */
+/** Creates all rules, and dispatches spans to them. */
 public final class Rules {
   private final Nodes nodes;
   private final RuleSet rules;
@@ -52,7 +52,7 @@ public final class Rules {
     Runnable onOperationDropped = blindSpots.counter(BlindSpot.Reason.TOO_MANY_OPERATIONS);
     long minSlowdown = settings.minSlowdown().toNanos();
 
-    // Causes come before the rules that ask for them.
+    // Rules are evaluated in this order. A rule must come after those whose results it uses.
     LastContacts lastContacts = rules.add("nodes", new LastContacts(onLinkDropped));
     rules.add("nodes", new PeerReports(nodes, lastContacts));
     rules.add("absence", new AbsenceRule(nodes, reporter, settings.minSilence().toNanos()));
@@ -89,12 +89,12 @@ public final class Rules {
     }
   }
 
-  /** Continues a finding that was open in an earlier run, or in another backend. */
+  /** Restores a finding that was open in an earlier run, or in another backend. */
   public void restore(Report open, long now) {
     rules.forEach(rule -> rule.restore(open, now), now);
   }
 
-  /** Takes spans that arrive now. */
+  /** Processes spans that arrive at {@code now}. */
   public void observe(List<Span> batch, long now) {
     if (batch.isEmpty()) {
       return;
@@ -136,7 +136,7 @@ public final class Rules {
     }
   }
 
-  /** Spans were not observed, so that their absence proves nothing. */
+  /** Records that spans were dropped. Rules then do not report them as missing. */
   public void onSpansSkipped(long now) {
     nodes.onSpansSkipped(now);
     contacts.onSpansSkipped(now);
@@ -160,7 +160,7 @@ public final class Rules {
         now);
   }
 
-  /** A span without what no rule reads, to hold many of them. */
+  /** Returns a copy of the span with only the fields that rules read, to save memory. */
   public Span reduce(Span span, Resource resource) {
     List<Rule.Handler> handlers = rules.handlersOf(span.name());
     boolean isRead = handlers != null && !handlers.isEmpty();
@@ -186,17 +186,17 @@ public final class Rules {
         .build();
   }
 
-  /** Whether a mesh is starting, so that the absence of findings says little. */
+  /** Returns true if a mesh is still starting, so that faults may not be reported yet. */
   public boolean isForming(long now) {
     return nodes.isForming(now) || groups.isForming(now);
   }
 
-  /** Updates the counts of services that are not fully watched. */
+  /** Updates the counts of services that are not fully monitored. */
   public void countBlindSpots(long now) {
     requests.countBlindSpots(now);
   }
 
-  /** The services, with what is usual for them. */
+  /** Returns the services with their baselines. */
   public ServiceGraph services() {
     return requests.graph();
   }

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Divides members into the groups that belong together, given pairs that cannot reach each other.
- */
+/** Divides members into the sides of a partition, given the pairs that cannot reach each other. */
 final class Sides {
   /** With more groups than this, nodes that have had no contact stay apart. */
   private static final int MAX_GROUPS = 64;

@@ -19,14 +19,14 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Finds a member on which a declared operation is slower than on its peers now, and than on itself
- * before. It takes several slow operations in a row: a busy machine does not slow all of them.
+ * Finds a member on which an operation from the registry is slower than on its peers and than in
+ * its own past. It needs several slow operations in a row, because a busy machine slows only some.
  */
 final class SlowMemberRule implements Rule {
-  /** A declared operation always does about the same work. */
+  /** A short streak is enough, because such an operation always does about the same work. */
   private static final int MIN_STREAK = 4;
 
-  /** One operation is enough if it is rare and this much too slow. */
+  /** A single operation is enough if the operation is rare and exceeds the limit by this much. */
   private static final long MIN_EXCESS_OF_ONE = 2 * SECOND;
 
   private static final long RARE = 5 * SECOND;

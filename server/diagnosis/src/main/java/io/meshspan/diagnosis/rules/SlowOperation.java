@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** One operation on all nodes that perform it, to compare one of them with the others. */
+/** Compares one node's durations of an operation with those of its peers. */
 final class SlowOperation {
-  /** Operations that were held up together, as by a pause, all began within this time. */
+  /** A streak must last longer than this. Operations that one pause delays all begin within it. */
   private static final long MIN_STREAK = 1_500 * MILLI;
 
   private static final int SOME_PEERS = 32;
@@ -30,7 +30,10 @@ final class SlowOperation {
     this.name = name;
   }
 
-  /** Adds a node. If it was slow in an earlier run of the backend, its peers tell what is usual. */
+  /**
+   * Adds a node. If it was slow in an earlier run of the backend, its baseline comes from its
+   * peers.
+   */
   Timings add(Node node, boolean wasSlow, long now) {
     Timings timings = new Timings(node, this, now);
     timings.isReported = wasSlow;
@@ -38,7 +41,9 @@ final class SlowOperation {
     return timings;
   }
 
-  /** Returns false for an operation that cannot be judged yet. */
+  /**
+   * Gives a node that is already slow its peers' threshold. Returns false if they have none yet.
+   */
   boolean prepare(Timings own) {
     if (own.isReported && own.slowAbove == Long.MAX_VALUE) {
       own.slowAbove =
@@ -57,9 +62,9 @@ final class SlowOperation {
   }
 
   /**
-   * The median of what the operation takes on the peers; empty if none has performed it lately.
+   * Returns the median duration on the peers; empty if none has performed the operation recently.
    *
-   * @param startedAfter counts only peers that began one after this time of the spans
+   * @param startedAfter counts only peers that began an operation after this span time
    */
   OptionalLong ofPeers(Timings own, long startedAfter, long now) {
     long[] others =
@@ -88,7 +93,9 @@ final class SlowOperation {
     return own.lastStart - own.streakStart > MIN_STREAK;
   }
 
-  /** Reports a slow node. The finding outlasts the time between its operations. */
+  /**
+   * Reports a slow node. The finding stays open longer than the interval between its operations.
+   */
   void report(
       Timings own,
       long peers,

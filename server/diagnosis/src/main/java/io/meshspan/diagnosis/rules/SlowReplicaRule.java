@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Finds a replica that serves an operation slowly. Nothing is known about the operation, so its
- * past on all replicas says how many slow requests in a row are more than chance.
+ * Finds a replica that serves an operation slowly. The operation's durations on all replicas
+ * determine how many slow requests in a row are significant.
  */
 final class SlowReplicaRule implements Rule {
   private static final String KIND = "slow-replica";
@@ -32,7 +32,7 @@ final class SlowReplicaRule implements Rule {
   /** Less than one false finding a day at 10,000 requests a second. */
   private static final double MAX_CHANCE = 1e-10;
 
-  /** A shorter slowness may be a busy moment of the host. */
+  /** A shorter slowdown may be a load spike on the host. */
   private static final long LASTING = 10 * SECOND;
 
   private static final long IDLE = 30 * MINUTE;
@@ -64,7 +64,7 @@ final class SlowReplicaRule implements Rule {
   }
 
   private void onRequest(Span span, Node node, long now) {
-    // A request that fails has mostly waited for a timeout.
+    // A failed request has usually waited for a timeout.
     if (!node.service().hasReplicas()
         || span.failed()
         || span.name().length() > MAX_NAME

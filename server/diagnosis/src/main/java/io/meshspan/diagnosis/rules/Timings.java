@@ -8,7 +8,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** The durations of one operation on one node: what is usual, and its slow ones in a row. */
+/**
+ * The durations of one operation on one node: its baseline, and its current streak of slow ones.
+ */
 final class Timings {
   private static final int USUAL = 32;
   private static final int MAX_EVIDENCE = 4;
@@ -16,14 +18,14 @@ final class Timings {
   final Node node;
   final SlowOperation operation;
 
-  /** In floats, since there may be 100,000 of these. */
+  /** Floats save memory: there may be 100,000 instances. */
   private final float[] usual = new float[USUAL];
 
   private final float[] latest = new float[3];
   private long count;
   private long usualCount;
 
-  /** Longer ones are slow. */
+  /** The threshold above which a duration is slow. */
   long slowAbove = Long.MAX_VALUE;
 
   long lastAt;
@@ -56,7 +58,7 @@ final class Timings {
     this.lastAt = now;
   }
 
-  /** Returns whether the operation is slow. */
+  /** Records a duration, and returns true if it is slow. */
   boolean add(Span span, long nanos, long minSlowdown, long now) {
     interval = count < 2 ? now - lastAt : (3 * interval + (now - lastAt)) / 4;
     lastAt = now;
@@ -94,12 +96,17 @@ final class Timings {
     }
   }
 
-  /** Whether several of its latest operations were about as slow as those of another's streak. */
+  /**
+   * Returns true if several of its latest operations were about as slow as those in another node's
+   * streak.
+   */
   boolean wasAsSlowAs(Timings other) {
     return Integer.bitCount(slowBits) >= 3 && lastSlow >= other.fastestSlow / 2;
   }
 
-  /** What the operation takes at present. */
+  /**
+   * Returns the current duration: the fastest of the streak, or else the median of the last three.
+   */
   long present() {
     if (streak > 0) {
       return fastestSlow;

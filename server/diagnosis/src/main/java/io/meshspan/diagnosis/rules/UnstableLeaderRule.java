@@ -20,13 +20,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds a Raft group that elects a leader again and again, though the old one was running. */
+/** Finds a Raft group that keeps electing new leaders although the previous one was healthy. */
 final class UnstableLeaderRule implements Rule, RaftGroups.Listener {
   private static final String KIND = "unstable-leader";
   private static final int MIN_ELECTIONS = 4;
   private static final long WINDOW = 3 * MINUTE;
 
-  /** The time in which it shows that the old leader has stopped, crashed or is cut off. */
+  /** How long to wait for evidence that the previous leader has stopped, crashed or is cut off. */
   private static final long WAIT = 5 * SECOND;
 
   private static final int MAX_ELECTIONS = 50_000;
@@ -49,7 +49,7 @@ final class UnstableLeaderRule implements Rule, RaftGroups.Listener {
 
   @Override
   public void onElected(RaftGroup group, Node leader, Span span, long now) {
-    // An election that ends a time without a leader belongs to that finding.
+    // An election that ends a leaderless period belongs to that period's finding.
     if (group.leader != null
         && !group.isForming(now)
         && !group.isReported

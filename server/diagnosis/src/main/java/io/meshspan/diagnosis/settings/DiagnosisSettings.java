@@ -6,15 +6,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What the diagnosis leaves out, and its lower bounds. All other limits are learnt.
+ * What the diagnosis ignores, and the lower bounds of its thresholds. The thresholds themselves are
+ * learnt.
  *
- * @param ignoredServices names in which {@code *} stands for any text
- * @param minSilence a shorter time without spans is no finding; half of it is enough if a peer
+ * @param ignoredServices names in which {@code *} matches any text
+ * @param minSilence a shorter time without spans is not reported; half of it is enough if a peer
  *     cannot reach the node
- * @param minSlowdown a slow node takes twice the usual time, and this much more
+ * @param minSlowdown a node is slow if it takes twice the normal time plus this much
  * @param clockTolerance clocks may differ by this much
  * @param noLeaderFor a Raft group may be without a leader for this long
- * @param minErrorShare a service fails if at least this share of its requests does, 0 to 1
+ * @param minErrorShare the share of failed requests from which a service is reported, 0 to 1
  */
 public record DiagnosisSettings(
     Set<String> ignoredKinds,

@@ -98,7 +98,7 @@ record Entry(int line, String key, List<Value> values) {
       end++;
     }
     String value = text.substring(start, end).strip();
-    // Read as a name, a misplaced setting would be lost without a word.
+    // Otherwise a misplaced setting would silently be read as a name.
     if (value.contains(": ") || value.endsWith(":") || value.contains("=") || value.contains(";")) {
       throw isInBrackets && number > line
           ? unclosedList()

@@ -9,7 +9,7 @@ public final class InvalidSettingsException extends RuntimeException {
     super("line " + line + ": " + message);
   }
 
-  /** A part of the file for a message. */
+  /** Quotes and shortens a part of the file for a message. */
   static String quote(String text) {
     return text.codePointCount(0, text.length()) <= MAX_QUOTED
         ? '"' + text + '"'

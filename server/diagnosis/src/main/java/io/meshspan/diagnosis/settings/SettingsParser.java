@@ -36,8 +36,8 @@ public final class SettingsParser {
   private final BiFunction<String, Collection<String>, Optional<String>> nearestName;
 
   /**
-   * @param kinds all kinds of findings
-   * @param nearestName finds the name that a mistyped one stands for
+   * @param kinds all kinds of finding
+   * @param nearestName suggests the intended name for a mistyped one
    */
   public SettingsParser(
       Set<String> kinds, BiFunction<String, Collection<String>, Optional<String>> nearestName) {
@@ -73,7 +73,10 @@ public final class SettingsParser {
         entries.containsKey(ERRORS) ? share(entries.get(ERRORS)) : defaults.minErrorShare());
   }
 
-  /** Case and the way of joining words do not matter: {@code minSilence}, {@code MIN_SILENCE}. */
+  /**
+   * Returns the canonical name, ignoring case and separators: {@code minSilence} and
+   * {@code MIN_SILENCE} both match.
+   */
   private String known(String what, String name, Collection<String> names, int line) {
     for (String each : names) {
       if (letters(each).equals(letters(name))) {

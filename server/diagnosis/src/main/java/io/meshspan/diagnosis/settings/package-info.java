@@ -1,2 +1,2 @@
-/** What an operator can set. */
+/** The settings of the diagnosis, and their parser. */
 package io.meshspan.diagnosis.settings;

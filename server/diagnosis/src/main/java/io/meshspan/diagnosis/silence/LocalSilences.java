@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The silences of one backend, in memory and perhaps in a file. */
+/** The silences of a single backend, in memory and optionally in a file. */
 final class LocalSilences implements SilenceStore {
   private final Clock clock;
   private final Optional<StateFile> file;

@@ -2,12 +2,12 @@ package io.meshspan.diagnosis.silence;
 
 import java.util.List;
 
-/** Where silences are kept. One thread at a time changes it; any may read it. */
+/** Stores silences. One thread at a time may write; any thread may read. */
 public interface SilenceStore {
   /** Oldest first; some may have ended. Never blocks. */
   List<Silence> all();
 
-  /** Learns what other backends have changed. */
+  /** Reloads the changes of other backends. */
   void refresh();
 
   void add(Silence silence);

@@ -102,10 +102,10 @@ public final class Silences {
   }
 
   /**
-   * The ids of silences, by the ids of the findings that they mute. A silence mutes what it matches
-   * and the consequences of that, unless they had ended before it was created.
+   * Returns the id of the muting silence for each muted finding's id. A silence mutes the findings
+   * that it matches and their consequences, unless they ended before it was created.
    *
-   * @param findings with their causes
+   * @param findings must include their causes
    */
   public Map<Long, String> silencedBy(List<Finding> findings) {
     List<Silence> active = active();

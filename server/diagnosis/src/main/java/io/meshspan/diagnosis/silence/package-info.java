@@ -1,5 +1,5 @@
 /**
- * Silences: an operator's decision that some findings wake nobody for a time. A silence never
- * changes a finding. Knows findings and one file; knows no network.
+ * Silences, with which an operator mutes alerts for some findings for a time. A silence never
+ * changes a finding.
  */
 package io.meshspan.diagnosis.silence;

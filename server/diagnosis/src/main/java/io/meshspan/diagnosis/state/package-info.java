@@ -1,4 +1,2 @@
-/**
- * Small files in the data directory that keep state across restarts. Knows JSON, not its meaning.
- */
+/** Small JSON files in the data directory that keep state across restarts. */
 package io.meshspan.diagnosis.state;

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Writes findings together with what was watched and what was not. */
+/** Writes findings together with the coverage. */
 public final class SummaryJson {
   /** The reason in {@code notWatched} if the requested mesh has neither nodes nor findings. */
   public static final String UNKNOWN_MESH = "unknown_mesh";
@@ -24,7 +24,7 @@ public final class SummaryJson {
   private final Coverage coverage;
 
   /**
-   * @param findings all of them: a mesh may have findings, but no nodes any more
+   * @param findings all findings, since a mesh may have findings but no nodes any more
    */
   public SummaryJson(List<Finding> findings, Coverage coverage) {
     this.coverage = coverage;
@@ -37,7 +37,7 @@ public final class SummaryJson {
     return meshes.keySet().stream().map(MeshId::new).toList();
   }
 
-  /** Says that no mesh has this name, and which meshes there are. */
+  /** Returns the message for an unknown mesh, which lists the known ones. */
   public String unknownMesh(String name) {
     List<String> names = meshes.keySet().stream().limit(MAX_NAMED_MESHES).toList();
     return "there is no mesh \""
@@ -70,7 +70,7 @@ public final class SummaryJson {
     ArrayNode sizes = json.putArray("meshes");
     meshes.forEach((name, nodes) -> sizes.addObject().put("name", name).put("nodes", nodes));
     ArrayNode notWatched = json.putArray("notWatched");
-    // No error: the store may know a mesh that has sent nothing since the backend's start.
+    // Not an error: the store may know a mesh that has sent nothing since the backend started.
     mesh.filter(name -> !meshes.containsKey(name))
         .ifPresent(name -> add(notWatched, UNKNOWN_MESH, 1, unknownMesh(name)));
     coverage

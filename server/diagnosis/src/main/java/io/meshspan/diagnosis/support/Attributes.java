@@ -18,7 +18,8 @@ public final class Attributes {
   }
 
   private static AttributeValue find(List<Attribute> attributes, String key) {
-    // Decoders share keys, so their hash codes are known, and spare a load of their characters.
+    // Decoders intern keys, so their hash codes are cached and cheaper to compare than the
+    // characters.
     int hash = key.hashCode();
     for (int i = 0; i < attributes.size(); i++) {
       String each = attributes.get(i).key();

@@ -14,10 +14,10 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
- * A map that makes room for a new entry by evicting the entries that were used least recently.
+ * A map of bounded size that evicts the least recently used entries.
  *
  * @param <K> the key
- * @param <V> the value, which knows when it was last used
+ * @param <V> the value, which holds the time of its last use
  */
 public final class BoundedMap<K, V> {
   /** An entry that was used within this time is not idle. */
@@ -38,7 +38,7 @@ public final class BoundedMap<K, V> {
    * Creates a map.
    *
    * @param onActiveEvicted runs for each evicted entry that was not idle
-   * @param onEvicted takes each evicted entry
+   * @param onEvicted receives each evicted value
    */
   public BoundedMap(
       int limit, ToLongFunction<V> usedAt, Runnable onActiveEvicted, Consumer<V> onEvicted) {
@@ -65,7 +65,7 @@ public final class BoundedMap<K, V> {
     return value;
   }
 
-  /** Evicts a fiftieth at a time, since finding the oldest means visiting all. */
+  /** Evicts 2 % at a time, because finding the oldest entries takes a full scan. */
   private void evict(long now) {
     int count = 1 + limit / 50;
     long[] times = entries.values().stream().mapToLong(usedAt).toArray();

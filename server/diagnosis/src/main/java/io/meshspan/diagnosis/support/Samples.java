@@ -3,7 +3,7 @@ package io.meshspan.diagnosis.support;
 import java.util.Arrays;
 import java.util.function.LongPredicate;
 
-/** The latest values of a measure. */
+/** A ring buffer of the latest values. */
 public final class Samples {
   private final int capacity;
   private long[] values = new long[4]; // grows, since most links and functions are rarely used
@@ -35,8 +35,8 @@ public final class Samples {
   }
 
   /**
-   * The probability of at least so many failures, if these values are earlier outcomes: the tail of
-   * a binomial distribution.
+   * Returns the probability of at least this many failures, at the failure rate of the stored
+   * values: the upper tail of a binomial distribution.
    */
   public double chanceOf(LongPredicate isFailure, int failures, int trials) {
     double rate = (Arrays.stream(values, 0, size).filter(isFailure).count() + 0.5) / (size + 1);

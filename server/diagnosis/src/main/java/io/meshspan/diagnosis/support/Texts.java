@@ -3,13 +3,13 @@ package io.meshspan.diagnosis.support;
 import java.util.Collection;
 import java.util.List;
 
-/** Texts that come from spans. */
+/** Shortens and joins texts for sentences. */
 public final class Texts {
   private static final int MAX_LISTED = 6;
 
   private Texts() {}
 
-  /** Cuts at a whole character, and marks the cut. */
+  /** Truncates a text at a code point, and appends an ellipsis. */
   public static String shortened(String text, int length) {
     if (text.length() <= length + 1) {
       return text;

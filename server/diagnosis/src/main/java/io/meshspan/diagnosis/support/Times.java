@@ -8,12 +8,12 @@ public final class Times {
   public static final long SECOND = 1_000 * MILLI;
   public static final long MINUTE = 60 * SECOND;
 
-  /** Before any span; far enough from the minimum to subtract from. */
+  /** A time before any span. Unlike {@code Long.MIN_VALUE}, it is safe in subtractions. */
   public static final long NEVER = 0;
 
   private Times() {}
 
-  /** A span's time within a range in which sums and differences do not overflow. */
+  /** Clamps a span's time to a range in which sums and differences do not overflow. */
   public static long bounded(long epochNanos) {
     return Math.max(0, Math.min(epochNanos, Long.MAX_VALUE / 2));
   }

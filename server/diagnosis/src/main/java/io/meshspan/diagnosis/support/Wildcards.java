@@ -4,7 +4,7 @@ package io.meshspan.diagnosis.support;
 public final class Wildcards {
   private Wildcards() {}
 
-  /** Never backtracks: names come from spans. */
+  /** Matches without backtracking, because the text comes from spans and is untrusted. */
   public static boolean matches(String pattern, String text) {
     String[] parts = pattern.split("\\*", -1);
     if (parts.length == 1 || !text.startsWith(parts[0])) {

@@ -1,2 +1,2 @@
-/** Small tools that the model of nodes and the rules share. */
+/** Utilities that the other packages share. */
 package io.meshspan.diagnosis.support;

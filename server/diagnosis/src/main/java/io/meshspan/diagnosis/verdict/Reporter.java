@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Turns the verdicts of rules into findings. */
+/** The rules' interface to the finding log: opens, confirms and ends findings. */
 public final class Reporter {
   private final FindingLog log;
   private final FindingKinds kinds;
@@ -70,7 +70,7 @@ public final class Reporter {
     log.expire(topic);
   }
 
-  /** Keeps a finding open as it is. */
+  /** Extends a finding's expiry, if it is open. */
   public void keep(Topic topic, long now) {
     log.keep(topic, now);
   }
@@ -83,7 +83,7 @@ public final class Reporter {
     return log.isOpen(topic);
   }
 
-  /** The open finding of a topic. */
+  /** Returns the open finding with this key. */
   public Optional<Report> find(Topic topic) {
     return log.find(topic);
   }
@@ -116,12 +116,15 @@ public final class Reporter {
         .map(each -> node.topic(each.name()));
   }
 
-  /** Notes a change, which is shown with the findings that it may cause within a time. */
+  /**
+   * Records a change, to be shown with the findings that it may cause within {@code reach}
+   * nanoseconds.
+   */
   public void changed(Change change, long reach, Predicate<Topic> mayCause) {
     log.changed(change, reach, mayCause);
   }
 
-  /** Notes a change of a node, which is shown with the findings about it that follow. */
+  /** Records a change of a node, to be shown with the findings about it that follow. */
   public void changed(Node node, Statement statement, Span span) {
     MeshId mesh = node.mesh();
     String name = node.name();
@@ -133,7 +136,7 @@ public final class Reporter {
                 && topic.subjects().stream().anyMatch(each -> each.nodes().contains(name)));
   }
 
-  /** Notes a change of a mesh, which is shown with the findings of one kind that follow. */
+  /** Records a change of a mesh, to be shown with the findings of one kind that follow. */
   public void changed(MeshId mesh, String kind, Statement statement, Span span) {
     log.changed(
         new Change(

@@ -6,7 +6,7 @@ import io.meshspan.diagnosis.finding.Topic;
 import java.util.List;
 
 /**
- * What a rule concludes. Times are those of the spans.
+ * A fault that a rule has detected. Times are those of the spans.
  *
  * @param lastSeen when the fault was last seen
  */

@@ -1,2 +1,2 @@
-/** What rules conclude, as values, and the sentences that users read. */
+/** How rules report faults, and the sentences that users read. */
 package io.meshspan.diagnosis.verdict;

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** A typed value: OTLP's {@code AnyValue}. */
 public sealed interface AttributeValue {
-  /** The most levels of a value in a store on disk. A value that is no list or map has one. */
+  /** The maximum nesting depth of a value in a store on disk. A scalar has depth 1. */
   int MAX_LEVELS = 100;
 
   /**

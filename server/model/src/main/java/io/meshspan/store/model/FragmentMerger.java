@@ -14,7 +14,8 @@ import java.util.Set;
  * differ. Fragments have no links, trace state, flags or dropped counts. Not thread-safe.
  */
 public final class FragmentMerger {
-  // For all spans with one id. They bound the work for a fragment, since a merge copies the span.
+  // Limits for all spans with one id. They bound the work per fragment, since a merge copies the
+  // span.
   private static final int MAX_FRAGMENTS = 1_024;
   private static final long MAX_HEAP_BYTES = 4L << 20;
 
@@ -63,7 +64,7 @@ public final class FragmentMerger {
     return change;
   }
 
-  /** Whether a span is whole, or a fragment that can be measured on its own. */
+  /** Returns true if a span is not a fragment, or is one with a known start and end. */
   public static boolean isComplete(Span span) {
     return span.fragment().isEmpty() || new PartialSpan(span).isComplete();
   }

@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The fragments of a span so far, with the rules for adding one. A field keeps its first value, an
- * attribute gets its last, and events are united. Not thread-safe.
+ * The fragments of a span merged so far. A field keeps its first value, an attribute its last, and
+ * events are combined. Not thread-safe.
  *
  * <p>Source: Zipkin's {@code Trace.merge}.
  */
@@ -50,7 +50,7 @@ final class PartialSpan {
     return Math.max(1, fragment.merged().size());
   }
 
-  /** Whether the span can be measured. Once true, it stays true. */
+  /** Returns true if start and end are known. Once true, it stays true. */
   boolean isComplete() {
     // Sending or receiving a message may have no duration.
     boolean isMessage = span.kind() == SpanKind.PRODUCER || span.kind() == SpanKind.CONSUMER;
@@ -60,7 +60,7 @@ final class PartialSpan {
     return fragment.start() != TimeSource.NONE && hasEnd;
   }
 
-  /** Whether nothing says that a fragment with the same id belongs to another span. */
+  /** Returns true unless a field shows that a fragment with the same id belongs to another span. */
   boolean matches(PartialSpan other) {
     boolean isSameIpVersion = address.contains(":") == other.address.contains(":");
     return agree(fragment.shared(), other.fragment.shared(), Shared.UNKNOWN)

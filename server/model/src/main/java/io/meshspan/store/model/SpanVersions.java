@@ -41,7 +41,10 @@ public final class SpanVersions {
     };
   }
 
-  /** One for each fragment of a span. Segments store them, so the function must never change. */
+  /**
+   * Returns one hash for each fragment of a span. Segments store them, so the function must never
+   * change.
+   */
   static List<Long> fingerprints(Span span) {
     SpanFragment fragment = span.fragment().orElseThrow();
     if (!fragment.merged().isEmpty()) {

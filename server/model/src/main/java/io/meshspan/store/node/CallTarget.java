@@ -12,11 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a client, producer or consumer span talks to, as far as the span tells. It names
- * dependencies that send no spans, in findings and on the service map alike.
+ * The target of a client, producer or consumer span, from its attributes. Findings and the service
+ * map both use it to name dependencies that send no spans.
  *
- * @param name such as {@code PostgreSQL orders}, {@code Kafka payments} or {@code
- *     maps.example:8443}
+ * @param name such as {@code PostgreSQL orders} or {@code maps.example:8443}
  * @param address host and port; "" if unknown
  */
 @SuppressWarnings("EnumOrdinal") // an index within this class
@@ -41,7 +40,7 @@ public record CallTarget(Type type, String name, String address) {
     URL("url.full", "http.url"),
     RPC_SERVICE("rpc.service");
 
-    /** The current conventions come first, and win. */
+    /** In order of precedence, current conventions first. */
     @SuppressWarnings("ImmutableEnumChecker") // List.of
     private final List<String> keys;
 
@@ -104,7 +103,7 @@ public record CallTarget(Type type, String name, String address) {
     return KEYS.containsKey(key);
   }
 
-  /** Returns nothing if the span does not say what it talks to. */
+  /** Returns empty if the span does not name its target. */
   public static Optional<CallTarget> of(Span span) {
     String[] values = read(span.attributes());
     String address = address(values);

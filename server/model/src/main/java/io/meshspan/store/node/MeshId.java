@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The nodes that share names and may be compared.
+ * Identifies a mesh: a set of nodes that share a namespace and may be compared.
  *
  * @param name environment, Kubernetes cluster and service namespace, as far as they are set, such
  *     as {@code production/eu}
@@ -34,12 +34,12 @@ public record MeshId(String name) implements Comparable<MeshId> {
     return name.isEmpty() ? DEFAULT : new MeshId(name);
   }
 
-  /** A name among those of several meshes: {@code node-1@eu}. The default mesh adds nothing. */
+  /** Appends the mesh to a name, as in {@code node-1@eu}. The default mesh is not appended. */
   public String qualify(String local) {
     return equals(DEFAULT) ? local : local + "@" + name;
   }
 
-  /** Tries identity first: the diagnosis compares meshes for most spans, and shares their ids. */
+  /** Checks identity first: the diagnosis compares meshes for most spans, and reuses their ids. */
   @Override
   public boolean equals(Object other) {
     return this == other || (other instanceof MeshId mesh && name.equals(mesh.name));

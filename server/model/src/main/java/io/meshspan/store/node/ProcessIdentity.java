@@ -6,14 +6,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One run of a program, as far as its resource tells. Absent texts are "".
+ * Identifies a process by its resource. Absent texts are "".
  *
  * @param nodeId the resource's {@code mesh.node.id}
  * @param replica its pod, else its instance id, else its host
  * @param label a short form of {@code replica} for display; see {@link NodeLabels}
- * @param run tells the processes of one node apart
+ * @param run distinguishes the processes of one node
  * @param showsRestarts whether {@code run} is known to change with each process
- * @param release changes when the node is deployed again, and stays when its process restarts
+ * @param release changes with a deployment, but not with a restart
  */
 public record ProcessIdentity(
     MeshId mesh,
@@ -59,7 +59,7 @@ public record ProcessIdentity(
         .collect(Collectors.joining());
   }
 
-  /** The node of this process's spans that name none themselves. */
+  /** Returns the node of this process's spans that have no node id of their own. */
   public NodeKey key() {
     return nodeId.isEmpty()
         ? new NodeKey(mesh, service, replica, false)
@@ -67,8 +67,8 @@ public record ProcessIdentity(
   }
 
   /**
-   * The node of a span. An id that only spans have, such as a Raft peer's {@code n0}, is unique in
-   * its service alone.
+   * Returns the node of a span. An id that only spans have, such as a Raft peer's {@code n0}, is
+   * unique only within its service.
    *
    * @param spanNodeId the span's own {@code mesh.node.id}; "" for none
    */
@@ -79,8 +79,8 @@ public record ProcessIdentity(
   }
 
   /**
-   * Whether a span's own id says more than the resource. Start and stop spans have the service's
-   * name as their id if none is set.
+   * Returns true if a span's id names another node than the resource does. Start and stop spans use
+   * the service's name if no id is set.
    */
   public boolean namesOtherNode(String spanNodeId) {
     String id = spanNodeId.strip();

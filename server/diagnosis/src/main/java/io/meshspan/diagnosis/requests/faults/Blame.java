@@ -13,11 +13,11 @@ import io.meshspan.store.node.CallTarget;
 import java.util.Collection;
 
 /**
- * Decides whether bad calls are the fault of the callee or of the caller. A process that is starved
- * or cut off has bad calls on its other edges too. In doubt it is the callee.
+ * Decides whether the caller or the callee causes bad calls. A process that is starved or cut off
+ * also has bad calls on its other edges. Without clear evidence, the callee is blamed.
  */
 final class Blame {
-  /** An edge with this many votes is a full witness. */
+  /** An edge with this many observations has full weight as evidence. */
   private static final double ENOUGH_VOTES = 3;
 
   private static final int MAX_WITNESSES = 32;
@@ -29,24 +29,24 @@ final class Blame {
   private Blame() {}
 
   /**
-   * The caller or the callee of a signal's edge.
+   * Returns the caller or the callee of a signal's edge.
    *
-   * @param before who was blamed so far, and stays so in doubt; null for nobody
+   * @param before the component blamed so far, which is preferred; null if there is none
    */
   static Component of(Signal signal, Component before) {
     if (before != null && !signal.test.isOngoing()) {
-      return before; // the witnesses may have recovered first
+      return before; // the other edges may have recovered first
     }
     Edge edge = signal.edge;
     Witnesses ofCaller = witnesses(edge.caller.outgoing(), signal);
     double caller = ofCaller.agreement();
     double callee = witnesses(edge.callee.incoming(), signal).agreement();
     boolean isAccused = ofCaller.agreeing() >= 0.5;
-    // A caller that waits for a database's connections is slow itself, and makes its callers wait.
+    // A caller that waits for database connections has a high own time, and delays its callers.
     if (signal.measure == Measure.CALL_TIME && edge.callee instanceof TracedService service) {
       double ownTime = agreement(edge.caller.ownTime, signal);
       isAccused |= ownTime >= 0.25;
-      // Good times in these clear nobody: a fault may delay only one direction.
+      // These only add blame. Good times prove nothing, as a fault may delay only one direction.
       caller += Math.max(ownTime, strongest(edge.caller.incoming(), signal)) / 2;
       callee +=
           Math.max(agreement(service.ownTime, signal), strongest(service.outgoing(), signal)) / 2;
@@ -56,7 +56,7 @@ final class Blame {
   }
 
   private record Witnesses(double agreeing, double all) {
-    /** A half without any. */
+    /** Returns the share of other edges that are bad too; 0.5 if there are none. */
     double agreement() {
       return (agreeing + 0.25) / (all + 0.5);
     }
@@ -86,10 +86,10 @@ final class Blame {
         .orElse(0);
   }
 
-  /** From 0 to 1: how far a witness has had as many bad requests as the signal since its change. */
+  /** Returns, from 0 to 1, how far another signal has been as bad as this one since its change. */
   private static double agreement(Signal witness, Signal signal) {
     Tally votes = votes(witness, signal);
-    // Measured against a small share, any noise would agree.
+    // The lower bound keeps noise from matching a small share.
     return weight(votes) * Math.min(1, votes.share() / Math.max(0.5, signal.shift().share()));
   }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** Decides which fault is a consequence of which. */
 final class Causes {
-  /** A fault that begins later than this after another is one of its own. */
+  /** A fault that begins this much later than another is independent of it. */
   private static final long REACH = 5 * MINUTE;
 
   /** A consequence may be seen this long before its cause. */
@@ -21,7 +21,7 @@ final class Causes {
   private final Map<Fault, Impact> impacts;
   private final Map<Fault, Fault> causes = new HashMap<>();
 
-  /** Links the faults of a map that iterates in a stable order. */
+  /** Links the faults. The map must have a stable iteration order. */
   Causes(Map<Fault, Impact> impacts) {
     this.impacts = impacts;
     List<Fault> strongestFirst =
@@ -43,7 +43,7 @@ final class Causes {
     return Optional.ofNullable(causes.get(effect));
   }
 
-  /** Whether it explains more than hints. */
+  /** Returns true if it causes a fault other than incomplete requests. */
   boolean hasConsequences(Fault cause) {
     return causes.entrySet().stream()
         .anyMatch(
@@ -79,7 +79,7 @@ final class Causes {
     if (isSlowForCertain(effect)) {
       return false;
     }
-    // Time that is lost between two processes may be either one's, so the stronger fault leads.
+    // Latency between two processes may be due to either, so the stronger fault is the cause.
     if (cause.kind.isSlowness()
         && effect.kind.isSlowness()
         && (cause.kind == FaultKind.SLOW_CALLS || effect.kind != FaultKind.SLOW_SERVICE)) {
@@ -88,7 +88,10 @@ final class Causes {
     return cause.kind != FaultKind.QUEUE_DELAY && impacts.get(cause).reaches(effect.culprit);
   }
 
-  /** A starved process delays some of its calls, but not all, and not those of others. */
+  /**
+   * Returns true if the dependency itself is slow. A starved caller would delay only some of its
+   * own calls.
+   */
   private static boolean isSlowForCertain(Fault fault) {
     return fault.kind == FaultKind.SLOW_DEPENDENCY
         && (fault.edges().size() > 1 || fault.main().shift().share() >= 0.9);
@@ -101,7 +104,10 @@ final class Causes {
         || calls(other.culprit, one.culprit);
   }
 
-  /** A request that ends early is a hint: any fault nearby, or a deeper hint, is a better lead. */
+  /**
+   * Incomplete requests are only a hint. Any nearby fault, or a hint further downstream, explains
+   * them.
+   */
   private boolean explainsSkippedCalls(Fault cause, Fault effect) {
     if (cause.kind != FaultKind.INCOMPLETE_REQUESTS) {
       return cause.culprit.equals(effect.culprit) || areNeighbours(cause, effect);

@@ -16,9 +16,9 @@ import io.meshspan.store.node.MeshId;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Notes new versions, to be shown with findings about their service and what it calls. */
+/** Records deployments, to be shown with findings about the service and its dependencies. */
 public final class Deployments {
-  /** A new version is slow for a minute before that counts, and a rollout takes longer still. */
+  /** Long enough for the warm-up of a new version and for a rollout. */
   private static final long REACH = 10 * MINUTE;
 
   private Deployments() {}

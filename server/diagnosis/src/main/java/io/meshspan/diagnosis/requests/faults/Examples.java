@@ -9,13 +9,13 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Sums up bad requests. */
+/** Summarizes example requests. */
 final class Examples {
   private static final Pattern NUMBER = Pattern.compile("\\p{XDigit}*\\d[\\p{XDigit}-]*");
 
   private Examples() {}
 
-  /** Those with the most frequent key; none if there are none. */
+  /** Returns the requests with the most frequent key. */
   static <K> List<BadRequest> mostFrequent(List<BadRequest> all, Function<BadRequest, K> key) {
     return all.stream()
         .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
@@ -25,7 +25,9 @@ final class Examples {
         .orElse(List.of());
   }
 
-  /** The one with the median time, of the most frequent operation or call. */
+  /**
+   * Returns the request with the median time, among those of the most frequent operation or call.
+   */
   static BadRequest typical(List<BadRequest> all) {
     List<BadRequest> sorted =
         mostFrequent(all, BadRequest::label).stream()
@@ -34,7 +36,7 @@ final class Examples {
     return sorted.get(sorted.size() / 2);
   }
 
-  /** The most frequent error, whatever numbers and ids it has; "" if there is none. */
+  /** Returns the most frequent error, ignoring numbers and ids in it; "" if there is none. */
   static String error(List<BadRequest> all) {
     List<BadRequest> most =
         mostFrequent(

@@ -16,7 +16,7 @@ import java.util.function.ToDoubleFunction;
 
 /** The changed signals of one kind that are blamed on one service or dependency. */
 final class Fault {
-  /** A pooled signal speaks for a fault unless a narrower one has a clearly larger share. */
+  /** A pooled signal represents the fault unless a narrower one has a clearly larger share. */
   private static final double NEARLY = 0.8;
 
   final FaultKind kind;
@@ -26,7 +26,7 @@ final class Fault {
   /** When its finding began. */
   long since = Long.MAX_VALUE;
 
-  /** 0 until it is asked for, which is after the last signal was added. */
+  /** Computed on first use, after the last signal was added. */
   private double evidence;
 
   Fault(FaultKind kind, Component culprit) {
@@ -51,7 +51,10 @@ final class Fault {
     return signals.stream().mapToLong(each -> each.shift().lastBad()).max().orElse(since);
   }
 
-  /** Signals of one edge or service share their votes, so only the strongest of them counts. */
+  /**
+   * Sums the evidence. Signals of one edge or service share observations, so only the strongest of
+   * each counts.
+   */
   double evidence() {
     evidence = evidence == 0 ? sumOverSources(Shift::evidence) : evidence;
     return evidence;
@@ -72,7 +75,7 @@ final class Fault {
     return bySource.values().stream().mapToDouble(Double::doubleValue).sum();
   }
 
-  /** The signal that describes it best: the widest of those with about the highest share. */
+  /** Returns the most representative signal: the widest of those with about the highest share. */
   Signal main() {
     double highest = signals.stream().mapToDouble(each -> each.shift().share()).max().orElse(0);
     boolean isOneOperation =

@@ -7,9 +7,9 @@ import io.meshspan.diagnosis.changepoint.ChangeTest;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.requests.graph.TracedService;
 
-/** How far the finding of a fault can be trusted. */
+/** Computes the confidence of a finding about a service. */
 final class FaultConfidence {
-  /** By then it is more than a restart of a database or a busy moment. */
+  /** A fault that lasts this long is more than a database restart or a load spike. */
   private static final long LASTING = 30 * SECOND;
 
   /** A deployment may leave a service without a replica for about a minute. */
@@ -20,7 +20,10 @@ final class FaultConfidence {
 
   private FaultConfidence() {}
 
-  /** The second sign is that it lasts, and for a slowness also that whole requests are slow. */
+  /**
+   * A fault is very likely if it lasts and has strong evidence. A slowdown must also affect whole
+   * requests.
+   */
   static Confidence of(Fault fault, Impact impact, Causes causes) {
     if (fault.kind == FaultKind.INCOMPLETE_REQUESTS
         || (fault.kind.isSlowness()

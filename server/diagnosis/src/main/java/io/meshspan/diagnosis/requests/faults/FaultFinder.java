@@ -17,13 +17,16 @@ import java.util.stream.Stream;
 
 /** Groups the changed signals into faults. */
 final class FaultFinder {
-  /** A queue whose messages come this much faster than usual is working off a batch. */
+  /**
+   * A queue whose message rate has grown by this factor is processing a batch, which is not a
+   * fault.
+   */
   private static final double BATCH = 2;
 
   /** One user's retries can end early a dozen times in a row. */
   private static final int MIN_INCOMPLETE = 20;
 
-  /** Calls are usual if fewer requests than this went without them. */
+  /** Skipping calls is reported only if a smaller share of requests skipped them before. */
   private static final double RARE = 0.1;
 
   private final List<Signal> suspicious;
@@ -38,7 +41,7 @@ final class FaultFinder {
   /**
    * Finds the faults.
    *
-   * @param before those of the last evaluation
+   * @param before the faults of the last evaluation
    */
   static List<Fault> find(List<Signal> suspicious, List<Fault> before) {
     Map<Signal, Component> blamed = new HashMap<>();
@@ -96,20 +99,26 @@ final class FaultFinder {
         .add(signal);
   }
 
-  /** Heavy requests on top of the usual ones, such as a nightly batch, harm nobody. */
+  /**
+   * Additional heavy requests, such as a nightly batch, are not a fault while normal ones stay
+   * fast.
+   */
   private static boolean isMoreTraffic(Signal signal) {
     return signal.shift().isMoreTraffic()
         || Examples.most(signal.examples(), each -> each.narrowest().shift().isMoreTraffic());
   }
 
-  /** A long poll may show itself only after its first slow requests. */
+  /** A long poll may be recognised only after its first slow requests. */
   static boolean waitsByDesign(Signal signal) {
     return Examples.most(
         signal.examples(),
         each -> each.narrowest().operation().filter(operation -> operation.waits).isPresent());
   }
 
-  /** Then that place is the better lead, and chance has made a second one slow. */
+  /**
+   * Returns true if the service's own time or one of its calls is slow. That is more specific than
+   * a stall.
+   */
   private boolean hasOneSlowPlace(TracedService service) {
     return suspicious.stream()
         .filter(each -> each.service.equals(service) && each.test.isChanged())
@@ -122,7 +131,7 @@ final class FaultFinder {
       add(FaultKind.UNANSWERED_CALLS, Blame.of(signal, blamed.get(signal)), signal);
     } else if (callee instanceof Dependency) {
       add(FaultKind.FAILING_DEPENDENCY, callee, signal);
-    } else if (!failsRequests(callee)) { // else its server spans were merely not joined
+    } else if (!failsRequests(callee)) { // otherwise the calls did arrive, but their server spans were not joined
       add(FaultKind.UNANSWERED_CALLS, callee, signal);
     }
   }
@@ -154,8 +163,8 @@ final class FaultFinder {
   }
 
   /**
-   * A database that rejects the statements of one service works. The service's own failures have
-   * the error, if it serves requests.
+   * A database that rejects only one service's statements is healthy. If that service serves
+   * requests, its own finding shows the error.
    */
   private static boolean isOneCallersMistake(Fault fault) {
     return fault.kind == FaultKind.FAILING_DEPENDENCY

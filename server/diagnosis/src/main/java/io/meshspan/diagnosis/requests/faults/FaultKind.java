@@ -2,7 +2,9 @@ package io.meshspan.diagnosis.requests.faults;
 
 import java.util.Locale;
 
-/** The kinds of finding about services. Of two at one service, the earlier here is the cause. */
+/**
+ * The kinds of finding about services. If one service has two, the one declared first is the cause.
+ */
 enum FaultKind {
   SLOW_DEPENDENCY,
   SLOW_SERVICE,

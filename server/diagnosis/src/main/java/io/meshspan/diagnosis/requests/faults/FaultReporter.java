@@ -43,7 +43,10 @@ public final class FaultReporter {
 
   private List<Fault> faults = List.of();
 
-  /** A finding, its signals, and the topic of its fault; that differs for an affected service. */
+  /**
+   * A reported finding, its signals, and the key of its fault. For an affected service, that is the
+   * key of the cause.
+   */
   private record Reported(Verdict verdict, List<Signal> signals, Topic fault) {}
 
   public FaultReporter(Signals signals, Reporter reporter, Runnable onDropped) {
@@ -85,7 +88,10 @@ public final class FaultReporter {
         });
   }
 
-  /** Whether the blame has moved, a long poll has shown itself, or a stall has a better lead. */
+  /**
+   * Returns true if another component is now blamed, the operation is a long poll, or a more
+   * specific fault explains a stall.
+   */
   private boolean isDisproved(Reported old) {
     return faults.stream()
             .anyMatch(
@@ -126,7 +132,7 @@ public final class FaultReporter {
     Map<Fault, Topic> topics = new LinkedHashMap<>();
     impacts.forEach(
         (fault, impact) -> {
-          // A hint adds nothing to a fault that is known.
+          // Incomplete requests add nothing if their cause is known.
           boolean isNeedless =
               fault.kind == FaultKind.INCOMPLETE_REQUESTS
                   && causes.of(fault).isPresent()
@@ -154,7 +160,7 @@ public final class FaultReporter {
         (fault, topic) -> reportAffected(fault, topic, impacts.get(fault), culprits, now));
   }
 
-  /** Returns the topic of its finding. */
+  /** Reports a fault, and returns the key of its finding. */
   private Topic report(Fault fault, Impact impact, Confidence confidence, long now) {
     Optional<Topic> ofReplica = replicas.sameAs(fault);
     Topic topic = ofReplica.orElse(fault.topic());
@@ -177,7 +183,10 @@ public final class FaultReporter {
     return topic;
   }
 
-  /** While a fault fades, its signals end one by one, and the last ones must not speak for it. */
+  /**
+   * Without new bad requests, repeats the previous report. The last signals of a fading fault would
+   * misrepresent it.
+   */
   private void report(Verdict verdict, List<Signal> itsSignals, Topic fault, long now) {
     Topic topic = verdict.topic();
     Verdict latest = hasNews(topic, verdict.lastSeen()) ? verdict : before.get(topic).verdict();
@@ -189,7 +198,7 @@ public final class FaultReporter {
     return !before.containsKey(topic) || lastSeen > before.get(topic).verdict().lastSeen();
   }
 
-  /** The most typical first: the earliest may be bad by chance. */
+  /** Returns the most typical examples first, since the earliest may be bad by chance. */
   private static List<SpanRef> evidence(List<BadRequest> examples) {
     long typical = Examples.typical(examples).value();
     return examples.stream()

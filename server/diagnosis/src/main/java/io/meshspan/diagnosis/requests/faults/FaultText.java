@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The sentences of findings about services. */
+/** Builds the sentences of findings about services. */
 final class FaultText {
-  /** From this share on, a sentence speaks of all requests. */
+  /** From this share on, a sentence omits the percentage. */
   private static final double NEARLY_ALL = 0.9;
 
   private FaultText() {}
@@ -123,7 +123,7 @@ final class FaultText {
 
   private static Statement queueDelay(Fault fault, Signal main) {
     List<BadRequest> examples = main.examples();
-    // A backlog grows, so the latest messages say most.
+    // A backlog grows, so the latest messages are the most relevant.
     BadRequest typical =
         Examples.typical(examples.subList(Math.max(0, examples.size() - 5), examples.size()));
     return Sentence.QUEUE_DELAY.with(

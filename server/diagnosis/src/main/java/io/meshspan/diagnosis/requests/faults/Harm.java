@@ -15,17 +15,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The bad requests of one operation that have suffered in the same way from the same place.
+ * The bad requests of one operation that have the same symptom and the same cause.
  *
- * @param share of all its requests
+ * @param share their share of all requests of the operation
  */
 record Harm(Signal signal, List<BadRequest> examples, double share) {
   private static final int MIN_EXAMPLES = 3;
 
-  /** What a caller gets from a service or dependency: an error, or no answer in the usual time. */
+  /** What a caller sees of a service or dependency: errors, or else slow or missing responses. */
   record Symptom(Component at, boolean isError) {}
 
-  /** Splits the signals of {@link Measure#HARM} by what their requests suffer from. */
+  /** Groups the bad requests of the {@link Measure#HARM} signals by their cause. */
   static Map<Symptom, List<Harm>> byCause(List<Signal> suspicious) {
     Map<Symptom, List<Harm>> harms = new HashMap<>();
     suspicious.stream()
@@ -62,7 +62,7 @@ record Harm(Signal signal, List<BadRequest> examples, double share) {
     return causeOf(examples.get(0));
   }
 
-  /** What the callers of this operation get. */
+  /** Returns the symptom that this operation's callers see. */
   Symptom effect() {
     return new Symptom(signal.service, isFailure());
   }
@@ -71,7 +71,7 @@ record Harm(Signal signal, List<BadRequest> examples, double share) {
     return examples.get(0).outcome().isFailure();
   }
 
-  /** About how many requests have suffered. */
+  /** Estimates the number of affected requests. */
   double requests() {
     return (double) signal.shift().badVotes() * share / signal.shift().share();
   }

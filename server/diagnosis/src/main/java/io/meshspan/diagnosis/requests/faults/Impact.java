@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The operations that suffer from a fault, from its culprit up to the entry points. */
+/** The operations that a fault affects, from the faulty component up to the entry points. */
 final class Impact {
-  /** The culprit, the callers whose calls show the fault, and the services that suffer. */
+  /** The faulty component, the callers whose calls show the fault, and the affected services. */
   private final Set<Component> reached = new LinkedHashSet<>();
 
   private final List<Harm> harmed = new ArrayList<>();
@@ -26,7 +26,7 @@ final class Impact {
     Set<Harm.Symptom> seen = new LinkedHashSet<>(symptomsOf(fault));
     Deque<Harm> next = new ArrayDeque<>();
     seen.forEach(each -> next.addAll(harms.getOrDefault(each, List.of())));
-    // The requests of a caller that is at fault suffer in its calls.
+    // If the caller is at fault, its own requests are slow in the calls that it makes.
     fault.edges().stream()
         .filter(edge -> edge.caller.equals(fault.culprit))
         .flatMap(
@@ -70,14 +70,14 @@ final class Impact {
     return !harmed.isEmpty();
   }
 
-  /** The harm to operations of entry points, that with most requests first. */
+  /** Returns the affected operations of entry points, most affected requests first. */
   List<Harm> atEntries(long now) {
     return worstFirst()
         .filter(each -> each.signal().operation().orElseThrow().isEntry(now))
         .toList();
   }
 
-  /** The worst harm to each service that suffers beyond doubt. */
+  /** Returns the worst degradation of each service, among those with a confirmed change. */
   Collection<Harm> worstOfEachService() {
     Map<TracedService, Harm> worst = new LinkedHashMap<>();
     worstFirst()
@@ -86,7 +86,7 @@ final class Impact {
     return worst.values();
   }
 
-  /** An operation that suffers from one fault by several ways counts once. */
+  /** Sorts by affected requests. An operation that is affected along several paths counts once. */
   private Stream<Harm> worstFirst() {
     Map<List<Object>, Harm> merged = new LinkedHashMap<>();
     for (Harm each : harmed) {

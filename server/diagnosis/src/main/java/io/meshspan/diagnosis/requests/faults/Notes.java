@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The notes of a finding about a service. */
+/** Builds the notes of a finding about a service. */
 final class Notes {
   private static final int MAX_IMPACTS = 3;
   private static final int MAX_TRAITS = 2;
@@ -23,7 +23,7 @@ final class Notes {
   static List<Note> of(Fault fault, Impact impact, long now) {
     List<Note> notes = new ArrayList<>();
     Signal main = fault.main();
-    // The sentence has said that already.
+    // The finding's sentence already says that.
     Predicate<Harm> isMain =
         harm ->
             main.measure == Measure.OWN_FAILURE
@@ -33,7 +33,7 @@ final class Notes {
         .filter(isMain.negate())
         .limit(MAX_IMPACTS)
         .forEach(each -> notes.add(new Note(Note.Type.IMPACT, FaultText.harm(each).text())));
-    // A signal of one replica or operation cannot see what sets that one apart.
+    // A signal of one replica or operation has no others to compare it with, so try all signals.
     Stream.concat(Stream.of(main), fault.signals.stream())
         .flatMap(each -> each.contrast().flatMap(contrast -> versions(each, contrast)).stream())
         .findFirst()

@@ -27,7 +27,7 @@ final class ReplicaFindings {
     return causesOf(fault).findFirst();
   }
 
-  /** The open finding of a slow replica that is this fault, and says more about it. */
+  /** Returns the open {@code slow-replica} finding that describes this fault more precisely. */
   Optional<Topic> sameAs(Fault fault) {
     return fault.kind != FaultKind.SLOW_SERVICE || reporter.isOpen(fault.topic())
         ? Optional.empty()
@@ -37,8 +37,8 @@ final class ReplicaFindings {
   }
 
   /**
-   * A freeze is known only once it is over. Findings that have ended must have begun with the
-   * fault.
+   * Includes ended findings that began with the fault, because a freeze is detected only after it
+   * ends.
    */
   private Stream<Topic> causesOf(Fault fault) {
     return replicas(fault.culprit)
@@ -49,7 +49,10 @@ final class ReplicaFindings {
         .map(Report::topic);
   }
 
-  /** A replica is also slow if it alone waits for something. */
+  /**
+   * Links slow replicas of affected services to the fault. A replica is also slow if only it waits
+   * for the faulty component.
+   */
   void explainSlowOnes(Fault fault, Impact impact, Topic topic) {
     impact.reached().stream()
         .filter(each -> !each.equals(fault.culprit))

@@ -1,2 +1,4 @@
-/** Turns changed signals into findings: whose fault each is, what it causes, and how to say it. */
+/**
+ * Turns changed signals into findings: which component is at fault, what it affects, and the text.
+ */
 package io.meshspan.diagnosis.requests.faults;

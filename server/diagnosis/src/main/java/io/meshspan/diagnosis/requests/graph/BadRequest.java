@@ -3,15 +3,15 @@ package io.meshspan.diagnosis.requests.graph;
 import io.meshspan.diagnosis.finding.SpanRef;
 
 /**
- * An example of a bad vote.
+ * An example of a slow or failed request.
  *
  * @param label the operation or call that was measured
  * @param value the measured time; 0 for a failure
- * @param usual its median before
- * @param outcome of the call, also for a request that has failed because of one
+ * @param usual the median of the baseline
+ * @param outcome the call's outcome, also for a request that failed because of a call
  * @param error "" if there is none
  * @param blamed where the request failed or spent most of its time
- * @param narrowest the signal of that operation or call alone
+ * @param narrowest the signal of only that operation or call
  */
 public record BadRequest(
     SpanRef span,

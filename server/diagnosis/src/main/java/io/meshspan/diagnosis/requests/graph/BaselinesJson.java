@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What is usual, in JSON. Operations, edges and calls are arrays of texts, because there may be
- * 100,000 of each.
+ * Serializes the baselines. Operations, edges and calls are arrays, not objects, because there may
+ * be 100,000 of each.
  */
 public final class BaselinesJson {
   private static final String SERVICE = "SERVICE";
@@ -21,7 +21,9 @@ public final class BaselinesJson {
 
   private BaselinesJson() {}
 
-  /** The JSON of each service, made when it is asked for: all at once would double the heap. */
+  /**
+   * Returns a lazy stream with one object per service. Building all at once would double the heap.
+   */
   public static Stream<JsonNode> write(ServiceGraph graph) {
     Map<TracedService, List<OperationStats>> operations =
         graph.operations().stream()
@@ -79,7 +81,7 @@ public final class BaselinesJson {
         .put("stalls", service.stalls.test.save())
         .put("failures", service.failures.test.save());
     ArrayNode processes = json.putArray("processes");
-    // A backend that restarts twice in a row has not heard them all.
+    // If the backend restarts again before any process has sent spans, keep the earlier list.
     Stream.concat(
             service.processes.stream().map(each -> each.fingerprint),
             service.processes.isEmpty() ? service.earlierProcesses.stream() : Stream.empty())
@@ -104,9 +106,9 @@ public final class BaselinesJson {
   }
 
   /**
-   * Adds what {@link #write} has written to a graph.
+   * Adds the output of {@link #write} to a graph.
    *
-   * @throws IllegalArgumentException if it is damaged; the graph keeps what came before
+   * @throws IllegalArgumentException if it is malformed; the graph keeps what was read until then
    */
   public static void read(Iterable<JsonNode> all, ServiceGraph graph, long now) {
     for (JsonNode json : all) {

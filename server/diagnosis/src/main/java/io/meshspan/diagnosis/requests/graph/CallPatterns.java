@@ -28,7 +28,7 @@ public final class CallPatterns {
     private final long bits;
     private int count;
 
-    /** Null unless it has lately been seen as a part of a usual pattern. */
+    /** Null unless the pattern was recently seen as a strict subset of a usual one. */
     private Signal signal;
 
     private Entry(long bits) {

@@ -2,7 +2,7 @@ package io.meshspan.diagnosis.requests.graph;
 
 import io.meshspan.diagnosis.changepoint.Baseline;
 
-/** What is usual for one kind of call on an edge. */
+/** The baseline and signals of one kind of call on an edge. */
 public final class CallStats {
   public final Edge edge;
 
@@ -13,7 +13,7 @@ public final class CallStats {
   public final Baseline time = new Baseline();
   public final Signal slow;
 
-  /** Null for a service, since a call without an answer does not say which operation it wanted. */
+  /** Null if the callee is a service: without a server span, the called operation is unknown. */
   public final Signal failures;
 
   long usedAt;

@@ -40,6 +40,6 @@ public abstract sealed class Component permits TracedService, Dependency {
     return incoming.values();
   }
 
-  /** The edges to what it calls. */
+  /** The edges to its callees. */
   public abstract Collection<Edge> outgoing();
 }

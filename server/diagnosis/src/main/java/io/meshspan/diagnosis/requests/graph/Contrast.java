@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Counts the attributes of good and bad requests, to find those that set the bad ones apart. */
+/** Counts the attributes of good and bad requests, to find those that distinguish the bad ones. */
 public final class Contrast {
-  /** The keys of what is no attribute. */
+  /** Keys of the features that are not span attributes. */
   public static final String OPERATION = "operation";
 
   public static final String VERSION = "version";
@@ -29,10 +29,12 @@ public final class Contrast {
   private static final int REQUESTS_A_SECOND = 50;
   private static final int MIN_REQUESTS = 5;
 
-  /** The log-likelihood ratio of a trait; high, because there are many. */
+  /** The minimum log-likelihood ratio of a feature. It is high because many features are tested. */
   private static final double SIGNIFICANT = 8;
 
-  /** Results rather than causes, repetitions of the operation or replica, and secrets. */
+  /**
+   * Ignored keys: results rather than causes, duplicates of the operation or replica, and secrets.
+   */
   private static final Pattern LEFT_OUT =
       Pattern.compile(
           "status|error|exception|outcome|^thread\\.|port$|^http\\.(route|(request\\.)?method)$"
@@ -43,7 +45,10 @@ public final class Contrast {
   private final Map<Attribute, Counts> traits = new LinkedHashMap<>();
   private final Counts all = new Counts();
 
-  /** Good requests of other operations than these differ in much, and none of it is a cause. */
+  /**
+   * Only good requests of these operations are compared. Other operations differ in many irrelevant
+   * ways.
+   */
   private final Set<String> badOperations = new HashSet<>();
 
   private int ofOtherOperations;
@@ -69,7 +74,7 @@ public final class Contrast {
     if (ofSecond > REQUESTS_A_SECOND) {
       return;
     }
-    if (traits.size() > MAX_TRAITS) { // ids, which are each seen once
+    if (traits.size() > MAX_TRAITS) { // evict rare values, such as ids
       int rare = Math.max(1, (all.bad + all.good) / 100);
       traits.values().removeIf(each -> each.bad + each.good <= rare);
     }
@@ -109,17 +114,17 @@ public final class Contrast {
     return all.bad;
   }
 
-  /** How many good requests a trait is compared with. */
+  /** Returns the number of good requests that a feature is compared with. */
   public int good(Trait trait) {
     return all.good + (trait.key().equals(OPERATION) ? ofOtherOperations : 0);
   }
 
-  /** What most bad requests have and far fewer good ones, most telling first. */
+  /** Returns the features that most bad requests have and far fewer good ones, strongest first. */
   public List<Trait> telling() {
     if (all.bad < MIN_REQUESTS) {
       return List.of();
     }
-    // Of traits that the same requests have, such as a version and its only pod, the first stays.
+    // Of features with the same counts, such as a version and its only pod, keep the first.
     Set<List<Integer>> seen = new HashSet<>();
     return stream()
         .filter(each -> good(each) >= MIN_REQUESTS)
@@ -132,7 +137,10 @@ public final class Contrast {
         .toList();
   }
 
-  /** Whether the bad requests are nearly all of those with one trait, other than an operation. */
+  /**
+   * Returns true if a feature other than the operation marks a group in which nearly all requests
+   * are bad.
+   */
   boolean isOneGroup() {
     return telling().stream()
         .anyMatch(each -> !each.key().equals(OPERATION) && each.bad() >= 4 * each.good());

@@ -5,7 +5,7 @@ import static io.meshspan.diagnosis.support.Times.NEVER;
 
 import io.meshspan.diagnosis.changepoint.Baseline;
 
-/** What is usual for one route, method or consumer of a service. */
+/** The baselines and signals of one route, method or consumer of a service. */
 public final class OperationStats {
   public final TracedService service;
   public final String name;

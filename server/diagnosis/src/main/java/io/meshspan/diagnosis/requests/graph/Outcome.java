@@ -1,11 +1,11 @@
 package io.meshspan.diagnosis.requests.graph;
 
-/** How a request or call has ended. */
+/** How a request or call ended. */
 public enum Outcome {
   SUCCESS,
   /** The client's fault, such as a 4xx or a cancelled call. */
   CLIENT_ERROR,
-  /** An answer that reports an error. */
+  /** A response that reports an error. */
   SERVER_ERROR,
   TIMEOUT,
   /** The connection was refused or lost. */

@@ -18,7 +18,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** All services, dependencies, operations and calls, within limits that evict what is idle. */
+/**
+ * All services, dependencies, operations and calls. Each is bounded, and idle entries are evicted.
+ */
 public final class ServiceGraph {
   private static final int MAX_COMPONENTS = 2_000;
   private static final int MAX_PROCESSES = 2 * Nodes.MAX_NODES;
@@ -26,12 +28,12 @@ public final class ServiceGraph {
   private static final int MAX_OPERATIONS = 100_000;
   private static final int MAX_CALLS = 200_000;
 
-  /** Names that never return must not push out operations that are known and rare. */
+  /** Keeps one-off names from evicting rare operations that have a baseline. */
   private static final long HEAD_START_OF_KNOWN = 24 * 60 * MINUTE;
 
   private static final long PROCESS_IS_GONE = 30 * MINUTE;
 
-  /** Replicas that were running already are all heard within this time. */
+  /** All replicas that are already running send spans within this time. Later ones are new. */
   private static final long ROLL_CALL = 15 * SECOND;
 
   private final BoundedMap<Name, TracedService> services;
@@ -199,7 +201,7 @@ public final class ServiceGraph {
     return stats;
   }
 
-  /** Shares the budget of spans among the services, and drops processes that have ended. */
+  /** Divides the span budget among the services, and removes processes that have ended. */
   public void update(long now) {
     budget.update(services.values(), now);
     if (now - cleanedAt > MINUTE) {

@@ -12,17 +12,17 @@ import io.meshspan.store.node.ProcessIdentity;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One run of a replica. */
+/** One process of a replica. */
 public final class ServiceProcess {
   /** A new process is slow until its code is compiled and its caches are filled. */
   static final long WARM_UP = MINUTE;
 
-  /** Slow requests with less time between them are one slowness. */
+  /** Slow requests that are closer together belong to one slowdown. */
   private static final long MAX_GAP = 10 * SECOND;
 
   private static final int MAX_VERSION = 60;
 
-  /** What replicas may have in common, most telling first. */
+  /** Resource attributes that say where a replica runs, widest first. */
   private static final List<String> PLACES =
       List.of("cloud.region", "cloud.availability_zone", "k8s.node.name", "host.name");
 
@@ -35,7 +35,7 @@ public final class ServiceProcess {
   /** Attributes of its resource that say where it runs. */
   public final List<Attribute> places;
 
-  /** The same in each run of the backend. */
+  /** Identifies the process across restarts of the backend. */
   final int fingerprint;
 
   Node node;
@@ -74,15 +74,18 @@ public final class ServiceProcess {
     return node;
   }
 
-  /** Notes a slow request that does not count, because the process is warming up. */
+  /**
+   * Records a slow request during warm-up. It is not an observation, but may mark a slowdown's
+   * start.
+   */
   public void onSlowWhileCold(long start) {
     slowSince = start - lastSlow > MAX_GAP ? start : slowSince;
     lastSlow = Math.max(lastSlow, start);
   }
 
   /**
-   * When a slowness began that was first counted at this time. It may have been there from the
-   * start.
+   * Returns the real start of a slowdown that was first counted at {@code since}. It may have begun
+   * during warm-up.
    */
   public long backdate(long since) {
     return Math.abs(since - lastSlow) <= MAX_GAP ? Math.min(slowSince, since) : since;

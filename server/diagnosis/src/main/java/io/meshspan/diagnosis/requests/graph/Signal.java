@@ -9,7 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** A change test of one measure, with examples of its bad requests. */
+/** A change detector for one measure, with examples of its bad requests. */
 public final class Signal {
   private static final int MAX_EXAMPLES = 24;
   private static final int EXAMPLES_A_SECOND = 3;
@@ -28,10 +28,10 @@ public final class Signal {
   /** The process or operation that it belongs to, if findings need that; else null. */
   private final Object owner;
 
-  /** Null while the test is idle. */
+  /** Null while the detector is idle. */
   Deque<BadRequest> examples;
 
-  /** Null unless its bad requests are notable. */
+  /** Null unless {@link ChangeTest#isNotable} is true. */
   Contrast contrast;
 
   long lastVoter;

@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Takes the votes of all signals, and evaluates those that have had a bad one lately. */
+/** Passes observations to signals, and evaluates the signals with a recent bad one. */
 public final class Signals {
-  /** A slowness that lasts this long is the new normal. */
+  /** A slowdown that lasts this long is the new normal. */
   public static final long SLOW_IS_ADOPTED = 60 * MINUTE;
 
   public static final long FAILING_IS_ADOPTED = 24 * 60 * MINUTE;
@@ -25,10 +25,16 @@ public final class Signals {
   private static final int MAX_CONTRASTS = 200;
   private static final int MAX_ACTIVE = 20_000;
 
-  /** Slow requests are rare by their definition, even where few were seen, but may be a tenth. */
+  /**
+   * Slow requests are rare by definition, hence the prior. Up to a tenth may still be slow
+   * normally.
+   */
   private static final Policy SLOW = new Policy(0.1, 4, 0.005, 20, 0.25, SLOW_IS_ADOPTED);
 
-  /** A group of requests that are all slow, such as a tenant's, is no cluster by chance. */
+  /**
+   * For a group in which all requests are slow, such as one tenant's. That is not chance, so a
+   * smaller share counts.
+   */
   private static final Policy SLOW_GROUP = new Policy(0.03, 8, 0.005, 20, 1, SLOW_IS_ADOPTED);
 
   private static final Policy SKIPPED = new Policy(0.01, 4, 0.0005, 0, 0.8, 10 * MINUTE);
@@ -44,9 +50,9 @@ public final class Signals {
   }
 
   /**
-   * Adds a vote, unless the signal's last one was of the same trace and second.
+   * Adds an observation, unless the signal's last one had the same trace and second.
    *
-   * @param example is asked only for a bad vote
+   * @param example is called only for a bad observation
    */
   public void vote(
       Signal signal,
@@ -77,7 +83,7 @@ public final class Signals {
     }
   }
 
-  /** Evaluates the tests, and passes on the signals whose change has become the new normal. */
+  /** Evaluates the detectors, and passes on the signals whose change has become the new normal. */
   public void evaluate(long now, Consumer<Signal> onAdopted) {
     for (Iterator<Signal> all = active.iterator(); all.hasNext(); ) {
       Signal signal = all.next();
@@ -111,14 +117,14 @@ public final class Signals {
       contrasts--;
     } else if (needsOne
         && signal.contrast == null
-        // Half of them are kept for changes, since mere suspicions are many.
+        // Half of the limit is reserved for confirmed changes, since suspicions are frequent.
         && contrasts < (signal.test.isChanged() ? MAX_CONTRASTS : MAX_CONTRASTS / 2)) {
       signal.contrast = new Contrast();
       contrasts++;
     }
   }
 
-  /** The signals with more than chance in their recent votes. */
+  /** Returns the signals with at least weak evidence of a change. */
   public Stream<Signal> suspicious() {
     return active.stream().filter(each -> each.test.isSuspicious());
   }

@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Bounds the spans that are examined each second. Services below their fair share keep all; the
- * busiest are sampled, and still have more requests than a test needs.
+ * Limits the spans that are examined per second, by max-min fairness. Only the busiest services are
+ * sampled, and they keep enough requests for change detection.
  */
 final class SpanBudget {
   static final int SPANS_A_SECOND = 3_000;

@@ -3,7 +3,7 @@ package io.meshspan.diagnosis.requests.graph;
 import io.meshspan.diagnosis.support.Texts;
 import java.util.regex.Pattern;
 
-/** Names of operations and calls. */
+/** Normalizes the names of operations and calls. */
 final class SpanNames {
   private static final int MAX_NAME = 200;
 
@@ -13,13 +13,15 @@ final class SpanNames {
 
   private SpanNames() {}
 
-  /** Some instrumentations put the path into the name, which would make each request unique. */
+  /**
+   * Replaces ids in a path by {@code {id}}. Some instrumentations put the path into the span name.
+   */
   static String withoutIds(String name) {
     String shortened = Texts.shortened(name, MAX_NAME);
     return mayHaveId(shortened) ? ID.matcher(shortened).replaceAll("{id}") : shortened;
   }
 
-  /** Far cheaper than the pattern, which few names need. */
+  /** A cheap check that saves running the pattern on most names. */
   private static boolean mayHaveId(String name) {
     for (int slash = name.indexOf('/'); slash >= 0 && slash + 1 < name.length(); ) {
       int next = name.indexOf('/', slash + 1);

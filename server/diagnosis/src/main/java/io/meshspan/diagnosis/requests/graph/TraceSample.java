@@ -6,8 +6,8 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import io.meshspan.store.model.TraceId;
 
 /**
- * The traces of a service that are examined. The choice depends on the trace id alone, so that a
- * request keeps all its spans.
+ * Selects the traces of a service that are examined. The decision depends only on the trace id, so
+ * a request keeps all its spans.
  */
 public final class TraceSample {
   /** Spans of one request arrive within this time of its end. */
@@ -25,7 +25,8 @@ public final class TraceSample {
   }
 
   /**
-   * How many requests an examined one stands for; 0 if its earlier spans may have been left out.
+   * Returns how many requests an examined one represents; 0 if its earlier spans may have been
+   * skipped.
    *
    * @param startedAt in the backend's time
    */
@@ -46,7 +47,7 @@ public final class TraceSample {
     }
   }
 
-  /** Mixed, because samplers have already chosen by the id's bits. */
+  /** Hashes the id, because upstream samplers have already selected by its bits. */
   private static float position(TraceId trace) {
     return (((trace.low() ^ trace.high()) * 0x9E3779B97F4A7C15L) >>> 40) / (float) (1 << 24);
   }

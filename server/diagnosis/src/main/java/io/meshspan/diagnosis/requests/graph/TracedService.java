@@ -18,7 +18,10 @@ import java.util.Set;
 public final class TracedService extends Component {
   private static final int MAX_ADDRESSES = 256;
 
-  /** A proxy's address has answers from several services, and stands for none of them. */
+  /**
+   * An address with server spans from several services is a proxy. For this long it maps to no
+   * service.
+   */
   private static final long SHARED_FOR = 10 * MINUTE;
 
   public final Signal ownTime = new Signal(Measure.OWN_TIME, this, null, "");
@@ -28,13 +31,13 @@ public final class TracedService extends Component {
   final Map<Component, Edge> outgoing = new LinkedHashMap<>();
   final Set<ServiceProcess> processes = new LinkedHashSet<>();
 
-  /** The services that answer its calls, by the name of the target. */
+  /** The services that serve its calls, by the name of the call's target. */
   final Map<String, Address> addresses = new LinkedHashMap<>();
 
   /** The {@link ServiceProcess#fingerprint}s of an earlier run of the backend. */
   final Set<Integer> earlierProcesses = new HashSet<>();
 
-  /** Of the process that was last new. */
+  /** The version of its newest process. */
   String version = "";
 
   /** Whether it has sent a client or producer span. */
@@ -69,7 +72,7 @@ public final class TracedService extends Component {
     return sample;
   }
 
-  /** Whether a process of this version has been heard lately. */
+  /** Returns true if a process of this version has sent spans recently. */
   public boolean runs(String wanted) {
     return processes.stream()
         .anyMatch(each -> each.version.equals(wanted) && usedAt - each.usedAt < 30 * SECOND);
@@ -84,7 +87,7 @@ public final class TracedService extends Component {
     return hasOperations() && !isRestored && now - firstSeenAt < ServiceProcess.WARM_UP;
   }
 
-  /** Notes that a call to this target had a server span. */
+  /** Records that a call to this target had a server span. */
   public void onAnswer(String target, TracedService callee, long now) {
     Address known = addresses.get(target);
     if (known == null && addresses.size() >= MAX_ADDRESSES) {
@@ -101,7 +104,7 @@ public final class TracedService extends Component {
     return addresses.containsKey(target);
   }
 
-  /** The one service that answers at this target; null if there is none. */
+  /** Returns the only service behind this target; null if there is none, or several. */
   public TracedService serviceAt(String target, long now) {
     Address known = addresses.get(target);
     return known == null || known.sharedUntil() > now || known.service().isDropped

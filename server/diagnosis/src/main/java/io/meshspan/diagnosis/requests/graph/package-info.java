@@ -1,2 +1,2 @@
-/** Services, their operations and what they call, with what is usual for each. */
+/** The graph of services, operations and calls, with their baselines and signals. */
 package io.meshspan.diagnosis.requests.graph;

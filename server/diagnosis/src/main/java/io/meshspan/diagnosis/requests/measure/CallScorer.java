@@ -36,11 +36,11 @@ final class CallScorer {
   private final ServiceGraph graph;
   private final Voter voter;
 
-  /** Half of the least slowdown, because a request mostly makes several calls. */
+  /** Half of the minimum slowdown, because a request usually makes several calls. */
   private final long margin;
 
   /**
-   * A call, and what it has reached.
+   * A call and its callee.
    *
    * @param stats null for a call to a service whose server span is missing
    */
@@ -53,13 +53,13 @@ final class CallScorer {
   }
 
   /**
-   * Lets the calls vote.
+   * Records an observation for each call.
    *
    * @param operation null for a job
    */
   List<Scored> score(Request request, OperationStats operation, boolean hasFailed, long now) {
     Scored[] scored = new Scored[request.calls.size()];
-    // A trace has one vote for each signal. The last call gets it: a failure ends its request.
+    // A trace counts once per signal. Start with the last call, since a failure ends its request.
     for (int i = scored.length - 1; i >= 0; i--) {
       Step call = request.calls.get(i);
       scored[i] =
@@ -77,7 +77,7 @@ final class CallScorer {
     served.calledAt = now;
     Edge edge = graph.edge(request.service(), callee, now);
     CallStats stats = graph.call(edge, "", served.name, Measure.CALL_TIME, now);
-    // An error in the answer is the callee's to report.
+    // An error response is counted at the callee.
     voteOnFailure(request, call, edge, null, call.isUnanswered());
     long lost = Math.max(0, call.duration() - call.answer.duration());
     boolean isSlow =
@@ -118,7 +118,7 @@ final class CallScorer {
     return new Scored(call, callee, stats, isSlow);
   }
 
-  /** The narrow signal may be null. */
+  /** Records whether a call failed. {@code narrow} may be null. */
   private void voteOnFailure(Request request, Step call, Edge edge, Signal narrow, boolean isBad) {
     Signal own = narrow == null ? edge.failures : narrow;
     voter.vote(
@@ -130,7 +130,7 @@ final class CallScorer {
   }
 
   private static BadRequest failed(Request request, Step call, Edge edge, Signal narrowest) {
-    // A client that gives up cancels its call, and only its request says why.
+    // A client that times out cancels its call, and only the enclosing request has the reason.
     boolean isCancelled = call.error.startsWith("CancellationException") && request.span.failed();
     String error = isCancelled ? Errors.of(request.span) : call.error;
     Outcome outcome = isCancelled && Outcomes.isTimeout(error) ? Outcome.TIMEOUT : call.outcome;
@@ -163,8 +163,9 @@ final class CallScorer {
   }
 
   /**
-   * A request that gets no connection has no span for its call. Its exception names the kind of
-   * database, which is enough if the service uses only one of that kind.
+   * Attributes a failure to get a connection to a database. Such a request has no span for the
+   * call. Its exception names the type of database, which is enough if the service uses only one of
+   * that type.
    *
    * @return that database
    */

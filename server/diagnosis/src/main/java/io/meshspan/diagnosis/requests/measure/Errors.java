@@ -26,7 +26,7 @@ final class Errors {
 
   private Errors() {}
 
-  /** The root cause of its last exception, else what its status says; "" if nothing does. */
+  /** Returns the root cause of the span's last exception, else its status; "" if it has neither. */
   static String of(Span span) {
     String error = exception(span).map(Errors::rootCause).orElse("");
     if (error.isEmpty()) {
@@ -41,7 +41,7 @@ final class Errors {
         : firstLine(error);
   }
 
-  /** The types of its last exception and of all causes, with blanks between them. */
+  /** Returns the types of the last exception and its causes, separated by spaces. */
   static String types(Span span) {
     return exception(span).map(Errors::types).orElseGet(() -> Attributes.text(span, "error.type"));
   }
@@ -76,7 +76,7 @@ final class Errors {
     return Texts.shortened(PACKAGE.matcher(line).replaceFirst(""), MAX_ERROR);
   }
 
-  /** The last exception of a span with no more than is read here. */
+  /** Returns the span's last exception, reduced to what this class reads. */
   static Optional<Event> reduced(Span span) {
     return exception(span)
         .map(

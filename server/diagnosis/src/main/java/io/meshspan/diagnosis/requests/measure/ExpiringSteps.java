@@ -5,7 +5,7 @@ import static io.meshspan.diagnosis.support.Times.NEVER;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Steps by a span id. They are dropped in generations, after a time or when they are many. */
+/** A map from span ids to steps, which expires them in two generations, by age or by count. */
 final class ExpiringSteps {
   private static final int MAX_GENERATION = 50_000;
 
@@ -17,7 +17,9 @@ final class ExpiringSteps {
   private long oldSince = NEVER;
   private long completeSince = NEVER;
 
-  /** Steps are kept for at least the time of one generation, unless they are many. */
+  /**
+   * Creates a map that keeps steps for at least {@code generation} nanoseconds, unless it fills up.
+   */
   ExpiringSteps(long generation) {
     this.generation = generation;
   }
@@ -42,7 +44,7 @@ final class ExpiringSteps {
     return step != null || old.isEmpty() ? step : old.remove(id);
   }
 
-  /** No step that has arrived since this time was dropped. */
+  /** Returns the time since which no step has been dropped. */
   long completeSince() {
     return completeSince;
   }

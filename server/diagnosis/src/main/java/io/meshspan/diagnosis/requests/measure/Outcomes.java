@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads from a span how it has ended, under current and older semantic conventions. */
+/** Classifies how a span ended, under current and older semantic conventions. */
 final class Outcomes {
   /** Micrometer's key is the last. */
   private static final List<String> HTTP_STATUS =
@@ -38,7 +38,7 @@ final class Outcomes {
 
   private Outcomes() {}
 
-  /** Of a server's or a consumer's span. */
+  /** Classifies a server or consumer span. */
   static Outcome ofRequest(Span span) {
     int status = httpStatus(span);
     if (status >= 400 && status < 500) { // some instrumentations mark these as errors
@@ -52,7 +52,7 @@ final class Outcomes {
         : Outcome.SERVER_ERROR;
   }
 
-  /** Of a client's or a producer's span that has failed. */
+  /** Classifies a failed client or producer span. */
   static Outcome ofFailedCall(Span span, String error) {
     int status = httpStatus(span);
     if (status >= 400) {

@@ -22,14 +22,14 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Measures how long messages wait. They may wait for minutes, so it keeps a sample of them: a few a
- * second of each queue, in a direct-mapped table in which a message may replace any other.
+ * Measures how long messages wait in queues. They may wait for minutes, so only a few per second
+ * and queue are kept, in a direct-mapped table.
  */
 final class QueueWaits {
   private static final int BITS = 17;
   private static final long SAMPLE_EVERY = 200 * MILLI;
 
-  /** Above the usual differences of clocks, since a wait is measured by two. */
+  /** Larger than normal clock skew, because a wait is measured with two clocks. */
   private static final long MARGIN = SECOND;
 
   /** A consumer's span may arrive before its producer's. */
@@ -46,7 +46,7 @@ final class QueueWaits {
   private final Deque<Request> early = new ArrayDeque<>();
   private Message[] messages; // allocated with the first message
 
-  /** A message that stands for so many. */
+  /** A sampled message, which represents {@code weight} messages. */
   private record Message(long id, long sentAt, Dependency queue, int weight) {}
 
   private static final class Sampler {
@@ -96,7 +96,7 @@ final class QueueWaits {
     }
   }
 
-  /** Looks once more for the messages of consumers that have arrived first. */
+  /** Retries the consumer spans that arrived before their producer's. */
   void retry(long now) {
     while (!early.isEmpty() && now - early.peekFirst().arrivedAt >= EXPORT) {
       var unused = measure(early.removeFirst(), now);

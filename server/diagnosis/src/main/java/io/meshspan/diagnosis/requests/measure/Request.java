@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** A served request, a consumed message or a job, with the calls that it has made. */
 final class Request {
-  /** A span's times count as at most this far from its arrival, whatever its clock says. */
+  /** If a span ended further than this from its arrival, its times are shifted to the arrival. */
   private static final long MAX_AGE = MINUTE;
 
   final Span span;
@@ -25,7 +25,7 @@ final class Request {
   /** Ascending by start; null until they are collected. */
   List<Step> calls;
 
-  /** Of the deepest failed step that is no call; "" if there is none. */
+  /** The error of the deepest failed step that is not a call; "" if there is none. */
   String innerError = "";
 
   /** Whether some of its calls may have been dropped. */
@@ -42,7 +42,7 @@ final class Request {
     return process.service;
   }
 
-  /** Whether nobody waits for it, such as a scheduled task. */
+  /** Returns true for background work, such as a scheduled task. */
   boolean isJob() {
     return span.kind() != SpanKind.SERVER && span.kind() != SpanKind.CONSUMER;
   }
@@ -59,7 +59,7 @@ final class Request {
         (float) expected);
   }
 
-  /** Its duration without the time in which a call was running. */
+  /** Returns its duration minus the time spent in calls. */
   long ownTime() {
     long own = span.durationNanos();
     long from = span.startEpochNanos();

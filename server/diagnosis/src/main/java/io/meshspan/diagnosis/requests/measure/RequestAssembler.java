@@ -18,14 +18,14 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Puts the spans of a request together. Those of its own process end, and so arrive, before it. The
- * server spans of its calls come from other processes, and may take an exporter's delay longer.
+ * Assembles the spans of a request. Spans of the same process end, and so arrive, before it. The
+ * server spans of its calls come from other processes, and may arrive one export interval later.
  */
 public final class RequestAssembler {
-  /** For spans of one process that overtake each other. */
+  /** How long to wait for spans of the same process that arrive out of order. */
   private static final long REORDERING = 400 * MILLI;
 
-  /** For server spans, which are exported every 5 s by default. */
+  /** How long to wait for server spans, which are exported every 5 s by default. */
   private static final long EXPORT = 7 * SECOND;
 
   private static final int MAX_WAITING = 30_000;
@@ -44,7 +44,7 @@ public final class RequestAssembler {
   /**
    * Creates an assembler.
    *
-   * @param onSkipped runs for a request that finds no room
+   * @param onSkipped runs for each request that is dropped because too many are waiting
    */
   public RequestAssembler(
       ServiceGraph graph, Signals signals, long minSlowdown, Runnable onSkipped) {
@@ -80,7 +80,7 @@ public final class RequestAssembler {
     }
   }
 
-  /** A typed span is a part of its request's own time, and may have calls below it. */
+  /** Adds a typed span. It counts as its request's own time, but may have calls below it. */
   public void addTyped(Span span, Node node, long now) {
     if (hasRequests && span.parent().isPresent()) {
       ServiceProcess process = graph.knownProcess(node);
@@ -108,7 +108,7 @@ public final class RequestAssembler {
     }
   }
 
-  /** Takes a server span whose client span has arrived. */
+  /** Attaches a server span to its client span. */
   public void addAnswer(Child answer) {
     Step call = unanswered.remove(answer.parent());
     ServiceProcess process = call == null ? null : graph.knownProcess(answer.node());
@@ -117,7 +117,7 @@ public final class RequestAssembler {
     }
   }
 
-  /** Spans were not observed, so that requests until now may lack calls. */
+  /** Records that spans were dropped, so that current requests may lack calls. */
   public void onSpansSkipped(long now) {
     skippedAt = now;
   }

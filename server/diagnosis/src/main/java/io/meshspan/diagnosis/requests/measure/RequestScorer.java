@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Measures a complete request: its own time and failure, its calls, and where it has suffered. */
+/**
+ * Measures a complete request: its own time, its outcome, its calls, and where it was slow or
+ * failed.
+ */
 final class RequestScorer {
   private final ServiceGraph graph;
   private final Voter voter;
@@ -62,7 +65,7 @@ final class RequestScorer {
     }
   }
 
-  /** The last call that has failed is taken for the cause, unless the request has made it wrong. */
+  /** Blames the last failed call, unless a database rejected the request's statement. */
   private void scoreFailure(
       Request request, OperationStats operation, List<CallScorer.Scored> scored, long now) {
     Span span = request.span;
@@ -197,7 +200,10 @@ final class RequestScorer {
         signal);
   }
 
-  /** A slow request takes twice its usual time, so its longest part is the one that has grown. */
+  /**
+   * Returns where the request spent most time. A slow request takes twice its normal time, so that
+   * part has grown.
+   */
   private static Component longest(
       TracedService service, long ownTime, List<CallScorer.Scored> scored) {
     Map<Component, Long> times = new LinkedHashMap<>(Map.of(service, ownTime));
@@ -216,7 +222,7 @@ final class RequestScorer {
     long bits = 0;
     for (CallScorer.Scored each : scored) {
       if (each.stats() == null) {
-        return; // its server span is missing, so that the call cannot be told from others
+        return; // its server span is missing, so the called operation is unknown
       }
       bits |= patterns.bitOf(each.stats());
     }

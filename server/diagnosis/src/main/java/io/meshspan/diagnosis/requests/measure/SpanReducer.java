@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Chooses what is read of untyped spans, so that a replay can hold millions of them. */
+/**
+ * Keeps only the parts of untyped spans that rules read, so that a replay can hold millions of
+ * them.
+ */
 public final class SpanReducer {
-  /** Of a span that consumes a batch of messages. */
+  /** The most links that are read of a span that consumes a batch of messages. */
   public static final int MAX_LINKS = 16;
 
   private static final int MAX_SHARED = 100_000;

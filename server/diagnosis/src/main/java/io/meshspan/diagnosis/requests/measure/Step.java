@@ -6,7 +6,7 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.node.CallTarget;
 
-/** What is kept of a span below a request, until the request is measured. */
+/** The fields of a descendant span that are kept until its request is measured. */
 final class Step {
   final SpanId id;
   final String name;
@@ -14,7 +14,7 @@ final class Step {
   final long end;
   final boolean isCall;
 
-  /** Null if the span does not say what it calls. */
+  /** Null if the span does not name its target. */
   final CallTarget target;
 
   final Outcome outcome;
@@ -54,17 +54,20 @@ final class Step {
     return target != null && target.type() == type;
   }
 
-  /** Whether a server span may answer it. */
+  /** Returns true for a call whose target may be a traced service. */
   boolean mayBeAnswered() {
     return isCall && (target == null || target.type() == CallTarget.Type.SERVER);
   }
 
-  /** An error such as a timeout may also be the callee's own, and be in its answer. */
+  /**
+   * Returns true if the caller got no response. A timeout that the callee reported in its response
+   * does not count.
+   */
   boolean isUnanswered() {
     return outcome.isUnanswered() && (answer == null || answer.duration() >= duration());
   }
 
-  /** What it calls, as far as its own span tells. */
+  /** Returns the name of the target, or the span's name if it has none. */
   String targetName() {
     return target == null ? name : target.name();
   }

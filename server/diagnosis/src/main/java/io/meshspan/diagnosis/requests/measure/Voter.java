@@ -11,20 +11,24 @@ import io.meshspan.diagnosis.requests.graph.Signal;
 import io.meshspan.diagnosis.requests.graph.Signals;
 import java.util.function.Supplier;
 
-/** Turns times and failures into votes, and decides which times are learnt as usual. */
+/**
+ * Turns durations and failures into observations, and decides which durations enter the baseline.
+ */
 final class Voter {
-  /** For this long, whatever an operation or call does is usual. */
+  /** For this long, all durations of a new operation or call enter its baseline. */
   private static final long LEARNING = 45 * SECOND;
 
-  /** After a lasting change, slow operations have this long to learn their times again. */
+  /**
+   * For this long after a change has become the new normal, a slow operation resets its baseline.
+   */
   private static final long ADOPTING = 10 * MINUTE;
 
   private final Signals signals;
 
   /**
-   * One measured time.
+   * One measured duration.
    *
-   * @param margin it is slow only this far above the usual times
+   * @param margin the minimum excess over the baseline that counts as slow
    * @param isWarm false if a process that has just started is involved
    */
   record Timing(long value, long start, long end, long margin, boolean isWarm) {}
@@ -34,10 +38,10 @@ final class Voter {
   }
 
   /**
-   * Compares a time with its baseline.
+   * Compares a duration with its baseline.
    *
    * @param pooled the signal of the whole service or edge; null if there is none
-   * @return whether it has voted as slow
+   * @return whether it was recorded as slow
    */
   boolean time(
       Request request,
@@ -81,7 +85,10 @@ final class Voter {
     return isSlow && timing.isWarm();
   }
 
-  /** Adds a vote to the signal of an operation or call, and to a pooled one unless that is null. */
+  /**
+   * Adds an observation to the signal of an operation or call, and to {@code pooled} unless that is
+   * null.
+   */
   void vote(
       Request request, Vote vote, Signal narrow, Signal pooled, Supplier<BadRequest> example) {
     signals.vote(narrow, vote, request.span, request.process, example);

@@ -17,7 +17,7 @@ final class Waiting {
 
   private static final int SWITCHING_PROTOCOLS = 101;
 
-  /** A poll that finds nothing ends after its timeout, which is a multiple of this. */
+  /** A poll without a result ends at its timeout, which is usually a multiple of this. */
   private static final long ROUND = 5 * SECOND;
 
   private static final long MIN_TIMEOUT = 15 * SECOND;
@@ -25,7 +25,7 @@ final class Waiting {
 
   private Waiting() {}
 
-  /** Whether a successful request that is new or unusually long shows its operation to wait. */
+  /** Returns true if a long, successful request looks like a long poll or a stream. */
   static boolean isShownBy(Span span, long ownTime) {
     return (ownTime > MIN_TIMEOUT - JITTER && (ownTime + JITTER) % ROUND < 2 * JITTER)
         || NAME.matcher(span.name()).find()

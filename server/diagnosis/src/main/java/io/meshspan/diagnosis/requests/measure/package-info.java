@@ -1,2 +1,2 @@
-/** Puts the spans of each request together, measures it, and lets it vote. */
+/** Assembles the spans of each request, measures it, and records observations. */
 package io.meshspan.diagnosis.requests.measure;
