@@ -149,6 +149,7 @@
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-agent-testing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-query</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-diagnosis</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-diagnosis</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store-clickhouse</artifactId><version>${project.version}</version></dependency>

@@ -12,7 +12,7 @@ public final class BaselinesFile {
 
   private final StateStore file;
 
-  BaselinesFile(Path path) {
+  public BaselinesFile(Path path) {
     this(new StateFile(path, VERSION, "baselines"));
   }
 

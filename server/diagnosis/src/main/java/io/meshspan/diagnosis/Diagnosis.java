@@ -117,7 +117,7 @@ public final class Diagnosis {
     return nodes.forget(mesh, node);
   }
 
-  boolean knows(MeshId mesh, String node) {
+  public boolean knows(MeshId mesh, String node) {
     return nodes.contains(mesh, node);
   }
 

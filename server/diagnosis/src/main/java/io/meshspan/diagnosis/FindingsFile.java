@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.Optional;
 
 /** Persists findings across restarts. */
-final class FindingsFile {
+public final class FindingsFile {
   private static final int VERSION = 1;
 
   private final StateFile file;
 
-  record Content(List<Finding> findings, long savedAt) {}
+  public record Content(List<Finding> findings, long savedAt) {}
 
-  FindingsFile(Path path) {
+  public FindingsFile(Path path) {
     this.file = new StateFile(path, VERSION, "findings");
   }
 
-  Optional<Content> read() {
+  public Optional<Content> read() {
     return file.read(
         json ->
             new Content(
@@ -29,7 +29,7 @@ final class FindingsFile {
                 FindingJson.nanos(json.required("savedAt"))));
   }
 
-  void write(List<Finding> findings, long now) {
+  public void write(List<Finding> findings, long now) {
     ObjectNode json = JsonNodeFactory.instance.objectNode().put("savedAt", FindingJson.time(now));
     file.write(json.set("findings", FindingJson.write(findings)));
   }

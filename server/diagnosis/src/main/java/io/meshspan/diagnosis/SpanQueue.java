@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A bounded, lock-free queue of batches from the receiving threads to the diagnosis thread. */
-final class SpanQueue {
+public final class SpanQueue {
   /** Half a second of spans at a backend's highest ingestion rate. */
   static final int MAX_SPANS = 50_000;
 
@@ -19,7 +19,7 @@ final class SpanQueue {
   private record Batch(List<Span> spans, long arrivedAt) {}
 
   /** Adds a batch, or counts its spans as dropped if the queue is full. */
-  void offer(List<Span> spans, long now) {
+  public void offer(List<Span> spans, long now) {
     if (size.get() >= MAX_SPANS) {
       refused.addAndGet(spans.size());
     } else {
@@ -29,7 +29,7 @@ final class SpanQueue {
   }
 
   /** Passes the queued batches to the diagnosis. Only one thread may call it. */
-  void drainTo(Diagnosis diagnosis, long now) {
+  public void drainTo(Diagnosis diagnosis, long now) {
     for (int left = size.get(); left > 0 && !batches.isEmpty(); ) {
       Batch batch = batches.remove();
       size.addAndGet(-batch.spans().size());

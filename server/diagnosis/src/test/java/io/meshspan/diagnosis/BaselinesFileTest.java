@@ -9,8 +9,6 @@ import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
-import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,16 +27,16 @@ final class BaselinesFileTest {
   }
 
   @Test
-  void aBackendKeepsItsBaselinesOverARestartWithoutSpans() throws IOException {
+  void restoredBaselinesAreWrittenAgainWithoutSpans() throws IOException {
     Path file = folder.resolve("baselines.json");
     Diagnosis first = ofShop();
     new BaselinesFile(file).write(first);
     JsonNode before = new ObjectMapper().readTree(file.toFile());
-    LiveDiagnosis live =
-        LiveDiagnosis.start(Clock.systemUTC(), Optional.of(folder), DiagnosisSettings.DEFAULTS);
+    Diagnosis restarted = empty();
+    new BaselinesFile(file).readInto(restarted, Scene.START);
     Files.delete(file);
 
-    live.close();
+    new BaselinesFile(file).write(restarted);
 
     Diagnosis second = empty();
     new BaselinesFile(file).readInto(second, Scene.START);

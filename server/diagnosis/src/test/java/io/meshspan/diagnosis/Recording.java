@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * ~id} for a link). Then follow {@code key=value}, {@code key=[a,b]}, {@code event:key=value} and
  * {@code error}.
  */
-final class Recording {
+public final class Recording {
   private static final String KINDS = "ISCPM";
   private static final List<SpanKind> KIND_VALUES =
       List.of(
@@ -56,7 +56,7 @@ final class Recording {
   }
 
   /** In the order of their ends, in a mesh that has the recording's name. */
-  static List<Span> read(String name, long startEpochNanos) throws IOException {
+  public static List<Span> read(String name, long startEpochNanos) throws IOException {
     try (InputStream file = Recording.class.getResourceAsStream(name + ".txt")) {
       List<String> lines = new String(file.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
       Recording recording = new Recording(name, startEpochNanos);

@@ -1,25 +1,13 @@
 package io.meshspan.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.Report;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.store.model.Span;
 import java.io.IOException;
-import java.time.Clock;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.PriorityQueue;
-import java.util.Queue;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -59,38 +47,5 @@ final class RecordingsTest {
     Recording.read(recording, Scene.START).forEach(replay::add);
 
     assertNamesItsFaults(recording, replay.run(), Scene.START);
-  }
-
-  /** In real time, and all recordings at once. */
-  @Test
-  @Tag("soak")
-  void aLiveDiagnosisGivesTheSameFindings() throws IOException {
-    long start = now();
-    Queue<Span> unsent = new PriorityQueue<>(Comparator.comparingLong(Span::endEpochNanos));
-    for (String recording : FAULTS.keySet()) {
-      unsent.addAll(Recording.read(recording, start));
-    }
-
-    try (LiveDiagnosis live =
-        LiveDiagnosis.start(Clock.systemUTC(), Optional.empty(), DiagnosisSettings.DEFAULTS)) {
-      await()
-          .atMost(Duration.ofMinutes(3))
-          .pollInterval(Duration.ofMillis(200))
-          .until(
-              () -> {
-                List<Span> batch = new ArrayList<>();
-                while (!unsent.isEmpty() && unsent.peek().endEpochNanos() <= now()) {
-                  batch.add(unsent.remove());
-                }
-                live.observe(batch);
-                return unsent.isEmpty();
-              });
-
-      FAULTS.keySet().forEach(recording -> assertNamesItsFaults(recording, live.findings(), start));
-    }
-  }
-
-  private static long now() {
-    return TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
   }
 }

@@ -63,22 +63,18 @@ public final class Alerting implements AutoCloseable {
     this.clock = clock;
   }
 
+  /** Returns the store for the state of alerts in a file. */
+  public static StateStore stateFile(Path path) {
+    return new StateFile(path, AlertState.VERSION, "alerts");
+  }
+
   /**
-   * Starts to send, once.
+   * Starts sending. Call it once.
    *
-   * @param page where the backend serves its page
-   * @param path keeps the identity of alerts, and unsent posts, across restarts
+   * @param page the URL of this backend's page
+   * @param state keeps firing alerts and unsent posts for the next run or leader
    */
-  public void start(AlertingConfig config, URI page, Optional<Path> path) {
-    startWith(config, page, path.map(each -> new StateFile(each, AlertState.VERSION, "alerts")));
-  }
-
-  /** Starts to send, once, and continues the alerts of another backend. */
-  public void start(AlertingConfig config, URI page, StateStore state) {
-    startWith(config, page, Optional.of(state));
-  }
-
-  private synchronized void startWith(AlertingConfig config, URI page, Optional<StateStore> state) {
+  public synchronized void start(AlertingConfig config, URI page, Optional<StateStore> state) {
     if (config.webhook().isEmpty() && config.alertmanagers().isEmpty()) {
       return;
     }

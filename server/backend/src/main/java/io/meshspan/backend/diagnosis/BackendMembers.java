@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * The backends of a store, as their heartbeats show them at one time. Every backend draws the same
  * conclusions from the same heartbeats.
  */
-record Members(List<Member> all, long now) {
+record BackendMembers(List<Member> all, long now) {
   /** A backend without a heartbeat for this long is dead. */
   static final long TIMEOUT = 8 * SECOND;
 
@@ -22,7 +22,7 @@ record Members(List<Member> all, long now) {
   static final long STALE = 3 * SECOND;
 
   /** How far the rules may run past a heartbeat: half of the least silence that they report. */
-  private static final long LEAD = 1_500 * MILLI;
+  private static final long LOOKAHEAD = 1_500 * MILLI;
 
   private static final int RUNNERS = 2;
 
@@ -32,21 +32,21 @@ record Members(List<Member> all, long now) {
   /**
    * A backend's last heartbeat.
    *
-   * @param heardAt when the store took it; from its age, so that no two clocks are compared
+   * @param lastSeenAt when the store took it; from its age, so that no two clocks are compared
    */
-  record Member(Heartbeat heartbeat, long heardAt) {
+  record Member(Heartbeat heartbeat, long lastSeenAt) {
     /** By how much its clock is behind this backend's. */
     long skew() {
-      return heardAt - heartbeat.sentAt();
+      return lastSeenAt - heartbeat.sentAt();
     }
   }
 
-  Members {
+  BackendMembers {
     all = List.copyOf(all);
   }
 
   private boolean isLive(Member member) {
-    return member.heartbeat().role() != Role.STOPPED && now - member.heardAt() < TIMEOUT;
+    return member.heartbeat().role() != Role.STOPPED && now - member.lastSeenAt() < TIMEOUT;
   }
 
   private Stream<Heartbeat> live() {
@@ -54,7 +54,7 @@ record Members(List<Member> all, long now) {
   }
 
   /** The live backend that speaks or claims to, in the highest term. */
-  Optional<Member> speaker() {
+  Optional<Member> leader() {
     return all.stream()
         .filter(each -> isLive(each) && each.heartbeat().role() == Role.SPEAKER)
         .max(Comparator.comparingLong(each -> each.heartbeat().term()));
@@ -62,11 +62,11 @@ record Members(List<Member> all, long now) {
 
   /** Whether a backend is to run the rules: the speaker and the oldest others do, two in all. */
   boolean isRunner(String id) {
-    String speaker = speaker().map(each -> each.heartbeat().id()).orElse("");
+    String leader = leader().map(each -> each.heartbeat().id()).orElse("");
     return live()
         .filter(each -> each.role() != Role.IMPAIRED)
         .sorted(
-            Comparator.comparing((Heartbeat each) -> !each.id().equals(speaker))
+            Comparator.comparing((Heartbeat each) -> !each.id().equals(leader))
                 .thenComparing(OLDEST_FIRST))
         .limit(RUNNERS)
         .anyMatch(each -> each.id().equals(id));
@@ -74,7 +74,7 @@ record Members(List<Member> all, long now) {
 
   /** Whether nobody speaks, and a backend is the oldest that has caught up. */
   boolean isSuccessor(String id) {
-    return speaker().isEmpty()
+    return leader().isEmpty()
         && live()
             .filter(each -> each.role() == Role.STANDBY)
             .min(OLDEST_FIRST)
@@ -103,7 +103,7 @@ record Members(List<Member> all, long now) {
   /** The most shards that another backend reaches. */
   int mostShardsExcept(String id) {
     return all.stream()
-        .filter(each -> isLive(each) && now - each.heardAt() < STALE)
+        .filter(each -> isLive(each) && now - each.lastSeenAt() < STALE)
         .map(Member::heartbeat)
         .filter(each -> !each.id().equals(id))
         .mapToInt(Heartbeat::shards)
@@ -113,33 +113,33 @@ record Members(List<Member> all, long now) {
 
   /** Adds the times in which senders may have had to retry, and then moves the watermark. */
   void addTo(Interruptions interruptions) {
-    long watermark = now + LEAD;
+    long watermark = now + LOOKAHEAD;
     long lastOfDead = NEVER;
     long firstOfLive = now;
     for (Member each : all) {
       Heartbeat heartbeat = each.heartbeat();
-      long heardAt = each.heardAt();
+      long lastSeenAt = each.lastSeenAt();
       heartbeat
           .interruption()
           .ifPresent(its -> interruptions.add(its.from() + each.skew(), its.until() + each.skew()));
       if (heartbeat.role() == Role.STOPPED) {
-        interruptions.add(heardAt - SECOND, heardAt + STALE);
-      } else if (now - heardAt > STALE) {
-        interruptions.add(heardAt, Math.min(now + LEAD, heardAt + TIMEOUT));
+        interruptions.add(lastSeenAt - SECOND, lastSeenAt + STALE);
+      } else if (now - lastSeenAt > STALE) {
+        interruptions.add(lastSeenAt, Math.min(now + LOOKAHEAD, lastSeenAt + TIMEOUT));
       } else {
-        watermark = Math.min(watermark, heardAt + LEAD);
+        watermark = Math.min(watermark, lastSeenAt + LOOKAHEAD);
       }
       if (isLive(each)) {
         firstOfLive = Math.min(firstOfLive, heartbeat.startedAt() + each.skew());
       } else {
-        lastOfDead = Math.max(lastOfDead, heardAt);
+        lastOfDead = Math.max(lastOfDead, lastSeenAt);
       }
     }
     if (lastOfDead != NEVER) {
       interruptions.add(lastOfDead, firstOfLive); // no backend ran
     }
     if (live().noneMatch(Heartbeat::isStoring)) {
-      interruptions.add(now - LEAD, now + LEAD);
+      interruptions.add(now - LOOKAHEAD, now + LOOKAHEAD);
     }
     interruptions.setWatermark(watermark);
   }

@@ -41,7 +41,7 @@ final class BufferedState implements StateStore {
 
   @Override
   public synchronized void write(ObjectNode fields) {
-    unwritten = Optional.of(Documents.text(fields));
+    unwritten = Optional.of(JsonDocuments.text(fields));
     flush();
   }
 

@@ -21,20 +21,20 @@ import java.util.function.Supplier;
  * This backend among the others: writes its heartbeats, reads theirs, and notes when spans may have
  * been held up. Not thread-safe.
  */
-final class Presence {
+final class HeartbeatExchange {
   private static final String PREFIX = "backend/";
 
   /** Longer than a replay, which must know when backends were away. */
-  private static final Duration KEPT = Duration.ofMinutes(10);
+  private static final Duration RETENTION = Duration.ofMinutes(10);
 
   /** After an outage of the store, all heartbeats are old, and the next ones come within this. */
-  private static final long SETTLING = 5 * SECOND;
+  private static final long RECONNECT_GRACE = 5 * SECOND;
 
   /** Senders that wait longer for this backend may seem silent beside those of another. */
   private static final long SLOW_WRITE = 2 * SECOND;
 
   private final String id = UUID.randomUUID().toString();
-  private final Documents documents;
+  private final JsonDocuments documents;
   private final Interruptions interruptions;
   private final BooleanSupplier canStore;
   private final Supplier<Duration> writeDelay;
@@ -47,8 +47,8 @@ final class Presence {
   private int shards;
   private boolean wasStoring = true;
 
-  Presence(
-      Documents documents,
+  HeartbeatExchange(
+      JsonDocuments documents,
       Interruptions interruptions,
       BooleanSupplier canStore,
       Supplier<Duration> writeDelay,
@@ -65,7 +65,7 @@ final class Presence {
   }
 
   /** Writes a heartbeat; see {@link Heartbeat} for the parameters. */
-  void beat(Role role, long term, long evaluatedAt, Optional<Coverage> coverage) {
+  void sendHeartbeat(Role role, long term, long evaluatedAt, Optional<Coverage> coverage) {
     long now = clock.getAsLong();
     startedAt = startedAt == NEVER ? now : startedAt;
     boolean isStoring = canStore.getAsBoolean();
@@ -73,14 +73,14 @@ final class Presence {
       interruptions.addChange(now);
     }
     if (wasStoring && !isStoring) {
-      interruptions.addOwn(now, now + Members.TIMEOUT); // until a load balancer has noticed
+      interruptions.addOwn(now, now + BackendMembers.TIMEOUT); // until a load balancer has noticed
     }
     wasStoring = isStoring;
     long delay = writeDelay.get().toNanos();
     if (delay > SLOW_WRITE) {
       interruptions.addOwn(now - delay, now + SLOW_WRITE);
     }
-    noteGap(now);
+    recordGap(now);
     Heartbeat heartbeat =
         new Heartbeat(
             id,
@@ -93,12 +93,12 @@ final class Presence {
             interruptions.latestOwn(),
             evaluatedAt,
             coverage);
-    documents.write(PREFIX + id, ++version, Documents.text(heartbeat.toJson()), KEPT);
+    documents.write(PREFIX + id, ++version, JsonDocuments.text(heartbeat.toJson()), RETENTION);
   }
 
   /** The store was away or slow, or this process stood still. */
-  private void noteGap(long now) {
-    if (listedAt != NEVER && now - listedAt > Members.STALE) {
+  private void recordGap(long now) {
+    if (listedAt != NEVER && now - listedAt > BackendMembers.STALE) {
       interruptions.addOwn(listedAt, now + SECOND);
     }
   }
@@ -106,24 +106,24 @@ final class Presence {
   /**
    * Reads the heartbeats of a listing.
    *
-   * @param askedAt a time just before the listing
+   * @param requestedAt a time just before the listing
    */
-  Members members(SharedDocuments.Listing listing, long askedAt) {
-    List<Members.Member> all = new ArrayList<>();
-    for (Document each : Documents.below(PREFIX, listing).toList()) {
-      long heardAt = askedAt - each.ageMillis() * MILLI;
+  BackendMembers members(SharedDocuments.Listing listing, long requestedAt) {
+    List<BackendMembers.Member> all = new ArrayList<>();
+    for (Document each : JsonDocuments.withPrefix(PREFIX, listing).toList()) {
+      long lastSeenAt = requestedAt - each.ageMillis() * MILLI;
       documents
           .read(each, Heartbeat::read)
-          .ifPresent(heartbeat -> all.add(new Members.Member(heartbeat, heardAt)));
+          .ifPresent(heartbeat -> all.add(new BackendMembers.Member(heartbeat, lastSeenAt)));
     }
-    return new Members(all, askedAt);
+    return new BackendMembers(all, requestedAt);
   }
 
   /** Notes the interruptions that a listing shows, and moves the watermark. */
-  void update(Members members, int reachedShards) {
+  void update(BackendMembers members, int reachedShards) {
     long now = clock.getAsLong();
-    noteGap(now);
-    if (listedAt != NEVER && now - listedAt > SETTLING) {
+    recordGap(now);
+    if (listedAt != NEVER && now - listedAt > RECONNECT_GRACE) {
       reconnectedAt = now;
     }
     if (shards != 0 && shards != reachedShards) {
@@ -132,7 +132,8 @@ final class Presence {
     if (listedAt == NEVER || reachedShards >= members.mostShardsExcept(id)) {
       reachedAllAt = now;
     } else if (!isImpaired()) {
-      interruptions.add(listedAt, now + Members.STALE); // others write what this one cannot read
+      interruptions.add(
+          listedAt, now + BackendMembers.STALE); // others write what this one cannot read
     }
     shards = reachedShards;
     listedAt = now;
@@ -141,16 +142,16 @@ final class Presence {
 
   /** Whether others have reached more shards for a while. */
   boolean isImpaired() {
-    return listedAt - reachedAllAt > Members.TIMEOUT;
+    return listedAt - reachedAllAt > BackendMembers.TIMEOUT;
   }
 
   /** Whether a backend without a recent heartbeat is dead, and did not just lack the store. */
   boolean isSettled() {
-    return Math.abs(listedAt - reconnectedAt) >= SETTLING;
+    return Math.abs(listedAt - reconnectedAt) >= RECONNECT_GRACE;
   }
 
   /** Whether the store has answered lately. */
   boolean isConnected() {
-    return clock.getAsLong() - listedAt <= Members.TIMEOUT;
+    return clock.getAsLong() - listedAt <= BackendMembers.TIMEOUT;
   }
 }

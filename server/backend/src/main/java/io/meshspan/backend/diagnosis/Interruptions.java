@@ -14,10 +14,10 @@ import java.util.TreeMap;
  */
 final class Interruptions {
   /** Longer than the rules can be behind. */
-  private static final long KEPT = 10 * MINUTE;
+  private static final long RETENTION = 10 * MINUTE;
 
   /** A change is noticed this late, and other backends hear of it this much later. */
-  private static final long AROUND_CHANGE = 2 * SECOND;
+  private static final long CHANGE_MARGIN = 2 * SECOND;
 
   /** Ends by beginnings; they do not overlap. */
   private final TreeMap<Long, Long> intervals = new TreeMap<>();
@@ -39,7 +39,7 @@ final class Interruptions {
 
   /** A shard has gone or come back, or this backend has stopped or begun to store spans. */
   void addChange(long now) {
-    addOwn(now - AROUND_CHANGE, now + AROUND_CHANGE);
+    addOwn(now - CHANGE_MARGIN, now + CHANGE_MARGIN);
   }
 
   /** Ignores an interval that is empty. */
@@ -76,7 +76,7 @@ final class Interruptions {
 
   synchronized void setWatermark(long time) {
     watermark = time;
-    intervals.values().removeIf(until -> until < time - KEPT);
+    intervals.values().removeIf(until -> until < time - RETENTION);
   }
 
   synchronized long watermark() {

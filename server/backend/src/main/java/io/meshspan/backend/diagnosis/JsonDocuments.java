@@ -20,15 +20,15 @@ import org.slf4j.LoggerFactory;
  * Shared documents as JSON objects with a format version. Thread-safe. Methods throw {@link
  * io.meshspan.store.StoreUnavailableException} as the store does.
  */
-final class Documents {
-  private static final Logger LOG = LoggerFactory.getLogger(Documents.class);
+final class JsonDocuments {
+  private static final Logger LOG = LoggerFactory.getLogger(JsonDocuments.class);
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int FORMAT = 1;
 
   private final SharedDocuments store;
   private final Set<String> unreadableKinds = ConcurrentHashMap.newKeySet();
 
-  Documents(SharedDocuments store) {
+  JsonDocuments(SharedDocuments store) {
     this.store = store;
   }
 
@@ -36,7 +36,7 @@ final class Documents {
     return store.list();
   }
 
-  static Stream<Document> below(String prefix, SharedDocuments.Listing listing) {
+  static Stream<Document> withPrefix(String prefix, SharedDocuments.Listing listing) {
     return listing.byKey().values().stream().filter(each -> each.key().startsWith(prefix));
   }
 
@@ -73,7 +73,7 @@ final class Documents {
     return JSON.createObjectNode().put("version", FORMAT).setAll(fields).toString();
   }
 
-  void write(String key, long version, String text, Duration keepFor) {
-    store.write(key, version, text, keepFor.toMillis());
+  void write(String key, long version, String text, Duration retention) {
+    store.write(key, version, text, retention.toMillis());
   }
 }

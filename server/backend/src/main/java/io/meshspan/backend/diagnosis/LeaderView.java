@@ -19,10 +19,10 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** The speaker's findings as every backend serves them, and whether they are up to date. */
-final class SpeakerView implements FindingSource {
-  private final Documents documents;
+final class LeaderView implements FindingSource {
+  private final JsonDocuments documents;
   private final SharedNodes nodes;
-  private final BooleanSupplier isSpeaker;
+  private final BooleanSupplier isLeader;
   private final LongSupplier clock;
   private final List<Consumer<List<Finding>>> listeners = new CopyOnWriteArrayList<>();
   private volatile PublishedFindings published = PublishedFindings.NONE;
@@ -31,23 +31,23 @@ final class SpeakerView implements FindingSource {
 
   /**
    * @param coverage from the speaker's last heartbeat
-   * @param spokenAt the time of that heartbeat
+   * @param leaderSeenAt the time of that heartbeat
    * @param listedAt when the store last answered
    */
-  private record Status(Coverage coverage, long spokenAt, long listedAt, boolean hasSpeaker) {}
+  private record Status(Coverage coverage, long leaderSeenAt, long listedAt, boolean hasLeader) {}
 
-  SpeakerView(
-      Documents documents, SharedNodes nodes, BooleanSupplier isSpeaker, LongSupplier clock) {
+  LeaderView(
+      JsonDocuments documents, SharedNodes nodes, BooleanSupplier isLeader, LongSupplier clock) {
     this.documents = documents;
     this.nodes = nodes;
-    this.isSpeaker = isSpeaker;
+    this.isLeader = isLeader;
     this.clock = clock;
     this.status = new Status(Coverage.NONE, clock.getAsLong(), clock.getAsLong(), false);
   }
 
   /** Reads what another speaker has published. For one thread. */
-  void update(SharedDocuments.Listing listing, Members members) {
-    Document listed = listing.byKey().get(TermDocuments.FINDINGS);
+  void update(SharedDocuments.Listing listing, BackendMembers members) {
+    Document listed = listing.byKey().get(LeaderTerm.FINDINGS);
     if (listed != null && listed.version() > readVersion && !isSpeaker()) {
       documents.read(listed, PublishedFindings::read).ifPresent(this::set);
       readVersion = listed.version();
@@ -55,14 +55,14 @@ final class SpeakerView implements FindingSource {
     Status old = status;
     status =
         members
-            .speaker()
+            .leader()
             .flatMap(
-                speaker ->
-                    speaker
+                leader ->
+                    leader
                         .heartbeat()
                         .coverage()
-                        .map(each -> new Status(each, speaker.heardAt(), members.now(), true)))
-            .orElse(new Status(old.coverage(), old.spokenAt(), members.now(), false));
+                        .map(each -> new Status(each, leader.lastSeenAt(), members.now(), true)))
+            .orElse(new Status(old.coverage(), old.leaderSeenAt(), members.now(), false));
   }
 
   synchronized void set(PublishedFindings next) {
@@ -87,12 +87,13 @@ final class SpeakerView implements FindingSource {
   public Coverage coverage() {
     Status last = status;
     long now = clock.getAsLong();
-    if (now - last.listedAt() > Members.STALE) {
+    if (now - last.listedAt() > BackendMembers.STALE) {
       return last.coverage().with(Reason.STORE_UNREACHABLE, (now - last.listedAt()) / SECOND);
     }
-    return last.hasSpeaker() && last.listedAt() - last.spokenAt() <= Members.STALE
+    return last.hasLeader() && last.listedAt() - last.leaderSeenAt() <= BackendMembers.STALE
         ? last.coverage()
-        : last.coverage().with(Reason.NO_SPEAKER, Math.max(1, (now - last.spokenAt()) / SECOND));
+        : last.coverage()
+            .with(Reason.NO_SPEAKER, Math.max(1, (now - last.leaderSeenAt()) / SECOND));
   }
 
   /** The findings end a second or two later. */
@@ -117,6 +118,6 @@ final class SpeakerView implements FindingSource {
 
   @Override
   public boolean isSpeaker() {
-    return isSpeaker.getAsBoolean();
+    return isLeader.getAsBoolean();
   }
 }

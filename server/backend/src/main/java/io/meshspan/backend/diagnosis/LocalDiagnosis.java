@@ -1,52 +1,146 @@
 package io.meshspan.backend.diagnosis;
 
-import io.meshspan.backend.alerting.Alerting;
 import io.meshspan.backend.alerting.AlertingConfig;
 import io.meshspan.backend.alerting.DeliveryCounts;
+import io.meshspan.diagnosis.Diagnosis;
 import io.meshspan.diagnosis.FindingSource;
-import io.meshspan.diagnosis.LiveDiagnosis;
+import io.meshspan.diagnosis.SpanQueue;
+import io.meshspan.diagnosis.coverage.Coverage;
+import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.silence.Silences;
 import io.meshspan.store.model.Span;
+import io.meshspan.store.node.MeshId;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** The diagnosis of a backend that receives all spans itself. */
-public final class LocalDiagnosis implements BackendDiagnosis {
-  private final Optional<Path> directory;
+/**
+ * The diagnosis of a single backend. It has the evaluator and the leader of a {@link
+ * SharedDiagnosis}, but no election, and reads spans from a queue, so that a slow rule never delays
+ * a sender.
+ */
+public final class LocalDiagnosis implements BackendDiagnosis, FindingSource {
+  /** Often enough that the queue stays short. */
+  private static final int DRAINS_PER_EVALUATION = 5;
+
+  private final Scheduler scheduler;
   private final Consumer<List<Span>> allSpans;
-  private final LiveDiagnosis diagnosis;
   private final Silences silences;
-  private final Alerting alerting;
+  private final LocalFiles files;
+  private final RuleEvaluator evaluator;
+  private final DiagnosisLeader leader;
+  private final SpanQueue queue = new SpanQueue();
+  private final List<Consumer<List<Finding>>> listeners = new CopyOnWriteArrayList<>();
+  private final RepeatingTask loop = new RepeatingTask("meshspan-diagnosis", this::poll);
+  private long drains;
 
   /**
+   * Restores the state of the previous run.
+   *
    * @param directory keeps findings, baselines, silences and alerts across restarts
-   * @param allSpans also takes the spans that the diagnosis reads
+   * @param allSpans also receives the spans that the diagnosis reads
    */
   public LocalDiagnosis(
       Clock clock,
       Optional<Path> directory,
       DiagnosisSettings settings,
       Consumer<List<Span>> allSpans) {
-    this.directory = directory;
-    this.allSpans = allSpans;
-    this.diagnosis = LiveDiagnosis.start(clock, directory, settings);
-    this.silences = Silences.open(clock, file("silences.json"));
-    this.alerting = new Alerting(diagnosis::findings, silences, FindingKinds.ofBuild(), clock);
+    this(new Scheduler(clock), directory, settings, allSpans);
   }
 
-  private Optional<Path> file(String name) {
-    return directory.map(each -> each.resolve(name));
+  LocalDiagnosis(
+      Scheduler scheduler,
+      Optional<Path> directory,
+      DiagnosisSettings settings,
+      Consumer<List<Span>> allSpans) {
+    this.scheduler = scheduler;
+    this.allSpans = allSpans;
+    this.silences =
+        Silences.open(scheduler.clock(), directory.map(each -> each.resolve("silences.json")));
+    this.files =
+        new LocalFiles(directory, new Diagnosis(FindingKinds.ofBuild(), settings), scheduler.now());
+    this.evaluator = files.evaluator();
+    this.leader =
+        new DiagnosisLeader(evaluator, files, evaluator.snapshot().findings(), silences, scheduler);
+  }
+
+  @Override
+  public void start(AlertingConfig alerts, URI page) {
+    scheduler.start(loop);
+    leader.start(alerts, page);
+  }
+
+  @Override
+  public void onStored(List<Span> batch) {
+    allSpans.accept(batch);
+    if (!batch.isEmpty()) {
+      queue.offer(batch, scheduler.now());
+    }
+  }
+
+  private Duration poll() {
+    try {
+      evaluator.drain(queue, scheduler.now());
+    } finally {
+      if (++drains % DRAINS_PER_EVALUATION == 0) {
+        evaluate();
+      }
+    }
+    return Diagnosis.INTERVAL.dividedBy(DRAINS_PER_EVALUATION);
+  }
+
+  private synchronized void evaluate() {
+    List<Finding> changed = evaluator.evaluate(scheduler.now());
+    if (!changed.isEmpty()) {
+      listeners.forEach(listener -> listener.accept(changed));
+    }
+  }
+
+  @Override
+  public List<Finding> findings() {
+    return evaluator.snapshot().findings().findings();
+  }
+
+  @Override
+  public Coverage coverage() {
+    return evaluator.snapshot().coverage();
+  }
+
+  @Override
+  public boolean forget(MeshId mesh, String node) {
+    boolean isKnown = knows(mesh, node);
+    if (isKnown) {
+      evaluator.forget(new RuleEvaluator.ForgetRequest(mesh, node, Long.MIN_VALUE));
+      evaluate();
+    }
+    return isKnown;
+  }
+
+  @Override
+  public boolean knows(MeshId mesh, String node) {
+    return evaluator.knows(mesh, node);
+  }
+
+  @Override
+  public void addListener(Consumer<List<Finding>> listener) {
+    listeners.add(listener);
+  }
+
+  @Override
+  public boolean isSpeaker() {
+    return true;
   }
 
   @Override
   public FindingSource source() {
-    return diagnosis;
+    return this;
   }
 
   @Override
@@ -56,23 +150,13 @@ public final class LocalDiagnosis implements BackendDiagnosis {
 
   @Override
   public List<DeliveryCounts> deliveries() {
-    return alerting.deliveries();
-  }
-
-  @Override
-  public void onStored(List<Span> batch) {
-    allSpans.accept(batch);
-    diagnosis.observe(batch);
-  }
-
-  @Override
-  public void start(AlertingConfig alerts, URI page) {
-    alerting.start(alerts, page, file("alerts.json"));
+    return leader.deliveries();
   }
 
   @Override
   public void close() {
-    diagnosis.close();
-    alerting.close();
+    loop.close();
+    files.saveFindings();
+    leader.handOver();
   }
 }

@@ -9,29 +9,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Repeats a task on a daemon thread, also after it has failed. */
-final class Loop implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Loop.class);
-  private static final Duration AFTER_FAILURE = Duration.ofMillis(500);
-  private static final Duration MAX_CLOSING = Duration.ofSeconds(2);
+final class RepeatingTask implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RepeatingTask.class);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
   /** The store logs its own outages, and the findings say that they are not up to date. */
-  private static final int REFUSALS_UNTIL_WARNING = 60;
+  private static final int STORE_FAILURES_UNTIL_WARNING = 60;
 
   private final Supplier<Duration> task;
   private final Thread thread;
   private final CountDownLatch closed = new CountDownLatch(1);
   private boolean hasFailed;
-  private long refusals;
+  private long storeFailures;
 
   /**
    * @param task returns the time from its start to its next start
    */
-  Loop(String name, Supplier<Duration> task) {
+  RepeatingTask(String name, Supplier<Duration> task) {
     this.task = task;
     this.thread = new Thread(this::run, name);
   }
 
-  void start() {
+  void startThread() {
     thread.setDaemon(true);
     thread.start();
   }
@@ -48,23 +48,24 @@ final class Loop implements AutoCloseable {
     }
   }
 
-  private Duration runOnce() {
+  /** Runs the task, and returns the time from this start to the next. */
+  Duration runOnce() {
     try {
       Duration next = task.get();
-      refusals = 0;
+      storeFailures = 0;
       return next;
     } catch (StoreUnavailableException e) {
-      if (++refusals == REFUSALS_UNTIL_WARNING) {
+      if (++storeFailures == STORE_FAILURES_UNTIL_WARNING) {
         LOG.warn("The diagnosis cannot use its store, and keeps trying: {}", e.getMessage());
       }
-      return AFTER_FAILURE;
+      return RETRY_DELAY;
     } catch (RuntimeException | OutOfMemoryError e) {
       // A large query may exhaust the heap briefly.
       if (!hasFailed && !isClosed()) {
         LOG.warn("The diagnosis failed, so findings or alerts may be missing; it goes on", e);
       }
       hasFailed = true;
-      return AFTER_FAILURE;
+      return RETRY_DELAY;
     }
   }
 
@@ -82,9 +83,9 @@ final class Loop implements AutoCloseable {
   public void close() {
     stop();
     try {
-      thread.join(MAX_CLOSING.toMillis());
+      thread.join(CLOSE_TIMEOUT.toMillis());
       thread.interrupt();
-      thread.join(MAX_CLOSING.toMillis());
+      thread.join(CLOSE_TIMEOUT.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

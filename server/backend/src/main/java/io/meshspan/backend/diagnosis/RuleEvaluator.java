@@ -4,6 +4,7 @@ import static io.meshspan.diagnosis.support.Times.NEVER;
 
 import io.meshspan.diagnosis.BaselinesFile;
 import io.meshspan.diagnosis.Diagnosis;
+import io.meshspan.diagnosis.SpanQueue;
 import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.store.model.Span;
@@ -20,7 +21,7 @@ import java.util.SortedSet;
  * Runs the rules on a clock that follows the arrival of spans, so that it stands still while none
  * can be read, and runs fast while it catches up. Thread-safe.
  */
-final class Evaluator {
+final class RuleEvaluator {
   private static final long STEP = Diagnosis.INTERVAL.toNanos();
 
   /** Event streams must hear of these, although they have left the findings. */
@@ -28,13 +29,14 @@ final class Evaluator {
 
   private final Diagnosis diagnosis;
   private final Interruptions interruptions;
-  private final Queue<Forget> toForget = new PriorityQueue<>(Comparator.comparingLong(Forget::at));
+  private final Queue<ForgetRequest> toForget =
+      new PriorityQueue<>(Comparator.comparingLong(ForgetRequest::at));
   private final List<Finding> withdrawn = new ArrayList<>();
   private long clock;
   private long evaluatedAt;
-  private long coveredAt = NEVER;
+  private long coverageAt = NEVER;
   private long changes;
-  private Coverage coverage = Coverage.NONE;
+  private Coverage coverage;
   private volatile Snapshot snapshot;
 
   /**
@@ -45,14 +47,15 @@ final class Evaluator {
   record Snapshot(PublishedFindings findings, long changes, Coverage coverage) {}
 
   /** An operator's request to forget a node. */
-  record Forget(MeshId mesh, String node, long at) {}
+  record ForgetRequest(MeshId mesh, String node, long at) {}
 
-  Evaluator(Diagnosis diagnosis, Interruptions interruptions, long start) {
+  RuleEvaluator(Diagnosis diagnosis, Interruptions interruptions, long start) {
     this.diagnosis = diagnosis;
     this.interruptions = interruptions;
     this.clock = start;
     this.evaluatedAt = start;
-    this.snapshot = new Snapshot(PublishedFindings.NONE, 0, coverage);
+    this.coverage = diagnosis.coverage(start);
+    takeSnapshot();
   }
 
   /** Takes a batch at its time of arrival, or now if that has passed. */
@@ -64,7 +67,7 @@ final class Evaluator {
   /** Evaluates the rules at each step up to a time. */
   synchronized void advanceTo(long time) {
     while (evaluatedAt + STEP <= time) {
-      evaluate(evaluatedAt + STEP);
+      var unused = evaluate(evaluatedAt + STEP);
     }
     clock = Math.max(clock, time);
   }
@@ -77,13 +80,20 @@ final class Evaluator {
     evaluatedAt = time;
   }
 
-  private void evaluate(long now) {
+  /** Observes the queued batches, without evaluating the rules. */
+  synchronized void drain(SpanQueue queue, long now) {
+    queue.drainTo(diagnosis, now);
+  }
+
+  /** Evaluates the rules once, and returns the findings that changed. */
+  synchronized List<Finding> evaluate(long now) {
     interruptions
         .within(evaluatedAt, now)
         .ifPresent(each -> diagnosis.interrupt(each.from(), each.until()));
     while (!toForget.isEmpty() && toForget.peek().at() <= now) {
-      Forget due = toForget.remove();
+      ForgetRequest due = toForget.remove();
       var unused = diagnosis.forget(due.mesh(), due.node());
+      coverageAt = NEVER;
     }
     clock = now;
     evaluatedAt = now;
@@ -91,11 +101,12 @@ final class Evaluator {
     changes += changed.size();
     changed.stream().filter(Finding::isWithdrawn).forEach(withdrawn::add);
     withdrawn.subList(0, Math.max(0, withdrawn.size() - MAX_WITHDRAWN)).clear();
-    if (Math.abs(now - coveredAt) >= coverage.refreshNanos()) {
-      coveredAt = now;
+    if (Math.abs(now - coverageAt) >= coverage.refreshNanos()) {
+      coverageAt = now;
       coverage = diagnosis.coverage(now);
     }
     takeSnapshot();
+    return changed;
   }
 
   private void takeSnapshot() {
@@ -112,12 +123,12 @@ final class Evaluator {
     takeSnapshot();
   }
 
-  synchronized void forget(Forget request) {
+  synchronized void forget(ForgetRequest request) {
     toForget.add(request);
   }
 
-  synchronized void readBaselines(BaselinesFile from) {
-    from.readInto(diagnosis, clock);
+  synchronized boolean knows(MeshId mesh, String node) {
+    return diagnosis.knows(mesh, node);
   }
 
   /** Returns the nanoseconds until the next write is due. */

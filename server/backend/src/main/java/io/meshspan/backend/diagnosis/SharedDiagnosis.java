@@ -23,8 +23,6 @@ import io.meshspan.store.model.Span;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -41,31 +39,32 @@ import org.slf4j.LoggerFactory;
  * of these, the speaker, publishes its findings and sends the alerts; all serve its findings.
  *
  * <p>Once a second, each backend writes a heartbeat, reads all documents, and takes the role that
- * {@link Members} gives it.
+ * {@link BackendMembers} gives it.
  */
 public final class SharedDiagnosis implements BackendDiagnosis {
   private static final Logger LOG = LoggerFactory.getLogger(SharedDiagnosis.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
-  private static final Duration WITHOUT_SPEAKER = Duration.ofMillis(250);
+  private static final Duration INTERVAL_WITHOUT_LEADER = Duration.ofMillis(250);
 
   private final SpanFeed feed;
   private final Observers observers;
   private final DiagnosisSettings settings;
-  private final Clock clock;
-  private final Documents documents;
+  private final Scheduler scheduler;
+  private final JsonDocuments documents;
   private final Interruptions interruptions = new Interruptions();
-  private final Presence presence;
+  private final HeartbeatExchange heartbeats;
   private final SharedSilences silenceStore;
   private final Silences silences;
   private final SharedNodes nodes;
   private final SharedProcesses processes;
-  private final SpeakerView view;
-  private final Loop loop = new Loop("meshspan-heartbeat", this::round);
-  private volatile Optional<Speaker> speaker = Optional.empty();
+  private final LeaderView view;
+  private final RepeatingTask loop = new RepeatingTask("meshspan-heartbeat", this::round);
+  private volatile Optional<DiagnosisLeader> leader = Optional.empty();
 
   // Used by the loop, and by close once that has ended.
-  private Consumer<Speaker> startSpeaker; // null until the start
+  private Consumer<DiagnosisLeader> startLeader; // null until the start
   private Optional<Runner> runner = Optional.empty();
+  private LeaderTerm leaderTerm; // null until this backend first leads
   private boolean isClaiming;
   private long term;
   private long evaluatedAt = NEVER;
@@ -95,102 +94,114 @@ public final class SharedDiagnosis implements BackendDiagnosis {
    *
    * @param forgotten the keys of the requests that they have got
    */
-  private record Runner(Evaluator evaluator, Follower follower, Loop loop, Set<String> forgotten) {}
+  private record Runner(
+      RuleEvaluator evaluator, SpanFeedReader reader, RepeatingTask loop, Set<String> forgotten) {}
 
   private SharedDiagnosis(
-      Store store, Observers observers, DiagnosisSettings settings, Clock clock) {
+      Store store, Observers observers, DiagnosisSettings settings, Scheduler scheduler) {
     this.feed = store.feed();
     this.observers = observers;
     this.settings = settings;
-    this.clock = clock;
-    this.documents = new Documents(store.documents());
-    this.presence =
-        new Presence(documents, interruptions, store.canStore(), store.writeDelay(), this::now);
-    this.silenceStore = new SharedSilences(documents, clock);
-    this.silences = new Silences(clock, silenceStore);
+    this.scheduler = scheduler;
+    this.documents = new JsonDocuments(store.documents());
+    this.heartbeats =
+        new HeartbeatExchange(
+            documents, interruptions, store.canStore(), store.writeDelay(), scheduler::now);
+    this.silenceStore = new SharedSilences(documents, scheduler.clock());
+    this.silences = new Silences(scheduler.clock(), silenceStore);
     this.nodes = new SharedNodes(documents);
-    this.processes = new SharedProcesses(documents, observers.nodes(), observers.addresses());
-    this.view = new SpeakerView(documents, nodes, () -> speaker.isPresent(), this::now);
+    this.processes =
+        new SharedProcesses(
+            documents, observers.nodes(), observers.addresses(), scheduler::nanoTime);
+    this.view = new LeaderView(documents, nodes, () -> leader.isPresent(), scheduler::now);
   }
 
   /** Reads the present findings, silences and processes, if the store answers. */
   public static SharedDiagnosis open(
       Store store, Observers observers, DiagnosisSettings settings, Clock clock) {
-    SharedDiagnosis shared = new SharedDiagnosis(store, observers, settings, clock);
+    return open(store, observers, settings, new Scheduler(clock));
+  }
+
+  static SharedDiagnosis open(
+      Store store, Observers observers, DiagnosisSettings settings, Scheduler scheduler) {
+    SharedDiagnosis shared = new SharedDiagnosis(store, observers, settings, scheduler);
     try {
-      long askedAt = shared.now();
+      long requestedAt = scheduler.now();
       SharedDocuments.Listing listing = shared.documents.list();
-      shared.read(listing, shared.presence.members(listing, askedAt));
+      shared.read(listing, shared.heartbeats.members(listing, requestedAt));
     } catch (StoreUnavailableException e) {
       LOG.warn("The diagnosis is blind until the store answers: {}", e.getMessage());
     }
     return shared;
   }
 
-  private long now() {
-    return ChronoUnit.NANOS.between(Instant.EPOCH, clock.instant());
-  }
-
   @Override
   public void start(AlertingConfig alerts, URI page) {
-    startSpeaker = each -> each.start(alerts, page);
-    loop.start();
+    startLeader = each -> each.start(alerts, page);
+    scheduler.start(loop);
   }
 
   private Duration round() {
-    long beatAt = System.nanoTime();
-    beat(role());
-    long askedAt = now();
+    long heartbeatAt = scheduler.nanoTime();
+    sendHeartbeat(role());
+    long requestedAt = scheduler.now();
     SharedDocuments.Listing listing = documents.list();
-    Members members = presence.members(listing, askedAt);
-    presence.update(members, listing.shards());
-    long highestTerm = Math.max(members.highestTerm(), TermDocuments.highestTerm(listing));
-    if (highestTerm > term && speaker.isPresent()) {
+    BackendMembers members = heartbeats.members(listing, requestedAt);
+    heartbeats.update(members, listing.shards());
+    long highestTerm = Math.max(members.highestTerm(), LeaderTerm.highestTerm(listing));
+    if (highestTerm > term && leader.isPresent()) {
       LOG.warn("Another backend has taken over the diagnosis, as this one was not heard in time");
-      endTerm(Speaker::abandon);
-    } else if (presence.isImpaired() && speaker.isPresent()) {
+      endTerm(DiagnosisLeader::abandon);
+    } else if (heartbeats.isImpaired() && leader.isPresent()) {
       LOG.warn(
           "This backend gives up the diagnosis, as others reach more shards; check its network");
-      endTerm(Speaker::handOver);
+      endTerm(DiagnosisLeader::handOver);
     }
-    speaker.ifPresent(each -> each.confirm(beatAt));
+    if (leader.isPresent()) {
+      leaderTerm.renewLease(heartbeatAt);
+    }
     read(listing, members);
     runOrStop(members);
     runner.ifPresent(
-        each -> nodes.newRequests(listing, askedAt, each.forgotten(), each.evaluator()::forget));
+        each ->
+            nodes.pollForgetRequests(
+                listing, requestedAt, each.forgotten(), each.evaluator()::forget));
     return elect(members, highestTerm);
   }
 
-  private void read(SharedDocuments.Listing listing, Members members) {
+  private void read(SharedDocuments.Listing listing, BackendMembers members) {
     silenceStore.update(listing);
     view.update(listing, members);
     processes.update(listing);
   }
 
   private Role role() {
-    if (speaker.isPresent() || isClaiming) {
+    if (leader.isPresent() || isClaiming) {
       return Role.SPEAKER;
     }
     return runner
-        .map(each -> each.follower().isReady() ? Role.STANDBY : Role.CATCHING_UP)
-        .orElse(presence.isImpaired() ? Role.IMPAIRED : Role.RECEIVER);
+        .map(each -> each.reader().isReady() ? Role.STANDBY : Role.CATCHING_UP)
+        .orElse(heartbeats.isImpaired() ? Role.IMPAIRED : Role.RECEIVER);
   }
 
-  private void beat(Role role) {
-    speaker.ifPresent(each -> evaluatedAt = each.evaluatedAt());
-    presence.beat(role, term, evaluatedAt, speaker.flatMap(any -> runner).map(this::coverage));
+  private void sendHeartbeat(Role role) {
+    leader.ifPresent(each -> evaluatedAt = each.evaluatedAt());
+    heartbeats.sendHeartbeat(
+        role, term, evaluatedAt, leader.flatMap(any -> runner).map(this::coverage));
   }
 
   private Coverage coverage(Runner of) {
-    Evaluator.Snapshot snapshot = of.evaluator().snapshot();
-    long lag = now() - snapshot.findings().evaluatedAt();
-    return snapshot.coverage().with(Reason.BEHIND, lag > Follower.CAUGHT_UP ? lag / SECOND : 0);
+    RuleEvaluator.Snapshot snapshot = of.evaluator().snapshot();
+    long lag = scheduler.now() - snapshot.findings().evaluatedAt();
+    return snapshot
+        .coverage()
+        .with(Reason.BEHIND, lag > SpanFeedReader.CAUGHT_UP ? lag / SECOND : 0);
   }
 
-  private void runOrStop(Members members) {
+  private void runOrStop(BackendMembers members) {
     boolean isWanted =
-        speaker.isPresent() || (!presence.isImpaired() && members.isRunner(presence.id()));
-    if (isWanted && runner.isEmpty() && presence.isSettled()) {
+        leader.isPresent() || (!heartbeats.isImpaired() && members.isRunner(heartbeats.id()));
+    if (isWanted && runner.isEmpty() && heartbeats.isSettled()) {
       runner = Optional.of(startRunner());
     } else if (!isWanted) {
       runner.ifPresent(each -> each.loop().stop());
@@ -200,20 +211,21 @@ public final class SharedDiagnosis implements BackendDiagnosis {
 
   private Runner startRunner() {
     Diagnosis diagnosis = new Diagnosis(FindingKinds.ofBuild(), settings);
-    Evaluator evaluator = new Evaluator(diagnosis, interruptions, now() - Follower.REPLAY);
-    String key = TermDocuments.BASELINES;
-    evaluator.readBaselines(
-        new BaselinesFile(
-            new BufferedState(key, documents.read(key, Function.identity()), text -> {})));
-    Follower follower = new Follower(feed, evaluator, interruptions, this::onFeed, this::now);
-    Loop polls = new Loop("meshspan-diagnosis", follower::poll);
-    polls.start();
-    return new Runner(evaluator, follower, polls, new HashSet<>());
+    long start = scheduler.now() - SpanFeedReader.REPLAY;
+    String key = LeaderTerm.BASELINES;
+    new BaselinesFile(new BufferedState(key, documents.read(key, Function.identity()), text -> {}))
+        .readInto(diagnosis, start);
+    RuleEvaluator evaluator = new RuleEvaluator(diagnosis, interruptions, start);
+    SpanFeedReader reader =
+        new SpanFeedReader(feed, evaluator, interruptions, this::onFeed, scheduler::now);
+    RepeatingTask polls = new RepeatingTask("meshspan-diagnosis", reader::poll);
+    scheduler.start(polls);
+    return new Runner(evaluator, reader, polls, new HashSet<>());
   }
 
   private void onFeed(List<Span> batch) {
     processes.observe(batch);
-    if (speaker.isPresent()) {
+    if (leader.isPresent()) {
       observers.allSpans().accept(batch);
     }
   }
@@ -222,46 +234,52 @@ public final class SharedDiagnosis implements BackendDiagnosis {
    * A successor claims a term in one round, and speaks in the next if it sees no other claim. Of
    * two that claim at once, at least one sees the other.
    */
-  private Duration elect(Members members, long highestTerm) {
+  private Duration elect(BackendMembers members, long highestTerm) {
     if (isClaiming) {
       isClaiming = false;
-      if (highestTerm == term && !members.isContested(presence.id()) && runner.isPresent()) {
-        speak(members);
+      if (highestTerm == term && !members.isContested(heartbeats.id()) && runner.isPresent()) {
+        lead(members);
         return Duration.ZERO;
       }
     } else if (role() == Role.STANDBY
-        && presence.isSettled()
-        && members.isSuccessor(presence.id())
+        && heartbeats.isSettled()
+        && members.isSuccessor(heartbeats.id())
         // Rules that are behind the published findings would report ended faults again.
         && runner.orElseThrow().evaluator().snapshot().findings().evaluatedAt()
             >= members.evaluatedAt()) {
       // From the time, so that it also exceeds a term that only an absent shard knows.
-      term = Math.max(highestTerm + 1, clock.instant().getEpochSecond());
+      term = Math.max(highestTerm + 1, scheduler.now() / SECOND);
       isClaiming = true;
       return Duration.ZERO;
     }
-    return members.speaker().isEmpty() && runner.isPresent() ? WITHOUT_SPEAKER : INTERVAL;
+    return members.leader().isEmpty() && runner.isPresent() ? INTERVAL_WITHOUT_LEADER : INTERVAL;
   }
 
-  private void speak(Members members) {
-    Speaker next =
-        new Speaker(
-            new Speaker.Context(documents, silences, processes, view::set, clock),
-            runner.orElseThrow().evaluator(),
-            term,
-            members.evaluatedAt());
-    speaker = Optional.of(next);
-    startSpeaker.accept(next);
+  private void lead(BackendMembers members) {
+    RuleEvaluator evaluator = runner.orElseThrow().evaluator();
+    // The alerts are read first, so the findings include each one that has fired.
+    leaderTerm = new LeaderTerm(term, documents, evaluator, processes, view, scheduler::nanoTime);
+    PublishedFindings published =
+        documents
+            .read(LeaderTerm.FINDINGS, PublishedFindings::read)
+            .orElse(PublishedFindings.NONE)
+            .confirmedAt(members.evaluatedAt());
+    evaluator.adopt(published);
+    processes.rewriteSoon();
+    DiagnosisLeader next =
+        new DiagnosisLeader(evaluator, leaderTerm, published, silences, scheduler);
+    leader = Optional.of(next);
+    startLeader.accept(next);
     LOG.info("This backend now speaks for the diagnosis");
   }
 
-  private void endTerm(Consumer<Speaker> how) {
-    Speaker ending = speaker.orElseThrow();
+  private void endTerm(Consumer<DiagnosisLeader> how) {
+    DiagnosisLeader ending = leader.orElseThrow();
     try {
       how.accept(ending);
       evaluatedAt = ending.evaluatedAt();
     } finally {
-      speaker = Optional.empty();
+      leader = Optional.empty();
     }
   }
 
@@ -277,7 +295,7 @@ public final class SharedDiagnosis implements BackendDiagnosis {
 
   @Override
   public List<DeliveryCounts> deliveries() {
-    return speaker.map(Speaker::deliveries).orElse(List.of());
+    return leader.map(DiagnosisLeader::deliveries).orElse(List.of());
   }
 
   @Override
@@ -286,15 +304,15 @@ public final class SharedDiagnosis implements BackendDiagnosis {
   /** Hands over to the standby, if the store answers. */
   @Override
   public void close() {
-    boolean wasRunning = startSpeaker != null && !loop.isClosed();
+    boolean wasRunning = startLeader != null && !loop.isClosed();
     loop.close();
     runner.ifPresent(each -> each.loop().stop());
     try {
-      if (speaker.isPresent()) {
-        endTerm(presence.isConnected() ? Speaker::handOver : Speaker::abandon);
+      if (leader.isPresent()) {
+        endTerm(heartbeats.isConnected() ? DiagnosisLeader::handOver : DiagnosisLeader::abandon);
       }
-      if (wasRunning && presence.isConnected()) {
-        beat(Role.STOPPED);
+      if (wasRunning && heartbeats.isConnected()) {
+        sendHeartbeat(Role.STOPPED);
       }
     } catch (StoreUnavailableException e) {
       LOG.warn(

@@ -20,11 +20,11 @@ final class SharedNodes {
   private static final String FORGET = "forget/";
 
   /** Longer than a replay, which would bring the node back. */
-  private static final Duration KEPT = Duration.ofNanos(3 * Follower.REPLAY);
+  private static final Duration RETENTION = Duration.ofNanos(3 * SpanFeedReader.REPLAY);
 
-  private final Documents documents;
+  private final JsonDocuments documents;
 
-  SharedNodes(Documents documents) {
+  SharedNodes(JsonDocuments documents) {
     this.documents = documents;
   }
 
@@ -36,9 +36,7 @@ final class SharedNodes {
   }
 
   boolean contains(MeshId mesh, String node) {
-    return documents
-        .read(TermDocuments.NODES, json -> json.path("meshes").path(mesh.name()))
-        .stream()
+    return documents.read(LeaderTerm.NODES, json -> json.path("meshes").path(mesh.name())).stream()
         .flatMap(JsonNode::valueStream)
         .anyMatch(name -> name.asText().equals(node));
   }
@@ -46,7 +44,7 @@ final class SharedNodes {
   void forget(MeshId mesh, String node) {
     ObjectNode json =
         JsonNodeFactory.instance.objectNode().put("mesh", mesh.name()).put("node", node);
-    documents.write(FORGET + UUID.randomUUID(), 1, Documents.text(json), KEPT);
+    documents.write(FORGET + UUID.randomUUID(), 1, JsonDocuments.text(json), RETENTION);
   }
 
   /**
@@ -54,9 +52,12 @@ final class SharedNodes {
    *
    * @param known the keys of the others; is updated
    */
-  void newRequests(
-      SharedDocuments.Listing listing, long now, Set<String> known, Consumer<Evaluator.Forget> to) {
-    List<Document> requests = Documents.below(FORGET, listing).toList();
+  void pollForgetRequests(
+      SharedDocuments.Listing listing,
+      long now,
+      Set<String> known,
+      Consumer<RuleEvaluator.ForgetRequest> to) {
+    List<Document> requests = JsonDocuments.withPrefix(FORGET, listing).toList();
     for (Document each : requests) {
       if (known.add(each.key())) {
         long at = now - each.ageMillis() * Times.MILLI;
@@ -66,8 +67,8 @@ final class SharedNodes {
     known.retainAll(listing.byKey().keySet());
   }
 
-  private static Evaluator.Forget request(JsonNode json, long at) {
-    return new Evaluator.Forget(
+  private static RuleEvaluator.ForgetRequest request(JsonNode json, long at) {
+    return new RuleEvaluator.ForgetRequest(
         new MeshId(json.required("mesh").asText()), json.required("node").asText(), at);
   }
 }

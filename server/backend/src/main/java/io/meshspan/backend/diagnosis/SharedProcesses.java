@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -46,38 +47,39 @@ final class SharedProcesses {
   /** The directory of nodes needs the time of a process's last span to within 15 minutes. */
   private static final long REWRITE_EVERY = Duration.ofMinutes(5).toNanos();
 
-  private final Documents documents;
+  private final JsonDocuments documents;
   private final NodeDirectory nodes;
   private final ServerAddresses addresses;
+  private final LongSupplier nanoTime;
 
   /** Least recently seen first. */
-  private final Map<ProcessIdentity, Sighting> all = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<ProcessIdentity, ProcessRecord> all = new LinkedHashMap<>(16, 0.75f, true);
 
   /** Those that the document of all processes lacks, or has with fewer nodes or addresses. */
-  private final Set<Sighting> changed = new LinkedHashSet<>();
+  private final Set<ProcessRecord> changed = new LinkedHashSet<>();
 
   private final Map<String, Long> readVersions = new HashMap<>(); // for one thread
-  private long rewrittenAt = System.nanoTime() - REWRITE_EVERY;
-  private boolean hasNews;
+  private long rewrittenAt;
+  private boolean hasChanges;
   private boolean hasSpans;
 
-  private static final class Sighting {
+  private static final class ProcessRecord {
     final Resource resource;
     final Set<String> nodeIds = new LinkedHashSet<>();
     final Set<String> addresses = new LinkedHashSet<>();
     long first = Long.MAX_VALUE;
     long last = Long.MIN_VALUE;
 
-    Sighting(Resource resource) {
+    ProcessRecord(Resource resource) {
       this.resource = resource;
     }
 
     /** Returns whether the node or an address is new. */
-    boolean add(String nodeId, List<String> itsAddresses, long start) {
+    boolean add(String nodeId, List<String> spanAddresses, long start) {
       first = Math.min(first, start);
       last = Math.max(last, start);
       boolean isNew = add(nodeIds, nodeId, MAX_NODE_IDS);
-      for (String each : itsAddresses) {
+      for (String each : spanAddresses) {
         isNew |= add(addresses, each, MAX_ADDRESSES);
       }
       return isNew;
@@ -99,7 +101,12 @@ final class SharedProcesses {
     }
   }
 
-  SharedProcesses(Documents documents, NodeDirectory nodes, ServerAddresses addresses) {
+  SharedProcesses(
+      JsonDocuments documents,
+      NodeDirectory nodes,
+      ServerAddresses addresses,
+      LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.documents = documents;
     this.nodes = nodes;
     this.addresses = addresses;
@@ -109,24 +116,24 @@ final class SharedProcesses {
   @SuppressWarnings("ReferenceEquality") // spans of a batch share their resource
   synchronized void observe(List<Span> batch) {
     Resource resource = null;
-    Sighting process = null;
+    ProcessRecord process = null;
     for (Span span : batch) {
       if (span.resource() != resource) {
         resource = span.resource();
-        process = sightingOf(resource);
+        process = recordOf(resource);
       }
       String nodeId = NodeDirectory.nodeIdOf(span);
       if (process.add(nodeId, ServerAddresses.of(span), span.startEpochNanos())) {
         changed.add(process);
-        hasNews = true;
+        hasChanges = true;
       }
       hasSpans = true;
     }
   }
 
-  private Sighting sightingOf(Resource resource) {
-    Sighting process =
-        all.computeIfAbsent(nodes.processOf(resource), any -> new Sighting(resource));
+  private ProcessRecord recordOf(Resource resource) {
+    ProcessRecord process =
+        all.computeIfAbsent(nodes.processOf(resource), any -> new ProcessRecord(resource));
     if (all.size() > MAX_PROCESSES) {
       changed.remove(all.remove(all.keySet().iterator().next()));
     }
@@ -134,26 +141,26 @@ final class SharedProcesses {
   }
 
   /** Writes what is due. For the speaker. */
-  void publish(TermDocuments to) {
+  void publish(LeaderTerm to) {
     boolean isRewrite;
     ObjectNode json;
     synchronized (this) {
       isRewrite =
           changed.size() > MAX_CHANGED
-              || (hasSpans && System.nanoTime() - rewrittenAt >= REWRITE_EVERY);
-      if (!isRewrite && !hasNews) {
+              || (hasSpans && nanoTime.getAsLong() - rewrittenAt >= REWRITE_EVERY);
+      if (!isRewrite && !hasChanges) {
         return;
       }
       json = toJson(isRewrite ? all.values() : changed);
-      hasNews = false;
+      hasChanges = false;
       if (isRewrite) {
         changed.clear();
         hasSpans = false;
-        rewrittenAt = System.nanoTime();
+        rewrittenAt = nanoTime.getAsLong();
       }
     }
     try {
-      to.write(isRewrite ? TermDocuments.PROCESSES : TermDocuments.NEW_PROCESSES, json);
+      to.write(isRewrite ? LeaderTerm.PROCESSES : LeaderTerm.NEW_PROCESSES, json);
     } catch (RuntimeException e) {
       rewriteSoon();
       throw e;
@@ -163,11 +170,11 @@ final class SharedProcesses {
   /** Makes the next {@link #publish} write all processes, as a new speaker must. */
   synchronized void rewriteSoon() {
     hasSpans = !all.isEmpty();
-    rewrittenAt = System.nanoTime() - REWRITE_EVERY;
+    rewrittenAt = nanoTime.getAsLong() - REWRITE_EVERY;
   }
 
   /** Oldest first, since the first process to have a name keeps it. */
-  private static ObjectNode toJson(Collection<Sighting> processes) {
+  private static ObjectNode toJson(Collection<ProcessRecord> processes) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     ArrayNode list = json.putArray("processes");
     processes.stream()
@@ -179,7 +186,7 @@ final class SharedProcesses {
   /** Learns what the speaker has published since the last call. For one thread. */
   void update(SharedDocuments.Listing listing) {
     List<Document> listed =
-        Stream.of(TermDocuments.PROCESSES, TermDocuments.NEW_PROCESSES)
+        Stream.of(LeaderTerm.PROCESSES, LeaderTerm.NEW_PROCESSES)
             .map(listing.byKey()::get)
             .filter(Objects::nonNull)
             .sorted(Comparator.comparingLong(Document::version))
@@ -188,23 +195,24 @@ final class SharedProcesses {
       if (readVersions.getOrDefault(each.key(), 0L) < each.version()) {
         documents
             .read(each, json -> json.required("processes"))
-            .ifPresent(processes -> processes.forEach(this::learn));
+            .ifPresent(processes -> processes.forEach(this::merge));
         readVersions.put(each.key(), each.version());
       }
     }
   }
 
-  private synchronized void learn(JsonNode json) {
+  private synchronized void merge(JsonNode json) {
     List<Attribute> attributes = new ArrayList<>();
     json.path("resource")
         .forEachEntry((key, value) -> attributes.add(Attribute.of(key, value.asText())));
-    Sighting process = sightingOf(new Resource(attributes));
-    List<String> itsAddresses = json.path("addresses").valueStream().map(JsonNode::asText).toList();
+    ProcessRecord process = recordOf(new Resource(attributes));
+    List<String> spanAddresses =
+        json.path("addresses").valueStream().map(JsonNode::asText).toList();
     process.first = Math.min(process.first, json.path("first").asLong());
     for (JsonNode nodeId : json.path("nodes")) {
-      process.add(nodeId.asText(), itsAddresses, json.path("last").asLong());
+      process.add(nodeId.asText(), spanAddresses, json.path("last").asLong());
       nodes.add(nodes.processOf(process.resource), nodeId.asText(), process.first, process.last);
     }
-    itsAddresses.forEach(each -> addresses.register(each, process.resource));
+    spanAddresses.forEach(each -> addresses.register(each, process.resource));
   }
 }

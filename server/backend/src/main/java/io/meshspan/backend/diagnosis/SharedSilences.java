@@ -26,7 +26,7 @@ final class SharedSilences implements SilenceStore {
   /** For clocks that differ. A removal is kept twice as long, so that it expires last. */
   private static final Duration MARGIN = Duration.ofHours(1);
 
-  private final Documents documents;
+  private final JsonDocuments documents;
   private final Clock clock;
 
   // Both only grow until a silence's end: a listing may be older than this backend's own change.
@@ -35,7 +35,7 @@ final class SharedSilences implements SilenceStore {
 
   private volatile List<Silence> all = List.of();
 
-  SharedSilences(Documents documents, Clock clock) {
+  SharedSilences(JsonDocuments documents, Clock clock) {
     this.documents = documents;
     this.clock = clock;
   }
@@ -51,7 +51,7 @@ final class SharedSilences implements SilenceStore {
   }
 
   synchronized void update(SharedDocuments.Listing listing) {
-    for (Document each : Documents.below(PREFIX, listing).toList()) {
+    for (Document each : JsonDocuments.withPrefix(PREFIX, listing).toList()) {
       if (each.version() == REMOVED) {
         removed.add(each.key());
       } else if (!created.containsKey(each.key())) {
@@ -98,7 +98,7 @@ final class SharedSilences implements SilenceStore {
     documents.write(
         keyOf(silence),
         version,
-        Documents.text(silence.toJson()),
+        JsonDocuments.text(silence.toJson()),
         left.plus(MARGIN.multipliedBy(version)));
   }
 

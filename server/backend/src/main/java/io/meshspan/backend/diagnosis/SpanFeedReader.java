@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** Passes the spans of a feed to the rules: each once, in the order of their arrival. */
-final class Follower {
+final class SpanFeedReader {
   /** The rules begin this far in the past, to learn what is usual. */
   static final long REPLAY = 2 * MINUTE;
 
@@ -32,10 +32,10 @@ final class Follower {
   /** About as many are in memory at a time. */
   private static final int SPANS_PER_READ = 20_000;
 
-  private static final Duration WHEN_IDLE = Duration.ofSeconds(1);
+  private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
 
   private final SpanFeed feed;
-  private final Evaluator evaluator;
+  private final RuleEvaluator evaluator;
   private final Interruptions interruptions;
   private final Consumer<List<Span>> observer;
   private final LongSupplier clock;
@@ -49,9 +49,9 @@ final class Follower {
   /**
    * @param observer also takes the spans
    */
-  Follower(
+  SpanFeedReader(
       SpanFeed feed,
-      Evaluator evaluator,
+      RuleEvaluator evaluator,
       Interruptions interruptions,
       Consumer<List<Span>> observer,
       LongSupplier clock) {
@@ -99,7 +99,7 @@ final class Follower {
       hasCaughtUp = true;
     }
     lastBatchAt = due.isEmpty() ? lastBatchAt : now;
-    return now - lastBatchAt > MINUTE ? WHEN_IDLE : Diagnosis.INTERVAL;
+    return now - lastBatchAt > MINUTE ? IDLE_INTERVAL : Diagnosis.INTERVAL;
   }
 
   private void skipTo(long time, List<Arrival> unread) {

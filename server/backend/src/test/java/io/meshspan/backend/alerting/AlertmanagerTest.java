@@ -111,7 +111,7 @@ final class AlertmanagerTest {
             Set.of(levels),
             Optional.of(URI.create("https://meshspan.example/"))),
         URI.create("http://localhost"),
-        Optional.of(folder.resolve("alerts.json")));
+        Optional.of(Alerting.stateFile(folder.resolve("alerts.json"))));
     return alerting;
   }
 

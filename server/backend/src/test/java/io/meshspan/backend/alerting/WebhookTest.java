@@ -89,7 +89,10 @@ final class WebhookTest {
     Clock clock = Clock.systemUTC();
     Silences silences = Silences.open(clock, Optional.empty());
     Alerting alerting = new Alerting(() -> findings, silences, FindingKinds.ofBuild(), clock);
-    alerting.start(config(), URI.create("http://page"), Optional.of(data.resolve("alerts.json")));
+    alerting.start(
+        config(),
+        URI.create("http://page"),
+        Optional.of(Alerting.stateFile(data.resolve("alerts.json"))));
     return alerting;
   }
 

@@ -3,31 +3,31 @@ package io.meshspan.backend.diagnosis;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.backend.diagnosis.BackendMembers.Member;
 import io.meshspan.backend.diagnosis.Heartbeat.Role;
 import io.meshspan.backend.diagnosis.Interruptions.Interval;
-import io.meshspan.backend.diagnosis.Members.Member;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Times are seconds; it is second 1,000. */
-final class MembersTest {
+final class BackendMembersTest {
   private static final long NOW = 1_000;
 
   private final Interruptions interruptions = new Interruptions();
 
-  private static Member member(String id, long startedAt, Role role, long heardAt) {
-    return member(id, startedAt, role, heardAt, 0, Optional.empty());
+  private static Member member(String id, long startedAt, Role role, long lastSeenAt) {
+    return member(id, startedAt, role, lastSeenAt, 0, Optional.empty());
   }
 
   private static Member member(
-      String id, long startedAt, Role role, long heardAt, long ahead, Optional<Interval> own) {
+      String id, long startedAt, Role role, long lastSeenAt, long ahead, Optional<Interval> own) {
     return new Member(
         new Heartbeat(
             id,
             (startedAt + ahead) * SECOND,
-            (heardAt + ahead) * SECOND,
+            (lastSeenAt + ahead) * SECOND,
             role,
             true,
             2,
@@ -35,11 +35,11 @@ final class MembersTest {
             own,
             0,
             Optional.empty()),
-        heardAt * SECOND);
+        lastSeenAt * SECOND);
   }
 
-  private static Members members(Member... all) {
-    return new Members(List.of(all), NOW * SECOND);
+  private static BackendMembers members(Member... all) {
+    return new BackendMembers(List.of(all), NOW * SECOND);
   }
 
   private static Interval seconds(long from, long until) {
@@ -52,7 +52,7 @@ final class MembersTest {
 
   @Test
   void theSpeakerAndTheOldestOtherRunTheRules() {
-    Members members =
+    BackendMembers members =
         members(
             member("dead", 1, Role.STANDBY, 990),
             member("stopped", 2, Role.STOPPED, NOW),
@@ -68,7 +68,7 @@ final class MembersTest {
 
   @Test
   void theOldestThatHasCaughtUpSucceedsADeadSpeaker() {
-    Members members =
+    BackendMembers members =
         members(
             member("dead", 1, Role.SPEAKER, 992),
             member("behind", 2, Role.CATCHING_UP, NOW),
@@ -110,7 +110,7 @@ final class MembersTest {
 
   @Test
   void anotherBackendsInterruptionIsMovedToThisClock() {
-    Members members =
+    BackendMembers members =
         members(member("ahead", 1, Role.RECEIVER, NOW, 30, Optional.of(seconds(980, 990))));
 
     members.addTo(interruptions);

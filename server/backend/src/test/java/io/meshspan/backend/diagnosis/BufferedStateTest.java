@@ -40,9 +40,9 @@ final class BufferedStateTest {
         });
   }
 
-  private static Evaluator newEvaluator() {
+  private static RuleEvaluator newEvaluator() {
     Diagnosis diagnosis = new Diagnosis(FindingKinds.ofBuild(), DiagnosisSettings.DEFAULTS);
-    return new Evaluator(diagnosis, new Interruptions(), START);
+    return new RuleEvaluator(diagnosis, new Interruptions(), START);
   }
 
   @Test
@@ -61,7 +61,7 @@ final class BufferedStateTest {
 
   @Test
   void baselinesPassToRulesThatHaveSeenNoSpan() {
-    Evaluator speaker = newEvaluator();
+    RuleEvaluator leader = newEvaluator();
     for (int i = 1; i <= 600; i++) {
       long at = START + i * SECOND / 5;
       Span request =
@@ -70,15 +70,15 @@ final class BufferedStateTest {
               .resource(Resource.ofService("shop"))
               .times(at - SECOND / 100, at)
               .build();
-      speaker.observe(List.of(request), at);
+      leader.observe(List.of(request), at);
     }
-    speaker.advanceTo(START + 3 * MINUTE);
-    var unused = speaker.writeBaselines(new BaselinesFile(state(Optional.empty())));
-    Evaluator successor = newEvaluator();
+    leader.advanceTo(START + 3 * MINUTE);
+    var unused = leader.writeBaselines(new BaselinesFile(state(Optional.empty())));
+    Diagnosis successor = new Diagnosis(FindingKinds.ofBuild(), DiagnosisSettings.DEFAULTS);
 
-    successor.readBaselines(new BaselinesFile(state(Optional.of(written.get(0)))));
+    new BaselinesFile(state(Optional.of(written.get(0)))).readInto(successor, START);
 
-    unused = successor.writeBaselines(new BaselinesFile(state(Optional.empty())));
+    new BaselinesFile(state(Optional.empty())).write(successor);
     assertThat(written.get(1).findValues("operations"))
         .isNotEmpty()
         .isEqualTo(written.get(0).findValues("operations"));

@@ -41,7 +41,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Several backends on one ClickHouse, and a receiver of their webhooks. */
+/**
+ * Several backends on one ClickHouse, and a receiver of their webhooks. {@link LeaderFailoverTest}
+ * has the long scenarios on simulated time.
+ */
+@Tag("clickhouse")
 final class SharedDiagnosisTest {
   private static final String FINDINGS = "/api/meshspan/findings";
   private static final String SILENCES = "/api/meshspan/silences";
@@ -109,7 +113,7 @@ final class SharedDiagnosisTest {
     return new Client(of).send(HttpRequest.newBuilder(url).build()).body().lines().toList();
   }
 
-  private static boolean speaks(Backend backend) {
+  private static boolean leads(Backend backend) {
     return metrics(backend).contains("meshspan_diagnosis_speaker 1.0");
   }
 
@@ -139,22 +143,21 @@ final class SharedDiagnosisTest {
   /** A post may be repeated if the speaker dies before it has recorded the delivery. */
   private static void awaitRecordedDeliveries(ClickHouseOptions options) {
     try (ClickHouseStore store = ClickHouseStore.open(options)) {
-      Documents documents = new Documents(store.documents());
+      JsonDocuments documents = new JsonDocuments(store.documents());
       eventually(
           () ->
-              assertThat(documents.read(TermDocuments.ALERTS, json -> json.path("unsent").size()))
+              assertThat(documents.read(LeaderTerm.ALERTS, json -> json.path("unsent").size()))
                   .contains(0));
     }
   }
 
   @Test
-  @Tag("clickhouse")
   void successorsKeepIncidentsAndSilencesAndRepeatNoAlert() throws IOException {
     ClickHouseOptions options = TestClickHouse.shared().newDatabase();
     Relay one = closeLater(new Relay(options.urls().get(0)));
     Relay two = closeLater(new Relay(options.urls().get(1)));
     Backend first = start(options.withUrls(List.of(one.url(), two.url())));
-    eventually(() -> assertThat(speaks(first)).isTrue());
+    eventually(() -> assertThat(leads(first)).isTrue());
     Backend second = start(options);
     Backend third = start(options);
     SendingNodes nodes = closeLater(new SendingNodes(third));
@@ -180,13 +183,13 @@ final class SharedDiagnosisTest {
     eventually(() -> assertThat(posts).containsExactly("firing 1 oslo", "firing 3 pune"));
     assertThat(blindSpots(first)).contains("store_unreachable");
     first.close();
-    Backend speaker = speaks(second) ? second : third;
-    Backend last = speaks(second) ? third : second;
-    assertThat(findings(speaker))
+    Backend leader = leads(second) ? second : third;
+    Backend last = leads(second) ? third : second;
+    assertThat(findings(leader))
         .containsExactly("1 stall oslo open", "2 stall lima silenced", "3 stall pune open");
     awaitRecordedDeliveries(options);
 
-    speaker.close();
+    leader.close();
     assertThat(send(last, "DELETE", SILENCES + "/" + silence, "").statusCode()).isEqualTo(200);
 
     eventually(
@@ -195,17 +198,16 @@ final class SharedDiagnosisTest {
 
   @Test
   @Tag("soak")
-  void aSpeakerThatLosesAShardWhichOthersReachGivesUp() throws IOException {
+  void aLeaderThatLosesAShardWhichOthersReachStepsDown() throws IOException {
     ClickHouseOptions options = TestClickHouse.shared().newDatabase();
     Relay relay = closeLater(new Relay(options.urls().get(0)));
     Backend first = start(options.withUrls(List.of(relay.url(), options.urls().get(1))));
-    eventually(() -> assertThat(speaks(first)).isTrue());
+    eventually(() -> assertThat(leads(first)).isTrue());
     Backend second = start(options);
 
     relay.close();
 
-    eventually(
-        () -> assertThat(List.of(speaks(first), speaks(second))).containsExactly(false, true));
+    eventually(() -> assertThat(List.of(leads(first), leads(second))).containsExactly(false, true));
   }
 
   private static void send(Backend to, String service, String replica, Span.Builder span) {
@@ -244,22 +246,21 @@ final class SharedDiagnosisTest {
   }
 
   @Test
-  @Tag("soak")
   void aBackendThatHasReceivedNothingNamesNodesAndCalleesAsAnEmbeddedOne() {
     ClickHouseOptions options = TestClickHouse.shared().newDatabase();
     Backend embedded = closeLater(Backend.start(BackendConfig.onFreePorts()));
-    Backend speaker = start(options);
-    eventually(() -> assertThat(speaks(speaker)).isTrue());
+    Backend leader = start(options);
+    eventually(() -> assertThat(leads(leader)).isTrue());
     Backend other = start(options);
     sendCalls(embedded, embedded);
-    sendCalls(speaker, other);
+    sendCalls(leader, other);
 
     Backend fresh = start(options);
 
     assertThat(nodesOfTrace(embedded, 3)).contains("stock s2");
     eventually(() -> assertThat(nodesOfTrace(fresh, 3)).isEqualTo(nodesOfTrace(embedded, 3)));
     assertThat(nodesOfTrace(fresh, 1)).isEqualTo(nodesOfTrace(embedded, 1)).contains("stock s1");
-    assertThat(Stream.of(speaker, other, fresh).flatMap(each -> metrics(each).stream()))
+    assertThat(Stream.of(leader, other, fresh).flatMap(each -> metrics(each).stream()))
         .filteredOn(line -> line.startsWith("traces_service_graph_request_total{client=\"web\""))
         .singleElement()
         .matches(line -> line.contains("server=\"stock\"") && line.endsWith(" 1.0"));
@@ -270,8 +271,8 @@ final class SharedDiagnosisTest {
   void outagesOfShardsAreNoFaultsOfNodesAndHideNone() throws IOException {
     TestClickHouse clickHouse = closeLater(TestClickHouse.start(2));
     ClickHouseOptions options = clickHouse.newDatabase();
-    Backend speaker = start(options);
-    eventually(() -> assertThat(speaks(speaker)).isTrue());
+    Backend leader = start(options);
+    eventually(() -> assertThat(leads(leader)).isTrue());
     Backend other = start(options);
     SendingNodes nodes = closeLater(new SendingNodes(other));
     nodes.start("oslo", "lima", "pune", "kyiv", "baku");

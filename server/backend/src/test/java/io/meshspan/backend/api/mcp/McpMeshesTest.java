@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Client;
-import io.meshspan.diagnosis.LiveDiagnosis;
+import io.meshspan.backend.diagnosis.LocalDiagnosis;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.silence.Silences;
 import io.meshspan.query.QueryService;
@@ -155,8 +155,8 @@ final class McpMeshesTest {
     DiagnosisSettings settings = DiagnosisSettings.DEFAULTS;
     Answer answer = new Answer(0);
     try (SpanStore store = new MemoryStore(new StoreLimits(1_000, 100, 1L << 28));
-        LiveDiagnosis diagnosis =
-            LiveDiagnosis.start(Clock.systemUTC(), Optional.empty(), settings)) {
+        LocalDiagnosis diagnosis =
+            new LocalDiagnosis(Clock.systemUTC(), Optional.empty(), settings, batch -> {})) {
       QueryService withoutTime = QueryService.of(store).withScanTime(Duration.ZERO);
       Tool nodes =
           new MeshTools(diagnosis, settings, Silences.open(Clock.systemUTC(), Optional.empty()))
