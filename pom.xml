@@ -120,6 +120,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <web3j.version>4.12.3</web3j.version>
+    <zookeeper.version>3.9.7</zookeeper.version>
     <javac.onWarnings>-Werror</javac.onWarnings>
     <!-- true in modules whose classes are internal: no library that others build on. -->
     <maven.deploy.skip>false</maven.deploy.skip>
@@ -142,6 +143,7 @@
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-zookeeper</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-fixture</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-kafka-cluster</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-zookeeper-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-pekko</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-java-spiffe</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-model</artifactId><version>${project.version}</version></dependency>

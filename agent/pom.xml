@@ -16,10 +16,6 @@
     <opentelemetry-agent-api.version>2.31.1-alpha</opentelemetry-agent-api.version>
     <!-- The bill of materials lists what the jars contain. -->
     <includeProvidedScope>false</includeProvidedScope>
-    <kafka.oldest>3.9.2</kafka.oldest>
-    <kafka.newest>4.3.1</kafka.newest>
-    <zookeeper.oldest>3.8.0</zookeeper.oldest>
-    <zookeeper.newest>3.9.7</zookeeper.newest>
   </properties>
 
   <dependencies>
@@ -42,21 +38,6 @@
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-agent-testing</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
-    <!-- the clients of the servers under test -->
-    <dependency>
-      <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.newest}</version><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>${zookeeper.newest}</version><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>${zookeeper.newest}</version><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <!-- only so that javac can read ZooKeeper's class files without a warning -->
-    <dependency><groupId>org.apache.yetus</groupId><artifactId>audience-annotations</artifactId><version>0.12.0</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -188,114 +169,6 @@
               <excludeTypes>pom</excludeTypes>
               <outputProperty>agent.dependencies</outputProperty>
               <silent>true</silent>
-            </configuration>
-          </execution>
-          <!-- Kafka and ZooKeeper, in the versions that ServerJars.java names -->
-          <execution>
-            <id>servers</id>
-            <phase>process-test-resources</phase>
-            <goals><goal>copy</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/servers</outputDirectory>
-              <artifactItems>
-                <!-- the oldest and the newest Kafka run -->
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId><version>${kafka.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator-api</artifactId><version>${kafka.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>${kafka.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>${kafka.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server</artifactId><version>${kafka.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${kafka.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>${kafka.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage-api</artifactId><version>${kafka.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools-api</artifactId><version>${kafka.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-transaction-coordinator</artifactId><version>${kafka.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.newest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-coordinator-common</artifactId><version>${kafka.newest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId><version>${kafka.newest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator-api</artifactId><version>${kafka.newest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>${kafka.newest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>${kafka.newest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server</artifactId><version>${kafka.newest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${kafka.newest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-share-coordinator</artifactId><version>${kafka.newest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>${kafka.newest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage-api</artifactId><version>${kafka.newest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools-api</artifactId><version>${kafka.newest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-transaction-coordinator</artifactId><version>${kafka.newest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.newest}</version></artifactItem>
-                <!-- of those between, and of one that must be left alone, only class files are read -->
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>3.7.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>3.7.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>3.7.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server</artifactId><version>3.7.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>3.7.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>3.7.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>3.7.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.0.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>4.0.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>4.0.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server</artifactId><version>4.0.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>4.0.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>4.0.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>4.0.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.1.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>4.1.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>4.1.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server</artifactId><version>4.1.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>4.1.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>4.1.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>4.1.2</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.2.1</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>4.2.1</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>4.2.1</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server</artifactId><version>4.2.1</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>4.2.1</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>4.2.1</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>4.2.1</version></artifactItem>
-                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.5.10</version></artifactItem>
-                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.5.10</version></artifactItem>
-                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>${zookeeper.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>${zookeeper.oldest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>${zookeeper.newest}</version></artifactItem>
-                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>${zookeeper.newest}</version></artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <!-- what these servers need to start, in one version for all -->
-          <execution>
-            <id>server-libraries</id>
-            <phase>process-test-resources</phase>
-            <goals><goal>copy</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/servers/lib</outputDirectory>
-              <artifactItems>
-                <artifactItem><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId><version>0.22.0</version></artifactItem>
-                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.21</version></artifactItem>
-                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>2.21.2</version></artifactItem>
-                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.21.2</version></artifactItem>
-                <artifactItem><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId><version>2.21.2</version></artifactItem>
-                <artifactItem><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.2.0</version></artifactItem>
-                <artifactItem><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version></artifactItem>
-                <artifactItem><groupId>com.typesafe.scala-logging</groupId><artifactId>scala-logging_2.13</artifactId><version>3.9.6</version></artifactItem>
-                <artifactItem><groupId>com.yammer.metrics</groupId><artifactId>metrics-core</artifactId><version>2.2.0</version></artifactItem>
-                <artifactItem><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.17.0</version></artifactItem>
-                <artifactItem><groupId>commons-validator</groupId><artifactId>commons-validator</artifactId><version>1.10.1</version></artifactItem>
-                <artifactItem><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>4.1.12.1</version></artifactItem>
-                <artifactItem><groupId>net.sf.jopt-simple</groupId><artifactId>jopt-simple</artifactId><version>5.0.4</version></artifactItem>
-                <artifactItem><groupId>net.sourceforge.argparse4j</groupId><artifactId>argparse4j</artifactId><version>0.7.0</version></artifactItem>
-                <artifactItem><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-api</artifactId><version>2.25.4</version></artifactItem>
-                <artifactItem><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-core</artifactId><version>2.25.4</version></artifactItem>
-                <artifactItem><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version></artifactItem>
-                <artifactItem><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>4.0.2</version></artifactItem>
-                <artifactItem><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId><version>2.13.18</version></artifactItem>
-                <artifactItem><groupId>org.scala-lang.modules</groupId><artifactId>scala-collection-compat_2.13</artifactId><version>2.10.0</version></artifactItem>
-                <artifactItem><groupId>org.scala-lang.modules</groupId><artifactId>scala-java8-compat_2.13</artifactId><version>1.0.2</version></artifactItem>
-                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>1.7.36</version></artifactItem>
-                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>1.7.36</version></artifactItem>
-                <artifactItem><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.7</version></artifactItem>
-              </artifactItems>
             </configuration>
           </execution>
         </executions>

@@ -28,6 +28,7 @@
     <module>ratis/agent-tests</module>
     <module>ratis/hooks</module>
     <module>zookeeper</module>
+    <module>zookeeper/cluster</module>
   </modules>
 
   <!-- The modules with hooks. Their parent is the root POM, so they do not inherit this list. -->

@@ -14,7 +14,6 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
-    <zookeeper.version>3.9.7</zookeeper.version>
   </properties>
 
   <dependencies>

@@ -13,6 +13,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.test.skip>true</maven.test.skip>
   </properties>
 
   <dependencies>
@@ -27,4 +28,25 @@
     </dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin><artifactId>maven-failsafe-plugin</artifactId></plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <!-- The tests need the agent. With -DskipTests they are not compiled, so the command builds without it. -->
+      <id>tests</id>
+      <activation><property><name>!skipTests</name></property></activation>
+      <properties><maven.test.skip>false</maven.test.skip></properties>
+      <dependencies>
+        <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-fixture</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-kafka</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-agent-testing</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-agent-extension</artifactId><classifier>classes</classifier><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -1,26 +1,18 @@
 package io.meshspan.bench.kafka;
 
 import io.meshspan.bench.process.TemporaryDirectory;
-import io.meshspan.fixture.kafka.Broker;
-import io.meshspan.fixture.kafka.BrokerPorts;
-import io.meshspan.fixture.kafka.KafkaJars;
+import io.meshspan.fixture.Cluster;
+import io.meshspan.fixture.Ports;
+import io.meshspan.fixture.kafka.KafkaCluster;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Kafka brokers in a temporary folder, connected directly. Their ids count from 1. */
-final class Cluster implements AutoCloseable {
-  private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
-
+/** Kafka brokers in a temporary folder, connected directly, with the JVM options of a server. */
+final class Brokers implements AutoCloseable {
   private static final List<String> JVM_OPTIONS =
       List.of(
           // as Kafka's own script
@@ -35,88 +27,30 @@ final class Cluster implements AutoCloseable {
           // so that the compilers' time can be read from threads that never end
           "-XX:-UseDynamicNumberOfCompilerThreads");
 
+  final KafkaCluster cluster;
+
+  private final List<Integer> ids;
   private final TemporaryDirectory directory;
-  private final List<BrokerPorts> ports;
-  private final List<Broker> brokers = new ArrayList<>();
-  private final Map<Integer, Process> processes = new ConcurrentSkipListMap<>();
   private boolean isClosed; // guarded by this
 
-  private Cluster(TemporaryDirectory directory, List<BrokerPorts> ports) {
-    this.directory = directory;
-    this.ports = ports;
+  /** Starts no broker. */
+  Brokers(int size, List<Path> jars) throws IOException {
+    ids = IntStream.rangeClosed(1, size).boxed().toList();
+    directory = TemporaryDirectory.create(Path.of(System.getProperty("java.io.tmpdir")));
+    Cluster.Layout layout = new Cluster.Layout(directory.path(), Ports.free(), false);
+    cluster = new KafkaCluster(jars, layout, ids, ids);
+    Runtime.getRuntime().addShutdownHook(new Thread(this::close));
   }
 
-  /** Formats the brokers' storage, and starts none. */
-  static Cluster create(int size, KafkaJars jars) throws IOException, InterruptedException {
-    Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
-    Cluster cluster = new Cluster(TemporaryDirectory.create(temporary), freePorts(size));
-    Runtime.getRuntime().addShutdownHook(new Thread(cluster::close)); // also if formatting fails
-    for (int id = 1; id <= size; id++) {
-      Path folder = Files.createDirectory(cluster.directory.path().resolve(Broker.name(id)));
-      Broker broker = new Broker(id, cluster.ports, folder, jars);
-      cluster.brokers.add(broker);
-      cluster.processes.put(id, broker.startFormatting());
-    }
-    for (int id = 1; id <= size; id++) {
-      if (cluster.process(id).waitFor() != 0) {
-        throw cluster.failure(id, "was not formatted");
-      }
-    }
-    return cluster;
-  }
-
-  /** Below 32,768, above which systems choose ports for connections. */
-  private static List<BrokerPorts> freePorts(int size) {
-    int first =
-        ThreadLocalRandom.current()
-            .ints(20_000, 32_000)
-            .filter(each -> IntStream.range(each, each + 3 * size).noneMatch(BrokerPorts::isOpen))
-            .findFirst()
-            .orElseThrow();
-    return Stream.iterate(first, port -> port + 3)
-        .limit(size)
-        .map(port -> new BrokerPorts(port, direct(port + 1), direct(port + 2)))
-        .toList();
-  }
-
-  private static BrokerPorts.Listener direct(int port) {
-    return new BrokerPorts.Listener(port, port);
-  }
-
-  String bootstrapServers() {
-    return BrokerPorts.bootstrapServers(ports);
-  }
-
-  synchronized void start(int id, List<String> moreOptions) throws IOException {
-    List<String> options = Stream.concat(JVM_OPTIONS.stream(), moreOptions.stream()).toList();
-    processes.put(id, brokers.get(id - 1).start(options));
-  }
-
-  void awaitServing(int id) throws IOException, InterruptedException {
-    long end = System.nanoTime() + START_TIMEOUT.toNanos();
-    while (!brokers.get(id - 1).isServing()) {
-      if (process(id).waitFor(20, TimeUnit.MILLISECONDS) || System.nanoTime() > end) {
-        throw failure(id, "did not start");
-      }
-    }
-  }
-
-  /** An exception with the end of the broker's log, which is about to be deleted. */
-  IOException failure(int id, String problem) throws IOException {
-    List<String> log = Files.readAllLines(brokers.get(id - 1).log());
-    List<String> last = log.subList(Math.max(0, log.size() - 20), log.size());
-    return new IOException(Broker.name(id) + " " + problem + ":\n" + String.join("\n", last));
-  }
-
-  Process process(int id) {
-    return processes.get(id);
+  void start(int id, List<String> moreOptions) throws IOException {
+    cluster.start(id, Stream.concat(JVM_OPTIONS.stream(), moreOptions.stream()).toList());
   }
 
   /** In the order of the ids. */
   List<Usage> usage() throws IOException {
     List<Usage> all = new ArrayList<>();
-    for (Process process : processes.values()) {
-      all.add(Usage.of(process));
+    for (int id : ids) {
+      all.add(Usage.of(cluster.process(id)));
     }
     return all;
   }
@@ -128,7 +62,7 @@ final class Cluster implements AutoCloseable {
       return;
     }
     isClosed = true;
-    processes.values().forEach(process -> process.destroyForcibly().onExit().join());
+    cluster.close();
     try {
       directory.close();
     } catch (IOException e) {

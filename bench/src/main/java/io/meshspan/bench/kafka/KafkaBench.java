@@ -3,13 +3,14 @@ package io.meshspan.bench.kafka;
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.cli.common.BundledJar;
-import io.meshspan.fixture.kafka.Broker;
-import io.meshspan.fixture.kafka.KafkaJars;
+import io.meshspan.fixture.Cluster;
+import io.meshspan.fixture.kafka.KafkaCluster;
 import io.meshspan.fixture.kafka.client.OrderProducer;
 import io.meshspan.fixture.kafka.client.OrderTopic;
 import io.opentelemetry.api.trace.TracerProvider;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class KafkaBench implements Callable<Integer> {
   private Optional<String> repository;
 
   private Schedule schedule;
-  private KafkaJars jars;
+  private List<Path> jars;
   private Backend backend;
   private List<String> agent;
 
@@ -70,17 +71,17 @@ public final class KafkaBench implements Callable<Integer> {
     }
     PrintWriter out = spec.commandLine().getOut();
     schedule = isQuick ? Schedule.QUICK : Schedule.FULL;
-    jars = KafkaJars.fetch(repository, out);
+    jars = KafkaCluster.jarsOf(KafkaCluster.VERSION).fetch(repository, out);
     Report report = new Report(rate, schedule);
     try (Backend started = Backend.start(BackendConfig.onFreePorts())) {
       backend = started;
-      agent = List.of(Broker.agentOption(BundledJar.AGENT.find(), backend.otlpHttpPort()));
-      out.println("Kafka " + KafkaJars.version() + " with " + agent.get(0));
+      agent = List.of(Cluster.agentOption(BundledJar.AGENT.find(), backend.otlpHttpPort()));
+      out.println("Kafka " + KafkaCluster.VERSION + " with " + agent.get(0));
       out.println("starts of a single broker");
       measureStarts(report);
       for (int traced = 1; traced <= schedule.rounds(); traced++) {
         out.printf(
-            "round %d of %d: %s has the agent%n", traced, schedule.rounds(), Broker.name(traced));
+            "round %d of %d: kafka-%d has the agent%n", traced, schedule.rounds(), traced);
         runRound(traced, report);
       }
     }
@@ -92,97 +93,96 @@ public final class KafkaBench implements Callable<Integer> {
 
   /** A cluster of one, since brokers that start together compete, and wait for each other. */
   private void measureStarts(Report report) throws IOException, InterruptedException {
-    try (Cluster cluster = Cluster.create(1, jars)) {
+    try (Brokers brokers = new Brokers(1, jars)) {
       long spans = backend.spansReceived();
-      var unused = startAndStop(cluster, agent); // fills the file cache and the metadata log
+      var unused = startAndStop(brokers, agent); // fills the file cache and the metadata log
       if (backend.spansReceived() == spans) {
-        throw cluster.failure(1, "sent no spans, so there is nothing to measure");
+        throw brokers.cluster.failure(1, "sent no spans, so there is nothing to measure");
       }
       for (int i = 0; i < schedule.starts(); i++) {
-        report.plainStarts().add(startAndStop(cluster, List.of()));
-        report.tracedStarts().add(startAndStop(cluster, agent));
+        report.plainStarts().add(startAndStop(brokers, List.of()));
+        report.tracedStarts().add(startAndStop(brokers, agent));
       }
     }
   }
 
-  private static Report.Start startAndStop(Cluster cluster, List<String> options)
+  private static Report.Start startAndStop(Brokers brokers, List<String> options)
       throws IOException, InterruptedException {
     long start = System.nanoTime();
-    cluster.start(1, options);
-    cluster.awaitServing(1);
+    brokers.start(1, options);
+    brokers.cluster.awaitServing(1);
     double wall = secondsSince(start);
     sleep(AFTER_START);
-    double cpu = cluster.usage().get(0).cpuSeconds();
-    cluster.process(1).destroy(); // after a kill, the next start would wait for the old session
-    cluster.process(1).waitFor();
+    double cpu = brokers.usage().get(0).cpuSeconds();
+    brokers.cluster.stop(1); // after a kill, the next start would wait for the old session
     return new Report.Start(wall, cpu);
   }
 
   /** All brokers start anew, so that their compiled code is equally old. */
   private void runRound(int traced, Report report)
       throws IOException, InterruptedException, ExecutionException {
-    try (Cluster cluster = Cluster.create(BROKERS, jars)) {
+    try (Brokers brokers = new Brokers(BROKERS, jars)) {
       for (int id = 1; id <= BROKERS; id++) {
-        cluster.start(id, id == traced ? agent : List.of());
+        brokers.start(id, id == traced ? agent : List.of());
       }
       for (int id = 1; id <= BROKERS; id++) {
-        cluster.awaitServing(id);
+        brokers.cluster.awaitServing(id);
       }
-      try (OrderTopic topic = OrderTopic.connect(cluster.bootstrapServers())) {
+      try (OrderTopic topic = OrderTopic.connect(brokers.cluster.bootstrapServers())) {
         Report.Flow heavy;
-        try (OrderProducer producer = produce(cluster, topic.growTo(FEW_PARTITIONS), rate)) {
+        try (OrderProducer producer = produce(brokers, topic.growTo(FEW_PARTITIONS), rate)) {
           long start = System.nanoTime();
           sleepUntil(start, schedule.early().start());
-          report.early().add(measure(cluster, topic, producer, traced, schedule.early().length()));
+          report.early().add(measure(brokers, topic, producer, traced, schedule.early().length()));
           sleepUntil(start, schedule.late().start());
-          Round late = measure(cluster, topic, producer, traced, schedule.late().length());
+          Round late = measure(brokers, topic, producer, traced, schedule.late().length());
           report.late().add(late);
           heavy = late.flow();
         }
         if (traced == schedule.rounds()) {
-          countSpans(cluster, topic, heavy, report);
+          countSpans(brokers, topic, heavy, report);
         }
       }
     }
   }
 
   private Round measure(
-      Cluster cluster, OrderTopic topic, OrderProducer producer, int traced, Duration window)
+      Brokers brokers, OrderTopic topic, OrderProducer producer, int traced, Duration window)
       throws IOException, InterruptedException, ExecutionException {
-    List<Usage> before = cluster.usage();
+    List<Usage> before = brokers.usage();
     long start = System.nanoTime();
     Report.Flow flow = flow(producer, window);
-    List<Usage> plain = new ArrayList<>(since(before, cluster));
+    List<Usage> plain = new ArrayList<>(since(before, brokers));
     double seconds = secondsSince(start);
     Usage withAgent = plain.remove(traced - 1);
     return new Round(withAgent, plain, seconds, flow, topic.isBalanced());
   }
 
-  private void countSpans(Cluster cluster, OrderTopic topic, Report.Flow heavy, Report report)
+  private void countSpans(Brokers brokers, OrderTopic topic, Report.Flow heavy, Report report)
       throws InterruptedException {
     report
         .volumes()
-        .add(new Report.Volume(FEW_PARTITIONS, flow(cluster, FEW_PARTITIONS, LIGHT_RATE), heavy));
+        .add(new Report.Volume(FEW_PARTITIONS, flow(brokers, FEW_PARTITIONS, LIGHT_RATE), heavy));
     int many = topic.growTo(MANY_PARTITIONS);
     report
         .volumes()
-        .add(new Report.Volume(many, flow(cluster, many, LIGHT_RATE), flow(cluster, many, rate)));
+        .add(new Report.Volume(many, flow(brokers, many, LIGHT_RATE), flow(brokers, many, rate)));
   }
 
-  private static List<Usage> since(List<Usage> before, Cluster cluster) throws IOException {
-    List<Usage> now = cluster.usage();
+  private static List<Usage> since(List<Usage> before, Brokers brokers) throws IOException {
+    List<Usage> now = brokers.usage();
     return IntStream.range(0, now.size()).mapToObj(i -> now.get(i).since(before.get(i))).toList();
   }
 
-  private static OrderProducer produce(Cluster cluster, int partitions, int recordsPerSecond) {
+  private static OrderProducer produce(Brokers brokers, int partitions, int recordsPerSecond) {
     return OrderProducer.start(
-        cluster.bootstrapServers(), partitions, recordsPerSecond, TracerProvider.noop().get(""));
+        brokers.cluster.bootstrapServers(), partitions, recordsPerSecond, TracerProvider.noop().get(""));
   }
 
   /** Starts a load, and measures once the brokers keep up with it or the warm-up is over. */
-  private Report.Flow flow(Cluster cluster, int partitions, int recordsPerSecond)
+  private Report.Flow flow(Brokers brokers, int partitions, int recordsPerSecond)
       throws InterruptedException {
-    try (OrderProducer producer = produce(cluster, partitions, recordsPerSecond)) {
+    try (OrderProducer producer = produce(brokers, partitions, recordsPerSecond)) {
       long start = System.nanoTime();
       // Brokers take a while to create the logs of new partitions.
       while (producer.acknowledged() < partitions && secondsSince(start) < MAX_CREATION_SECONDS) {

@@ -10,7 +10,7 @@ import io.meshspan.cli.common.StoreOptions;
 import io.meshspan.cli.common.UserErrorException;
 import io.meshspan.cli.common.VersionProvider;
 import io.meshspan.fixture.FixtureException;
-import io.meshspan.fixture.kafka.KafkaJars;
+import io.meshspan.fixture.kafka.KafkaCluster;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -198,15 +198,15 @@ public final class DemoCommand implements Callable<Integer> {
   /** Downloads before the demo has a folder, so that Ctrl-C leaves none. */
   private Function<DemoDirectory, DemoSystem> prepareKafka(PrintWriter out) {
     Path agent = BundledJar.AGENT.find();
-    KafkaJars jars;
+    List<Path> jars;
     try {
-      jars = KafkaJars.fetch(repository, out);
+      jars = KafkaCluster.jarsOf(KafkaCluster.VERSION).fetch(repository, out);
     } catch (FixtureException e) {
       throw new UserErrorException(e.getMessage(), e);
     }
     return directory ->
-        new KafkaCluster(
-            new KafkaCluster.Plan(
+        new KafkaDemo(
+            new KafkaDemo.Plan(
                 jars, agent, directory, portOffset.value(), partitions, rate.orElse(KAFKA_RATE)));
   }
 

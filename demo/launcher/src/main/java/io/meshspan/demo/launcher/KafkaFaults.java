@@ -1,6 +1,7 @@
 package io.meshspan.demo.launcher;
 
-import io.meshspan.fixture.kafka.Broker;
+import io.meshspan.fixture.Cluster;
+import io.meshspan.fixture.LinkFault;
 import java.util.List;
 
 /** The faults of the Kafka demo: signals, and the states of links that its proxies apply. */
@@ -31,7 +32,11 @@ final class KafkaFaults implements FaultEffects {
 
   static final List<FaultKind> KINDS = ENTRIES.stream().map(Entry::kind).toList();
 
-  private volatile List<Fault> active = List.of();
+  private final Cluster cluster;
+
+  KafkaFaults(Cluster cluster) {
+    this.cluster = cluster;
+  }
 
   private record Entry(FaultKind kind, String description, String symptoms) {}
 
@@ -52,13 +57,16 @@ final class KafkaFaults implements FaultEffects {
 
   @Override
   public void apply(Fault fault, List<Fault> active) {
-    this.active = List.copyOf(active);
+    for (int one : KafkaDemo.BROKERS) {
+      for (int other : KafkaDemo.BROKERS.subList(one, KafkaDemo.BROKERS.size())) {
+        String link = Fault.link(cluster.nameOf(one), cluster.nameOf(other));
+        cluster.setLinkFault(one, other, faultOf(link, active));
+      }
+    }
   }
 
-  /** The state of the link between two brokers, by their ids. */
-  LinkState link(int one, int other) {
-    return active.isEmpty()
-        ? LinkState.HEALTHY
-        : LinkState.of(Fault.link(Broker.name(one), Broker.name(other)), active);
+  static LinkFault faultOf(String link, List<Fault> active) {
+    LinkState state = LinkState.of(link, active);
+    return new LinkFault(state.delay(), state.isCut());
   }
 }

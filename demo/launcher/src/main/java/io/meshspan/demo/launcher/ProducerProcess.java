@@ -1,5 +1,6 @@
 package io.meshspan.demo.launcher;
 
+import io.meshspan.fixture.Cluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,21 +11,21 @@ import java.util.function.Consumer;
 final class ProducerProcess extends DemoProcess {
   private final List<String> command;
   private final Path log;
-  private final Watchdog watchdog;
+  private final Cluster cluster;
   private final Consumer<String> messages;
   private volatile String acknowledged = "0";
 
-  ProducerProcess(List<String> command, Path folder, Watchdog watchdog, Consumer<String> messages) {
+  ProducerProcess(List<String> command, Path folder, Cluster cluster, Consumer<String> messages) {
     super("producer");
     this.command = List.copyOf(command);
     this.log = folder.resolve("stderr.log");
-    this.watchdog = watchdog;
+    this.cluster = cluster;
     this.messages = messages;
   }
 
   @Override
   Process launch() throws IOException {
-    Process started = watchdog.watch(builder(command, log).start());
+    Process started = cluster.startWatched(builder(command, log));
     Daemon.start(name(), () -> ForegroundProcess.readLines(started, this::handleOutput));
     return started;
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.meshspan.api.OneMeshAtATime;
 import io.meshspan.cli.CommandOutput;
 import io.meshspan.cli.MeshspanProcess;
 import java.io.IOException;
@@ -21,23 +20,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * {@code meshspan demo kafka}, with Kafka from the user's cache or Maven Central. The long tests
- * need the agent's jar, which is built while this module waits for the mesh. To run them alone, use
- * {@code -pl agent,cli -am}: a dependency would also wait for all of the agent's tests.
- */
+/** {@code meshspan demo kafka}, with Kafka from the user's cache or Maven Central. */
 final class KafkaDemoIT {
   private static final Pattern KILLED = Pattern.compile("Fault 1: kill (kafka-\\d)");
   private static final Pattern FOLDER = Pattern.compile("Broker logs +(.+)/kafka-1/server\\.log");
 
-  /** Findings that are true of any node of a busy machine. */
-  private static final Pattern SLOWNESS = Pattern.compile("(slow-\\w+|delay) .*");
-
-  /** Covers the download of Kafka, and the start of three brokers beside other tests. */
-  private static final Duration PATIENCE = Duration.ofMinutes(4);
+  /** Covers the download of Kafka. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final int offset = MeshspanProcess.freePortOffset();
   private final DemoApi api = new DemoApi(offset);
@@ -51,9 +42,8 @@ final class KafkaDemoIT {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("cluster")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot pause a process.")
-  @ExtendWith(OneMeshAtATime.class)
   void namesAKilledAndAPausedBrokerAndLeavesNothingBehind() throws Exception {
     try (MeshspanProcess demo =
         MeshspanProcess.start("demo", "kafka", "--port-offset", "" + offset)) {
@@ -69,7 +59,7 @@ final class KafkaDemoIT {
       }
       // The diagnosis gives a node 15 s to settle, and each broker reports once a second.
       eventually(() -> api.spans("replication.status").size() >= 3 * 16);
-      assertThat(findings()).allMatch(SLOWNESS.asMatchPredicate());
+      assertThat(findings()).isEmpty();
 
       String killed = group(KILLED, fault("start", "kill", "leader", "--for", "10m"));
       eventually(() -> findings().contains("kill " + killed));
@@ -92,7 +82,7 @@ final class KafkaDemoIT {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("cluster")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows does not show a process's arguments.")
   void noProcessSurvivesAKilledDemo(@TempDir Path folder) throws Exception {
     try (MeshspanProcess demo =
@@ -116,7 +106,7 @@ final class KafkaDemoIT {
   }
 
   private static void eventually(Callable<Boolean> condition) {
-    await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).until(condition);
+    await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(500)).until(condition);
   }
 
   private static String group(Pattern pattern, String text) {

@@ -1,2 +1,0 @@
-/** Real Kafka and ZooKeeper clusters, as processes from Maven's jars, with the packaged agent. */
-package io.meshspan.agent.server;

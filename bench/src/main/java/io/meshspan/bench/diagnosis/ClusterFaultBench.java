@@ -1,0 +1,170 @@
+package io.meshspan.bench.diagnosis;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.meshspan.backend.Backend;
+import io.meshspan.backend.BackendConfig;
+import io.meshspan.cli.common.BundledJar;
+import io.meshspan.fixture.Cluster;
+import io.meshspan.fixture.FixtureException;
+import io.meshspan.fixture.Ports;
+import io.meshspan.fixture.kafka.KafkaCluster;
+import io.meshspan.fixture.kafka.client.OrderProducer;
+import io.meshspan.fixture.kafka.client.OrderTopic;
+import io.meshspan.fixture.zookeeper.ZnodeWriter;
+import io.meshspan.fixture.zookeeper.ZooKeeperCluster;
+import io.opentelemetry.api.trace.TracerProvider;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Injects faults into three nodes of Kafka or ZooKeeper with the agent, and scores the findings. */
+@Command(name = "faults")
+public final class ClusterFaultBench implements Callable<Integer> {
+  private static final List<Integer> NODES = List.of(1, 2, 3);
+  private static final int PARTITIONS = 6;
+  private static final int WRITES_PER_SECOND = 10;
+
+  /** Longer than the 15 s that the diagnosis gives a new node, and than a fault's grace time. */
+  private static final Duration REST = Duration.ofSeconds(20);
+
+  private enum Target {
+    KAFKA,
+    ZOOKEEPER
+  }
+
+  @Spec private CommandSpec spec;
+
+  @Parameters(paramLabel = "kafka|zookeeper")
+  private Target target;
+
+  @Option(names = "--rounds", defaultValue = "3")
+  private int rounds;
+
+  @Option(names = "--seed", defaultValue = "1")
+  private long seed;
+
+  @Option(names = "--only", split = ",", paramLabel = "FAULT")
+  private List<ClusterFault> faults = List.of(ClusterFault.values());
+
+  @Option(names = "--repository")
+  private Optional<String> repository;
+
+  private final List<InjectedFault> injected = new ArrayList<>();
+  private PrintWriter out;
+
+  ClusterFaultBench() {}
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (rounds < 1) {
+      throw new ParameterException(spec.commandLine(), "--rounds: must be 1 or more, not " + rounds);
+    }
+    out = spec.commandLine().getOut();
+    Path agent = BundledJar.AGENT.find();
+    Path directory = Files.createTempDirectory(Path.of("bench", "target").toAbsolutePath(), "faults-");
+    try (Backend backend = Backend.start(BackendConfig.onFreePorts());
+        Cluster cluster = create(new Cluster.Layout(directory, Ports.free(), true))) {
+      Runtime.getRuntime().addShutdownHook(new Thread(cluster::close)); // also ends a paused node
+      out.printf("Logs: %s%nPage: http://%s:%d%n", directory, Ports.HOST, backend.queryPort());
+      Instant start = Instant.now();
+      run(cluster, Cluster.agentOption(agent, backend.otlpHttpPort()));
+
+      URI api = URI.create("http://" + Ports.HOST + ":" + backend.queryPort() + "/api/meshspan/findings");
+      JsonNode findings;
+      try (InputStream response = api.toURL().openStream()) {
+        findings = new ObjectMapper().readTree(response).required("findings");
+      }
+      Files.writeString(directory.resolve("findings.json"), findings.toPrettyString());
+      Score score = new Score();
+      score.add(
+          directory.getFileName().toString(),
+          injected,
+          findings.valueStream().toList(),
+          NODES.size(),
+          Duration.between(start, Instant.now()));
+      out.println(score.table());
+    }
+    return 0;
+  }
+
+  private Cluster create(Cluster.Layout layout) {
+    return switch (target) {
+      case KAFKA ->
+          new KafkaCluster(
+              KafkaCluster.jarsOf(KafkaCluster.VERSION).fetch(repository, out), layout, NODES, NODES);
+      case ZOOKEEPER ->
+          new ZooKeeperCluster(
+              ZooKeeperCluster.jarsOf(ZooKeeperCluster.VERSION).fetch(repository, out), layout, NODES);
+    };
+  }
+
+  private void run(Cluster cluster, String agent) throws IOException, InterruptedException {
+    List<ClusterFault> timetable = ClusterFault.timetable(supportedFaults(cluster), rounds, seed);
+    List<String> options = List.of("-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", agent);
+    for (int id : NODES) {
+      cluster.start(id, options);
+    }
+    for (int id : NODES) {
+      cluster.awaitServing(id);
+    }
+    Runnable stopLoad = startLoad(cluster);
+    try {
+      ClusterFaultInjector injector = new ClusterFaultInjector(cluster, options);
+      for (int i = 0; i < timetable.size(); i++) {
+        TimeUnit.SECONDS.sleep(REST.toSeconds());
+        Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        out.printf("%s fault %d of %d: %s%n", now, i + 1, timetable.size(), timetable.get(i));
+        injected.addAll(injector.inject(timetable.get(i)));
+      }
+      TimeUnit.SECONDS.sleep(REST.toSeconds());
+    } finally {
+      stopLoad.run();
+    }
+  }
+
+  private List<ClusterFault> supportedFaults(Cluster cluster) {
+    try {
+      if (faults.stream().anyMatch(ClusterFault::needsSlowDisk)) {
+        cluster.enableSlowDisks();
+      }
+      return faults;
+    } catch (FixtureException e) {
+      out.println("Skipping slow disks: " + e.getMessage());
+      return faults.stream().filter(fault -> !fault.needsSlowDisk()).toList();
+    }
+  }
+
+  /** Returns the action that stops the load. */
+  private static Runnable startLoad(Cluster cluster) throws InterruptedException {
+    if (cluster instanceof KafkaCluster kafka) {
+      try (OrderTopic topic = OrderTopic.connect(kafka.bootstrapServers())) {
+        return OrderProducer.start(
+                kafka.bootstrapServers(),
+                topic.growTo(PARTITIONS),
+                WRITES_PER_SECOND,
+                TracerProvider.noop().get(""))
+            ::close;
+      }
+    }
+    List<String> servers = NODES.stream().map(((ZooKeeperCluster) cluster)::clientAddress).toList();
+    return ZnodeWriter.start(servers, WRITES_PER_SECOND)::close;
+  }
+}
