@@ -12,7 +12,6 @@
   <description>The embedded trace store.</description>
 
   <properties>
-    <test.forks>2</test.forks>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

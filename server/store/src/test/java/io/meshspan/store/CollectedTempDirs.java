@@ -26,7 +26,8 @@ public final class CollectedTempDirs implements TempDirFactory {
       throws IOException {
     Path directory = Files.createTempDirectory("meshspan-store");
     // JUnit closes what came last first, so this runs before its own removal of the directory.
-    AutoCloseable emptied = () -> await().atMost(MOST_WAIT).until(() -> isEmptied(directory));
+    AutoCloseable emptied =
+        () -> await().pollDelay(Duration.ZERO).atMost(MOST_WAIT).until(() -> isEmptied(directory));
     context.getStore(Namespace.create(CollectedTempDirs.class)).put(directory, emptied);
     return directory;
   }

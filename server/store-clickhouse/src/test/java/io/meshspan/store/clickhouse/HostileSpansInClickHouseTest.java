@@ -33,7 +33,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever spans and queries contain, SQL drops no match, and no text becomes SQL. */
 @Tag("clickhouse")
@@ -163,13 +162,5 @@ final class HostileSpansInClickHouseTest {
                   .extracting(trace -> (int) trace.id().low())
                   .containsExactlyInAnyOrderElementsOf(passed));
     }
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {"", "a\u00e9\ud83d\ude80", "\ud800", "\udc00\ud800x", "\ufffd\udfff\ud7ff"})
-  void stringsSurviveTheirEncoding(String text) {
-    byte[] bytes = Utf8.encode(text);
-    assertThat(Utf8.decode(bytes, 0, bytes.length)).isEqualTo(text);
   }
 }

@@ -74,7 +74,6 @@ final class ManyTracesInClickHouseTest {
     }
   }
 
-  @Tag("soak")
   @Test
   void callsAndTracesOfALargeStoreAreEstimatedAndCallsSaySo() {
     Random random = new Random(1);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.condition.OS;
 /** Kills and freezes real servers. */
 @Tag("clickhouse")
 final class OutagesTest {
-  private static final Duration LIMIT = Duration.ofSeconds(90);
+  private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private final TestClickHouse clickHouse = TestClickHouse.start(2);
   private final ClickHouseOptions options = clickHouse.newDatabase();
@@ -93,7 +93,6 @@ final class OutagesTest {
     }
   }
 
-  @Tag("soak")
   @Test
   void aServerThatIsAwayAtTheStartOrLosesItsDatabaseGetsTables() throws IOException {
     clickHouse.shard(1).kill();
@@ -115,7 +114,6 @@ final class OutagesTest {
     }
   }
 
-  @Tag("soak")
   @Test
   @DisabledOnOs(
       value = OS.WINDOWS,

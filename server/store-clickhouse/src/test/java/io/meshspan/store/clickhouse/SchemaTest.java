@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.sun.net.httpserver.HttpServer;
 import io.meshspan.store.NameCount;
 import io.meshspan.store.StoreCounts;
 import io.meshspan.store.TimeRange;
@@ -12,8 +11,6 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +26,7 @@ final class SchemaTest {
   private final ClickHouseOptions options =
       TestClickHouse.shared().newDatabase().withUrls(List.of(server.url()));
 
-  private static void assertRefused(ClickHouseOptions options, String... words) {
+  static void assertRefused(ClickHouseOptions options, String... words) {
     assertThatThrownBy(() -> ClickHouseStore.open(options))
         .isInstanceOf(ClickHouseException.class)
         .hasMessageContainingAll(words);
@@ -48,37 +45,6 @@ final class SchemaTest {
         options.withUser(ClickHouseProcess.USER).withPassword(ClickHouseProcess.PASSWORD),
         "CREATE DATABASE",
         "grant that right to the user meshspan");
-  }
-
-  @Test
-  void aUrlOfSomethingElseIsNamed() throws IOException {
-    HttpServer other =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    other.createContext(
-        "/",
-        exchange -> {
-          exchange.getRequestBody().readAllBytes();
-          exchange.sendResponseHeaders(200, -1);
-          exchange.close();
-        });
-    other.start();
-    ClickHouseOptions wrong =
-        options.withUrls(List.of(URI.create("http://127.0.0.1:" + other.getAddress().getPort())));
-    try {
-      assertRefused(wrong, "does not answer like ClickHouse", "8123");
-    } finally {
-      other.stop(0);
-    }
-    assertRefused(wrong, "check that it runs");
-  }
-
-  @Test
-  void anOldServerIsNamed() {
-    Schema.checkRelease(server.url(), "25.8.1.5101");
-    for (String old : List.of("18.16.1", "25.3.6.56", "")) {
-      assertThatThrownBy(() -> Schema.checkRelease(server.url(), old))
-          .hasMessageContaining("upgrade it to 25.8 or later");
-    }
   }
 
   @Test
@@ -111,7 +77,7 @@ final class SchemaTest {
             .toList();
     try {
       stores.get(0).append(oneSpan());
-      await().atMost(Duration.ofSeconds(60)).until(() -> stores.get(1).serverErrors().isEmpty());
+      await().atMost(Duration.ofSeconds(30)).until(() -> stores.get(1).serverErrors().isEmpty());
       assertThat(stores.get(1).counts().spans()).isEqualTo(1);
     } finally {
       stores.forEach(ClickHouseStore::close);
@@ -137,7 +103,7 @@ final class SchemaTest {
     try (ClickHouseStore store = ClickHouseStore.open(options.withKeepFor(Duration.ofDays(2)));
         ClickHouseStore archive = store.archive()) {
       await()
-          .atMost(Duration.ofMinutes(2))
+          .atMost(Duration.ofMinutes(1))
           .untilAsserted(
               () -> {
                 assertThat(store.counts()).isEqualTo(new StoreCounts(1, 1, 0));

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 @Tag("clickhouse")
 final class SharedStateTest {
   private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
-  private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final String LARGE = "ü'\\".repeat(5_000);
 
   @Test
@@ -75,7 +75,6 @@ final class SharedStateTest {
   }
 
   @Test
-  @Tag("soak")
   void aShardThatWasAwayGetsWhatItMissedAndThenHasItAlone() throws IOException {
     try (TestClickHouse clickHouse = TestClickHouse.start(2)) {
       ClickHouseOptions options = clickHouse.newDatabase();

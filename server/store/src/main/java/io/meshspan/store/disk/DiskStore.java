@@ -40,6 +40,9 @@ public final class DiskStore extends SnapshotQueries {
   /** A segment takes at most this part of the bytes and the age that retention allows. */
   static final int MIN_SEGMENTS = 8;
 
+  /** How long a batch waits for the flush of a memtable before it is refused. */
+  private static final Duration MAX_FLUSH_WAIT = Duration.ofSeconds(2);
+
   private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(5);
 
   final Compaction compaction;
@@ -58,7 +61,8 @@ public final class DiskStore extends SnapshotQueries {
       DiskStoreOptions options,
       FileOperations disk,
       DirectoryLock lock,
-      Clock clock)
+      Clock clock,
+      Duration maxFlushWait)
       throws IOException {
     this.lock = lock;
     deletes = new PendingDeletes(disk, clock);
@@ -80,6 +84,7 @@ public final class DiskStore extends SnapshotQueries {
             snapshot,
             options,
             Math.min(options.memTableBytes(), maxSegmentBytes),
+            maxFlushWait,
             clock,
             new WriteAheadLog(files, disk, deletes, files.lastNumber()),
             files.logBytes(),
@@ -96,15 +101,20 @@ public final class DiskStore extends SnapshotQueries {
    *     newer Meshspan wrote it
    */
   public static DiskStore open(Path directory, DiskStoreOptions options) throws IOException {
-    return open(directory, options, FileOutput::ofFile, Clock.systemUTC());
+    return open(directory, options, FileOutput::ofFile, Clock.systemUTC(), MAX_FLUSH_WAIT);
   }
 
-  static DiskStore open(Path directory, DiskStoreOptions options, FileOperations disk, Clock clock)
+  static DiskStore open(
+      Path directory,
+      DiskStoreOptions options,
+      FileOperations disk,
+      Clock clock,
+      Duration maxFlushWait)
       throws IOException {
     Files.createDirectories(directory);
     DirectoryLock lock = lock(directory);
     try {
-      DiskStore store = new DiskStore(directory, options, disk, lock, clock);
+      DiskStore store = new DiskStore(directory, options, disk, lock, clock, maxFlushWait);
       if (options.durability() instanceof Durability.Interval interval) {
         store.tasks.repeat(interval.every(), store.commits::sync);
       }

@@ -23,15 +23,13 @@ final class GroupCommit {
   /** Fewer spans are read from the log quickly, and would make a poorly compressed segment. */
   static final int MIN_FLUSHED_ON_CLOSE = 8_192;
 
-  /** How long a batch waits for the flush of a memtable before it is refused. */
-  private static final Duration MAX_WAIT = Duration.ofSeconds(2);
-
   /** The log may take this many times the memtable's size: it also has duplicates. */
   private static final long LOG_TO_MEMTABLE = 2;
 
   private final AtomicReference<Snapshot> snapshot;
   private final DiskStoreOptions options;
   private final long memTableBytes;
+  private final Duration maxFlushWait;
   private final Clock clock;
   private final WriteAheadLog log;
   private final Runnable flush;
@@ -58,6 +56,7 @@ final class GroupCommit {
       AtomicReference<Snapshot> snapshot,
       DiskStoreOptions options,
       long memTableBytes,
+      Duration maxFlushWait,
       Clock clock,
       WriteAheadLog log,
       long loggedBytes,
@@ -66,6 +65,7 @@ final class GroupCommit {
     this.snapshot = snapshot;
     this.options = options;
     this.memTableBytes = memTableBytes;
+    this.maxFlushWait = maxFlushWait;
     this.clock = clock;
     this.log = log;
     this.loggedBytes = loggedBytes;
@@ -86,7 +86,7 @@ final class GroupCommit {
   }
 
   private void awaitFlush() {
-    long deadline = System.nanoTime() + MAX_WAIT.toNanos();
+    long deadline = System.nanoTime() + maxFlushWait.toNanos();
     try {
       while (isFull(2) && !isClosed && flushError.isEmpty()) {
         long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());

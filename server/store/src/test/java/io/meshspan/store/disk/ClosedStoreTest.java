@@ -2,6 +2,7 @@ package io.meshspan.store.disk;
 
 import static io.meshspan.store.disk.GroupCommit.MIN_FLUSHED_ON_CLOSE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,10 +15,10 @@ final class ClosedStoreTest {
   @TempDir Path directory;
 
   private DiskStore reopenedWith(int spans) throws IOException {
-    try (DiskStore store = DiskStore.open(directory, DiskStoreOptions.standard())) {
+    try (DiskStore store = TestStores.open(directory, DiskStoreOptions.standard())) {
       store.append(Spans.first(spans));
     }
-    return DiskStore.open(directory, DiskStoreOptions.standard());
+    return TestStores.open(directory, DiskStoreOptions.standard());
   }
 
   @Test
@@ -28,6 +29,19 @@ final class ClosedStoreTest {
       assertThat(store.recovery()).isEqualTo(new Recovery(MIN_FLUSHED_ON_CLOSE, List.of()));
       assertThat(store.trace(Spans.trace(0)).orElseThrow().spans()).isEqualTo(Spans.first(4));
     }
+  }
+
+  @Test
+  void opensADirectoryOnlyOnceAtATime() throws Exception {
+    DiskStoreOptions options = DiskStoreOptions.standard();
+    DiskStore first = TestStores.open(directory, options);
+    assertThatThrownBy(() -> TestStores.open(directory, options))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("in use by process " + ProcessHandle.current().pid());
+    first.close();
+    DiskStore second = TestStores.open(directory, options);
+    second.close();
+    assertThat(second.recovery()).isEqualTo(new Recovery(0, List.of()));
   }
 
   @Test

@@ -9,8 +9,11 @@ import io.meshspan.store.segment.DamagedSegmentException;
 import io.meshspan.store.segment.Segment;
 import io.meshspan.store.segment.SegmentHistory;
 import io.meshspan.store.segment.SegmentWriter;
+import io.meshspan.store.segment.TestSegments;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.StandardOpenOption;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,8 +33,11 @@ final class DamagedFilesTest {
   void readsATruncatedLogUpToTheCutAndReportsTheRest() throws Exception {
     byte[] whole = log();
     List<Integer> ends = frameEnds(whole);
-    for (int cut = 0; cut < whole.length; cut++) {
-      Path file = Files.write(directory.resolve("cut"), Arrays.copyOf(whole, cut));
+    Path file = newFile(whole);
+    for (int cut = whole.length - 1; cut >= 0; cut--) {
+      try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "rw")) {
+        log.setLength(cut);
+      }
       List<Span> read = new ArrayList<>();
       long passedOver =
           LogReader.replay(file, read::addAll).stream().mapToLong(Recovery.Skipped::bytes).sum();
@@ -61,9 +67,8 @@ final class DamagedFilesTest {
     for (int bit = 0; bit < whole.length * 8; bit++) {
       byte[] flipped = whole.clone();
       flipped[bit / 8] ^= (byte) (1 << bit % 8);
-      Path file = newFile(flipped);
       try {
-        Segment segment = Segment.open(file, 1);
+        Segment segment = TestSegments.open(1, flipped);
         List<Span> read = new ArrayList<>();
         segment.oldestFirst().forEachRemaining(part -> read.addAll(part.spans().get()));
         assertThat(sent).as("bit %d", bit).containsAll(read);
@@ -79,14 +84,16 @@ final class DamagedFilesTest {
   @Test
   void aFlippedBitInALogCostsOneBatchAndIsReported() throws Exception {
     byte[] whole = log();
+    List<Span> sent = spans(0, BATCHES);
+    Path file = newFile(whole);
     for (int bit = 0; bit < whole.length * 8; bit += 3) {
       byte[] flipped = whole.clone();
       flipped[bit / 8] ^= (byte) (1 << bit % 8);
-      Path file = Files.write(directory.resolve("flipped"), flipped);
+      Files.write(file, flipped, StandardOpenOption.WRITE); // in place: truncating is slow
       List<Span> read = new ArrayList<>();
       assertThat(LogReader.replay(file, read::addAll)).as("bit %d", bit).hasSize(1);
       assertThat(read).as("bit %d", bit).hasSize(BATCHES - 1);
-      assertThat(spans(0, BATCHES)).as("bit %d", bit).containsAll(read);
+      assertThat(sent).as("bit %d", bit).containsAll(read);
     }
   }
 
@@ -94,12 +101,14 @@ final class DamagedFilesTest {
   void neverInventsSpansFromDamagedFiles() throws Exception {
     long seed = Long.getLong("test.seed", 20_261_127L);
     Random random = new Random(seed);
+    byte[] segment = segment();
+    byte[] log = log();
     for (int round = 0; round < 60; round++) {
       Path store = Files.createTempDirectory(directory, "noisy");
       Path hour = Files.createDirectory(store.resolve("2026-11-25T14"));
-      Files.write(hour.resolve("00000000000000000001.segment"), noisy(segment(), random));
-      Files.write(store.resolve("00000000000000000002.log"), noisy(log(), random));
-      try (DiskStore opened = DiskStore.open(store, DiskStoreOptions.standard())) {
+      Files.write(hour.resolve("00000000000000000001.segment"), noisy(segment, random));
+      Files.write(store.resolve("00000000000000000002.log"), noisy(log, random));
+      try (DiskStore opened = TestStores.open(store, DiskStoreOptions.standard())) {
         assertThat(opened.recovery().skipped()).as("seed %d", seed).isNotEmpty();
         for (int number = 0; number < BATCHES; number++) {
           opened
@@ -116,7 +125,7 @@ final class DamagedFilesTest {
 
   /** Windows changes no file that is still mapped. */
   private Path newFile(byte[] bytes) throws IOException {
-    return Files.write(Files.createTempFile(directory, "segment", null), bytes);
+    return Files.write(Files.createTempFile(directory, "damaged", null), bytes);
   }
 
   private static byte[] noisy(byte[] whole, Random random) {
@@ -129,7 +138,7 @@ final class DamagedFilesTest {
 
   private byte[] log() throws Exception {
     Path store = Files.createTempDirectory(directory, "log");
-    try (DiskStore opened = DiskStore.open(store, DiskStoreOptions.standard())) {
+    try (DiskStore opened = TestStores.open(store, DiskStoreOptions.standard())) {
       for (int number = 0; number < BATCHES; number++) {
         opened.append(spans(number, number + 1));
       }

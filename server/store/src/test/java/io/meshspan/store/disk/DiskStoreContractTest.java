@@ -16,7 +16,7 @@ final class DiskStoreContractTest extends LocalStoreContract {
   @Override
   protected SpanStore open(StoreLimits limits) {
     try {
-      return DiskStore.open(
+      return TestStores.open(
           Files.createTempDirectory(directory, "store"),
           DiskStoreOptions.standard().spansPerTrace(limits.spansPerTrace()).memTableSpans(7));
     } catch (IOException e) {

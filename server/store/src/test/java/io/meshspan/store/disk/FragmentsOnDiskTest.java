@@ -1,9 +1,8 @@
 package io.meshspan.store.disk;
 
+import static io.meshspan.store.disk.TestStores.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import io.meshspan.log.FileOutput;
 import io.meshspan.store.GeneratedHistory;
 import io.meshspan.store.SameAnswers;
 import io.meshspan.store.SpanRollup;
@@ -89,7 +88,7 @@ final class FragmentsOnDiskTest {
   }
 
   private DiskStore open() throws IOException {
-    return DiskStore.open(directory, OPTIONS, FileOutput::ofFile, new MovedClock());
+    return TestStores.open(directory, OPTIONS, TestStores::unsynced, new MovedClock());
   }
 
   private static List<Span> fragments(GeneratedHistory history) {

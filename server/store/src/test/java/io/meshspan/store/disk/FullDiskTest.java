@@ -1,7 +1,7 @@
 package io.meshspan.store.disk;
 
+import static io.meshspan.store.disk.TestStores.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.meshspan.log.FileOutput;
 import io.meshspan.store.AppendOutcome.Reason;
@@ -88,27 +88,26 @@ final class FullDiskTest {
     AtomicBoolean isDamaged = new AtomicBoolean(true);
     FileOperations damaging =
         file -> {
-          FileOutput real = FileOutput.ofFile(file);
+          FileOutput real = TestStores.unsynced(file);
           boolean isSegment = isDamaged.get() && !file.toString().endsWith(".log");
           return isSegment ? new Zeroes(real) : real;
         };
     DiskStoreOptions options = DiskStoreOptions.standard().memTableSpans(1);
-    try (DiskStore store = DiskStore.open(directory, options, damaging, Clock.systemUTC())) {
+    try (DiskStore store = TestStores.open(directory, options, damaging, Clock.systemUTC())) {
       store.append(List.of(Spans.of(0)));
       await().until(() -> store.writeError().isPresent());
       assertThat(new StoreFiles(directory).segments()).isEmpty();
       isDamaged.set(false);
       store.maintain();
-      await().until(() -> store.segmentSpans() == 1);
-      assertThat(store.writeError()).isEmpty();
+      await().until(() -> store.segmentSpans() == 1 && store.writeError().isEmpty());
     }
   }
 
   private DiskStore open(int headSpans) throws IOException {
-    return DiskStore.open(
+    return TestStores.open(
         directory,
         DiskStoreOptions.standard().memTableSpans(headSpans),
-        file -> new Limited(FileOutput.ofFile(file)),
+        file -> new Limited(TestStores.unsynced(file)),
         Clock.systemUTC());
   }
 

@@ -1,9 +1,8 @@
 package io.meshspan.store.disk;
 
+import static io.meshspan.store.disk.TestStores.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import io.meshspan.log.FileOutput;
 import io.meshspan.store.GeneratedHistory;
 import io.meshspan.store.NaiveStore;
 import io.meshspan.store.SameAnswers;
@@ -122,6 +121,6 @@ final class HistoriesOnDiskTest {
   }
 
   private DiskStore open(DiskStoreOptions options) throws IOException {
-    return DiskStore.open(directory, options, FileOutput::ofFile, clock);
+    return TestStores.open(directory, options, TestStores::unsynced, clock);
   }
 }

@@ -1,7 +1,7 @@
 package io.meshspan.store.disk;
 
+import static io.meshspan.store.disk.TestStores.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.meshspan.store.HostileSpans;
 import io.meshspan.store.NaiveStore;
@@ -52,7 +52,7 @@ final class HostileSpansOnDiskTest {
             .spansPerTrace(LIMITS.spansPerTrace())
             .memTableSpans(1 + hostile.random().nextInt(40));
     List<Span> sent = new ArrayList<>();
-    try (DiskStore store = DiskStore.open(directory, options)) {
+    try (DiskStore store = TestStores.open(directory, options)) {
       for (int batch = 0; batch < 60; batch++) {
         List<Span> spans = hostile.batch();
         sent.addAll(spans);
@@ -62,7 +62,7 @@ final class HostileSpansOnDiskTest {
       await().until(() -> store.snapshot().frozen().isEmpty());
       assertSame(store, model, sent, hostile, seed);
     }
-    try (DiskStore store = DiskStore.open(directory, options)) {
+    try (DiskStore store = TestStores.open(directory, options)) {
       assertThat(store.recovery().skipped()).as("seed %d", seed).isEmpty();
       assertSame(store, model, sent, hostile, seed);
       assertThat(store.writeError()).as("seed %d", seed).isEmpty();

@@ -1,5 +1,6 @@
 package io.meshspan.store.disk;
 
+import io.meshspan.log.FileOutput;
 import io.meshspan.store.LocalStoreContract;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.memory.StoreLimits;
@@ -7,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,12 +22,14 @@ final class IntervalDurabilityContractTest extends LocalStoreContract {
   @Override
   protected SpanStore open(StoreLimits limits) {
     try {
-      return DiskStore.open(
+      return TestStores.open(
           Files.createTempDirectory(directory, "store"),
           DiskStoreOptions.standard()
               .with(new Durability.Interval(Duration.ofMillis(1)))
               .spansPerTrace(limits.spansPerTrace())
-              .memTableSpans(20));
+              .memTableSpans(20),
+          FileOutput::ofFile,
+          Clock.systemUTC());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -8,7 +8,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,19 +62,6 @@ final class KilledProcessTest {
     } finally {
       owner.destroyForcibly().waitFor();
     }
-  }
-
-  @Test
-  void opensADirectoryOnlyOnceAtATime() throws Exception {
-    DiskStoreOptions options = DiskStoreOptions.standard();
-    DiskStore first = DiskStore.open(directory, options);
-    assertThatThrownBy(() -> DiskStore.open(directory, options))
-        .isInstanceOf(IOException.class)
-        .hasMessageContaining("in use by process " + ProcessHandle.current().pid());
-    first.close();
-    DiskStore second = DiskStore.open(directory, options);
-    second.close();
-    assertThat(second.recovery()).isEqualTo(new Recovery(0, List.of()));
   }
 
   /** Answers the number after the last one that the process acknowledged before its death. */

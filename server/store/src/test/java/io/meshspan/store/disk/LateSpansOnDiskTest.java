@@ -1,7 +1,7 @@
 package io.meshspan.store.disk;
 
+import static io.meshspan.store.disk.TestStores.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
@@ -30,7 +30,7 @@ final class LateSpansOnDiskTest {
     List<Span> children = IntStream.range(0, MANY).mapToObj(i -> span(10 + i, 1_000 + i)).toList();
     Span root = span(1, 10);
     DiskStoreOptions options = DiskStoreOptions.standard().memTableSpans(MANY);
-    try (DiskStore store = DiskStore.open(directory, options)) {
+    try (DiskStore store = TestStores.open(directory, options)) {
       store.append(children);
       await().until(() -> !store.snapshot().segments().isEmpty());
       store.append(List.of(root));

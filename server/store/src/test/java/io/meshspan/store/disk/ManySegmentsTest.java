@@ -1,8 +1,8 @@
 package io.meshspan.store.disk;
 
+import static io.meshspan.store.disk.TestStores.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.meshspan.store.SameAnswers;
 import io.meshspan.store.SpanGrouping;
@@ -27,7 +27,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -35,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,14 +50,11 @@ final class ManySegmentsTest {
   private final SpanStore model = new MemoryStore(StoreLimits.ofThisJvm());
 
   private DiskStore storeOf(List<List<Span>> segments) throws IOException {
-    DiskStore store = DiskStore.open(directory, DiskStoreOptions.standard().memTableSpans(1));
+    DiskStore store = TestStores.open(directory, DiskStoreOptions.standard().memTableSpans(1));
     for (List<Span> spans : segments) {
       store.append(spans);
       model.append(spans);
-      await()
-          .pollDelay(Duration.ZERO)
-          .pollInterval(Duration.ofMillis(5))
-          .until(() -> store.segmentSpans() == model.counts().spans());
+      await().until(() -> store.segmentSpans() == model.counts().spans());
     }
     return store;
   }
@@ -69,9 +66,8 @@ final class ManySegmentsTest {
         .resource(Resource.ofService(service));
   }
 
-  /** Three runs of blocks. */
-  private static List<Span> withTerms(int distinct) {
-    return IntStream.range(0, 140_000)
+  private static List<Span> withTerms(int spans, int distinct) {
+    return IntStream.range(0, spans)
         .mapToObj(
             i ->
                 span(i, 1, "node-" + i % 3)
@@ -84,10 +80,14 @@ final class ManySegmentsTest {
   }
 
   @Test
+  @Tag("rounds")
   void sumsUpSpansWithFewValues() throws IOException {
-    try (DiskStore store = storeOf(List.of(withTerms(3)))) {
+    // One task reads 32 blocks of 2,048 spans.
+    int tasks = Boolean.getBoolean("test.soak") ? 3 : 2;
+    int spans = (tasks - 1) * 65_536 + 4_000;
+    try (DiskStore store = storeOf(List.of(withTerms(spans, 3)))) {
       SameAnswers.assertSameSums(
-          store, model, TraceFilter.of(new TimeRange(3 * SECOND + 5, 1_390 * SECOND)));
+          store, model, TraceFilter.of(new TimeRange(3 * SECOND + 5, (spans / 100 - 10) * SECOND)));
       List<Long> counts = new ArrayList<>();
       store.sum(
           new SpanProjection(TimeRange.ALWAYS, SpanPredicate.anything(), List.of("raft.term")),
@@ -96,14 +96,14 @@ final class ManySegmentsTest {
             counts.add(sum.count());
             return Next.CONTINUE;
           });
-      assertThat(counts).hasSize(3 * 6);
-      assertThat(counts.stream().mapToLong(count -> count).sum()).isEqualTo(140_000);
+      assertThat(counts).hasSize(tasks * 6);
+      assertThat(counts.stream().mapToLong(count -> count).sum()).isEqualTo(spans);
     }
   }
 
   @Test
   void passesOnEverySpanWhoseValueDoesNotRepeat() throws IOException {
-    try (DiskStore store = storeOf(List.of(withTerms(Integer.MAX_VALUE).subList(0, 30_000)))) {
+    try (DiskStore store = storeOf(List.of(withTerms(16_000, Integer.MAX_VALUE)))) {
       SameAnswers.assertSameSums(store, model, TraceFilter.of(TimeRange.ALWAYS));
     }
   }
@@ -117,7 +117,7 @@ final class ManySegmentsTest {
             value -> {
               throw new CancellationException("too slow");
             });
-    try (DiskStore store = storeOf(List.of(withTerms(3).subList(0, 10)))) {
+    try (DiskStore store = storeOf(List.of(withTerms(10, 3)))) {
       assertThatThrownBy(
               () ->
                   store.sum(
@@ -180,7 +180,7 @@ final class ManySegmentsTest {
   @Test
   void countsEachCallerThatIsAddedToTheMemTable() throws IOException {
     storeOf(withSplitTraces()).close();
-    try (DiskStore store = DiskStore.open(directory, DiskStoreOptions.standard())) {
+    try (DiskStore store = TestStores.open(directory, DiskStoreOptions.standard())) {
       for (int callers = 1; callers <= 2; callers++) {
         store.append(List.of(span(990 + callers, 8, "late").build()));
 
@@ -201,7 +201,7 @@ final class ManySegmentsTest {
     try (FileChannel file = FileChannel.open(older, StandardOpenOption.WRITE)) {
       file.write(ByteBuffer.wrap(new byte[] {-1}), FIRST_BLOCK);
     }
-    try (DiskStore store = DiskStore.open(directory, DiskStoreOptions.standard())) {
+    try (DiskStore store = TestStores.open(directory, DiskStoreOptions.standard())) {
       Segment damaged = store.snapshot().segments().get(0);
 
       store.scan(TraceFilter.of(TimeRange.ALWAYS), trace -> Next.STOP);

@@ -25,7 +25,7 @@ final class MemTableRollupsTest {
   void sumsOfRecentSpansCountEachOnceInAnyRange(int names, @TempDir Path directory)
       throws IOException {
     Random random = new Random(names);
-    long first = System.currentTimeMillis() / 60_000 * MINUTE - 10 * MINUTE;
+    long first = 30_000_000 * MINUTE;
     // Starts lie on and beside the edges of minutes.
     LongSupplier time = () -> first + random.nextInt(20) * MINUTE / 2 + random.nextInt(3) - 1;
     List<Span> spans = new ArrayList<>();
@@ -36,7 +36,7 @@ final class MemTableRollupsTest {
               .times(start, start + 1)
               .build());
     }
-    try (DiskStore store = DiskStore.open(directory, DiskStoreOptions.standard())) {
+    try (DiskStore store = TestStores.open(directory, DiskStoreOptions.standard())) {
       store.append(spans.subList(0, 4_000));
       store.append(spans.subList(2_000, 6_000));
 

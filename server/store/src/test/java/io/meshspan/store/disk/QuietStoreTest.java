@@ -1,9 +1,8 @@
 package io.meshspan.store.disk;
 
+import static io.meshspan.store.disk.TestStores.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import io.meshspan.log.FileOutput;
 import io.meshspan.store.AppendOutcome.Stored;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
@@ -69,10 +68,10 @@ final class QuietStoreTest {
   }
 
   private DiskStore open(DiskStoreOptions options, Duration later) throws IOException {
-    return DiskStore.open(
+    return TestStores.open(
         directory,
         options.with(new Retention(KEPT, 1L << 30)),
-        FileOutput::ofFile,
+        TestStores::unsynced,
         Clock.offset(Clock.systemUTC(), later));
   }
 }

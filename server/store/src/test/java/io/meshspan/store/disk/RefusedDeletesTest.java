@@ -1,12 +1,13 @@
 package io.meshspan.store.disk;
 
+import static io.meshspan.store.disk.TestStores.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.meshspan.log.FileOutput;
 import io.meshspan.store.AppendOutcome.Stored;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.segment.Segment;
+import java.io.File;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.AccessDeniedException;
@@ -92,7 +93,7 @@ final class RefusedDeletesTest {
     Duration age = Duration.ofHours(2);
     DiskStoreOptions options = options().with(new Retention(age, 1L << 30));
     MovedClock clock = new MovedClock();
-    try (DiskStore store = DiskStore.open(directory, options, disk(), clock)) {
+    try (DiskStore store = TestStores.open(directory, options, disk(), clock)) {
       append(store, 0);
       clock.passes(age.plusHours(2));
       store.compaction.expire();
@@ -105,7 +106,7 @@ final class RefusedDeletesTest {
           .hasValueSatisfying(text -> assertThat(text).contains(refusedFile));
       assertThat(store.writeError()).as("spans are taken").isEmpty();
     }
-    try (DiskStore store = DiskStore.open(directory, options(), disk(), Clock.systemUTC())) {
+    try (DiskStore store = TestStores.open(directory, options(), disk(), Clock.systemUTC())) {
       assertThat(store.counts().spans()).as("with a longer retention").isZero();
       refused = file -> false;
       awaitFiles(store, ".segment", 0);
@@ -124,7 +125,7 @@ final class RefusedDeletesTest {
     }
     DiskStoreOptions options = options().with(new Retention(Duration.ofHours(1), 1L << 30));
     Clock later = Clock.offset(Clock.systemUTC(), Duration.ofHours(3));
-    try (DiskStore store = DiskStore.open(directory, options, disk(), later)) {
+    try (DiskStore store = TestStores.open(directory, options, disk(), later)) {
       store.compaction.expire();
       awaitFiles(store, ".segment", 0);
     }
@@ -139,7 +140,7 @@ final class RefusedDeletesTest {
     Map<Path, WeakReference<Segment>> mapped = new ConcurrentHashMap<>();
     refused = file -> mapped.containsKey(file) && mapped.get(file).get() != null;
     MovedClock clock = new MovedClock();
-    try (DiskStore store = DiskStore.open(directory, options(), disk(), clock)) {
+    try (DiskStore store = TestStores.open(directory, options(), disk(), clock)) {
       for (int number = 0; number < MERGED - 1; number++) {
         append(store, number);
       }
@@ -151,6 +152,7 @@ final class RefusedDeletesTest {
       System.gc(); // moves them to where the JVM seldom collects
       append(store, MERGED - 1);
       await().until(() -> store.snapshot().segments().size() == 1);
+      store.compaction.expire(); // waits for the compaction, which still holds the segments
       clock.passes(LATER);
       await()
           .until(
@@ -173,18 +175,18 @@ final class RefusedDeletesTest {
             });
   }
 
-  private void merge(DiskStore store) throws IOException {
+  private void merge(DiskStore store) {
     for (int number = 0; number < MERGED; number++) {
       append(store, number);
     }
     await().until(() -> store.snapshot().segments().size() == 1);
   }
 
-  /** Appends a span and waits until it is in a segment. */
-  private static void append(DiskStore store, int number) {
+  /** Appends a span and waits until it is in a segment and its log is deleted. */
+  private void append(DiskStore store, int number) {
     long before = store.segmentSpans();
     assertThat(store.append(List.of(Spans.of(number)))).isEqualTo(new Stored(1, 0, 0));
-    await().until(() -> store.segmentSpans() == before + 1 && store.snapshot().frozen().isEmpty());
+    await().until(() -> store.segmentSpans() == before + 1 && new StoreFiles(directory).logs().isEmpty());
   }
 
   private static void assertHoldsAll(DiskStore store) {
@@ -200,21 +202,28 @@ final class RefusedDeletesTest {
             IntStream.range(0, MERGED).mapToObj(Spans::of).toList());
   }
 
-  private long bytes() throws IOException {
+  private long bytes() {
     return Stream.concat(files(".segment").stream(), files(".log").stream())
         .mapToLong(file -> file.toFile().length())
         .sum();
   }
 
-  private List<Path> files(String suffix) throws IOException {
-    try (Stream<Path> all = Files.walk(directory)) {
-      return all.filter(file -> !file.equals(directory) && file.toString().endsWith(suffix))
-          .toList();
-    }
+  private List<Path> files(String suffix) {
+    return descendants(directory.toFile())
+        .map(File::toPath)
+        .filter(file -> file.toString().endsWith(suffix))
+        .toList();
+  }
+
+  /** Unlike {@link Files#walk}, does not fail if the store deletes a file meanwhile. */
+  private static Stream<File> descendants(File parent) {
+    return Stream.ofNullable(parent.listFiles())
+        .flatMap(Stream::of)
+        .flatMap(child -> Stream.concat(Stream.of(child), descendants(child)));
   }
 
   private DiskStore open() throws IOException {
-    return DiskStore.open(directory, options(), disk(), Clock.systemUTC());
+    return TestStores.open(directory, options(), disk(), Clock.systemUTC());
   }
 
   private static DiskStoreOptions options() {
@@ -225,7 +234,7 @@ final class RefusedDeletesTest {
     return new FileOperations() {
       @Override
       public FileOutput create(Path file) throws IOException {
-        return FileOutput.ofFile(file);
+        return TestStores.unsynced(file);
       }
 
       @Override

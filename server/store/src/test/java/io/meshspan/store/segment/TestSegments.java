@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Segments in memory. */
-final class TestSegments {
+public final class TestSegments {
   private TestSegments() {}
 
   /** A span whose parent has the id before its own. Traces start in the order of their numbers. */
@@ -40,7 +40,7 @@ final class TestSegments {
     return file.toByteArray();
   }
 
-  static Segment open(long number, byte[] file) throws IOException {
+  public static Segment open(long number, byte[] file) throws IOException {
     return Segment.of(Path.of("segment-" + number), number, ByteBuffer.wrap(file));
   }
 }

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.meshspan.store.model.TraceId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,7 +39,11 @@ final class TracePartIndexTest {
   }
 
   private static int naive(long[] sorted, long hash) {
-    return (int) Arrays.stream(sorted).filter(each -> each < hash).count();
+    int index = 0;
+    while (index < sorted.length && sorted[index] < hash) {
+      index++;
+    }
+    return index;
   }
 
   @ParameterizedTest
@@ -59,13 +64,11 @@ final class TracePartIndexTest {
     parts.forEach(numbers::add);
     TracePartIndex read =
         new TracePartIndex(ByteBuffer.wrap(numbers.ids()), ByteBuffer.wrap(numbers.order()));
+    Map<TraceId, List<Integer>> expected =
+        IntStream.range(0, parts.size()).boxed().collect(Collectors.groupingBy(parts::get));
     for (TraceId id : ids) {
-      assertThat(read.of(id)).isEqualTo(placesOf(id, parts));
+      assertThat(read.of(id)).isEqualTo(expected.get(id));
     }
     assertThat(read.of(new TraceId(1, 2))).isEmpty();
-  }
-
-  private static List<Integer> placesOf(TraceId id, List<TraceId> parts) {
-    return IntStream.range(0, parts.size()).filter(i -> parts.get(i).equals(id)).boxed().toList();
   }
 }
