@@ -12,10 +12,10 @@ public sealed interface AppendOutcome {
    * The batch was accepted.
    *
    * @param added new spans
-   * @param duplicates spans that change nothing, and fragments that were merged into a span
+   * @param duplicates spans that were already stored, and fragments that were merged into a span
    * @param beyondTraceLimit spans that were rejected because their trace is full
    * @param beyondFragmentLimit fragments that were rejected because their span is full
-   * @param completed the spans whose fragments now have a start and an end, for the first time
+   * @param completed the spans that this batch's fragments have completed with a start and an end
    */
   record Stored(
       int added,
@@ -28,7 +28,7 @@ public sealed interface AppendOutcome {
       completed = List.copyOf(completed);
     }
 
-    /** The outcome of a batch, given the counts of its spans that are no fragments. */
+    /** Combines the counts of a batch's fragments with those of its other spans. */
     public static Stored of(
         FragmentMerger fragments, int batchSize, int wholeAdded, int wholeRejected) {
       int added = fragments.added() + wholeAdded;

@@ -8,7 +8,7 @@ import io.meshspan.store.model.Span;
 import java.util.Collection;
 import java.util.List;
 
-/** The key of an attribute, and which part of a span has it. */
+/** An attribute key and its place: span, resource, scope, event or link. */
 public record AttributeKey(Place place, String key) {
   public AttributeKey {
     requireNonNull(place, "place");

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A link to a span, as its target sees it.
+ * A span link, found by its target.
  *
  * @param targetTrace the trace that the link points to
  * @param target the span that the link points to
- * @param name of the span that has the link
- * @param service of the span that has the link
- * @param nodeId that span's attribute {@code mesh.node.id}; "" for none
+ * @param name the name of the linking span
+ * @param service the service of the linking span
+ * @param nodeId the linking span's attribute {@code mesh.node.id}; "" if it has none
  */
 public record IncomingLink(
     TraceId targetTrace,
@@ -27,7 +27,7 @@ public record IncomingLink(
     String name,
     String service,
     String nodeId) {
-  /** By target and source. */
+  /** Sorts by target span, then by linking span. */
   public static final Comparator<IncomingLink> ORDER =
       Comparator.<IncomingLink>comparingLong(link -> link.target().bits())
           .thenComparing(link -> link.traceId().hex())

@@ -6,7 +6,7 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.Status;
 
-/** What all spans of a series have in common. Many spans of a store share one instance. */
+/** Identifies a series: the spans with equal name, kind, status, resource and scope. */
 public record SeriesKey(
     String name, SpanKind kind, Status.Code status, Resource resource, Scope scope) {
   public static SeriesKey of(Span span) {

@@ -7,8 +7,8 @@ import io.meshspan.store.model.Resource;
 @FunctionalInterface
 public interface ServiceCallObserver {
   /**
-   * Receives a call: a span of the callee has a parent in the caller, which may be the same
-   * service. Called on the thread that queries the store.
+   * Receives one call: a span of {@code callee} whose parent is in {@code caller}. Both may be the
+   * same service. Runs on the querying thread.
    */
   Next accept(String caller, String callee);
 
@@ -22,7 +22,7 @@ public interface ServiceCallObserver {
     return Next.CONTINUE;
   }
 
-  /** The name of a process as caller or callee. */
+  /** Returns the name by which calls of this resource are grouped; by default its service. */
   default String nameOf(Resource resource) {
     return resource.service();
   }

@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Texts by key, which all processes of a shared store can read. Of two writes to a key, the higher
- * version wins. Every server has a copy, so one that answers is enough. Made for some thousand
- * keys, and a few writes a second.
+ * A small versioned key-value store for the backends that share a span store. The highest version
+ * of a key wins. Every server holds a full copy, so one reachable server is enough. Sized for a few
+ * thousand keys and a few writes per second.
  *
  * <p>Thread-safe. All methods throw {@link StoreUnavailableException} if no server answers.
  */
@@ -14,15 +14,15 @@ public interface SharedDocuments {
   /**
    * The newest version of a document.
    *
-   * @param ageMillis since it was written, by the store's clock
-   * @param body a listing leaves out those of more than a few kilobytes
+   * @param ageMillis the time since it was written, by the store's clock
+   * @param body empty in a listing if it exceeds a few kilobytes
    */
   record Document(String key, long version, long ageMillis, Optional<String> body) {}
 
   /**
    * All documents that have not expired.
    *
-   * @param shards how many are up
+   * @param shards the number of shards that are up
    */
   record Listing(Map<String, Document> byKey, int shards) {
     public Listing {
@@ -39,7 +39,8 @@ public interface SharedDocuments {
   /**
    * Writes a document.
    *
-   * @param keepMillis when it expires; not before an earlier version, which would then reappear
+   * @param keepMillis the time to live. It must not end before that of an earlier version, which
+   *     would then reappear.
    */
   void write(String key, long version, String body, long keepMillis);
 }

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The current span of a scan. It reads only the requested parts, and moves on when the observer
- * returns. In {@link SpanStore#sum} it is the slowest of the spans that it stands for.
+ * The current span of a scan; valid only until the observer returns. Fields are decoded on demand.
+ * In {@link SpanStore#sum} it represents a group of spans and has the fields of the slowest.
  */
 public interface SpanCursor {
   SeriesKey series();
 
   long startEpochNanos();
 
-  /** Never below zero. */
+  /** Never negative. */
   long durationNanos();
 
   TraceId traceId();
@@ -27,22 +27,22 @@ public interface SpanCursor {
    */
   Optional<AttributeValue> attribute(int key);
 
-  /** How many spans this one stands for. */
+  /** The number of spans in the group. */
   default long count() {
     return 1;
   }
 
-  /** The sum of their durations. */
+  /** The total duration of the group. */
   default double totalNanos() {
     return (double) durationNanos();
   }
 
-  /** The shortest of their durations. */
+  /** The shortest duration in the group. */
   default long minNanos() {
     return durationNanos();
   }
 
-  /** A cursor at a span in memory. */
+  /** Returns a cursor over a decoded span. */
   static SpanCursor of(Span span, List<String> keys) {
     return new InMemorySpanCursor(span, keys);
   }

@@ -6,18 +6,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The spans of a shared store in the order of their arrival, whichever process has stored them.
- * Spans come as they were sent: with duplicates, and with fragments that are not merged.
+ * A change feed of a shared store: the spans that any backend has stored, in order of arrival.
+ * Duplicates are not removed and fragments are not merged.
  *
- * <p>Thread-safe. Both methods throw {@link StoreUnavailableException} if no shard answers, or if
- * one fails that is not down.
+ * <p>Thread-safe. Both methods throw {@link StoreUnavailableException} if no shard answers, or if a
+ * query fails on a shard that is considered up.
  */
 public interface SpanFeed {
   /**
    * The spans of one insert.
    *
-   * @param ageNanos since its arrival, by the store's clock. It becomes visible some time after
-   *     that, so batches appear out of order.
+   * @param ageNanos the time since its arrival, by the store's clock. A batch becomes visible some
+   *     time after it arrives, so batches can appear out of order.
    */
   record Batch(long id, long ageNanos, long spans) {}
 
@@ -25,7 +25,7 @@ public interface SpanFeed {
    * Visible batches.
    *
    * @param batches oldest first
-   * @param shards the names of those that have answered
+   * @param shards the names of the shards that answered
    */
   record Listing(List<Batch> batches, Set<String> shards) {
     public Listing {
@@ -34,9 +34,9 @@ public interface SpanFeed {
     }
   }
 
-  /** Lists the batches that have at most this age. */
+  /** Lists the batches that are no older than {@code maxAgeNanos}. */
   Listing list(long maxAgeNanos);
 
-  /** Reads batches by their ids. Those on a shard that does not answer are missing. */
+  /** Reads batches by their ids. Batches on a shard that is down are omitted. */
   Map<Long, List<Span>> read(List<Long> ids);
 }

@@ -8,12 +8,12 @@ import java.util.function.BooleanSupplier;
 public interface SpanObserver {
   Next accept(SpanCursor span);
 
-  /** Called regularly while no span matches; can stop the scan. */
+  /** Called periodically, even while no span matches, so that the observer can stop the scan. */
   default Next onIdle() {
     return Next.CONTINUE;
   }
 
-  /** Stops a scan, even while no span matches, once a condition is false. */
+  /** Wraps an observer so that the scan stops once {@code shouldContinue} returns false. */
   static SpanObserver asLongAs(BooleanSupplier shouldContinue, SpanObserver observer) {
     return new SpanObserver() {
       @Override

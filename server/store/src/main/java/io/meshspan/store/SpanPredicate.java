@@ -20,9 +20,9 @@ import java.util.function.Predicate;
  * A condition on a span. A store can evaluate it on columns, without building the span. Pure and
  * thread-safe.
  *
- * <p>Conditions on names, resources and scopes are functions: a store applies them to the few
- * values that it has. Conditions on durations and attributes have a part that is data, and a rest
- * that only Java evaluates.
+ * <p>Conditions on names, resources and scopes are functions, which a store applies to its few
+ * distinct values. Conditions on durations and attributes have a declarative bound for indexes and
+ * SQL, and a residual function that runs in Java.
  */
 public sealed interface SpanPredicate {
   boolean test(Span span);
@@ -74,7 +74,7 @@ public sealed interface SpanPredicate {
     }
   }
 
-  /** On the service of the resource, or {@link Resource#UNKNOWN_SERVICE}. */
+  /** Tests the resource's service name, which may be {@link Resource#UNKNOWN_SERVICE}. */
   record OnService(Predicate<String> accepts) implements SpanPredicate {
     @Override
     public boolean test(Span span) {
@@ -119,7 +119,7 @@ public sealed interface SpanPredicate {
   }
 
   /**
-   * On the duration in nanoseconds; both limits are inclusive.
+   * Tests the duration in nanoseconds; both limits are inclusive.
    *
    * @param rest a further condition on durations within the limits
    */
@@ -143,7 +143,7 @@ public sealed interface SpanPredicate {
     }
   }
 
-  /** The field equals the text. An empty field is missing, and equals nothing. */
+  /** Tests whether a field equals the text. An empty field counts as missing and never matches. */
   record OnText(TextField field, String text) implements SpanPredicate {
     @Override
     public boolean test(Span span) {
@@ -170,9 +170,9 @@ public sealed interface SpanPredicate {
   }
 
   /**
-   * On attributes: one with this key, in one of these places, must have an accepted value.
+   * Matches if an attribute with this key, in one of these places, has an accepted value.
    *
-   * @param bound what all accepted values have in common
+   * @param bound a necessary condition for {@code accepts}, which a store can push down
    */
   record OnAttribute(
       Set<Place> places, String key, Predicate<AttributeValue> accepts, ValueBound bound)
@@ -230,8 +230,8 @@ public sealed interface SpanPredicate {
   }
 
   /**
-   * The spans that pass {@code self}, with a hint for scans of traces: the caller needs only those
-   * that have a relative which passes {@code relative}. A store may skip the others.
+   * Matches the same spans as {@code self}, with a hint for trace scans: the caller needs only
+   * spans with a relative that matches {@code relative}. A store may skip the others.
    */
   record WithRelative(SpanPredicate self, Relation relation, SpanPredicate relative)
       implements SpanPredicate {
@@ -241,7 +241,7 @@ public sealed interface SpanPredicate {
     }
   }
 
-  /** What a relative is to a span. */
+  /** The position of the relative, seen from the span. */
   enum Relation {
     PARENT,
     CHILD,
@@ -251,7 +251,7 @@ public sealed interface SpanPredicate {
     SAME_TRACE
   }
 
-  /** Which part of a span has an attribute. */
+  /** Where an attribute is attached. */
   enum Place {
     SPAN,
     RESOURCE,

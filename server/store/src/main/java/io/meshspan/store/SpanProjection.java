@@ -8,8 +8,8 @@ import java.util.List;
 /**
  * Which spans a scan visits, and which of their attributes it reads.
  *
- * @param range of their start
- * @param keys of span attributes, see {@link SpanCursor#attribute}
+ * @param range the range in which the spans start
+ * @param keys the span attributes to read; see {@link SpanCursor#attribute}
  */
 public record SpanProjection(TimeRange range, SpanPredicate predicate, List<String> keys) {
   public SpanProjection {
@@ -18,7 +18,7 @@ public record SpanProjection(TimeRange range, SpanPredicate predicate, List<Stri
     keys = List.copyOf(keys);
   }
 
-  /** Without attributes. */
+  /** Returns a projection that reads no attributes. */
   public static SpanProjection of(TimeRange range, SpanPredicate test) {
     return new SpanProjection(range, test, List.of());
   }

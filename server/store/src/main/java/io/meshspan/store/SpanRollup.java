@@ -7,14 +7,14 @@ import io.meshspan.store.model.Status;
 import java.util.List;
 
 /**
- * The sum of a series' spans that started in the same minute. A minute includes its end and not its
- * start, like the intervals of TraceQL metrics.
+ * The aggregate of the spans with one service, name, kind and status that started in one minute. A
+ * minute includes its end and not its start, like the intervals of TraceQL metrics.
  *
  * @param epochMinute see {@link #minuteOf}
- * @param spans their number, above zero
+ * @param spans the number of spans; positive
  * @param durationNanos the sum of their durations
  * @param durations a histogram: element b counts durations above 2^(b-1) and up to 2^b nanoseconds,
- *     element 0 those up to 1; without zeros at the end
+ *     element 0 those up to 1; trailing zeros are omitted
  */
 public record SpanRollup(
     long epochMinute,
@@ -36,8 +36,8 @@ public record SpanRollup(
   }
 
   /**
-   * The minute m of a start from {@code m * MINUTE_NANOS} (exclusive) to {@code (m + 1) *
-   * MINUTE_NANOS} (inclusive).
+   * Returns the minute m that contains a start time. Minute m runs from {@code m * MINUTE_NANOS}
+   * (exclusive) to {@code (m + 1) * MINUTE_NANOS} (inclusive).
    */
   public static long minuteOf(long startEpochNanos) {
     return Math.floorDiv(startEpochNanos - 1, MINUTE_NANOS);

@@ -12,31 +12,31 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** Sums spans by minute and series. Not thread-safe. */
+/** Aggregates spans into {@link SpanRollup}s. Not thread-safe. */
 public final class SpanRollups {
   private final TreeMap<Long, Map<Key, Sum>> byMinute = new TreeMap<>();
-  private final UnaryOperator<Key> merging;
+  private final UnaryOperator<Key> keyMapper;
   private final Predicate<String> names;
   private final int maxSize;
-  private final Sum ignored = new Sum();
+  private final Sum discarded = new Sum();
   private int size;
 
   public SpanRollups() {
     this(key -> key, name -> true, Integer.MAX_VALUE);
   }
 
-  private SpanRollups(UnaryOperator<Key> merging, Predicate<String> names, int maxSize) {
-    this.merging = merging;
+  private SpanRollups(UnaryOperator<Key> keyMapper, Predicate<String> names, int maxSize) {
+    this.keyMapper = keyMapper;
     this.names = names;
     this.maxSize = maxSize;
   }
 
-  /** Ignores the spans that would add another sum to so many. */
+  /** Keeps at most {@code maxSize} rollups and ignores spans that would need another. */
   public static SpanRollups upTo(int maxSize) {
     return new SpanRollups(key -> key, name -> true, maxSize);
   }
 
-  /** Sums up services and kinds. */
+  /** Groups by name and status only. */
   public static SpanRollups byName() {
     return new SpanRollups(
         key -> new Key("", key.name, SpanKind.UNSPECIFIED, key.status),
@@ -44,7 +44,7 @@ public final class SpanRollups {
         Integer.MAX_VALUE);
   }
 
-  /** Sums up names and kinds, of the spans with some names. */
+  /** Groups by service and status only, and ignores spans whose name is not accepted. */
   public static SpanRollups byService(Predicate<String> names) {
     return new SpanRollups(
         key -> new Key(key.service, "", SpanKind.UNSPECIFIED, key.status),
@@ -68,7 +68,7 @@ public final class SpanRollups {
     sumOf(key, SpanRollup.minuteOf(startEpochNanos)).add(durationNanos);
   }
 
-  /** Adds spans that were summed with {@link SpanGrouping#AS_ROLLUPS}. */
+  /** Adds spans that were grouped with {@link SpanGrouping#AS_ROLLUPS}. */
   public void add(SpanCursor spans) {
     SeriesKey series = spans.series();
     Key key = new Key(series.resource().service(), series.name(), series.kind(), series.status());
@@ -80,13 +80,13 @@ public final class SpanRollups {
 
   private Sum sumOf(Key given, long minute) {
     if (!names.test(given.name)) {
-      return ignored;
+      return discarded;
     }
-    Key key = merging.apply(given);
+    Key key = keyMapper.apply(given);
     Map<Key, Sum> ofMinute = byMinute.computeIfAbsent(minute, any -> new HashMap<>());
     Sum sum = ofMinute.get(key);
     if (sum == null && size == maxSize) {
-      return ignored;
+      return discarded;
     } else if (sum == null) {
       sum = new Sum();
       ofMinute.put(key, sum);
@@ -99,7 +99,7 @@ public final class SpanRollups {
     return size;
   }
 
-  /** The sums, by minute. */
+  /** The rollups, sorted by minute. */
   public List<SpanRollup> toList() {
     List<SpanRollup> all = new ArrayList<>(size);
     byMinute.forEach(
@@ -107,7 +107,7 @@ public final class SpanRollups {
     return all;
   }
 
-  /** What the spans of a sum have in common. */
+  /** The grouping key of a rollup, without its minute. */
   public record Key(String service, String name, SpanKind kind, Status.Code status) {}
 
   private static final class Sum {

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Stores spans and finds them.
+ * The interface of all span stores: appends batches and answers queries.
  *
  * <pre>{@code
  * try (SpanStore store = new MemoryStore(StoreLimits.ofThisJvm())) {
@@ -25,12 +25,12 @@ import java.util.function.Predicate;
  * }
  * }</pre>
  *
- * <p>Thread-safe. Readers see each trace as it was between two batches. Spans with the same trace
- * id, span id, kind and service are duplicates. So a client and a server that share a span id, as
- * in Zipkin, are two spans. Spans with a {@link SpanFragment} are merged instead.
+ * <p>Thread-safe. A batch changes each trace atomically for readers. Spans with the same trace id,
+ * span id, kind and service are duplicates. So a client and a server that share a span id, as in
+ * Zipkin, are two spans. Spans with a {@link SpanFragment} are merged instead.
  */
 public interface SpanStore extends AutoCloseable {
-  /** Appends a batch; the list is not kept. */
+  /** Appends a batch; the store keeps no reference to the list. */
   AppendOutcome append(List<Span> batch);
 
   /** The trace with all stored spans. */
@@ -79,9 +79,10 @@ public interface SpanStore extends AutoCloseable {
   }
 
   /**
-   * Like {@link #observe}, but the store may pass one span for several of a group; see {@link
-   * SpanCursor#count}. A group may occur several times. A remote store may estimate the sums from a
-   * sample, with a warning. The predicate may be tested on other threads, one at a time.
+   * Like {@link #observe}, but the store may aggregate a group of spans into one cursor; see {@link
+   * SpanCursor#count}. A group may be reported in several parts. A remote store may estimate from a
+   * sample, and then emits a warning. The predicate may run on other threads, but never
+   * concurrently.
    */
   default void sum(SpanProjection projection, SpanGrouping grouping, SpanObserver observer) {
     observe(projection, observer);
@@ -89,7 +90,7 @@ public interface SpanStore extends AutoCloseable {
 
   /**
    * Passes the matching traces of a sample to a visitor, each once, in any order. Unless the sample
-   * has all traces, they may lack spans that start far from the range.
+   * is {@link TraceIdSample#ALL}, a trace may lack spans that start far from the range.
    */
   default void sample(TraceFilter filter, TraceIdSample sample, TraceVisitor visitor) {
     scan(
@@ -141,28 +142,31 @@ public interface SpanStore extends AutoCloseable {
     return all;
   }
 
-  /** The links from stored spans to these traces, which may be unknown. */
+  /** The links from stored spans to these traces. The traces themselves need not be stored. */
   List<IncomingLink> linksTo(Set<TraceId> ids);
 
-  /** The sums of spans that started in the range. A minute and series may occur several times. */
+  /**
+   * The rollups of the spans that started in the range. A minute and series may occur several
+   * times.
+   */
   List<SpanRollup> rollups(TimeRange range);
 
-  /** The same, or empty if they are more than so many, as with 100,000 operations. */
-  default Optional<List<SpanRollup>> rollups(TimeRange range, int most) {
-    return Optional.of(rollups(range)).filter(all -> all.size() <= most);
+  /** Like {@link #rollups(TimeRange)}, but empty if there are more than {@code maxSize} rollups. */
+  default Optional<List<SpanRollup>> rollups(TimeRange range, int maxSize) {
+    return Optional.of(rollups(range)).filter(all -> all.size() <= maxSize);
   }
 
   /**
-   * The sums of the spans with some names by service. Names and kinds may be summed up, so those
-   * fields say nothing.
+   * The rollups by service of the spans whose name is accepted. The name and kind of the results
+   * are unspecified.
    */
   default List<SpanRollup> rollupsByService(TimeRange range, Predicate<String> names) {
     return rollups(range).stream().filter(each -> names.test(each.name())).toList();
   }
 
   /**
-   * The sums of the spans with some names, much faster for long ranges. Services and kinds may be
-   * summed up, so those fields say nothing.
+   * The rollups by name of the spans whose name is accepted; much faster than {@link #rollups} for
+   * long ranges. The service and kind of the results are unspecified.
    */
   default List<SpanRollup> rollupsByName(TimeRange range, Predicate<String> names) {
     return rollups(range).stream().filter(each -> names.test(each.name())).toList();
@@ -175,13 +179,14 @@ public interface SpanStore extends AutoCloseable {
 
   StoreCounts counts();
 
-  /** Whether each call waits for the network, so that few large calls beat many small ones. */
+  /** Whether each call is a network round trip. Callers should then prefer few large queries. */
   default boolean isRemote() {
     return false;
   }
 
   /**
-   * A view of this store that says when an answer is partial or sampled. Local stores never do.
+   * Returns a view of this store that reports partial or sampled results to a listener. Local
+   * stores never report any.
    *
    * @param listener called on the thread that queries the store, possibly with the same warning
    *     several times

@@ -1,8 +1,8 @@
 package io.meshspan.store;
 
 /**
- * The content of a store.
+ * The number of spans and traces in a store.
  *
- * @param spansDropped to make room, since the store was opened
+ * @param spansDropped the number of spans evicted or expired since the store was opened
  */
 public record StoreCounts(long spans, long traces, long spansDropped) {}

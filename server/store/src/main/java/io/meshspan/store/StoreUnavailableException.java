@@ -1,6 +1,6 @@
 package io.meshspan.store;
 
-/** No part of a store has answered a query. The message says why; a later query may succeed. */
+/** Thrown if a query cannot reach the store. The message gives the cause; a retry may succeed. */
 public final class StoreUnavailableException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -1,15 +1,15 @@
 package io.meshspan.store;
 
 /**
- * Says that an answer is not exact.
+ * A warning that a query result is incomplete or estimated.
  *
- * @param message a sentence for users
+ * @param message the text to show to users
  */
 public record StoreWarning(Kind kind, String message) {
   public enum Kind {
-    /** A part of the store did not answer, so spans may be missing. */
+    /** Spans may be missing, for example because a shard did not answer. */
     PARTIAL,
-    /** The answer is an estimate from some of the spans. */
+    /** The result is estimated from a sample. */
     SAMPLED
   }
 }

@@ -2,7 +2,7 @@ package io.meshspan.store;
 
 import io.meshspan.store.model.Span;
 
-/** Strings of a span that are not attributes. */
+/** The string fields of a span that {@link SpanPredicate.OnText} can test. */
 public enum TextField {
   STATUS_MESSAGE,
   TRACE_STATE,

@@ -19,9 +19,7 @@ public record TimeRange(long startEpochNanos, long endEpochNanos) {
     return startEpochNanos <= other.endEpochNanos && other.startEpochNanos <= endEpochNanos;
   }
 
-  /**
-   * The range with this many more nanoseconds at both ends, within 0 and {@link Long#MAX_VALUE}.
-   */
+  /** Extends both ends by {@code nanos}, clamped to 0 and {@link Long#MAX_VALUE}. */
   public TimeRange widenedBy(long nanos) {
     long start = Math.max(0, startEpochNanos - nanos);
     boolean isLast = endEpochNanos > Long.MAX_VALUE - nanos;

@@ -18,7 +18,7 @@ final class TraceCalls {
     this.trace = trace;
   }
 
-  /** Passes on the calls whose callee started in the range. */
+  /** Reports the calls whose callee started in the range. */
   Next report(TimeRange range, ServiceCallObserver observer) {
     Map<SpanId, Set<String>> callers = new HashMap<>();
     for (Span span : trace.spans()) {

@@ -6,8 +6,8 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.model.Trace;
 
 /**
- * Selects traces with a span that started in the range and passes the predicate. A store may pass
- * on other traces if that is cheaper than checking them.
+ * Selects traces with a span that started in the range and matches the predicate. A store may
+ * return additional traces if that is cheaper than checking them.
  */
 public record TraceFilter(TimeRange range, SpanPredicate predicate) {
   public TraceFilter {

@@ -3,14 +3,18 @@ package io.meshspan.store;
 import io.meshspan.store.model.TraceId;
 
 /**
- * One trace in so many, chosen by a hash of its id. A sample contains all smaller ones.
+ * A consistent sample of one trace in {@code oneIn}, chosen by a hash of the trace id. Each sample
+ * contains all smaller ones.
  *
  * @param oneIn a power of two
  */
 public record TraceIdSample(long oneIn) {
   public static final TraceIdSample ALL = new TraceIdSample(1);
 
-  /** The hash is the low half of the id times this, unsigned. Stored rows depend on it. */
+  /**
+   * A trace's hash is the low 64 bits of its id times this constant, unsigned. Rows stored in
+   * ClickHouse depend on it.
+   */
   public static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
   public TraceIdSample {
@@ -19,7 +23,10 @@ public record TraceIdSample(long oneIn) {
     }
   }
 
-  /** The largest sample of so many spans that is expected to have at most {@code budget}. */
+  /**
+   * Returns the largest sample that is expected to contain at most {@code budget} of {@code spans}
+   * spans.
+   */
   public static TraceIdSample within(long budget, long spans) {
     long oneIn = (spans - 1) / budget + 1;
     return oneIn <= 1 ? ALL : new TraceIdSample(Long.highestOneBit(oneIn - 1) * 2);

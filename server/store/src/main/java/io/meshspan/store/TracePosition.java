@@ -2,7 +2,7 @@ package io.meshspan.store;
 
 import io.meshspan.store.model.TraceId;
 
-/** Sorts traces by start, newest first, and then by id. */
+/** The sort key of a trace in a scan: by start, newest first, then by id. */
 public record TracePosition(long startEpochNanos, TraceId id) implements Comparable<TracePosition> {
   @Override
   public int compareTo(TracePosition other) {

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param condition further conditions on the span
  * @param minDurationNanos inclusive
  * @param maxDurationNanos inclusive
- * @param range of the span's start
+ * @param range the range in which the span starts
  * @param limit the maximum number of traces, above zero
  */
 public record TraceQuery(

@@ -13,12 +13,12 @@ public interface TraceVisitor {
 
   Next visit(Trace trace);
 
-  /** Called regularly while no trace matches; can stop the scan. */
+  /** Called periodically, even while no trace matches, so that the visitor can stop the scan. */
   default Next onIdle() {
     return Next.CONTINUE;
   }
 
-  /** Stops a scan, even while no trace matches, once a condition is false. */
+  /** Wraps a visitor so that the scan stops once {@code shouldContinue} returns false. */
   static TraceVisitor asLongAs(BooleanSupplier shouldContinue, TraceVisitor visitor) {
     return new TraceVisitor() {
       @Override

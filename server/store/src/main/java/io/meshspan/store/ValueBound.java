@@ -3,8 +3,9 @@ package io.meshspan.store;
 import java.util.Set;
 
 /**
- * A condition that all accepted values of an attribute meet, as data. A store uses it to skip spans
- * by an index or in SQL. An array is within a bound if one of its elements is, at any depth.
+ * A declarative condition that every accepted value of an attribute meets. A store uses it to skip
+ * spans with an index or in SQL. An array is within a bound if one of its elements is, at any
+ * depth.
  */
 public sealed interface ValueBound {
   ValueBound NONE = new Unbounded();

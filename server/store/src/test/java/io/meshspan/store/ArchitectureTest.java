@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
     importOptions = ImportOption.DoNotIncludeTests.class)
 final class ArchitectureTest {
   @ArchTest
-  static final ArchRule theStoreKnowsTheJdkAndNoNetwork =
+  static final ArchRule theCoreUsesOnlyTheJdkAndNoNetwork =
       noClasses()
           .that()
           .resideOutsideOfPackages("io.meshspan.store.disk..", "io.meshspan.store.segment..")
@@ -36,7 +36,7 @@ final class ArchitectureTest {
           .because("who sends spans and who asks for them is not the store's business");
 
   @ArchTest
-  static final ArchRule segmentsKnowNothingOfTheStoreThatKeepsThem =
+  static final ArchRule segmentsDoNotDependOnTheDiskStore =
       noClasses()
           .that()
           .resideInAPackage("io.meshspan.store.segment..")
@@ -46,7 +46,7 @@ final class ArchitectureTest {
           .because("a segment is read without a store, by a tool or a test");
 
   @ArchTest
-  static final ArchRule whatIsOnDiskKnowsFilesAndNoNetwork =
+  static final ArchRule theDiskStoreUsesFilesAndNoNetwork =
       noClasses()
           .that()
           .resideInAnyPackage("io.meshspan.store.disk..", "io.meshspan.store.segment..")
@@ -64,7 +64,7 @@ final class ArchitectureTest {
           .because("a store is handed a directory and nothing else");
 
   @ArchTest
-  static final ArchRule theInterfaceKnowsNoImplementation =
+  static final ArchRule theInterfaceDependsOnNoImplementation =
       noClasses()
           .that()
           .resideInAPackage("io.meshspan.store")

@@ -15,19 +15,19 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.io.TempDirFactory;
 
 /**
- * Temporary directories whose segments can be deleted on Windows, too: it refuses that until the
- * JVM has collected them.
+ * Temporary directories that can be deleted on Windows too, which refuses to delete a segment until
+ * the JVM has unmapped it.
  */
 public final class CollectedTempDirs implements TempDirFactory {
-  private static final Duration MOST_WAIT = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @Override
   public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context)
       throws IOException {
     Path directory = Files.createTempDirectory("meshspan-store");
-    // JUnit closes what came last first, so this runs before its own removal of the directory.
+    // JUnit closes resources in reverse order, so this runs before it removes the directory.
     AutoCloseable emptied =
-        () -> await().pollDelay(Duration.ZERO).atMost(MOST_WAIT).until(() -> isEmptied(directory));
+        () -> await().pollDelay(Duration.ZERO).atMost(TIMEOUT).until(() -> isEmptied(directory));
     context.getStore(Namespace.create(CollectedTempDirs.class)).put(directory, emptied);
     return directory;
   }
@@ -40,7 +40,7 @@ public final class CollectedTempDirs implements TempDirFactory {
     }
     boolean isEmptied = true;
     for (Path each : deepestFirst) {
-      // Also where the deletion is accepted, the file may stay until it is unmapped.
+      // Even after a successful delete, the file may stay until it is unmapped.
       isEmptied &= each.toFile().delete() && Files.notExists(each);
     }
     if (!isEmptied) {

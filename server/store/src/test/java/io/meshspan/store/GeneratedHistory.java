@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
-/** Batches and questions made from a seed, over so few ids and names that they collide often. */
+/** Generates batches and queries from a seed, with so few ids and names that they often collide. */
 public final class GeneratedHistory {
-  /** Ranges of a few begin and end within minutes and reach over several. */
+  /** Seven seconds, so that ranges begin and end within minutes and span several. */
   private static final long TICK = 7_000_000_000L;
 
   private static final String[] SERVICES = {"node-1", "node-2", "node-3"};
@@ -24,12 +24,10 @@ public final class GeneratedHistory {
 
   private final Random random;
 
-  /** The same history for the same seed. */
   public GeneratedHistory(long seed) {
     random = new Random(seed);
   }
 
-  /** The next batch. */
   public List<Span> batch() {
     List<Span> batch = new ArrayList<>();
     int size = random.nextInt(6);
@@ -39,7 +37,7 @@ public final class GeneratedHistory {
     return batch;
   }
 
-  /** A trace that may be there. */
+  /** A trace id that may or may not be stored. */
   public TraceId traceId() {
     return new TraceId(random.nextInt(2), 1 + random.nextInt(8));
   }
@@ -63,13 +61,11 @@ public final class GeneratedHistory {
         .build();
   }
 
-  /** Some time. */
   public TimeRange range() {
     long start = TICK * random.nextInt(100) + random.nextInt(2);
     return new TimeRange(start, start + TICK * random.nextInt(60));
   }
 
-  /** A filter of some traces. */
   public TraceFilter filter() {
     TraceFilter filter = TraceFilter.of(range());
     String service = pick(SERVICES);
@@ -78,7 +74,6 @@ public final class GeneratedHistory {
         : filter;
   }
 
-  /** A search for some traces. */
   public TraceQuery query() {
     TraceQuery query = TraceQuery.newest(1 + random.nextInt(6), range());
     query = random.nextBoolean() ? query.ofService(pick(SERVICES)) : query;

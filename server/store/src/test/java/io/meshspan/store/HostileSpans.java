@@ -18,12 +18,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
 
-/** Spans with all that a sender may put into them, made from a seed. */
+/** Generates spans with extreme and malformed values from a seed. */
 public final class HostileSpans {
   private static final long[] NUMBERS = {
     0, 1, -1, 63, 64, 127, 128, 255, 256, 1L << 31, 1L << 32, Long.MAX_VALUE, Long.MIN_VALUE
   };
-  private static final double[] REALS = {
+  private static final double[] DOUBLES = {
     0.0,
     -0.0,
     0.5,
@@ -48,7 +48,7 @@ public final class HostileSpans {
     "\n\t\"\\"
   };
 
-  /** Keys that are met often, and one that is not. */
+  /** Frequent attribute keys, and one that never occurs. */
   public static final List<String> KEYS =
       List.of(TEXTS[0], TEXTS[7], TEXTS[2], TEXTS[5], "unheard.of");
 
@@ -93,8 +93,8 @@ public final class HostileSpans {
         .build();
   }
 
-  private int few(int most) {
-    return random.nextInt(4) == 0 ? random.nextInt(most) : 0;
+  private int few(int max) {
+    return random.nextInt(4) == 0 ? random.nextInt(max) : 0;
   }
 
   private TraceId traceId() {
@@ -131,16 +131,16 @@ public final class HostileSpans {
     return new Link(traceId(), spanId(), text(), attributes(3), few(5));
   }
 
-  /** Also several of one key, of different types. */
-  private List<Attribute> attributes(int most) {
-    return several(random.nextInt(most), () -> new Attribute(text(), value(3)));
+  /** May repeat a key, with values of different types. */
+  private List<Attribute> attributes(int max) {
+    return several(random.nextInt(max), () -> new Attribute(text(), value(3)));
   }
 
   private AttributeValue value(int depth) {
     return switch (random.nextInt(depth == 0 ? 7 : 9)) {
       case 0, 1 -> new AttributeValue.StringValue(text());
       case 2 -> new AttributeValue.LongValue(number());
-      case 3 -> new AttributeValue.DoubleValue(REALS[random.nextInt(REALS.length)]);
+      case 3 -> new AttributeValue.DoubleValue(DOUBLES[random.nextInt(DOUBLES.length)]);
       case 4 -> new AttributeValue.BoolValue(random.nextBoolean());
       case 5 -> AttributeValue.BytesValue.of(new byte[random.nextInt(5)]);
       case 6 -> new AttributeValue.EmptyValue();

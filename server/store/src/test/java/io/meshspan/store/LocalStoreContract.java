@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What a store also promises if one process has all its spans: it finds duplicates, fragments and
- * full traces on arrival.
+ * The additional contract of single-process stores: they detect duplicates, merge fragments and
+ * enforce the trace limit on append.
  */
 public abstract class LocalStoreContract extends SpanStoreContract {
   private static final StoreLimits NARROW_TRACES = new StoreLimits(100_000, 9, 1L << 30);

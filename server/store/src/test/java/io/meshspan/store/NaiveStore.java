@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A store so plain that it is right by reading: every question walks over every span. */
+/** The reference model for store tests: every query scans all spans. */
 public final class NaiveStore implements SpanStore {
   static final Comparator<Trace> NEWEST_FIRST =
       Comparator.comparingLong(Trace::startEpochNanos)
@@ -29,7 +29,6 @@ public final class NaiveStore implements SpanStore {
   private final LinkedHashMap<TraceId, List<Span>> traces = new LinkedHashMap<>();
   private long dropped;
 
-  /** An empty one. */
   public NaiveStore(StoreLimits limits) {
     this.limits = limits;
   }
@@ -37,22 +36,22 @@ public final class NaiveStore implements SpanStore {
   @Override
   public AppendOutcome append(List<Span> batch) {
     int added = 0;
-    int again = 0;
-    int beyond = 0;
+    int duplicates = 0;
+    int rejected = 0;
     List<TraceId> touched = batch.stream().map(Span::traceId).distinct().toList();
     for (TraceId id : touched) {
-      List<Span> held = traces.containsKey(id) ? traces.remove(id) : new ArrayList<>();
-      traces.put(id, held);
+      List<Span> stored = traces.containsKey(id) ? traces.remove(id) : new ArrayList<>();
+      traces.put(id, stored);
       for (Span span : batch) {
         if (!span.traceId().equals(id)) {
           continue;
         }
-        if (held.stream().anyMatch(same(span))) {
-          again++;
-        } else if (held.size() >= limits.spansPerTrace()) {
-          beyond++;
+        if (stored.stream().anyMatch(same(span))) {
+          duplicates++;
+        } else if (stored.size() >= limits.spansPerTrace()) {
+          rejected++;
         } else {
-          held.add(span);
+          stored.add(span);
           added++;
         }
       }
@@ -60,14 +59,14 @@ public final class NaiveStore implements SpanStore {
     while (all().count() > limits.spans()) {
       dropped += traces.remove(traces.keySet().iterator().next()).size();
     }
-    return new AppendOutcome.Stored(added, again, beyond);
+    return new AppendOutcome.Stored(added, duplicates, rejected);
   }
 
   private static Predicate<Span> same(Span span) {
-    return held ->
-        held.spanId().equals(span.spanId())
-            && held.kind() == span.kind()
-            && held.service().equals(span.service());
+    return stored ->
+        stored.spanId().equals(span.spanId())
+            && stored.kind() == span.kind()
+            && stored.service().equals(span.service());
   }
 
   private Stream<Span> all() {
@@ -115,7 +114,7 @@ public final class NaiveStore implements SpanStore {
 
   @Override
   public void scan(TraceFilter filter, TraceVisitor visitor) {
-    List<Trace> named =
+    List<Trace> matching =
         traces.keySet().stream()
             .map(id -> trace(id).orElseThrow())
             .filter(
@@ -127,7 +126,7 @@ public final class NaiveStore implements SpanStore {
                                 && filter.predicate().test(span)))
             .sorted(NEWEST_FIRST)
             .toList();
-    for (Trace trace : named) {
+    for (Trace trace : matching) {
       if (visitor.visit(trace) == TraceVisitor.Next.STOP) {
         return;
       }
@@ -184,11 +183,11 @@ public final class NaiveStore implements SpanStore {
   public List<SpanRollup> rollups(TimeRange range) {
     return all()
         .filter(span -> range.contains(span.startEpochNanos()))
-        .map(NaiveStore::alone)
+        .map(NaiveStore::rollupOf)
         .toList();
   }
 
-  private static SpanRollup alone(Span span) {
+  private static SpanRollup rollupOf(Span span) {
     int bucket = 0;
     while (bucket < 63 && span.durationNanos() > 1L << bucket) {
       bucket++;

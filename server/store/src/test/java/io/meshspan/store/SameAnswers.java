@@ -18,14 +18,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Compares the answers of a store with those of a model. */
+/** Asserts that a store returns the same results as a reference model. */
 public final class SameAnswers {
   private static final List<String> KEYS = List.of("raft.term", "unheard.of");
   private static final long STEP = 50_000_000_000L;
 
   private SameAnswers() {}
 
-  /** Holds a store to a model over so many batches, and what is asked between them. */
+  /** Appends generated batches to both, and compares query results after each batch. */
   public static void assertSameHistory(
       SpanStore store, SpanStore model, GeneratedHistory history, int batches) {
     for (int step = 0; step < batches; step++) {
@@ -37,12 +37,15 @@ public final class SameAnswers {
 
   private static void assertSameAnswers(
       SpanStore store, SpanStore model, GeneratedHistory history) {
-    assertSameHeld(store, model, history);
+    assertSameResults(store, model, history);
     assertThat(store.counts()).isEqualTo(model.counts());
   }
 
-  /** Asks both the same questions, but for how much was ever held. */
-  public static void assertSameHeld(SpanStore store, SpanStore model, GeneratedHistory history) {
+  /**
+   * Runs the same generated queries on both. Does not compare the counts of traces and dropped
+   * spans.
+   */
+  public static void assertSameResults(SpanStore store, SpanStore model, GeneratedHistory history) {
     TraceQuery query = history.query();
     assertThat(store.search(query)).as("%s", query).isEqualTo(model.search(query));
     TraceFilter filter = history.filter();
@@ -92,16 +95,16 @@ public final class SameAnswers {
     return sums.toList();
   }
 
-  private static Map<List<Object>, List<Long>> summed(List<SpanRollup> tallies) {
+  private static Map<List<Object>, List<Long>> summed(List<SpanRollup> rollups) {
     Map<List<Object>, List<Long>> sums = new HashMap<>();
-    for (SpanRollup each : tallies) {
-      List<Object> make =
+    for (SpanRollup each : rollups) {
+      List<Object> key =
           List.of(each.epochMinute(), each.service(), each.name(), each.kind(), each.status());
       List<Long> sum = new ArrayList<>(List.of(each.spans(), each.durationNanos()));
       for (int bucket = 0; bucket < 65; bucket++) {
         sum.add(bucket < each.durations().size() ? each.durations().get(bucket) : 0L);
       }
-      sums.merge(make, sum, SameAnswers::plus);
+      sums.merge(key, sum, SameAnswers::plus);
     }
     return sums;
   }
@@ -172,7 +175,7 @@ public final class SameAnswers {
     return IntStream.range(0, keys.size()).mapToObj(span::attribute).toList();
   }
 
-  /** Both may group spans as they like, but the groups must add up to the same. */
+  /** Each may split groups differently, but the totals per group must be equal. */
   public static void assertSameSums(SpanStore store, SpanStore model, TraceFilter filter) {
     for (boolean bySeries : List.of(true, false)) {
       assertThat(sums(store, filter, bySeries))

@@ -38,20 +38,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What every store promises; see also {@link LocalStoreContract}. */
+/** The contract of every {@link SpanStore}; see also {@link LocalStoreContract}. */
 public abstract class SpanStoreContract {
   static final StoreLimits WIDE = new StoreLimits(100_000, 50_000, 1L << 30);
   static final TraceId TRACE = new TraceId(1, 1);
 
-  /** An empty store with these limits. */
+  /** Opens an empty store with these limits. */
   protected abstract SpanStore open(StoreLimits limits);
 
-  /** Fewer for a store that takes long to acknowledge a batch. */
+  /** A store with slow appends overrides this with a smaller number. */
   protected int batchesPerWriter() {
     return 200;
   }
 
-  /** Fixed histories, twenty in a soak run, and that of -Dtest.seed; test names show the seed. */
+  /**
+   * One fixed seed, or twenty in a soak run, plus that of -Dtest.seed. Test names show the seed.
+   */
   public static List<Long> seeds() {
     List<Long> seeds = new ArrayList<>();
     for (long seed = 1; seed <= (Boolean.getBoolean("test.soak") ? 20 : 1); seed++) {
@@ -76,7 +78,7 @@ public abstract class SpanStoreContract {
                 .filter(span -> known.add(List.of(span.traceId(), span.identity())))
                 .toList();
         assertThat(store.append(batch)).isEqualTo(model.append(batch));
-        SameAnswers.assertSameHeld(store, model, history);
+        SameAnswers.assertSameResults(store, model, history);
         assertThat(store.counts()).isEqualTo(model.counts());
       }
     }
@@ -101,7 +103,7 @@ public abstract class SpanStoreContract {
     NaiveStore model = new NaiveStore(WIDE);
     try (SpanStore store = open(WIDE)) {
       List<Span> batch = new ArrayList<>();
-      // No two spans of a trace have one id; children come before parents, or without.
+      // Span ids are unique. A child may arrive before its parent, or have a missing parent.
       for (int id = 1; id <= 200; id++) {
         SpanId spanId = new SpanId(id);
         SpanId parent = new SpanId(1 + random.nextInt(200));
@@ -153,16 +155,16 @@ public abstract class SpanStoreContract {
       for (int i = 1; i < 30; i++) {
         store.append(List.of(of(new TraceId(0, i), 1, 1_000 + i)));
       }
-      List<TraceId> shown = new ArrayList<>();
+      List<TraceId> visitedIds = new ArrayList<>();
       store.scan(
           TraceFilter.of(TimeRange.ALWAYS),
           trace -> {
             // Some of them are in memory, some in segments.
             store.append(List.of(of(trace.id(), 2, 100)));
-            shown.add(trace.id());
+            visitedIds.add(trace.id());
             return Next.CONTINUE;
           });
-      assertThat(shown).hasSize(29).doesNotHaveDuplicates();
+      assertThat(visitedIds).hasSize(29).doesNotHaveDuplicates();
     }
   }
 
@@ -424,9 +426,9 @@ public abstract class SpanStoreContract {
     }
   }
 
-  private static int traceStatesOfOddSize(SpanStore store, int looks) {
+  private static int traceStatesOfOddSize(SpanStore store, int searches) {
     int odd = 0;
-    for (int i = 0; i < looks; i++) {
+    for (int i = 0; i < searches; i++) {
       for (Trace trace : store.search(TraceQuery.newest(10, TimeRange.ALWAYS)).traces()) {
         odd += trace.spans().size() % 2;
       }

@@ -1,2 +1,2 @@
-/** What a store promises ({@code SpanStoreContract}), and the tests of the one in memory. */
+/** The store contracts ({@code SpanStoreContract}), the reference model and test data. */
 package io.meshspan.store;

@@ -14,22 +14,28 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The feed of the table of spans. A batch's id is its value of the column {@code batch}. */
+/**
+ * The {@link SpanFeed} over the table of spans. A batch's id is its value in the column {@code
+ * batch}.
+ */
 final class BatchFeed implements SpanFeed {
-  /** A replica's clock may be this far ahead of the one that is asked. */
+  /** The tolerated clock skew between replicas. */
   private static final long MAX_AHEAD_NANOS = 60_000_000_000L;
 
   private static final String ID = "toUnixTimestamp64Nano(batch)";
   private static final String NOW = "toUnixTimestamp64Nano(now64(9))";
 
-  /** The table has lost the order of a request. Exporters send spans as they end. */
-  private static final Comparator<SpanRows.Row> BY_END =
-      Comparator.comparingLong(SpanRows.Row::position)
+  /**
+   * Approximates the order within a request, which the table does not keep: exporters send spans as
+   * they end.
+   */
+  private static final Comparator<SpanDecoder.Row> BY_END =
+      Comparator.comparingLong(SpanDecoder.Row::position)
           .thenComparingLong(row -> row.span().endEpochNanos());
 
-  private final Session session;
+  private final QuerySession session;
 
-  BatchFeed(Session session) {
+  BatchFeed(QuerySession session) {
     this.session = session;
   }
 
@@ -42,10 +48,10 @@ final class BatchFeed implements SpanFeed {
                     + between(NOW + " - " + maxAgeNanos, NOW + " + " + MAX_AHEAD_NANOS)
                     + " GROUP BY batch");
     Rows<Batch> rows =
-        ask(
+        queryLiveShards(
             any ->
                 new Shards.Query<>(sql, row -> new Batch(row.int64(), row.int64(), row.int64())));
-    // Two shards may take an insert in the same instant.
+    // Two shards may give their inserts the same timestamp.
     Map<Long, Batch> byId = new HashMap<>();
     for (Batch each : rows.all()) {
       byId.merge(
@@ -60,8 +66,11 @@ final class BatchFeed implements SpanFeed {
 
   private record Rows<T>(List<T> all, Set<String> shards) {}
 
-  /** Only a shard that is down may be missing: one that is up takes spans, which must be read. */
-  private <T> Rows<T> ask(Function<Server, Shards.Query<T>> query) {
+  /**
+   * Queries all shards, and fails unless every shard that is up answers. Such a shard accepts
+   * spans, which the feed must not skip.
+   */
+  private <T> Rows<T> queryLiveShards(Function<ClickHouseServer, Shards.Query<T>> query) {
     List<StoreWarning> missing = new ArrayList<>();
     Shards shards = session.withWarnings(missing::add).shards();
     Set<String> up = shards.servers().shardsUp();
@@ -74,7 +83,7 @@ final class BatchFeed implements SpanFeed {
     return new Rows<>(rows, up);
   }
 
-  /** Compares the column itself, so that ClickHouse skips parts and granules by it. */
+  /** Filters on the raw column, so that ClickHouse can skip parts and granules. */
   private String between(String first, String last) {
     return " FROM %s WHERE batch BETWEEN %s AND %s"
         .formatted(session.tables().spans(), time(first), time(last));
@@ -91,14 +100,15 @@ final class BatchFeed implements SpanFeed {
     }
     Sql sql = new Sql();
     sql.select(
-        SpanRows.WHOLE
+        SpanDecoder.ALL_COLUMNS
             + between(Collections.min(ids).toString(), Collections.max(ids).toString())
             + " AND %s IN %s".formatted(ID, sql.numbers(ids)));
-    List<SpanRows.Row> rows = ask(session.query(sql, SpanRows::whole)).all();
+    List<SpanDecoder.Row> rows = queryLiveShards(session.query(sql, SpanDecoder::fullRow)).all();
     rows.sort(BY_END);
     return rows.stream()
         .collect(
             Collectors.groupingBy(
-                SpanRows.Row::batch, Collectors.mapping(SpanRows.Row::span, Collectors.toList())));
+                SpanDecoder.Row::batch,
+                Collectors.mapping(SpanDecoder.Row::span, Collectors.toList())));
   }
 }

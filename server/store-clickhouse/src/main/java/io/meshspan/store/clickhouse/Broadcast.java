@@ -15,18 +15,21 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Sends a small request to every server that is up. A slow one delays no caller twice. */
+/**
+ * Sends a small request to every server that is up. A server that misses the deadline is not waited
+ * for again until it has answered in time.
+ */
 final class Broadcast {
   /** How long the others may take after the first server has answered. */
   private static final long MAX_DELAY_NANOS = Duration.ofSeconds(2).toNanos();
 
-  private final Servers servers;
-  private final Set<Server> slow = ConcurrentHashMap.newKeySet();
+  private final ServerPool servers;
+  private final Set<ClickHouseServer> slow = ConcurrentHashMap.newKeySet();
 
-  /** Has a value or a failure, and null for the other. */
-  private record Reply<T>(Server server, T value, Throwable failure) {}
+  /** Either {@code value} or {@code failure} is null. */
+  private record Reply<T>(ClickHouseServer server, T value, Throwable failure) {}
 
-  Broadcast(Servers servers) {
+  Broadcast(ServerPool servers) {
     this.servers = servers;
   }
 
@@ -35,18 +38,18 @@ final class Broadcast {
    *
    * @throws StoreUnavailableException if there is none
    */
-  <T> Map<Server, T> send(Function<Server, T> request) {
+  <T> Map<ClickHouseServer, T> send(Function<ClickHouseServer, T> request) {
     BlockingQueue<Reply<T>> replies = new LinkedBlockingQueue<>();
-    Set<Server> pending = new HashSet<>();
+    Set<ClickHouseServer> pending = new HashSet<>();
     List<ClickHouseException> failures = new ArrayList<>();
     try {
-      for (Server server : servers.all()) {
+      for (ClickHouseServer server : servers.all()) {
         server.failure().ifPresentOrElse(failures::add, () -> pending.add(server));
       }
       pending.forEach(each -> servers.threads().execute(() -> replies.add(call(each, request))));
-      Map<Server, T> answers = await(replies, pending, failures);
+      Map<ClickHouseServer, T> answers = await(replies, pending, failures);
       if (answers.isEmpty()) {
-        throw new StoreUnavailableException(Servers.messages(failures));
+        throw new StoreUnavailableException(ServerPool.messages(failures));
       }
       return answers;
     } catch (InterruptedException e) {
@@ -57,7 +60,7 @@ final class Broadcast {
     }
   }
 
-  private <T> Reply<T> call(Server server, Function<Server, T> request) {
+  private <T> Reply<T> call(ClickHouseServer server, Function<ClickHouseServer, T> request) {
     long start = System.nanoTime();
     try {
       T value = request.apply(server);
@@ -73,10 +76,12 @@ final class Broadcast {
     }
   }
 
-  private <T> Map<Server, T> await(
-      BlockingQueue<Reply<T>> replies, Set<Server> pending, List<ClickHouseException> failures)
+  private <T> Map<ClickHouseServer, T> await(
+      BlockingQueue<Reply<T>> replies,
+      Set<ClickHouseServer> pending,
+      List<ClickHouseException> failures)
       throws InterruptedException {
-    Map<Server, T> answers = new HashMap<>();
+    Map<ClickHouseServer, T> answers = new HashMap<>();
     long deadline = 0;
     while (answers.isEmpty() ? !pending.isEmpty() : !slow.containsAll(pending)) {
       Reply<T> reply =

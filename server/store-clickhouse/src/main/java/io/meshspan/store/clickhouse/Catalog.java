@@ -9,27 +9,36 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The sources and operations of all shards, in memory. A request first reads what was added since
- * the last one. Thread-safe.
+ * An in-memory copy of all shards' catalog tables: span sources and operations. Each request first
+ * reads the entries added since the last one. Thread-safe.
  */
 final class Catalog {
-  /** Beyond this, SQL narrows no query by names and resources. */
+  /**
+   * Beyond this size the catalog is incomplete, and conditions on names and resources are not
+   * pushed down to SQL.
+   */
   private static final int MAX_ENTRIES = 300_000;
 
-  /** Entries become visible a little after their time, on a replica later. */
+  /**
+   * Refreshes overlap by this much, because entries become visible after their timestamp,
+   * especially on replicas.
+   */
   private static final long OVERLAP_MILLIS = 30_000;
 
-  /** Drops what has expired, and finds what a replica got late. */
+  /**
+   * The interval of full reloads, which drop expired entries and find those that were replicated
+   * late.
+   */
   private static final long RELOAD_NANOS = Duration.ofMinutes(10).toNanos();
 
-  private final Tables tables;
+  private final TableNames tables;
   private volatile Content content = new Content();
 
-  /** What was read since the last reload. */
+  /** The entries read since the last full reload. */
   static final class Content {
     private final long createdNanos = System.nanoTime();
-    private final Map<Server, Long> readUntil = new ConcurrentHashMap<>();
-    private final Map<Long, Source> sources = new ConcurrentHashMap<>();
+    private final Map<ClickHouseServer, Long> readUntil = new ConcurrentHashMap<>();
+    private final Map<Long, SpanSource> sources = new ConcurrentHashMap<>();
     private final Map<Resource, Resource> resources = new ConcurrentHashMap<>();
     private final Set<CatalogEntry> operations = ConcurrentHashMap.newKeySet();
     private final Set<String> names = ConcurrentHashMap.newKeySet();
@@ -41,20 +50,21 @@ final class Catalog {
         hasIncompleteFragments = true;
       } else if (sources.size() + operations.size() >= MAX_ENTRIES) {
         isComplete = false;
-      } else if (entry.sort() == CatalogEntry.SOURCE) {
-        sources.computeIfAbsent(entry.id(), any -> shared(Source.of(entry.body())));
+      } else if (entry.type() == CatalogEntry.SOURCE) {
+        sources.computeIfAbsent(entry.id(), any -> intern(SpanSource.of(entry.body())));
       } else {
         names.add(entry.name());
         operations.add(entry);
       }
     }
 
-    /** Queries cache their results by the identity of resources. */
-    private Source shared(Source source) {
-      return new Source(resources.computeIfAbsent(source.resource(), same -> same), source.scope());
+    /** Interns the resource, because queries cache results by its identity. */
+    private SpanSource intern(SpanSource source) {
+      return new SpanSource(
+          resources.computeIfAbsent(source.resource(), same -> same), source.scope());
     }
 
-    Map<Long, Source> sources() {
+    Map<Long, SpanSource> sources() {
       return sources;
     }
 
@@ -80,9 +90,9 @@ final class Catalog {
     }
   }
 
-  private record Row(Server server, CatalogEntry entry) {}
+  private record Row(ClickHouseServer server, CatalogEntry entry) {}
 
-  Catalog(Tables tables) {
+  Catalog(TableNames tables) {
     this.tables = tables;
   }
 
@@ -94,7 +104,7 @@ final class Catalog {
         shards.list(
             server ->
                 new Shards.Query<>(
-                    // The row of sort 0 has the server's time.
+                    // The extra row of type 0 carries the server's time.
                     new Sql()
                         .select(
                             "* FROM (SELECT "
@@ -112,18 +122,18 @@ final class Catalog {
                                 + (MAX_ENTRIES + 1)
                                 + " UNION ALL SELECT 0, toUnixTimestamp64Milli(now64(3)), '', '')"),
                     row -> new Row(server, CatalogEntry.read(row))));
-    rows.stream().filter(row -> row.entry().sort() != 0).forEach(row -> into.add(row.entry()));
+    rows.stream().filter(row -> row.entry().type() != 0).forEach(row -> into.add(row.entry()));
     rows.stream()
-        .filter(row -> row.entry().sort() == 0)
+        .filter(row -> row.entry().type() == 0)
         .forEach(row -> into.readUntil.put(row.server(), row.entry().id() - OVERLAP_MILLIS));
     content = into;
     return into;
   }
 
-  /** The source of a row that a server has returned. */
-  Source source(long id, Server server) {
+  /** Resolves a source id from a server's row, and queries that server if the id is unknown. */
+  SpanSource source(long id, ClickHouseServer server) {
     Content current = content;
-    Source known = current.sources.get(id);
+    SpanSource known = current.sources.get(id);
     if (known != null) {
       return known;
     }
@@ -140,10 +150,10 @@ final class Catalog {
                     + " LIMIT 1");
     List<CatalogEntry> found = server.list(sql, CatalogEntry::read);
     if (found.isEmpty()) {
-      // A replica may get spans before their entries.
-      return new Source(new Resource(List.of()), Scope.UNKNOWN);
+      // A replica may receive spans before their catalog entries.
+      return new SpanSource(new Resource(List.of()), Scope.UNKNOWN);
     }
     current.add(found.get(0));
-    return current.sources.getOrDefault(id, Source.of(found.get(0).body()));
+    return current.sources.getOrDefault(id, SpanSource.of(found.get(0).body()));
   }
 }

@@ -10,8 +10,8 @@ import java.security.GeneralSecurityException;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 
-/** Explains failed requests to users. */
-final class Failures {
+/** Turns failed requests into exceptions with messages for users. */
+final class ClickHouseErrors {
   static final int UNKNOWN_TABLE = 60;
   static final int UNKNOWN_DATABASE = 81;
   static final int NO_SUCH_MACRO = 139;
@@ -19,7 +19,7 @@ final class Failures {
   private static final int AUTHENTICATION_FAILED = 516;
   private static final int MAX_TEXT = 300;
 
-  private Failures() {}
+  private ClickHouseErrors() {}
 
   static ClickHouseException of(URI url, IOException e) {
     String server = "ClickHouse at " + url;
@@ -86,7 +86,7 @@ final class Failures {
           Kind.MISCONFIGURED,
           url + " is ClickHouse's native port; use its HTTP port, usually 8123");
     }
-    // A proxy answers so while its server is away.
+    // A proxy returns these statuses while its upstream server is down.
     return status >= 500 || status == 429
         ? new ClickHouseException(
             Kind.UNREACHABLE,

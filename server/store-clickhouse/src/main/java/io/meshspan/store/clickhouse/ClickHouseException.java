@@ -1,14 +1,14 @@
 package io.meshspan.store.clickhouse;
 
-/** A request to ClickHouse has failed. The message names the server, and says what to do. */
+/** Thrown if a request to ClickHouse fails. The message names the server and says what to do. */
 public final class ClickHouseException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** What has failed. */
+  /** The scope of the failure. */
   enum Kind {
     /** The server does not answer, or has lost its tables. It may come back. */
     UNREACHABLE,
-    /** The server cannot be used until somebody changes it or the options. */
+    /** The server is unusable until its configuration or the options change. */
     MISCONFIGURED,
     /** Only this request has failed. */
     REQUEST

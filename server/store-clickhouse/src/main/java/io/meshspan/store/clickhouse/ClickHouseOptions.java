@@ -7,7 +7,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * How to reach ClickHouse.
+ * The connection and retention settings of a {@link ClickHouseStore}.
  *
  * @param urls the HTTP interface of each server, such as {@code http://ch-1:8123}
  * @param database letters, digits and underscores
@@ -24,7 +24,7 @@ public record ClickHouseOptions(
     Optional<Duration> keepFor) {
   public static final Duration DEFAULT_KEEP_FOR = Duration.ofDays(14);
 
-  /** ClickHouse's times end in 2106. */
+  /** ClickHouse's DateTime ends in 2106. */
   private static final Duration MAX_KEEP_FOR = Duration.ofDays(3_650);
 
   /** Throws {@link IllegalArgumentException} with a message for users. */
@@ -84,7 +84,7 @@ public record ClickHouseOptions(
     return new ClickHouseOptions(urls, database, user, password, tls, Optional.of(age));
   }
 
-  /** Without the password. */
+  /** Omits the password. */
   @Override
   public String toString() {
     return "database " + database + " at " + urls;

@@ -16,10 +16,10 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * One server of ClickHouse, and what is known of its health. Its methods throw {@link
- * ClickHouseException}. Thread-safe.
+ * One ClickHouse server and its health state. Requests throw {@link ClickHouseException}.
+ * Thread-safe.
  */
-final class Server {
+final class ClickHouseServer {
   private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration DDL_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration INSERT_TIMEOUT = Duration.ofSeconds(20);
@@ -28,15 +28,15 @@ final class Server {
   private final URI url;
   private final ClickHouseOptions options;
 
-  /** One instance, since the JDK keeps connections for each. */
+  /** Created once, because the JDK pools connections per factory. */
   private final Optional<SSLSocketFactory> sockets;
 
-  private final Set<Exchange> inserts = ConcurrentHashMap.newKeySet();
-  private final AtomicInteger starts = new AtomicInteger();
+  private final Set<HttpCall> inserts = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger generation = new AtomicInteger();
   private volatile Optional<ClickHouseException> failure;
   private volatile String shard;
 
-  Server(URI url, ClickHouseOptions options) {
+  ClickHouseServer(URI url, ClickHouseOptions options) {
     this.url = url;
     this.options = options;
     this.sockets = options.tls().map(SSLContext::getSocketFactory);
@@ -57,12 +57,14 @@ final class Server {
     return "`" + options.database() + "`." + table;
   }
 
-  /** Equal for servers that have the same rows. A server that never answered is its own shard. */
+  /**
+   * The shard's name, equal for replicas. A server that has never answered counts as its own shard.
+   */
   String shard() {
     return shard;
   }
 
-  /** Why the server is not used now. */
+  /** The error that marked the server down; empty while it is up. */
   Optional<ClickHouseException> failure() {
     return failure;
   }
@@ -71,26 +73,26 @@ final class Server {
     return failure.isEmpty();
   }
 
-  /** How often it came up. It may have lost rows in between. */
-  int starts() {
-    return starts.get();
+  /** Incremented each time the server comes up. It may have lost rows while it was down. */
+  int generation() {
+    return generation.get();
   }
 
-  void markUp(String ofShard) {
-    shard = ofShard;
-    starts.incrementAndGet();
+  void markUp(String shardName) {
+    shard = shardName;
+    generation.incrementAndGet();
     failure = Optional.empty();
   }
 
-  /** Also ends inserts: writing to a frozen server has no timeout. */
+  /** Also aborts running inserts, because a socket write to a hung server has no timeout. */
   void markDown(ClickHouseException reason) {
     failure = Optional.of(reason);
-    inserts.forEach(Exchange::abort);
+    inserts.forEach(HttpCall::abort);
   }
 
-  /** A request outside the database, which may not exist. */
-  private Exchange exchange() {
-    return new Exchange(url, options, sockets).with("default_format", "RowBinary");
+  /** Creates a request that does not select the database, which may not exist yet. */
+  private HttpCall exchange() {
+    return new HttpCall(url, options, sockets).with("default_format", "RowBinary");
   }
 
   /** Runs a statement whose tables are qualified. */
@@ -104,14 +106,14 @@ final class Server {
   }
 
   /** Runs a small query whose tables are qualified. */
-  <T> List<T> list(Sql sql, RowReader.Parser<T> parser) {
+  <T> List<T> list(Sql sql, RowBinaryReader.Parser<T> parser) {
     List<T> rows = new ArrayList<>();
     read(exchange(), sql, SHORT_TIMEOUT, parser, rows::add);
     return rows;
   }
 
-  /** A request for {@link #read}, which another thread can abort. */
-  Exchange query() {
+  /** Creates a read-only request for {@link #read}, which another thread can abort. */
+  HttpCall query() {
     return exchange()
         .with("database", options.database())
         .with("readonly", 2)
@@ -121,20 +123,20 @@ final class Server {
   }
 
   /** Passes rows to a consumer until it returns false. */
-  <T> void read(Exchange query, Sql sql, RowReader.Parser<T> parser, Predicate<T> consumer) {
+  <T> void read(HttpCall query, Sql sql, RowBinaryReader.Parser<T> parser, Predicate<T> consumer) {
     read(query, sql, QUERY_TIMEOUT.plus(SHORT_TIMEOUT), parser, consumer);
   }
 
   private <T> void read(
-      Exchange query,
+      HttpCall query,
       Sql sql,
       Duration timeout,
-      RowReader.Parser<T> parser,
+      RowBinaryReader.Parser<T> parser,
       Predicate<T> consumer) {
     call(
         () -> {
           try (InputStream body = query.send(sql, timeout)) {
-            RowReader rows = new RowReader(body);
+            RowBinaryReader rows = new RowBinaryReader(body);
             while (rows.next()) {
               if (!consumer.test(parser.parse(rows))) {
                 query.abort();
@@ -151,13 +153,13 @@ final class Server {
    * @param table with its columns, as after {@code INSERT INTO}
    */
   void insert(String table, List<byte[]> rows) {
-    Exchange insert =
+    HttpCall insert =
         exchange()
             .with("database", options.database())
             .with("query", "INSERT INTO " + table + " FORMAT RowBinary")
             .with("async_insert", 0)
-            // Replicated tables would drop a block that equals an earlier one, such as the same
-            // sums.
+            // Without a unique token, replicated tables would drop a block that equals an earlier
+            // one, such as identical rollups.
             .with("insert_deduplication_token", UUID.randomUUID())
             .with("materialize_skip_indexes_on_insert", 0);
     inserts.add(insert);
@@ -183,11 +185,11 @@ final class Server {
     try {
       request.run();
     } catch (IOException e) {
-      throw Failures.of(url, e);
+      throw ClickHouseErrors.of(url, e);
     }
   }
 
-  /** Stops using the server if a request's failure says that others would fail too. */
+  /** Marks the server down, unless the failure concerns only one request. */
   void report(ClickHouseException e) {
     if (e.kind() != ClickHouseException.Kind.REQUEST) {
       markDown(e);

@@ -41,61 +41,61 @@ import java.util.stream.Stream;
  * A store in ClickHouse. Any number of processes can use the same database.
  *
  * <p>A batch is acknowledged once a server has it. A span that is sent twice may be stored twice:
- * traces and {@link #observe} have it once, but sums and counts include both. Fragments are merged,
- * and full traces cut, when a trace is read. Queries throw {@link StoreUnavailableException} if no
- * shard answers.
+ * traces and {@link #observe} deduplicate it, but rollups and counts do not. Fragments are merged,
+ * and oversized traces truncated, when a trace is read. Queries throw {@link
+ * StoreUnavailableException} if no shard answers.
  */
 public final class ClickHouseStore implements SpanStore {
   private static final int SPANS_PER_TRACE = 100_000;
 
-  private final Session session;
-  private final Writing writing;
+  private final QuerySession session;
+  private final WritePath writePath;
   private final int spansPerTrace;
 
-  /** What the views of a store share. */
-  private record Writing(SpanWriter writer, SpanEncoder.Cache cache) {}
+  /** The write path, shared by a store and its {@link #withWarnings} views. */
+  private record WritePath(SpanWriter writer, SpanEncoder.Cache cache) {}
 
-  private ClickHouseStore(Session session, Writing writing, int spansPerTrace) {
+  private ClickHouseStore(QuerySession session, WritePath writePath, int spansPerTrace) {
     this.session = session;
-    this.writing = writing;
+    this.writePath = writePath;
     this.spansPerTrace = spansPerTrace;
   }
 
-  private static ClickHouseStore of(Servers servers, Tables tables, int spansPerTrace) {
+  private static ClickHouseStore of(ServerPool servers, TableNames tables, int spansPerTrace) {
     return new ClickHouseStore(
-        new Session(new Shards(servers, warning -> {}), tables, new Catalog(tables), false),
-        new Writing(new SpanWriter(servers, tables), new SpanEncoder.Cache()),
+        new QuerySession(new Shards(servers, warning -> {}), tables, new Catalog(tables), false),
+        new WritePath(new SpanWriter(servers, tables), new SpanEncoder.Cache()),
         spansPerTrace);
   }
 
   /**
-   * Connects, and creates or migrates the tables. A server that is away is used once it answers.
+   * Connects, and creates or migrates the tables. A server that is down is used once it answers.
    *
-   * @throws ClickHouseException if a server cannot be used as it is, or none answers
+   * @throws ClickHouseException if a server is misconfigured, or none answers
    */
   public static ClickHouseStore open(ClickHouseOptions options) {
     return open(options, SPANS_PER_TRACE, line -> {});
   }
 
   /**
-   * Connects with a limit and a log.
+   * Like {@link #open(ClickHouseOptions)}, with a limit per trace and a log.
    *
    * @param spansPerTrace further spans of a trace are not read
-   * @param log gets a line when a server goes away or comes back
+   * @param log receives a message when a server goes down or recovers
    */
   public static ClickHouseStore open(
       ClickHouseOptions options, int spansPerTrace, Consumer<String> log) {
-    return of(Servers.open(options, log), Tables.MAIN, spansPerTrace);
+    return of(ServerPool.open(options, log), TableNames.MAIN, spansPerTrace);
   }
 
   /** Opens the store for archived traces, which do not expire. Close it before this one. */
   public ClickHouseStore archive() {
-    return of(session.shards().servers(), Tables.ARCHIVE, spansPerTrace);
+    return of(session.shards().servers(), TableNames.ARCHIVE, spansPerTrace);
   }
 
   @Override
   public ClickHouseStore withWarnings(Consumer<StoreWarning> listener) {
-    return new ClickHouseStore(session.withWarnings(listener), writing, spansPerTrace);
+    return new ClickHouseStore(session.withWarnings(listener), writePath, spansPerTrace);
   }
 
   @Override
@@ -103,11 +103,11 @@ public final class ClickHouseStore implements SpanStore {
     return true;
   }
 
-  Session session() {
+  QuerySession session() {
     return session;
   }
 
-  /** The spans that any process stores, as they arrive. */
+  /** Returns the feed of the spans that any process stores. */
   public SpanFeed feed() {
     return new BatchFeed(session);
   }
@@ -117,32 +117,34 @@ public final class ClickHouseStore implements SpanStore {
     return new DocumentTable(session.shards().servers());
   }
 
-  /** For how long the oldest batch that is being appended has waited. Does not block. */
+  /** How long the oldest pending append has waited. Does not block. */
   public Duration writeDelay() {
-    return writing.writer().delay();
+    return writePath.writer().delay();
   }
 
-  /** Why spans cannot be stored now. Does not block. */
+  /** The error that currently prevents writes, if any. Does not block. */
   public Optional<String> error() {
-    List<Server> all = session.shards().servers().all();
-    return all.stream().anyMatch(Server::isUp) ? writing.writer().error() : serverErrors();
+    List<ClickHouseServer> all = session.shards().servers().all();
+    return all.stream().anyMatch(ClickHouseServer::isUp)
+        ? writePath.writer().error()
+        : serverErrors();
   }
 
-  /** Why some servers are not used now. Does not block. */
+  /** The errors of the servers that are currently down, if any. Does not block. */
   public Optional<String> serverErrors() {
     List<ClickHouseException> failures =
         session.shards().servers().all().stream().flatMap(each -> each.failure().stream()).toList();
-    return failures.isEmpty() ? Optional.empty() : Optional.of(Servers.messages(failures));
+    return failures.isEmpty() ? Optional.empty() : Optional.of(ServerPool.messages(failures));
   }
 
-  /** How long the tables keep spans, at least. */
+  /** The minimum time for which the tables keep spans. */
   public Duration keepFor() {
     return session.shards().servers().keepFor();
   }
 
   /** The size of the tables on one replica of each shard. */
   public long bytes() {
-    return Statistics.bytes(session);
+    return StatisticsQueries.bytes(session);
   }
 
   @Override
@@ -150,7 +152,7 @@ public final class ClickHouseStore implements SpanStore {
     if (batch.isEmpty()) {
       return new AppendOutcome.Stored(0, 0, 0);
     }
-    return switch (writing.writer().write(SpanEncoder.encode(batch, writing.cache()))) {
+    return switch (writePath.writer().write(SpanEncoder.encode(batch, writePath.cache()))) {
       case STORED ->
           new AppendOutcome.Stored(
               batch.size(),
@@ -166,8 +168,8 @@ public final class ClickHouseStore implements SpanStore {
     };
   }
 
-  private TraceLookup lookup() {
-    return new TraceLookup(session, spansPerTrace);
+  private SqlTraceReader lookup() {
+    return new SqlTraceReader(session, spansPerTrace);
   }
 
   @Override
@@ -183,29 +185,30 @@ public final class ClickHouseStore implements SpanStore {
 
   @Override
   public OptionalLong earliestStart() {
-    return Statistics.earliestStart(session);
+    return StatisticsQueries.earliestStart(session);
   }
 
   @Override
   public void scan(TraceFilter filter, TraceVisitor visitor) {
-    new TraceScan(session, lookup(), filter, TraceIdSample.ALL, visitor).run();
+    new SqlTraceScan(session, lookup(), filter, TraceIdSample.ALL, visitor).run();
   }
 
   @Override
   public void observe(SpanProjection projection, SpanObserver observer) {
-    new SpanScan(session, projection).observe(observer);
+    new SqlSpanScan(session, projection).observe(observer);
   }
 
   @Override
   public void sum(SpanProjection projection, SpanGrouping grouping, SpanObserver observer) {
-    new SpanScan(session, projection).sum(grouping, observer);
+    new SqlSpanScan(session, projection).sum(grouping, observer);
   }
 
   @Override
   public void sample(TraceFilter filter, TraceIdSample sample, TraceVisitor visitor) {
-    TimeRange range = Samples.withMargin(filter.range());
-    if (sample.isAll() || Samples.spansIn(session, range) / sample.oneIn() > Samples.MAX_SPANS) {
-      new TraceScan(session, lookup(), filter, sample, visitor).run();
+    TimeRange range = SampleLimits.withMargin(filter.range());
+    if (sample.isAll()
+        || SampleLimits.spansIn(session, range) / sample.oneIn() > SampleLimits.MAX_SPANS) {
+      new SqlTraceScan(session, lookup(), filter, sample, visitor).run();
       return;
     }
     for (Trace trace : lookup().readAll(range, sample, visitor::onIdle)) {
@@ -217,7 +220,7 @@ public final class ClickHouseStore implements SpanStore {
 
   @Override
   public void calls(TimeRange range, ServiceCallObserver observer) {
-    Calls.read(session, range, observer);
+    ServiceCallQuery.read(session, range, observer);
   }
 
   @Override
@@ -234,8 +237,8 @@ public final class ClickHouseStore implements SpanStore {
                     + " AND "
                     + CatalogEntry.periodOf(range.endEpochNanos())
                     + " GROUP BY name");
-    return session.shards().list(sql, RowReader::string).stream()
-        .flatMap(key -> Fields.attributeOf(key).stream())
+    return session.shards().list(sql, RowBinaryReader::string).stream()
+        .flatMap(key -> FieldColumns.attributeOf(key).stream())
         .collect(Collectors.toSet());
   }
 
@@ -284,25 +287,25 @@ public final class ClickHouseStore implements SpanStore {
 
   @Override
   public List<SpanRollup> rollups(TimeRange range) {
-    return Rollups.read(session, range, false);
+    return RollupQuery.read(session, range, false);
   }
 
   @Override
   public List<SpanRollup> rollupsByName(TimeRange range, Predicate<String> names) {
-    return Rollups.read(session, range, true).stream()
+    return RollupQuery.read(session, range, true).stream()
         .filter(each -> names.test(each.name()))
         .toList();
   }
 
   @Override
   public StoreCounts counts() {
-    return Statistics.counts(session);
+    return StatisticsQueries.counts(session);
   }
 
   @Override
   public void close() {
-    writing.writer().close();
-    if (session.tables().equals(Tables.MAIN)) {
+    writePath.writer().close();
+    if (session.tables().equals(TableNames.MAIN)) {
       session.shards().servers().close();
     }
   }

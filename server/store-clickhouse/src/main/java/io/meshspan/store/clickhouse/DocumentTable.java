@@ -14,29 +14,35 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 
-/** Documents in the table {@code documents}, which every server has in full. */
+/**
+ * {@link SharedDocuments} in the table {@code documents}. Every server holds a full copy, and
+ * listings repair stale copies.
+ */
 final class DocumentTable implements SharedDocuments {
   private static final String TABLE = "documents";
   private static final int MAX_SMALL_CHARS = 4_096;
 
-  /** A younger document may still be on its way to a server that lacks it. */
+  /** Younger documents are not repaired: their write may still be in flight. */
   private static final long REPAIR_AFTER_MILLIS = 5_000;
 
   private static final String ELAPSED =
       "(toUnixTimestamp64Milli(now64(3)) - toUnixTimestamp64Milli(inserted))";
 
-  /** Of equal versions, the one that is youngest: a server's clock may have been set ahead. */
+  /**
+   * Orders by version, then prefers the lowest age, because a server's clock may have been set
+   * ahead.
+   */
   private static final Comparator<Row> NEWEST_LAST =
       Comparator.comparingLong(Row::version).thenComparingLong(row -> -row.ageMillis());
 
-  private final Servers servers;
+  private final ServerPool servers;
   private final Broadcast broadcast;
-  private final Set<Server> repairing = ConcurrentHashMap.newKeySet();
+  private final Set<ClickHouseServer> repairing = ConcurrentHashMap.newKeySet();
 
   /**
    * A document on one server.
    *
-   * @param keepMillis from now
+   * @param keepMillis the remaining time to live
    */
   private record Row(
       String key, long version, long ageMillis, long keepMillis, Optional<String> body) {
@@ -45,14 +51,14 @@ final class DocumentTable implements SharedDocuments {
     }
   }
 
-  DocumentTable(Servers servers) {
+  DocumentTable(ServerPool servers) {
     this.servers = servers;
     this.broadcast = new Broadcast(servers);
   }
 
   @Override
   public Listing list() {
-    Map<Server, List<Row>> answers =
+    Map<ClickHouseServer, List<Row>> answers =
         broadcast.send(server -> select(server, new Sql(), "NOT is_large, small", "true"));
     Map<String, Row> newest = new HashMap<>();
     answers.values().stream()
@@ -74,7 +80,7 @@ final class DocumentTable implements SharedDocuments {
    *
    * @param body two expressions: whether the body is selected, and the body
    */
-  private static List<Row> select(Server server, Sql sql, String body, String condition) {
+  private static List<Row> select(ClickHouseServer server, Sql sql, String body, String condition) {
     sql.select(
         "key, toInt64(version), age_millis + %1$s, keep_millis - %1$s AS remaining, %2$s FROM %3$s"
                 .formatted(ELAPSED, body, server.qualified(TABLE))
@@ -84,7 +90,7 @@ final class DocumentTable implements SharedDocuments {
     return server.list(sql, DocumentTable::parse);
   }
 
-  private static Row parse(RowReader row) throws IOException {
+  private static Row parse(RowBinaryReader row) throws IOException {
     String key = row.string();
     long version = row.int64();
     long age = row.int64();
@@ -125,7 +131,7 @@ final class DocumentTable implements SharedDocuments {
   private static byte[] encode(Row row) {
     String body = row.body().orElseThrow();
     boolean isLarge = body.length() > MAX_SMALL_CHARS;
-    RowWriter bytes = new RowWriter();
+    RowBinaryWriter bytes = new RowBinaryWriter();
     bytes.string(row.key());
     bytes.littleInt64(row.version());
     bytes.littleInt64(row.ageMillis());
@@ -135,29 +141,33 @@ final class DocumentTable implements SharedDocuments {
     return bytes.toBytes();
   }
 
-  private static void insert(Server server, List<byte[]> rows) {
+  private static void insert(ClickHouseServer server, List<byte[]> rows) {
     server.insert(TABLE + " (key, version, age_millis, keep_millis, small, large)", rows);
   }
 
-  /** Copies what a server lacks, in the background: it may have been down, or be new. */
-  private void repair(Server server, List<Row> its, Collection<Row> newest) {
-    Map<String, Long> versions = its.stream().collect(Collectors.toMap(Row::key, Row::version));
-    List<Row> lacking =
+  /**
+   * Read repair: copies missing versions to a server in the background. It may have been down, or
+   * be new.
+   */
+  private void repair(ClickHouseServer server, List<Row> serverRows, Collection<Row> newest) {
+    Map<String, Long> versions =
+        serverRows.stream().collect(Collectors.toMap(Row::key, Row::version));
+    List<Row> missing =
         newest.stream()
             .filter(row -> row.ageMillis() > REPAIR_AFTER_MILLIS)
             .filter(row -> row.keepMillis() > REPAIR_AFTER_MILLIS)
             .filter(row -> versions.getOrDefault(row.key(), Long.MIN_VALUE) < row.version())
             .toList();
-    if (!lacking.isEmpty() && repairing.add(server)) {
+    if (!missing.isEmpty() && repairing.add(server)) {
       try {
-        servers.threads().execute(() -> copy(lacking, server));
+        servers.threads().execute(() -> copy(missing, server));
       } catch (RejectedExecutionException e) {
         throw new StoreUnavailableException("the store is closed");
       }
     }
   }
 
-  private void copy(List<Row> rows, Server to) {
+  private void copy(List<Row> rows, ClickHouseServer to) {
     try {
       insert(
           to,

@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
-/** The rows of one request, and the entries of the catalog that they rely on. */
+/** The encoded rows of one request, and the catalog entries that they refer to. */
 final class EncodedBatch {
   private final byte[] rows;
   private final Set<CatalogEntry> entries;
@@ -22,7 +22,7 @@ final class EncodedBatch {
     return entries;
   }
 
-  /** Equal for a request that is sent again. */
+  /** A checksum of the rows, to recognize a retried request. */
   long fingerprint() {
     CRC32 one = new CRC32();
     CRC32C other = new CRC32C();

@@ -21,11 +21,11 @@ import java.util.stream.Stream;
  * for each attribute and each optional string of a span.
  *
  * <p>Keys are named as in TraceQL. {@code event:name} begins an event, and the keys {@code event.*}
- * that follow are its attributes; {@code link:traceState} begins a link. A text is {@link
- * AttributeValue#text}, but that of an array or map is a {@link NestedValue}. The leaves of an
- * array follow it with the type {@link #ELEMENT}, so that SQL finds them.
+ * that follow are its attributes; {@code link:traceState} begins a link. The text of a value is its
+ * {@link AttributeValue#text}, but that of an array or map is a {@link NestedValue}. The leaves of
+ * an array follow it with the type {@link #ELEMENT}, so that SQL finds them.
  */
-final class Fields {
+final class FieldColumns {
   static final String STATUS_MESSAGE = "span:statusMessage";
   static final String TRACE_STATE = "span:traceState";
   static final String EVENT_NAME = "event:name";
@@ -40,7 +40,7 @@ final class Fields {
   static final int EMPTY = 6;
   static final int ELEMENT = 7;
 
-  private Fields() {}
+  private FieldColumns() {}
 
   static String prefixOf(Place place) {
     return switch (place) {
@@ -64,7 +64,7 @@ final class Fields {
     };
   }
 
-  /** Returns empty for a key that is no attribute's. */
+  /** Parses a field key; empty if it does not name an attribute. */
   static Optional<AttributeKey> attributeOf(String key) {
     return Stream.of(Place.values())
         .filter(place -> key.startsWith(prefixOf(place)))

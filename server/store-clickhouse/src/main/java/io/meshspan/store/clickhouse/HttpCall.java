@@ -21,7 +21,7 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
 /** One HTTP request to a server. Only {@link #abort} may be called by other threads. */
-final class Exchange {
+final class HttpCall {
   private static final int CONNECT_MILLIS = 5_000;
   private static final int MAX_ERROR_BYTES = 8_192;
 
@@ -31,14 +31,14 @@ final class Exchange {
   private final Map<String, String> arguments = new LinkedHashMap<>();
   private volatile HttpURLConnection connection;
 
-  Exchange(URI server, ClickHouseOptions options, Optional<SSLSocketFactory> sockets) {
+  HttpCall(URI server, ClickHouseOptions options, Optional<SSLSocketFactory> sockets) {
     this.server = server;
     this.options = options;
     this.sockets = sockets;
   }
 
-  /** Adds a setting of ClickHouse. */
-  Exchange with(String name, Object value) {
+  /** Adds a ClickHouse setting as a URL parameter. */
+  HttpCall with(String name, Object value) {
     arguments.put(name, value.toString());
     return this;
   }
@@ -65,7 +65,7 @@ final class Exchange {
     return post("multipart/form-data; boundary=" + boundary, parts, timeout);
   }
 
-  /** Sends a body, and returns that of the response. The timeout is for each read. */
+  /** Posts a body and returns the response body. The timeout applies to each read. */
   InputStream post(String type, List<byte[]> body, Duration timeout) throws IOException {
     String query =
         arguments.entrySet().stream()
@@ -108,12 +108,12 @@ final class Exchange {
       return http.getInputStream();
     } else if (status == HttpURLConnection.HTTP_OK) {
       http.disconnect();
-      throw Failures.notClickHouse(server, status);
+      throw ClickHouseErrors.notClickHouse(server, status);
     }
     int code = http.getHeaderFieldInt("X-ClickHouse-Exception-Code", 0);
     try (InputStream error = http.getErrorStream()) {
       String text = error == null ? "" : new String(error.readNBytes(MAX_ERROR_BYTES), UTF_8);
-      throw Failures.of(server, options, status, code, text);
+      throw ClickHouseErrors.of(server, options, status, code, text);
     }
   }
 

@@ -6,33 +6,36 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The access of one request to a store's tables. Thread-safe. */
-final class Session {
+/** The context of queries: shards, table names, catalog and warning listener. Thread-safe. */
+final class QuerySession {
   private final Shards shards;
-  private final Tables tables;
+  private final TableNames tables;
   private final Catalog catalog;
   private final boolean isOneRequest;
   private volatile Refreshed refreshed;
 
   private record Refreshed(Catalog.Content content, long atNanos) {}
 
-  /** With {@code isOneRequest}, the queries of some seconds share a refresh of the catalog. */
-  Session(Shards shards, Tables tables, Catalog catalog, boolean isOneRequest) {
+  /**
+   * With {@code isOneRequest}, the catalog is refreshed at most every five seconds instead of for
+   * each query.
+   */
+  QuerySession(Shards shards, TableNames tables, Catalog catalog, boolean isOneRequest) {
     this.shards = shards;
     this.tables = tables;
     this.catalog = catalog;
     this.isOneRequest = isOneRequest;
   }
 
-  Session withWarnings(Consumer<StoreWarning> listener) {
-    return new Session(new Shards(shards.servers(), listener), tables, catalog, true);
+  QuerySession withWarnings(Consumer<StoreWarning> listener) {
+    return new QuerySession(new Shards(shards.servers(), listener), tables, catalog, true);
   }
 
   Shards shards() {
     return shards;
   }
 
-  Tables tables() {
+  TableNames tables() {
     return tables;
   }
 
@@ -49,13 +52,13 @@ final class Session {
 
   /** Parses a row with spans or sources. */
   interface Parser<T> {
-    T parse(SpanRows spans, RowReader row) throws IOException;
+    T parse(SpanDecoder spans, RowBinaryReader row) throws IOException;
   }
 
   /** A query for {@link Shards}, with a parser for each server. */
-  <T> Function<Server, Shards.Query<T>> query(Sql sql, Parser<T> parser) {
+  <T> Function<ClickHouseServer, Shards.Query<T>> query(Sql sql, Parser<T> parser) {
     return server -> {
-      SpanRows spans = new SpanRows(catalog, server);
+      SpanDecoder spans = new SpanDecoder(catalog, server);
       return new Shards.Query<>(sql, row -> parser.parse(spans, row));
     };
   }

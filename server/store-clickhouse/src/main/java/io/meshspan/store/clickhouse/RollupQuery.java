@@ -11,17 +11,20 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** Reads sums by minute: whole minutes from the table of sums, the ends of a range from spans. */
-final class Rollups {
-  /** {@link SpanRollup#bucket}, as in the table of sums. */
+/**
+ * Reads rollups: whole minutes from the table {@code sums}, and the partial minutes at both ends
+ * from spans.
+ */
+final class RollupQuery {
+  /** {@link SpanRollup#bucket} in SQL; it must match the table {@code sums}. */
   static final String BUCKET = "if(nanos <= 1, 0, bitCount(roundToExp2(nanos - 1) - 1) + 1)";
 
   private static final long MINUTE = SpanRollup.MINUTE_NANOS;
 
-  private Rollups() {}
+  private RollupQuery() {}
 
-  /** With {@code byName}, services and kinds are summed up. */
-  static List<SpanRollup> read(Session session, TimeRange range, boolean byName) {
+  /** With {@code byName}, groups by name and status only. */
+  static List<SpanRollup> read(QuerySession session, TimeRange range, boolean byName) {
     long start = Math.max(1, range.startEpochNanos());
     long end = range.endEpochNanos();
     long firstWhole = SpanRollup.minuteOf(start) + ((start - 1) % MINUTE == 0 ? 0 : 1);
@@ -61,10 +64,10 @@ final class Rollups {
                     + " UNION ALL "
                     + ends
                     + ") GROUP BY minute, of_service, name, of_kind, status");
-    return session.shards().list(sql, Rollups::parse);
+    return session.shards().list(sql, RollupQuery::parse);
   }
 
-  private static SpanRollup parse(RowReader row) throws IOException {
+  private static SpanRollup parse(RowBinaryReader row) throws IOException {
     int minute = row.int32();
     String service = row.sharedString();
     String name = row.sharedString();

@@ -8,7 +8,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /** Reads the rows of a {@link Sql#select} in ClickHouse's format RowBinary. Not thread-safe. */
-final class RowReader {
+final class RowBinaryReader {
   private static final int MAX_STRING_BYTES = 1 << 30;
   private static final int MAX_ERROR_BYTES = 4_096;
   private static final int MAX_SHARED_BYTES = 128;
@@ -16,19 +16,19 @@ final class RowReader {
   private final InputStream in;
   private byte[] bytes = new byte[1 << 15];
   private ByteBuffer view = viewOf(bytes);
-  private int at;
+  private int position;
   private int end;
 
-  // Recent names, by a hash of their bytes.
+  // A direct-mapped cache that interns short strings.
   private final byte[][] sharedBytes = new byte[1_024][];
   private final String[] sharedTexts = new String[1_024];
 
   /** Reads one row. */
   interface Parser<T> {
-    T parse(RowReader row) throws IOException;
+    T parse(RowBinaryReader row) throws IOException;
   }
 
-  RowReader(InputStream in) {
+  RowBinaryReader(InputStream in) {
     this.in = in;
   }
 
@@ -41,24 +41,24 @@ final class RowReader {
     if (!fill(1)) {
       return false;
     }
-    if (bytes[at] == Sql.ROW_MARKER) {
-      at++;
+    if (bytes[position] == Sql.ROW_MARKER) {
+      position++;
       return true;
     }
     // A query that fails after its first rows appends its error as text.
     try {
       fill(MAX_ERROR_BYTES);
     } catch (IOException expected) {
-      // ClickHouse then breaks the response.
+      // ClickHouse then aborts the response.
     }
-    String text = Utf8.decode(bytes, at, Math.min(end - at, MAX_ERROR_BYTES));
+    String text = Wtf8.decode(bytes, position, Math.min(end - position, MAX_ERROR_BYTES));
     throw new ClickHouseException(
         ClickHouseException.Kind.REQUEST,
         "ClickHouse has ended a response: "
-            + Failures.firstLine(text.substring(Math.max(0, text.indexOf("Code:")))));
+            + ClickHouseErrors.firstLine(text.substring(Math.max(0, text.indexOf("Code:")))));
   }
 
-  /** Unsigned. */
+  /** Reads an unsigned byte. */
   int int8() throws IOException {
     int from = take(1);
     return bytes[from] & 0xFF;
@@ -94,15 +94,15 @@ final class RowReader {
   String string() throws IOException {
     int length = length();
     int from = take(length);
-    return Utf8.decode(bytes, from, length);
+    return Wtf8.decode(bytes, from, length);
   }
 
-  /** A string that many rows have; equal ones are mostly the same object. */
+  /** Reads a string that is likely to repeat, and interns it if it is short. */
   String sharedString() throws IOException {
     int length = length();
     int from = take(length);
     if (length > MAX_SHARED_BYTES) {
-      return Utf8.decode(bytes, from, length);
+      return Wtf8.decode(bytes, from, length);
     }
     int hash = 0;
     for (int i = from; i < from + length; i++) {
@@ -112,12 +112,12 @@ final class RowReader {
     byte[] known = sharedBytes[slot];
     if (known == null || !Arrays.equals(known, 0, known.length, bytes, from, from + length)) {
       sharedBytes[slot] = Arrays.copyOfRange(bytes, from, from + length);
-      sharedTexts[slot] = Utf8.decode(bytes, from, length);
+      sharedTexts[slot] = Wtf8.decode(bytes, from, length);
     }
     return sharedTexts[slot];
   }
 
-  /** A string of bytes, or an array of them. */
+  /** Reads a String or an Array(UInt8) as bytes. */
   byte[] bytes() throws IOException {
     int length = length();
     int from = take(length);
@@ -132,22 +132,22 @@ final class RowReader {
     return values;
   }
 
-  /** Returns the position of the next bytes, and skips them. */
+  /** Consumes {@code count} bytes and returns their offset in the buffer. */
   private int take(int count) throws IOException {
-    if (end - at < count && !fill(count)) {
+    if (end - position < count && !fill(count)) {
       throw new EOFException("the response ends within a row");
     }
-    at += count;
-    return at - count;
+    position += count;
+    return position - count;
   }
 
   private boolean fill(int count) throws IOException {
-    if (end - at >= count) {
+    if (end - position >= count) {
       return true;
     }
-    System.arraycopy(bytes, at, bytes, 0, end - at);
-    end -= at;
-    at = 0;
+    System.arraycopy(bytes, position, bytes, 0, end - position);
+    end -= position;
+    position = 0;
     while (end < count) {
       // Grows with the bytes that have arrived, not with those that a length claims.
       if (end == bytes.length) {

@@ -3,7 +3,7 @@ package io.meshspan.store.clickhouse;
 import io.meshspan.store.bytes.ByteWriter;
 
 /** Writes ClickHouse's format RowBinary. An array is a {@link #varint} and its elements. */
-final class RowWriter extends ByteWriter {
+final class RowBinaryWriter extends ByteWriter {
   void littleInt32(int value) {
     int32(Integer.reverseBytes(value));
   }
@@ -13,7 +13,7 @@ final class RowWriter extends ByteWriter {
   }
 
   void string(String text) {
-    string(Utf8.encode(text));
+    string(Wtf8.encode(text));
   }
 
   void string(byte[] bytes) {

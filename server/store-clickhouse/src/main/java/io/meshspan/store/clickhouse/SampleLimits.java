@@ -4,24 +4,24 @@ import io.meshspan.store.SpanRollup;
 import io.meshspan.store.TimeRange;
 import java.time.Duration;
 
-/** Sizes the samples of traces that are read at once. */
-final class Samples {
-  /** The spans that a query may hold in memory. */
+/** Limits and estimates for queries that read a sample of traces into memory. */
+final class SampleLimits {
+  /** The maximum number of spans that a query holds in memory. */
   static final long MAX_SPANS = 300_000;
 
   private static final long MIN_MARGIN_NANOS = Duration.ofSeconds(1).toNanos();
   private static final long MAX_MARGIN_NANOS = Duration.ofMinutes(10).toNanos();
 
-  private Samples() {}
+  private SampleLimits() {}
 
-  /** Where the other spans of the traces in a range are looked for. */
+  /** Widens a range to include most other spans of its traces. */
   static TimeRange withMargin(TimeRange range) {
     long length = range.endEpochNanos() - range.startEpochNanos();
     return range.widenedBy(Math.max(MIN_MARGIN_NANOS, Math.min(length / 8, MAX_MARGIN_NANOS)));
   }
 
-  /** The spans in the minutes of a range. */
-  static long spansIn(Session session, TimeRange range) {
+  /** Counts the spans in all minutes that a range touches. */
+  static long spansIn(QuerySession session, TimeRange range) {
     long start = Math.max(1, range.startEpochNanos());
     long end = Math.max(1, range.endEpochNanos());
     Sql sql =
@@ -33,6 +33,8 @@ final class Samples {
                     + SpanRollup.minuteOf(start)
                     + " AND "
                     + SpanRollup.minuteOf(end));
-    return session.shards().list(sql, RowReader::int64).stream().mapToLong(each -> each).sum();
+    return session.shards().list(sql, RowBinaryReader::int64).stream()
+        .mapToLong(each -> each)
+        .sum();
   }
 }

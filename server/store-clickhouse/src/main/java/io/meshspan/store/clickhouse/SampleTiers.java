@@ -9,15 +9,15 @@ import java.util.stream.LongStream;
  * The column {@code tier}, which is in the primary key and keeps the spans of small {@link
  * TraceIdSample}s together. A sample is then read without the other spans.
  */
-final class Tiers {
-  /** Tier n has the traces of the n-th of these samples that no later one has. */
+final class SampleTiers {
+  /** A trace's tier is the index of the smallest of these samples that contains it. */
   private static final List<TraceIdSample> SAMPLES =
       LongStream.of(1, 16, 64, 256, 1_024, 16_384).mapToObj(TraceIdSample::new).toList();
 
   /** The largest sample that is cheaper to read than all spans. */
   static final TraceIdSample LARGEST = SAMPLES.get(1);
 
-  private Tiers() {}
+  private SampleTiers() {}
 
   static int of(TraceId id) {
     int tier = 0;
@@ -27,7 +27,7 @@ final class Tiers {
     return tier;
   }
 
-  /** A condition that passes the spans of a sample. */
+  /** Returns a condition that selects the spans of a sample. */
   static String where(TraceIdSample sample) {
     if (sample.isAll()) {
       return "1";

@@ -29,26 +29,26 @@ final class Schema {
   private static final String VERSION_KEY = "version";
   private static final String KEEP_KEY = "keep_seconds";
 
-  /** Partitions have this many hours, and expire at once. */
+  /** The time span of a partition. A partition expires as a whole. */
   private static final int PARTITION_HOURS = 6;
 
   /** Inserts are small and frequent, so merging more parts at once saves a fifth of their cost. */
   private static final String TABLE_SETTINGS =
       "merge_selector_base = 12, ttl_only_drop_parts = 1, materialize_ttl_recalculate_only = 1";
 
-  private final Server server;
+  private final ClickHouseServer server;
   private final String database;
   private final Optional<Duration> keepFor;
 
   /**
-   * What a server has.
+   * The shard and TTL of a server after migration.
    *
-   * @param shard see {@link Server#shard}
+   * @param shard see {@link ClickHouseServer#shard}
    */
   record State(String shard, Duration keepFor) {}
 
   /** Changes the tables' TTL only if {@code keepFor} is present. */
-  Schema(Server server, String database, Optional<Duration> keepFor) {
+  Schema(ClickHouseServer server, String database, Optional<Duration> keepFor) {
     this.server = server;
     this.database = database;
     this.keepFor = keepFor;
@@ -57,10 +57,10 @@ final class Schema {
   /**
    * Brings the tables up to date.
    *
-   * @param keepForIfNew the TTL of new tables, unless another one was asked for
+   * @param keepForIfNew the TTL of new tables, unless {@code keepFor} is present
    */
   State migrate(Duration keepForIfNew) {
-    checkRelease(server.url(), one("version()"));
+    checkRelease(server.url(), selectString("version()"));
     Map<String, Long> settings = settings();
     long version = settings.getOrDefault(VERSION_KEY, 0L);
     if (version > VERSION) {
@@ -103,7 +103,7 @@ final class Schema {
           "ClickHouse at "
               + url
               + " has version "
-              + Failures.firstLine(release)
+              + ClickHouseErrors.firstLine(release)
               + "; upgrade it to "
               + OLDEST_YEAR
               + "."
@@ -115,7 +115,7 @@ final class Schema {
   private Map<String, Long> settings() {
     Sql tables = new Sql();
     tables.select("name FROM system.tables WHERE database = " + tables.text(database));
-    List<String> existing = server.list(tables, RowReader::string);
+    List<String> existing = server.list(tables, RowBinaryReader::string);
     if (!existing.contains("meshspan_settings")) {
       if (existing.stream().anyMatch(Set.of("spans", "traces", "sums", "catalog")::contains)) {
         throw new ClickHouseException(
@@ -146,7 +146,7 @@ final class Schema {
   }
 
   private void set(String name, long value) {
-    RowWriter row = new RowWriter();
+    RowBinaryWriter row = new RowBinaryWriter();
     row.string(name);
     row.littleInt64(value);
     server.insert("meshspan_settings (name, value)", List.of(row.toBytes()));
@@ -159,8 +159,10 @@ final class Schema {
   static List<String> statements(long version, String database, boolean isReplicated) {
     List<String> statements = new ArrayList<>();
     for (String each : resource(version + ".sql").replaceAll("(?m)^\\s*--.*$", "").split(";", -1)) {
-      for (Tables tables :
-          each.contains("$prefix") ? List.of(Tables.MAIN, Tables.ARCHIVE) : List.of(Tables.MAIN)) {
+      for (TableNames tables :
+          each.contains("$prefix")
+              ? List.of(TableNames.MAIN, TableNames.ARCHIVE)
+              : List.of(TableNames.MAIN)) {
         String statement =
             each.strip()
                 .replace("$prefix.", "$db." + tables.prefix())
@@ -193,7 +195,7 @@ final class Schema {
   }
 
   private void expireAfter(long seconds) {
-    Tables main = Tables.MAIN;
+    TableNames main = TableNames.MAIN;
     long afterPartition = seconds + Duration.ofHours(PARTITION_HOURS).toSeconds();
     expire(
         main.spans(),
@@ -201,7 +203,7 @@ final class Schema {
         afterPartition);
     expire(main.traces(), "arrival", afterPartition);
     expire(main.sums(), "arrival", afterPartition);
-    // An entry must outlive the spans that rely on it.
+    // A catalog entry must outlive the spans that refer to it.
     expire(
         main.catalog(),
         "toDateTime(written)",
@@ -222,7 +224,10 @@ final class Schema {
                 + " SECOND SETTINGS alter_sync = 0"));
   }
 
-  /** Replicas have the same macro; two URLs of one server have the same table. */
+  /**
+   * Identifies the shard: by its macro if the tables are replicated, else by the table's UUID, so
+   * that two URLs of one server are one shard.
+   */
   private String shard() {
     Sql sql = new Sql();
     sql.select(
@@ -246,19 +251,19 @@ final class Schema {
 
   private Optional<String> macro(String name) {
     try {
-      return Optional.of(one("getMacro('" + name + "')"));
+      return Optional.of(selectString("getMacro('" + name + "')"));
     } catch (ClickHouseException e) {
-      if (e.code() != Failures.NO_SUCH_MACRO) {
+      if (e.code() != ClickHouseErrors.NO_SUCH_MACRO) {
         throw e;
       }
       return Optional.empty();
     }
   }
 
-  private String one(String expression) {
-    return server.list(new Sql().select(expression), RowReader::string).stream()
+  private String selectString(String expression) {
+    return server.list(new Sql().select(expression), RowBinaryReader::string).stream()
         .findFirst()
-        .orElseThrow(() -> Failures.notClickHouse(server.url(), 200));
+        .orElseThrow(() -> ClickHouseErrors.notClickHouse(server.url(), 200));
   }
 
   private String quoted() {

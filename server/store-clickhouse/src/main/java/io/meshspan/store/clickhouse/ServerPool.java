@@ -16,14 +16,14 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * The servers of a store. A thread for each asks whether it answers, and creates the tables of one
- * that comes back without them. Thread-safe.
+ * The servers of a store. A health-check thread per server marks it up or down, and recreates its
+ * tables if it returns without them. Thread-safe.
  */
-final class Servers implements AutoCloseable {
+final class ServerPool implements AutoCloseable {
   private static final long CHECK_MILLIS = 1_000;
 
   private final ClickHouseOptions options;
-  private final List<Server> all;
+  private final List<ClickHouseServer> all;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final ExecutorService threads =
       Executors.newCachedThreadPool(
@@ -34,15 +34,15 @@ final class Servers implements AutoCloseable {
           });
   private volatile Duration keepFor;
 
-  private Servers(ClickHouseOptions options) {
+  private ServerPool(ClickHouseOptions options) {
     this.options = options;
-    this.all = options.urls().stream().map(url -> new Server(url, options)).toList();
+    this.all = options.urls().stream().map(url -> new ClickHouseServer(url, options)).toList();
     this.keepFor = options.keepFor().orElse(ClickHouseOptions.DEFAULT_KEEP_FOR);
   }
 
   /** Throws {@link ClickHouseException} if a server is misconfigured, or none answers. */
-  static Servers open(ClickHouseOptions options, Consumer<String> log) {
-    Servers servers = new Servers(options);
+  static ServerPool open(ClickHouseOptions options, Consumer<String> log) {
+    ServerPool servers = new ServerPool(options);
     servers.all.stream()
         .map(each -> CompletableFuture.runAsync(() -> servers.check(each), servers.threads))
         .toList()
@@ -66,7 +66,7 @@ final class Servers implements AutoCloseable {
         .collect(Collectors.joining(". "));
   }
 
-  private void watch(Server server, Consumer<String> log) {
+  private void watch(ClickHouseServer server, Consumer<String> log) {
     boolean wasUp = true;
     try {
       do {
@@ -84,39 +84,43 @@ final class Servers implements AutoCloseable {
     }
   }
 
-  private void check(Server server) {
+  private void check(ClickHouseServer server) {
     try {
       if (server.isUp()) {
-        server.list(new Sql().select("1"), RowReader::int8);
+        server.list(new Sql().select("1"), RowBinaryReader::int8);
       } else {
         // Another process may have changed the TTL since this one has set it.
-        Optional<Duration> wanted = server.starts() == 0 ? options.keepFor() : Optional.empty();
+        Optional<Duration> wanted = server.generation() == 0 ? options.keepFor() : Optional.empty();
         Schema.State state = new Schema(server, options.database(), wanted).migrate(keepFor);
         keepFor = state.keepFor();
         server.markUp(state.shard());
       }
     } catch (ClickHouseException e) {
-      // A server that is short of memory for a moment still answers.
+      // A failed request, such as a brief memory shortage, does not mark a running server down.
       if (e.kind() != Kind.REQUEST || !server.isUp()) {
         server.markDown(e);
       }
     }
   }
 
-  List<Server> all() {
+  List<ClickHouseServer> all() {
     return all;
   }
 
   /** The replicas of each shard, in the order of the options. */
-  Collection<List<Server>> shards() {
+  Collection<List<ClickHouseServer>> shards() {
     return all.stream()
-        .collect(Collectors.groupingBy(Server::shard, LinkedHashMap::new, Collectors.toList()))
+        .collect(
+            Collectors.groupingBy(ClickHouseServer::shard, LinkedHashMap::new, Collectors.toList()))
         .values();
   }
 
   /** The names of the shards with a replica that is up. */
   Set<String> shardsUp() {
-    return all.stream().filter(Server::isUp).map(Server::shard).collect(Collectors.toSet());
+    return all.stream()
+        .filter(ClickHouseServer::isUp)
+        .map(ClickHouseServer::shard)
+        .collect(Collectors.toSet());
   }
 
   /** The tables' TTL. */
@@ -124,7 +128,7 @@ final class Servers implements AutoCloseable {
     return keepFor;
   }
 
-  /** Daemon threads without a limit. */
+  /** An unbounded pool of daemon threads. */
   ExecutorService threads() {
     return threads;
   }

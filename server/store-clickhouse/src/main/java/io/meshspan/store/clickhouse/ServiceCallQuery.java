@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds the calls between processes. A span and its parent may be in different shards, so they are
- * joined here, in a sample of whole traces if there are too many.
+ * Finds the calls between services. A span and its parent may be on different shards, so the join
+ * runs in this process. A range with too many spans is sampled by trace.
  */
-final class Calls {
-  /** A parent that starts further from the range is not found. A sample has a smaller margin. */
+final class ServiceCallQuery {
+  /** How far outside the range parents are looked for. Large ranges use a smaller margin. */
   private static final long MARGIN_NANOS = Duration.ofMinutes(10).toNanos();
 
   private record Id(long high, long low, long span) {}
@@ -26,14 +26,15 @@ final class Calls {
 
   private record Call(String caller, String callee) {}
 
-  private Calls() {}
+  private ServiceCallQuery() {}
 
-  static void read(Session session, TimeRange range, ServiceCallObserver observer) {
+  static void read(QuerySession session, TimeRange range, ServiceCallObserver observer) {
     TimeRange wide = range.widenedBy(MARGIN_NANOS);
-    if (Samples.spansIn(session, wide) > Samples.MAX_SPANS) {
-      wide = Samples.withMargin(range);
+    if (SampleLimits.spansIn(session, wide) > SampleLimits.MAX_SPANS) {
+      wide = SampleLimits.withMargin(range);
     }
-    TraceIdSample sample = TraceIdSample.within(Samples.MAX_SPANS, Samples.spansIn(session, wide));
+    TraceIdSample sample =
+        TraceIdSample.within(SampleLimits.MAX_SPANS, SampleLimits.spansIn(session, wide));
     long oneIn = sample.oneIn();
     if (!sample.isAll()) {
       session
@@ -56,7 +57,7 @@ final class Calls {
                     + " WHERE "
                     + SqlCondition.during(wide)
                     + " AND "
-                    + Tiers.where(sample));
+                    + SampleTiers.where(sample));
     List<Row> rows =
         session
             .shards()

@@ -17,23 +17,26 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Asks one server of each shard at once, and says which shards are missing from the answer. */
+/**
+ * Scatter-gather: sends a query to one replica of each shard in parallel, and warns about shards
+ * that are missing from the result.
+ */
 final class Shards {
   private static final int CHUNK_ROWS = 512;
   private static final long IDLE_MILLIS = 50;
 
-  private final Servers servers;
+  private final ServerPool servers;
   private final Consumer<StoreWarning> warnings;
 
   /** A query for one server; its parser runs on another thread. */
-  record Query<T>(Sql sql, RowReader.Parser<T> parser) {}
+  record Query<T>(Sql sql, RowBinaryReader.Parser<T> parser) {}
 
-  Shards(Servers servers, Consumer<StoreWarning> warnings) {
+  Shards(ServerPool servers, Consumer<StoreWarning> warnings) {
     this.servers = servers;
     this.warnings = warnings;
   }
 
-  Servers servers() {
+  ServerPool servers() {
     return servers;
   }
 
@@ -42,11 +45,11 @@ final class Shards {
   }
 
   /** The rows of all shards, in any order. */
-  <T> List<T> list(Sql sql, RowReader.Parser<T> parser) {
+  <T> List<T> list(Sql sql, RowBinaryReader.Parser<T> parser) {
     return list(any -> new Query<>(sql, parser));
   }
 
-  <T> List<T> list(Function<Server, Query<T>> query) {
+  <T> List<T> list(Function<ClickHouseServer, Query<T>> query) {
     List<T> rows = new ArrayList<>();
     read(
         query,
@@ -63,15 +66,19 @@ final class Shards {
    *
    * @param query called on other threads
    * @param onIdle called while no rows arrive
-   * @return whether the consumer and {@code onIdle} let it finish
+   * @return false if the consumer or {@code onIdle} stopped the query
    * @throws StoreUnavailableException if no shard answers
    */
   <T> boolean read(
-      Function<Server, Query<T>> query, Function<T, Next> consumer, Supplier<Next> onIdle) {
+      Function<ClickHouseServer, Query<T>> query,
+      Function<T, Next> consumer,
+      Supplier<Next> onIdle) {
     BlockingQueue<Chunk<T>> chunks = new ArrayBlockingQueue<>(8);
-    List<Reading<T>> all =
-        servers.shards().stream().map(replicas -> new Reading<>(replicas, query, chunks)).toList();
-    Set<Reading<T>> pending = new HashSet<>(all);
+    List<ShardRead<T>> all =
+        servers.shards().stream()
+            .map(replicas -> new ShardRead<>(replicas, query, chunks))
+            .toList();
+    Set<ShardRead<T>> pending = new HashSet<>(all);
     List<ClickHouseException> failures = new ArrayList<>();
     try {
       all.forEach(servers.threads()::execute);
@@ -80,7 +87,7 @@ final class Shards {
         if (onIdle.get() == Next.STOP) {
           return false;
         } else if (chunk == null) {
-          abandonFrozen(pending, failures);
+          abandonDownShards(pending, failures);
         } else if (pending.contains(chunk.from())) {
           for (T row : chunk.rows()) {
             if (consumer.apply(row) == Next.STOP) {
@@ -94,7 +101,7 @@ final class Shards {
         }
       }
       if (failures.size() == all.size()) {
-        throw new StoreUnavailableException(Servers.messages(failures));
+        throw new StoreUnavailableException(ServerPool.messages(failures));
       }
       return true;
     } catch (InterruptedException e) {
@@ -104,7 +111,7 @@ final class Shards {
       throw new StoreUnavailableException("the store is closed");
     } finally {
       pending.forEach(this::cancel);
-      // A consumer that stops early must learn of a shard that is known to be away, too.
+      // Also warns about shards that are down if the consumer stopped early.
       pending.forEach(each -> each.outage().ifPresent(failures::add));
       if (failures.size() < all.size()) {
         failures.forEach(
@@ -118,9 +125,10 @@ final class Shards {
     }
   }
 
-  /** Does not wait for a server that has failed its health check in the meantime. */
-  private <T> void abandonFrozen(Set<Reading<T>> pending, List<ClickHouseException> failures) {
-    for (Reading<T> each : List.copyOf(pending)) {
+  /** Stops waiting for shards whose replicas have all failed their health check. */
+  private <T> void abandonDownShards(
+      Set<ShardRead<T>> pending, List<ClickHouseException> failures) {
+    for (ShardRead<T> each : List.copyOf(pending)) {
       Optional<ClickHouseException> outage = each.outage();
       if (outage.isPresent()) {
         failures.add(outage.get());
@@ -130,29 +138,33 @@ final class Shards {
     }
   }
 
-  private void cancel(Reading<?> reading) {
-    reading.isCancelled = true;
-    Exchange exchange = reading.exchange;
+  private void cancel(ShardRead<?> read) {
+    read.isCancelled = true;
+    HttpCall exchange = read.exchange;
     if (exchange != null && !servers.threads().isShutdown()) {
       servers.threads().execute(exchange::abort);
     }
   }
 
-  private record Chunk<T>(Reading<T> from, List<T> rows, boolean isLast) {}
+  private record Chunk<T>(ShardRead<T> from, List<T> rows, boolean isLast) {}
 
-  /** The query of one shard. It tries the next replica as long as no row was passed on. */
-  private static final class Reading<T> implements Runnable {
-    private final List<Server> replicas;
-    private final Function<Server, Query<T>> query;
+  /**
+   * The query on one shard. It fails over to the next replica unless rows were already delivered.
+   */
+  private static final class ShardRead<T> implements Runnable {
+    private final List<ClickHouseServer> replicas;
+    private final Function<ClickHouseServer, Query<T>> query;
     private final BlockingQueue<Chunk<T>> chunks;
     private List<T> rows = new ArrayList<>();
-    private boolean hasPassedRows;
-    private volatile Exchange exchange;
+    private boolean hasDeliveredRows;
+    private volatile HttpCall exchange;
     private volatile boolean isCancelled;
     private volatile Throwable thrown;
 
-    Reading(
-        List<Server> replicas, Function<Server, Query<T>> query, BlockingQueue<Chunk<T>> chunks) {
+    ShardRead(
+        List<ClickHouseServer> replicas,
+        Function<ClickHouseServer, Query<T>> query,
+        BlockingQueue<Chunk<T>> chunks) {
       this.replicas = replicas;
       this.query = query;
       this.chunks = chunks;
@@ -160,12 +172,12 @@ final class Shards {
 
     /** Present if no replica is up. */
     Optional<ClickHouseException> outage() {
-      return replicas.stream().anyMatch(Server::isUp)
+      return replicas.stream().anyMatch(ClickHouseServer::isUp)
           ? Optional.empty()
           : replicas.get(0).failure();
     }
 
-    /** Throws what was not ClickHouse's fault. */
+    /** Returns ClickHouse's error, if any. Throws if the query failed in this process. */
     Optional<ClickHouseException> failure() {
       if (thrown == null || thrown instanceof ClickHouseException) {
         return Optional.ofNullable((ClickHouseException) thrown);
@@ -176,9 +188,9 @@ final class Shards {
     @Override
     public void run() {
       try {
-        for (Server server : replicas) {
+        for (ClickHouseServer server : replicas) {
           thrown = server.failure().or(() -> read(server)).orElse(null);
-          if (thrown == null || hasPassedRows || isCancelled) {
+          if (thrown == null || hasDeliveredRows || isCancelled) {
             break;
           }
         }
@@ -186,19 +198,19 @@ final class Shards {
         thrown = e;
       } finally {
         exchange = null; // its connection may serve another request now
-        pass(true);
+        deliver(true);
       }
     }
 
-    private Optional<ClickHouseException> read(Server server) {
-      Query<T> own = query.apply(server);
+    private Optional<ClickHouseException> read(ClickHouseServer server) {
+      Query<T> serverQuery = query.apply(server);
       exchange = server.query();
       try {
-        server.read(exchange, own.sql(), own.parser(), this::add);
+        server.read(exchange, serverQuery.sql(), serverQuery.parser(), this::add);
         return Optional.empty();
       } catch (ClickHouseException e) {
         // A server also closes the connection of a client that reads too slowly.
-        if (!isCancelled && !hasPassedRows) {
+        if (!isCancelled && !hasDeliveredRows) {
           server.report(e);
         }
         rows.clear();
@@ -208,13 +220,13 @@ final class Shards {
 
     private boolean add(T row) {
       rows.add(row);
-      return rows.size() < CHUNK_ROWS || pass(false);
+      return rows.size() < CHUNK_ROWS || deliver(false);
     }
 
-    private boolean pass(boolean isLast) {
+    private boolean deliver(boolean isLast) {
       Chunk<T> chunk = new Chunk<>(this, rows, isLast);
       rows = new ArrayList<>();
-      hasPassedRows = true;
+      hasDeliveredRows = true;
       try {
         while (!isCancelled) {
           if (chunks.offer(chunk, IDLE_MILLIS, TimeUnit.MILLISECONDS)) {

@@ -26,9 +26,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Parses the rows that {@link SpanEncoder} writes, from one server. Not thread-safe. */
-final class SpanRows {
-  /** The columns that {@link #whole} reads. */
-  static final String WHOLE =
+final class SpanDecoder {
+  /** The columns that {@link #fullRow} reads. */
+  static final String ALL_COLUMNS =
       "trace_high, trace_low, span_id, parent_id, start, nanos, source, name, kind, status, keys, types, texts, links, rest, batch";
 
   private static final int MAX_KEYS = 10_000;
@@ -36,8 +36,8 @@ final class SpanRows {
   private static final SpanId NO_SPAN = new SpanId(1);
 
   private final Catalog catalog;
-  private final Server server;
-  private final Map<Long, Source> sources = new HashMap<>();
+  private final ClickHouseServer server;
+  private final Map<Long, SpanSource> sources = new HashMap<>();
   private final Map<String, Optional<AttributeKey>> attributeKeys = new HashMap<>();
   private final List<String> keys = new ArrayList<>();
 
@@ -45,51 +45,52 @@ final class SpanRows {
    * A span as it was received.
    *
    * @param batch the time of its insert, in nanoseconds since 1970
-   * @param position of a fragment in its request
+   * @param position the position of a fragment in its request
    */
   record Row(Span span, long batch, long position) {
     static final Comparator<Row> BY_ARRIVAL =
         Comparator.comparingLong(Row::batch).thenComparingLong(Row::position);
   }
 
-  /** An event or link before its numbers are read. */
-  private record Part(String text, List<Attribute> attributes) {}
+  /** The string fields and attributes of an event or link; the rest follows in later columns. */
+  private record EventOrLink(String text, List<Attribute> attributes) {}
 
-  private static final class Texts {
+  private static final class FieldValues {
     final List<Attribute> attributes = new ArrayList<>();
-    final List<Part> events = new ArrayList<>(0);
-    final List<Part> links = new ArrayList<>(0);
+    final List<EventOrLink> events = new ArrayList<>(0);
+    final List<EventOrLink> links = new ArrayList<>(0);
     String statusMessage = "";
     String traceState = "";
   }
 
-  SpanRows(Catalog catalog, Server server) {
+  SpanDecoder(Catalog catalog, ClickHouseServer server) {
     this.catalog = catalog;
     this.server = server;
   }
 
-  Row whole(RowReader row) throws IOException {
-    Head head = new Head(row);
-    Texts texts = texts(row);
+  Row fullRow(RowBinaryReader row) throws IOException {
+    FixedColumns fixed = new FixedColumns(row);
+    FieldValues texts = texts(row);
     long[] linked = row.int64s();
     ByteReader rest = new ByteReader(ByteBuffer.wrap(row.bytes()));
     Optional<SpanFragment> fragment = SpanFragment.ofCode(rest.int8(), List.of());
     long position = fragment.isPresent() ? rest.varint() : 0;
     SpanBuilder span =
-        head.toSpan(texts)
+        fixed
+            .toSpan(texts)
             .fragment(fragment)
             .flags((int) rest.zigzag())
-            .times(head.start, head.start + head.nanos + rest.zigzag())
+            .times(fixed.start, fixed.start + fixed.nanos + rest.zigzag())
             .dropped(new Dropped((int) rest.zigzag(), (int) rest.zigzag(), (int) rest.zigzag()));
     List<Event> events = new ArrayList<>(texts.events.size());
-    for (Part each : texts.events) {
+    for (EventOrLink each : texts.events) {
       events.add(
           new Event(
-              each.text(), head.start + rest.zigzag(), each.attributes(), (int) rest.zigzag()));
+              each.text(), fixed.start + rest.zigzag(), each.attributes(), (int) rest.zigzag()));
     }
     List<Link> links = new ArrayList<>(linked.length);
     for (int i = 0; i < linked.length; i++) {
-      Part each = texts.links.get(i);
+      EventOrLink each = texts.links.get(i);
       links.add(
           new Link(
               new TraceId(rest.int64(), linked[i]),
@@ -102,13 +103,13 @@ final class SpanRows {
   }
 
   /**
-   * Reads the columns of {@link #WHOLE} up to {@code texts}, where the arrays have only some keys.
-   * The span serves to test predicates on those keys.
+   * Reads the columns of {@link #ALL_COLUMNS} up to {@code texts}, with arrays that are filtered to
+   * some keys. The result is only good for testing predicates on those keys.
    */
-  Span partial(RowReader row) throws IOException {
-    Head head = new Head(row);
-    Texts texts = texts(row);
-    SpanBuilder span = head.toSpan(texts).times(head.start, head.start + head.nanos);
+  Span partial(RowBinaryReader row) throws IOException {
+    FixedColumns fixed = new FixedColumns(row);
+    FieldValues texts = texts(row);
+    SpanBuilder span = fixed.toSpan(texts).times(fixed.start, fixed.start + fixed.nanos);
     if (!texts.events.isEmpty() || !texts.links.isEmpty()) {
       span.events(
               texts.events.stream()
@@ -122,26 +123,26 @@ final class SpanRows {
     return span.build();
   }
 
-  Server server() {
+  ClickHouseServer server() {
     return server;
   }
 
-  Source source(long id) {
+  SpanSource source(long id) {
     return sources.computeIfAbsent(id, any -> catalog.source(id, server));
   }
 
-  private final class Head {
+  private final class FixedColumns {
     final TraceId trace;
     final SpanId id;
     final long parent;
     final long start;
     final long nanos;
-    final Source source;
+    final SpanSource source;
     final String name;
     final SpanKind kind;
     final Status.Code status;
 
-    Head(RowReader row) throws IOException {
+    FixedColumns(RowBinaryReader row) throws IOException {
       trace = new TraceId(row.int64(), row.int64());
       id = new SpanId(row.int64());
       parent = row.int64();
@@ -153,7 +154,7 @@ final class SpanRows {
       status = EnumCodes.STATUSES.get(row.int8());
     }
 
-    SpanBuilder toSpan(Texts texts) {
+    SpanBuilder toSpan(FieldValues texts) {
       return Span.builder(trace, id, name)
           .parent(parent == 0 ? Optional.empty() : Optional.of(new SpanId(parent)))
           .kind(kind)
@@ -165,23 +166,23 @@ final class SpanRows {
     }
   }
 
-  private Texts texts(RowReader row) throws IOException {
+  private FieldValues texts(RowBinaryReader row) throws IOException {
     keys.clear();
     for (int left = row.length(); left > 0; left--) {
       keys.add(row.sharedString());
     }
     byte[] types = row.bytes();
-    Texts texts = new Texts();
+    FieldValues texts = new FieldValues();
     for (int i = 0, count = row.length(); i < count; i++) {
       String text = row.sharedString();
       switch (keys.get(i)) {
-        case Fields.STATUS_MESSAGE -> texts.statusMessage = text;
-        case Fields.TRACE_STATE -> texts.traceState = text;
-        case Fields.EVENT_NAME -> texts.events.add(new Part(text, new ArrayList<>()));
-        case Fields.LINK_STATE -> texts.links.add(new Part(text, new ArrayList<>()));
+        case FieldColumns.STATUS_MESSAGE -> texts.statusMessage = text;
+        case FieldColumns.TRACE_STATE -> texts.traceState = text;
+        case FieldColumns.EVENT_NAME -> texts.events.add(new EventOrLink(text, new ArrayList<>()));
+        case FieldColumns.LINK_STATE -> texts.links.add(new EventOrLink(text, new ArrayList<>()));
         default -> {
-          if (types[i] != Fields.ELEMENT) {
-            add(keys.get(i), Fields.valueOf(types[i], text), texts);
+          if (types[i] != FieldColumns.ELEMENT) {
+            add(keys.get(i), FieldColumns.valueOf(types[i], text), texts);
           }
         }
       }
@@ -189,19 +190,20 @@ final class SpanRows {
     return texts;
   }
 
-  private void add(String field, AttributeValue value, Texts to) {
+  private void add(String field, AttributeValue value, FieldValues to) {
     if (attributeKeys.size() == MAX_KEYS) {
       attributeKeys.clear();
     }
-    AttributeKey key = attributeKeys.computeIfAbsent(field, Fields::attributeOf).orElseThrow();
+    AttributeKey key =
+        attributeKeys.computeIfAbsent(field, FieldColumns::attributeOf).orElseThrow();
     Attribute attribute = new Attribute(key.key(), value);
     if (key.place() == Place.SPAN) {
       to.attributes.add(attribute);
       return;
     }
-    List<Part> parts = key.place() == Place.EVENT ? to.events : to.links;
+    List<EventOrLink> parts = key.place() == Place.EVENT ? to.events : to.links;
     if (parts.isEmpty()) { // in a partial row
-      parts.add(new Part("", new ArrayList<>()));
+      parts.add(new EventOrLink("", new ArrayList<>()));
     }
     parts.get(parts.size() - 1).attributes().add(attribute);
   }

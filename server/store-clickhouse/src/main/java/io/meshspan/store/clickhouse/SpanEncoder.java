@@ -29,49 +29,50 @@ import java.util.concurrent.ConcurrentHashMap;
  * <pre>
  * batch       the server's time of the insert; equal for its rows
  * minute      {@link SpanRollup#minuteOf} the start
- * tier        see {@link Tiers}
+ * tier        see {@link SampleTiers}
  * parent_id   0 for none
  * nanos       the duration, never below zero
- * source      the id of a {@link Source}
+ * source      the id of a {@link SpanSource}
  * kind        its index in {@link EnumCodes}; status likewise
  * incomplete  a fragment that is not a measurable span on its own; sums and views leave it out
- * keys        see {@link Fields}; types and texts likewise
+ * keys        see {@link FieldColumns}; types and texts likewise
  * links       the low half of each link's trace id
  * rest        fragment:int8 [position:varint] flags end dropped×3 (time dropped)* (high:int64 span:int64 dropped)*
  * </pre>
  *
  * <p>In {@code rest}, numbers without a type are zigzag varints. {@code position} orders the
- * fragments of a request, {@code end} is what the duration lacks, and times are from the start.
+ * fragments of a request, {@code end} is the end minus start minus {@code nanos} (nonzero if the
+ * span ends before it starts), and event times are relative to the start.
  */
 final class SpanEncoder {
   static final String COLUMNS =
       "minute, tier, mesh, service, trace_high, trace_low, span_id, parent_id, start, nanos, source, name, kind, status, incomplete, keys, types, texts, links, rest";
 
-  private static final byte[] STATUS_MESSAGE = Utf8.encode(Fields.STATUS_MESSAGE);
-  private static final byte[] TRACE_STATE = Utf8.encode(Fields.TRACE_STATE);
-  private static final byte[] EVENT_NAME = Utf8.encode(Fields.EVENT_NAME);
-  private static final byte[] LINK_STATE = Utf8.encode(Fields.LINK_STATE);
+  private static final byte[] STATUS_MESSAGE = Wtf8.encode(FieldColumns.STATUS_MESSAGE);
+  private static final byte[] TRACE_STATE = Wtf8.encode(FieldColumns.TRACE_STATE);
+  private static final byte[] EVENT_NAME = Wtf8.encode(FieldColumns.EVENT_NAME);
+  private static final byte[] LINK_STATE = Wtf8.encode(FieldColumns.LINK_STATE);
 
   private final Cache cache;
   private final Set<CatalogEntry> entries = new HashSet<>();
-  private final IdentityHashMap<Resource, IdentityHashMap<Scope, Sender>> senders =
+  private final IdentityHashMap<Resource, IdentityHashMap<Scope, SourceState>> sourceStates =
       new IdentityHashMap<>();
   private final Map<Place, Map<String, Key>> keysByPlace = new EnumMap<>(Place.class);
-  private final RowWriter rows = new RowWriter();
-  private final RowWriter keys = new RowWriter();
-  private final RowWriter types = new RowWriter();
-  private final RowWriter texts = new RowWriter();
-  private final RowWriter rest = new RowWriter();
+  private final RowBinaryWriter rows = new RowBinaryWriter();
+  private final RowBinaryWriter keys = new RowBinaryWriter();
+  private final RowBinaryWriter types = new RowBinaryWriter();
+  private final RowBinaryWriter texts = new RowBinaryWriter();
+  private final RowBinaryWriter rest = new RowBinaryWriter();
   private long period;
   private int position;
 
-  /** What the encoders of a store share. Thread-safe. */
+  /** A cache of encoded sources, shared by the encoders of a store. Thread-safe. */
   static final class Cache {
     private static final int MAX_SOURCES = 20_000;
 
-    private final Map<Source, EncodedSource> sources = new ConcurrentHashMap<>();
+    private final Map<SpanSource, EncodedSource> sources = new ConcurrentHashMap<>();
 
-    private EncodedSource of(Source source) {
+    private EncodedSource of(SpanSource source) {
       if (sources.size() >= MAX_SOURCES) {
         sources.clear();
       }
@@ -82,11 +83,11 @@ final class SpanEncoder {
   private static final class EncodedSource {
     final CatalogEntry entry;
     final String service;
-    final RowWriter meshAndService = new RowWriter();
+    final RowBinaryWriter meshAndService = new RowBinaryWriter();
 
-    EncodedSource(Source source) {
+    EncodedSource(SpanSource source) {
       String body = source.body();
-      entry = new CatalogEntry(CatalogEntry.SOURCE, Source.idOf(body), "", body);
+      entry = new CatalogEntry(CatalogEntry.SOURCE, SpanSource.idOf(body), "", body);
       service = source.resource().service();
       meshAndService.string(MeshId.of(source.resource()).name());
       meshAndService.string(service);
@@ -94,11 +95,11 @@ final class SpanEncoder {
   }
 
   /** A source in this request, and the last period for which its keys were added. */
-  private static final class Sender {
+  private static final class SourceState {
     final EncodedSource source;
     long period = -1;
 
-    Sender(EncodedSource source) {
+    SourceState(EncodedSource source) {
       this.source = source;
     }
   }
@@ -110,7 +111,7 @@ final class SpanEncoder {
 
     Key(String text) {
       this.text = text;
-      this.bytes = Utf8.encode(text);
+      this.bytes = Wtf8.encode(text);
     }
   }
 
@@ -138,7 +139,7 @@ final class SpanEncoder {
       entries.add(new CatalogEntry(CatalogEntry.OPERATION, kind, span.name(), source.service));
     }
     rows.littleInt32((int) SpanRollup.minuteOf(span.startEpochNanos()));
-    rows.int8(Tiers.of(span.traceId()));
+    rows.int8(SampleTiers.of(span.traceId()));
     rows.raw(source.meshAndService);
     rows.littleInt64(span.traceId().high());
     rows.littleInt64(span.traceId().low());
@@ -158,27 +159,27 @@ final class SpanEncoder {
   }
 
   private EncodedSource sourceOf(Span span) {
-    IdentityHashMap<Scope, Sender> byScope =
-        senders.computeIfAbsent(span.resource(), any -> new IdentityHashMap<>(2));
-    Sender sender = byScope.get(span.scope());
-    if (sender == null) {
-      sender = new Sender(cache.of(new Source(span.resource(), span.scope())));
-      byScope.put(span.scope(), sender);
-      entries.add(sender.source.entry);
+    IdentityHashMap<Scope, SourceState> byScope =
+        sourceStates.computeIfAbsent(span.resource(), any -> new IdentityHashMap<>(2));
+    SourceState state = byScope.get(span.scope());
+    if (state == null) {
+      state = new SourceState(cache.of(new SpanSource(span.resource(), span.scope())));
+      byScope.put(span.scope(), state);
+      entries.add(state.source.entry);
     }
-    if (sender.period != period) {
-      sender.period = period;
+    if (state.period != period) {
+      state.period = period;
       span.resource().attributes().forEach(each -> key(Place.RESOURCE, each.key()));
       span.scope().attributes().forEach(each -> key(Place.SCOPE, each.key()));
     }
-    return sender.source;
+    return state.source;
   }
 
   private Key key(Place place, String name) {
     Map<String, Key> byName = keysByPlace.computeIfAbsent(place, any -> new HashMap<>());
     Key key = byName.get(name);
     if (key == null) {
-      key = new Key(Fields.keyOf(place, name));
+      key = new Key(FieldColumns.keyOf(place, name));
       byName.put(name, key);
     }
     if (key.period != period) {
@@ -194,17 +195,17 @@ final class SpanEncoder {
     texts.clear();
     addAll(Place.SPAN, span.attributes());
     if (!span.status().message().isEmpty()) {
-      addField(STATUS_MESSAGE, Fields.STRING, span.status().message());
+      addField(STATUS_MESSAGE, FieldColumns.STRING, span.status().message());
     }
     if (!span.traceState().isEmpty()) {
-      addField(TRACE_STATE, Fields.STRING, span.traceState());
+      addField(TRACE_STATE, FieldColumns.STRING, span.traceState());
     }
     for (Event event : span.events()) {
-      addField(EVENT_NAME, Fields.STRING, event.name());
+      addField(EVENT_NAME, FieldColumns.STRING, event.name());
       addAll(Place.EVENT, event.attributes());
     }
     for (Link link : span.links()) {
-      addField(LINK_STATE, Fields.STRING, link.traceState());
+      addField(LINK_STATE, FieldColumns.STRING, link.traceState());
       addAll(Place.LINK, link.attributes());
     }
     rows.varint(types.size());
@@ -218,8 +219,8 @@ final class SpanEncoder {
     for (int i = 0; i < attributes.size(); i++) {
       byte[] key = key(place, attributes.get(i).key()).bytes;
       AttributeValue value = attributes.get(i).value();
-      int type = Fields.typeOf(value);
-      addField(key, type, type == Fields.NESTED ? NestedValue.write(value) : value.text());
+      int type = FieldColumns.typeOf(value);
+      addField(key, type, type == FieldColumns.NESTED ? NestedValue.write(value) : value.text());
       if (value instanceof AttributeValue.ArrayValue array) {
         addElements(key, array);
       }
@@ -231,7 +232,7 @@ final class SpanEncoder {
       if (element instanceof AttributeValue.ArrayValue inner) {
         addElements(key, inner);
       } else {
-        addField(key, Fields.ELEMENT, element.text());
+        addField(key, FieldColumns.ELEMENT, element.text());
       }
     }
   }

@@ -13,8 +13,11 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
 
-/** The resource and scope of spans. Rows refer to it by a hash, and the catalog has its text. */
-record Source(Resource resource, Scope scope) {
+/**
+ * The resource and scope of spans. Rows refer to it by a hash, and the catalog stores its encoded
+ * form.
+ */
+record SpanSource(Resource resource, Scope scope) {
   String body() {
     return NestedValue.write(
         new ArrayValue(
@@ -25,7 +28,7 @@ record Source(Resource resource, Scope scope) {
                 text(scope.attributes()))));
   }
 
-  /** Encoded on their own, so that the list does not count as a level of their values. */
+  /** Encoded separately, so that the outer list does not count towards the nesting limit. */
   private static StringValue text(List<Attribute> attributes) {
     return new StringValue(NestedValue.write(new MapValue(attributes)));
   }
@@ -34,16 +37,16 @@ record Source(Resource resource, Scope scope) {
     return ((MapValue) NestedValue.read(text.text())).entries();
   }
 
-  static Source of(String body) {
+  static SpanSource of(String body) {
     List<AttributeValue> parts = ((ArrayValue) NestedValue.read(body)).values();
-    return new Source(
+    return new SpanSource(
         new Resource(attributes(parts.get(0))),
         new Scope(parts.get(1).text(), parts.get(2).text(), attributes(parts.get(3))));
   }
 
   static long idOf(String body) {
     try {
-      return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(Utf8.encode(body)))
+      return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(Wtf8.encode(body)))
           .getLong();
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JDK has SHA-256", e);

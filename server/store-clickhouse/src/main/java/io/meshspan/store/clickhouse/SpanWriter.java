@@ -19,58 +19,61 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 
 /**
- * Collects the batches of many requests into few inserts, since each insert makes a part that
- * ClickHouse must merge. The servers take turns. Thread-safe.
+ * Combines the batches of many requests into few inserts, because each insert creates a part that
+ * ClickHouse must merge. Inserts go to the servers round-robin. Thread-safe.
  */
 final class SpanWriter implements AutoCloseable {
-  /** After this time a server gets the entries of the catalog again, which would expire. */
+  /** The interval at which catalog entries are inserted again, so that they do not expire. */
   static final Duration CATALOG_RENEWAL = Duration.ofHours(1);
 
   /**
-   * The least time between two inserts. An SDK waits for each batch of 512, so it can send 3,900
-   * spans a second.
+   * The minimum time between two inserts. An SDK that waits for each batch of 512 spans can then
+   * send 3,900 spans per second.
    */
-  private static final long PAUSE_NANOS = Duration.ofMillis(130).toNanos();
+  private static final long MIN_INSERT_INTERVAL_NANOS = Duration.ofMillis(130).toNanos();
 
-  /** How often a writer looks whether its server is up again. */
+  /** How often an idle writer checks whether its server is up again. */
   private static final long RECHECK_NANOS = Duration.ofMillis(200).toNanos();
 
-  /** Senders retry within this time. A later copy is stored, since the first may be gone. */
-  private static final long RESEND_NANOS = Duration.ofMinutes(5).toNanos();
+  /**
+   * The window in which a retried batch is recognized. A later copy is stored again, because the
+   * first may be gone.
+   */
+  private static final long DEDUPLICATION_WINDOW_NANOS = Duration.ofMinutes(5).toNanos();
 
   private static final int MAX_INSERT_BYTES = 32 << 20;
-  private static final int MAX_KNOWN_ENTRIES = 200_000;
+  private static final int MAX_INSERTED_ENTRIES = 200_000;
   private static final int MAX_FINGERPRINTS = 20_000;
 
-  private final Servers servers;
-  private final Tables tables;
+  private final ServerPool servers;
+  private final TableNames tables;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final Deque<Request> queue = new ArrayDeque<>();
 
-  /** Writers without an insert; the one that has waited longest is first. */
-  private final Set<Server> idle = new LinkedHashSet<>();
+  /** The servers whose writer is idle, longest idle first. */
+  private final Set<ClickHouseServer> idle = new LinkedHashSet<>();
 
-  private final Map<Long, Sent> recent = new LinkedHashMap<>();
+  private final Map<Long, RecentBatch> recent = new LinkedHashMap<>();
   private final Map<Thread, Long> waitingSince = new ConcurrentHashMap<>();
   private long nextInsertNanos = System.nanoTime();
   private boolean isClosed;
 
-  /** Why the last batch was refused, until one is stored. */
-  private volatile Optional<Refusal> refusal = Optional.empty();
+  /** The error of the last refused batch; cleared by the next successful insert. */
+  private volatile Optional<WriteError> lastError = Optional.empty();
 
-  private record Sent(CompletableFuture<Boolean> isStored, long atNanos) {
+  private record RecentBatch(CompletableFuture<Boolean> isStored, long atNanos) {
     boolean covers(long nowNanos) {
-      return isStored.getNow(true) && nowNanos - atNanos < RESEND_NANOS;
+      return isStored.getNow(true) && nowNanos - atNanos < DEDUPLICATION_WINDOW_NANOS;
     }
   }
 
-  private record Refusal(String message, long atNanos) {}
+  private record WriteError(String message, long atNanos) {}
 
   private record Request(
-      EncodedBatch batch, Set<Server> tried, CompletableFuture<Boolean> isStored) {}
+      EncodedBatch batch, Set<ClickHouseServer> tried, CompletableFuture<Boolean> isStored) {}
 
-  /** What became of a batch. */
+  /** The outcome of writing a batch. */
   enum Outcome {
     STORED,
     /** This process has recently stored the same batch. */
@@ -79,7 +82,7 @@ final class SpanWriter implements AutoCloseable {
     CLOSED
   }
 
-  SpanWriter(Servers servers, Tables tables) {
+  SpanWriter(ServerPool servers, TableNames tables) {
     this.servers = servers;
     this.tables = tables;
     servers.all().forEach(server -> servers.threads().execute(new Writer(server)));
@@ -95,11 +98,11 @@ final class SpanWriter implements AutoCloseable {
       if (isClosed) {
         return Outcome.CLOSED;
       }
-      Sent earlier = recent.get(fingerprint);
+      RecentBatch earlier = recent.get(fingerprint);
       isDuplicate = earlier != null && earlier.covers(System.nanoTime());
       isStored = isDuplicate ? earlier.isStored() : new CompletableFuture<>();
       if (!isDuplicate) {
-        recent.put(fingerprint, new Sent(isStored, System.nanoTime()));
+        recent.put(fingerprint, new RecentBatch(isStored, System.nanoTime()));
         if (recent.size() > MAX_FINGERPRINTS) {
           recent.remove(recent.keySet().iterator().next());
         }
@@ -124,40 +127,44 @@ final class SpanWriter implements AutoCloseable {
     }
   }
 
-  /** For how long the oldest batch that is not yet stored has waited. */
+  /** How long the oldest pending batch has waited. */
   Duration delay() {
     long now = System.nanoTime();
     return Duration.ofNanos(
         waitingSince.values().stream().mapToLong(since -> now - since).max().orElse(0));
   }
 
-  /** Why batches are refused although a server answers, such as a full disk. */
+  /** The recent error that makes inserts fail on servers that are up, such as a full disk. */
   Optional<String> error() {
-    // It lapses, since a load balancer sends nothing that could succeed to a process with an error.
-    return refusal
+    // The error expires: a load balancer sends no writes to an unready backend, so no success could
+    // clear it.
+    return lastError
         .filter(last -> System.nanoTime() - last.atNanos() < Duration.ofSeconds(10).toNanos())
-        .map(Refusal::message);
+        .map(WriteError::message);
   }
 
-  /** Refuses the requests that no server is left for. */
-  private void refuseHopeless() {
+  /** Fails the pending requests that every live server has already tried. */
+  private void failExhaustedRequests() {
     queue.removeIf(
         request ->
             servers.all().stream().noneMatch(each -> each.isUp() && !request.tried().contains(each))
                 && request.isStored().complete(false));
   }
 
-  private boolean hasWork(Server server) {
+  private boolean hasWork(ClickHouseServer server) {
     return server.isUp() && queue.stream().anyMatch(request -> !request.tried().contains(server));
   }
 
-  /** Waits for this server's turn. Returns no request once the store is closed. */
-  private List<Request> take(Server server) throws InterruptedException {
+  /**
+   * Waits for this server's turn. Returns an empty list once the writer is closed and the queue is
+   * empty.
+   */
+  private List<Request> take(ClickHouseServer server) throws InterruptedException {
     lock.lock();
     try {
       idle.add(server);
       while (true) {
-        refuseHopeless();
+        failExhaustedRequests();
         long wait = nextInsertNanos - System.nanoTime();
         boolean isNext =
             idle.stream().filter(this::hasWork).findFirst().equals(Optional.of(server));
@@ -169,7 +176,7 @@ final class SpanWriter implements AutoCloseable {
         changed.awaitNanos(isNext ? wait : RECHECK_NANOS);
       }
       idle.remove(server);
-      nextInsertNanos = System.nanoTime() + PAUSE_NANOS;
+      nextInsertNanos = System.nanoTime() + MIN_INSERT_INTERVAL_NANOS;
       List<Request> taken = new ArrayList<>();
       long bytes = 0;
       for (Iterator<Request> all = queue.iterator(); all.hasNext() && bytes < MAX_INSERT_BYTES; ) {
@@ -192,11 +199,11 @@ final class SpanWriter implements AutoCloseable {
     try {
       failed.forEach(queue::addFirst);
       nextInsertNanos = System.nanoTime();
-      refuseHopeless();
-      // Other writers may have ended.
+      failExhaustedRequests();
+      // After close, the other writer threads may have exited, so nothing is retried.
       queue.removeIf(request -> isClosed && request.isStored().complete(false));
       if (failed.get(0).isStored().isDone()) {
-        refusal = Optional.of(new Refusal(message, System.nanoTime()));
+        lastError = Optional.of(new WriteError(message, System.nanoTime()));
       }
       changed.signalAll();
     } finally {
@@ -204,7 +211,7 @@ final class SpanWriter implements AutoCloseable {
     }
   }
 
-  /** Refuses new batches; those that wait are still written. */
+  /** Refuses new batches. Pending batches are still written. */
   @Override
   public void close() {
     lock.lock();
@@ -216,14 +223,14 @@ final class SpanWriter implements AutoCloseable {
     }
   }
 
-  /** The thread of one server. */
+  /** The insert loop of one server. */
   private final class Writer implements Runnable {
-    private final Server server;
-    private final Set<CatalogEntry> known = new HashSet<>();
-    private long knownSinceNanos = System.nanoTime();
-    private int starts;
+    private final ClickHouseServer server;
+    private final Set<CatalogEntry> insertedEntries = new HashSet<>();
+    private long insertedSinceNanos = System.nanoTime();
+    private int generation;
 
-    Writer(Server server) {
+    Writer(ClickHouseServer server) {
       this.server = server;
     }
 
@@ -244,7 +251,7 @@ final class SpanWriter implements AutoCloseable {
         server.insert(
             tables.spans() + " (" + SpanEncoder.COLUMNS + ")",
             requests.stream().map(each -> each.batch().rows()).toList());
-        refusal = Optional.empty();
+        lastError = Optional.empty();
         requests.forEach(each -> each.isStored().complete(true));
       } catch (ClickHouseException e) {
         server.report(e);
@@ -255,24 +262,24 @@ final class SpanWriter implements AutoCloseable {
     }
 
     private void insertEntries(List<Request> requests) {
-      if (starts != server.starts()
-          || known.size() > MAX_KNOWN_ENTRIES
-          || System.nanoTime() - knownSinceNanos > CATALOG_RENEWAL.toNanos()) {
-        known.clear();
-        knownSinceNanos = System.nanoTime();
-        starts = server.starts();
+      if (generation != server.generation()
+          || insertedEntries.size() > MAX_INSERTED_ENTRIES
+          || System.nanoTime() - insertedSinceNanos > CATALOG_RENEWAL.toNanos()) {
+        insertedEntries.clear();
+        insertedSinceNanos = System.nanoTime();
+        generation = server.generation();
       }
       Set<CatalogEntry> missing =
           requests.stream()
               .flatMap(each -> each.batch().entries().stream())
-              .filter(each -> !known.contains(each))
+              .filter(each -> !insertedEntries.contains(each))
               .collect(Collectors.toSet());
       if (!missing.isEmpty()) {
-        RowWriter rows = new RowWriter();
+        RowBinaryWriter rows = new RowBinaryWriter();
         missing.forEach(each -> each.write(rows));
         server.insert(
             tables.catalog() + " (" + CatalogEntry.COLUMNS + ")", List.of(rows.toBytes()));
-        known.addAll(missing);
+        insertedEntries.addAll(missing);
       }
     }
   }

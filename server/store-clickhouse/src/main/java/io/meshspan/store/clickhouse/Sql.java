@@ -9,11 +9,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A statement. Text from spans or users is never part of it: {@link #text}, {@link #array} and
- * {@link #set} send it apart, and return an expression that refers to it. Not thread-safe.
+ * An SQL statement with bound parameters. Text from spans or users is never concatenated into it:
+ * {@link #text}, {@link #array} and {@link #set} bind the value and return an expression that
+ * refers to it. Not thread-safe.
  */
 final class Sql {
-  /** The first column of each row, which tells rows from the text of an error. */
+  /** The first column of each row, which distinguishes rows from an appended error message. */
   static final byte ROW_MARKER = 1;
 
   /** Parameters are in the URL, which proxies limit. Larger values are sent as tables. */
@@ -27,7 +28,7 @@ final class Sql {
   private int parameterChars;
 
   /** A temporary table with the column {@code v}. */
-  record Table(String name, String type, RowWriter rows) {}
+  record Table(String name, String type, RowBinaryWriter rows) {}
 
   /** A statement without a result. */
   static Sql of(String statement) {
@@ -66,7 +67,7 @@ final class Sql {
     if (values.size() <= MAX_INLINE_NUMBERS) {
       return values.stream().map(String::valueOf).collect(Collectors.joining(",", "(", ")"));
     }
-    RowWriter rows = new RowWriter();
+    RowBinaryWriter rows = new RowBinaryWriter();
     values.forEach(rows::littleInt64);
     return table("Int64", rows);
   }
@@ -93,7 +94,7 @@ final class Sql {
 
   private static String escaped(String text) {
     StringBuilder escaped = new StringBuilder();
-    for (byte each : Utf8.encode(text)) {
+    for (byte each : Wtf8.encode(text)) {
       if (each >= ' ' && each != '\\' && each != '\'') {
         escaped.append((char) each);
       } else {
@@ -104,12 +105,12 @@ final class Sql {
   }
 
   private String tableOf(Collection<String> values) {
-    RowWriter rows = new RowWriter();
+    RowBinaryWriter rows = new RowBinaryWriter();
     values.forEach(rows::string);
     return table("String", rows);
   }
 
-  private String table(String type, RowWriter rows) {
+  private String table(String type, RowBinaryWriter rows) {
     tables.add(new Table("values" + tables.size(), type, rows));
     return tables.get(tables.size() - 1).name();
   }

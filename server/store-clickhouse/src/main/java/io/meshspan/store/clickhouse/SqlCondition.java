@@ -19,43 +19,44 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A predicate as SQL on the table of spans. The SQL may pass more spans; the rest is for Java.
+ * A {@link SpanPredicate} split into a WHERE clause on the table of spans and a residual that runs
+ * in Java.
  *
- * @param where passes all spans that match
- * @param rest what a span that SQL has passed must also meet
- * @param keys of the {@link Fields} that the rest reads
- * @param isRestPerSpan whether the rest reads the duration, start or parent
+ * @param where selects all matching spans, and possibly others
+ * @param residual the conditions that a selected span must also meet
+ * @param keys the keys of the {@link FieldColumns} that the residual reads
+ * @param isResidualPerSpan whether the residual reads the duration, start or parent
  */
 record SqlCondition(
-    String where, List<SpanPredicate> rest, Set<String> keys, boolean isRestPerSpan) {
+    String where, List<SpanPredicate> residual, Set<String> keys, boolean isResidualPerSpan) {
   private static final String TRUE = "1";
   private static final String FALSE = "0";
 
-  /** Other patterns may mean something else in ClickHouse's RE2 than in RE2/J. */
+  /** Only these patterns are pushed down; others may differ between ClickHouse's RE2 and RE2/J. */
   private static final Predicate<String> IS_PLAIN_REGEX =
       Pattern.compile("(?:[ -\\[\\]-~]|\\\\[dDsSwW\\p{Punct}])*+")
           .asMatchPredicate()
           .and(pattern -> !pattern.contains("(?"));
 
-  static SqlCondition of(SpanPredicate predicate, Session session, Sql sql) {
+  static SqlCondition of(SpanPredicate predicate, QuerySession session, Sql sql) {
     Translator translator = new Translator(session, sql);
     List<String> parts = new ArrayList<>();
-    List<SpanPredicate> rest = new ArrayList<>();
+    List<SpanPredicate> residual = new ArrayList<>();
     Set<String> keys = new TreeSet<>();
-    boolean isRestPerSpan = false;
+    boolean isResidualPerSpan = false;
     for (SpanPredicate each : conjuncts(predicate).toList()) {
       translator.reset();
       parts.add(translator.translate(each));
       if (!translator.isExact) {
-        rest.add(each);
+        residual.add(each);
         keys.addAll(translator.keys);
-        isRestPerSpan |= translator.isPerSpan;
+        isResidualPerSpan |= translator.isPerSpan;
       }
     }
-    return new SqlCondition(all(parts), rest, keys, isRestPerSpan);
+    return new SqlCondition(all(parts), residual, keys, isResidualPerSpan);
   }
 
-  /** Passes the spans that start in a range. */
+  /** Returns a condition that selects the spans that start in a range. */
   static String during(TimeRange range) {
     return "minute BETWEEN "
         + SpanRollup.minuteOf(Math.max(1, range.startEpochNanos()))
@@ -72,7 +73,7 @@ record SqlCondition(
   }
 
   boolean test(Span partial) {
-    for (SpanPredicate each : rest) {
+    for (SpanPredicate each : residual) {
       if (!each.test(partial)) {
         return false;
       }
@@ -106,14 +107,14 @@ record SqlCondition(
   }
 
   private static final class Translator {
-    private final Session session;
+    private final QuerySession session;
     private final Sql sql;
     private final Set<String> keys = new HashSet<>();
     private Catalog.Content catalog;
     private boolean isExact;
     private boolean isPerSpan;
 
-    Translator(Session session, Sql sql) {
+    Translator(QuerySession session, Sql sql) {
       this.session = session;
       this.sql = sql;
     }
@@ -144,16 +145,16 @@ record SqlCondition(
       } else if (predicate instanceof SpanPredicate.OnStatus status) {
         return codes("status", EnumCodes.STATUSES, status.accepted());
       } else if (predicate instanceof SpanPredicate.OnText text) {
-        keys.add(Fields.keyOf(text.field()));
+        keys.add(FieldColumns.keyOf(text.field()));
         return text.text().isEmpty()
             ? FALSE
-            : fields(List.of(Fields.keyOf(text.field())), Set.of(text.text()));
+            : fields(List.of(FieldColumns.keyOf(text.field())), Set.of(text.text()));
       } else if (predicate instanceof OnAttribute attribute) {
         return attribute(attribute);
       }
       isPerSpan = true;
       if (predicate instanceof SpanPredicate.OnDuration duration) {
-        isExact &= duration.rest().isEmpty();
+        isExact &= duration.residual().isEmpty();
         return "(nanos BETWEEN " + duration.minNanos() + " AND " + duration.maxNanos() + ")";
       }
       return predicate instanceof SpanPredicate.OnStart start
@@ -184,7 +185,7 @@ record SqlCondition(
       return accepted.isEmpty() ? FALSE : "name IN " + sql.set(accepted);
     }
 
-    private String sources(Predicate<Source> accepts) {
+    private String sources(Predicate<SpanSource> accepts) {
       if (!readCatalog()) {
         return TRUE;
       }
@@ -216,7 +217,7 @@ record SqlCondition(
           case RESOURCE ->
               parts.add(sources(source -> attribute.test(source.resource().attributes())));
           case SCOPE -> parts.add(sources(source -> attribute.test(source.scope().attributes())));
-          default -> fields.add(Fields.keyOf(place, attribute.key()));
+          default -> fields.add(FieldColumns.keyOf(place, attribute.key()));
         }
       }
       if (!fields.isEmpty()) {
@@ -246,7 +247,7 @@ record SqlCondition(
       } else if (bound instanceof ValueBound.Regex regex && IS_PLAIN_REGEX.test(regex.pattern())) {
         value =
             "(t = "
-                + Fields.NESTED
+                + FieldColumns.NESTED
                 + " OR match(v, "
                 + sql.text("(?s)^(?:" + regex.pattern() + ")$")
                 + "))";
@@ -262,7 +263,7 @@ record SqlCondition(
           + ", keys, types, texts))";
     }
 
-    /** By its bits, since ClickHouse may round a literal differently. */
+    /** Sends the double's bits, because ClickHouse may round a decimal literal differently. */
     private static String number(double value) {
       return "reinterpretAsFloat64(toInt64(" + Double.doubleToLongBits(value) + "))";
     }

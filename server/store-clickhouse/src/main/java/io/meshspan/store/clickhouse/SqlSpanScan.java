@@ -17,25 +17,28 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Reads single spans, or sums of them, with only the attributes that a query needs. */
-final class SpanScan {
+/** Reads spans or their aggregates, with only the attributes that the query needs. */
+final class SqlSpanScan {
   /** Bounds the memory for finding duplicates; a longer scan can miss some. */
   private static final int MAX_SEEN = 2_000_000;
 
-  /** The rows that a sum reads without sampling: each takes a few seconds of one core. */
+  /**
+   * The most rows that are aggregated without sampling. Either limit takes a few seconds on one
+   * core.
+   */
   private static final long MAX_ROWS = 30_000_000;
 
   private static final long MAX_ROWS_WITH_ATTRIBUTES = 4_000_000;
 
-  private final Session session;
+  private final QuerySession session;
   private final Sql sql = new Sql();
   private final SpanProjection projection;
   private final SqlCondition condition;
   private LongSet seen = new LongSet();
 
-  private record Sum(Span slowest, long count, double totalNanos, long minNanos) {}
+  private record Aggregate(Span slowest, long count, double totalNanos, long minNanos) {}
 
-  SpanScan(Session session, SpanProjection projection) {
+  SqlSpanScan(QuerySession session, SpanProjection projection) {
     this.session = session;
     this.projection = projection;
     this.condition = SqlCondition.of(projection.predicate(), session, sql);
@@ -53,7 +56,7 @@ final class SpanScan {
 
   private String fields() {
     Set<String> keys = new TreeSet<>(condition.keys());
-    projection.keys().forEach(key -> keys.add(Fields.keyOf(Place.SPAN, key)));
+    projection.keys().forEach(key -> keys.add(FieldColumns.keyOf(Place.SPAN, key)));
     return fields(keys, sql);
   }
 
@@ -72,14 +75,14 @@ final class SpanScan {
     }
     sql.select(
         "trace_high, trace_low, span_id, "
-            + (condition.isRestPerSpan() ? "parent_id" : "toInt64(0)")
+            + (condition.isResidualPerSpan() ? "parent_id" : "toInt64(0)")
             + ", start, nanos, source, name, kind, status, "
             + fields()
             + from());
     session
         .shards()
         .read(
-            session.query(sql, SpanRows::partial),
+            session.query(sql, SpanDecoder::partial),
             span ->
                 condition.test(span) && isNew(span)
                     ? observer.accept(SpanCursor.of(span, projection.keys()))
@@ -103,7 +106,7 @@ final class SpanScan {
   }
 
   void sum(SpanGrouping grouping, SpanObserver observer) {
-    if (condition.isRestPerSpan() || condition.matchesNothing()) {
+    if (condition.isResidualPerSpan() || condition.matchesNothing()) {
       observe(observer);
       return;
     }
@@ -115,20 +118,20 @@ final class SpanScan {
             + ", count(), sum(toFloat64(nanos)), min(nanos)"
             + from()
             + " AND "
-            + Tiers.where(sample)
+            + SampleTiers.where(sample)
             + " GROUP BY source, name, kind, status, some_keys, some_types, some_texts, intDiv(start - "
             + grouping.originEpochNanos()
             + ", "
             + grouping.stepNanos()
             + ")"
-            + (grouping.byDuration() ? ", " + Rollups.BUCKET : ""));
+            + (grouping.byDuration() ? ", " + RollupQuery.BUCKET : ""));
     session
         .shards()
         .read(
             session.query(
                 sql,
                 (spans, row) ->
-                    new Sum(
+                    new Aggregate(
                         spans.partial(row),
                         row.int64() * weight,
                         row.float64() * (double) weight,
@@ -137,18 +140,21 @@ final class SpanScan {
             observer::onIdle);
   }
 
-  /** All spans, unless the indexes leave more than can be read in some seconds. */
+  /**
+   * Samples only if ClickHouse estimates that more rows than the limit remain after index pruning.
+   */
   private TraceIdSample sampleFor(boolean readsAttributes) {
     long budget = readsAttributes ? MAX_ROWS_WITH_ATTRIBUTES : MAX_ROWS;
-    if (Samples.spansIn(session, projection.range()) <= budget) {
+    if (SampleLimits.spansIn(session, projection.range()) <= budget) {
       return TraceIdSample.ALL;
     }
     sql.select("toInt64(sum(rows)) FROM (EXPLAIN ESTIMATE SELECT start" + from() + ")");
-    long rows = session.shards().list(sql, RowReader::int64).stream().mapToLong(each -> each).sum();
+    long rows =
+        session.shards().list(sql, RowBinaryReader::int64).stream().mapToLong(each -> each).sum();
     if (rows <= budget) {
       return TraceIdSample.ALL;
     }
-    long oneIn = Math.max(Tiers.LARGEST.oneIn(), TraceIdSample.within(budget, rows).oneIn());
+    long oneIn = Math.max(SampleTiers.LARGEST.oneIn(), TraceIdSample.within(budget, rows).oneIn());
     session
         .shards()
         .warn(
@@ -159,11 +165,11 @@ final class SpanScan {
     return new TraceIdSample(oneIn);
   }
 
-  private SpanCursor cursor(Sum sum) {
+  private SpanCursor cursor(Aggregate sum) {
     return new Cursor(sum, SpanCursor.of(sum.slowest(), projection.keys()));
   }
 
-  private record Cursor(Sum sum, SpanCursor slowest) implements SpanCursor {
+  private record Cursor(Aggregate sum, SpanCursor slowest) implements SpanCursor {
     @Override
     public SeriesKey series() {
       return slowest.series();

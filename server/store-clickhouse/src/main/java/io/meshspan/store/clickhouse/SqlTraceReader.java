@@ -23,12 +23,15 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds traces and links by id: the table of traces says when their spans start. */
-final class TraceLookup {
-  private final Session session;
+/**
+ * Reads traces and incoming links by trace id. The index table {@code traces} gives the time range
+ * to read from the table of spans.
+ */
+final class SqlTraceReader {
+  private final QuerySession session;
   private final int spansPerTrace;
 
-  /** Where the spans of a trace are. */
+  /** The minutes and the time range in which the spans of a trace start. */
   static final class Extent {
     private final TraceId id;
     private final Set<Long> minutes = new HashSet<>(2);
@@ -51,21 +54,21 @@ final class TraceLookup {
       return new TracePosition(first, id);
     }
 
-    /** With duplicates. */
+    /** The number of rows, including duplicates. */
     long spans() {
       return spans;
     }
   }
 
-  /** Spans of one minute. */
+  /** A row of the index: the spans of a trace that start in one minute. */
   private record IndexRow(long high, long low, long first, long length, long spans) {}
 
-  TraceLookup(Session session, int spansPerTrace) {
+  SqlTraceReader(QuerySession session, int spansPerTrace) {
     this.session = session;
     this.spansPerTrace = spansPerTrace;
   }
 
-  /** Leaves out the traces that are not stored. */
+  /** Looks up traces in the index. Unknown traces are omitted. */
   Collection<Extent> locate(Set<TraceId> ids) {
     Map<TraceId, Extent> extents = new HashMap<>();
     for (IndexRow row : index(ids, false)) {
@@ -105,11 +108,11 @@ final class TraceLookup {
     if (extents.isEmpty()) {
       return Optional.of(List.of());
     }
-    Map<TraceId, List<SpanRows.Row>> rows = new HashMap<>();
+    Map<TraceId, List<SpanDecoder.Row>> rows = new HashMap<>();
     extents.forEach(each -> rows.put(each.id, new ArrayList<>()));
     Sql sql = new Sql();
     sql.select(
-        SpanRows.WHOLE
+        SpanDecoder.ALL_COLUMNS
             + " FROM "
             + session.tables().spans()
             + " PREWHERE trace_low IN "
@@ -118,7 +121,9 @@ final class TraceLookup {
             + during(extents, sql)
             + " AND tier IN "
             + sql.numbers(
-                rows.keySet().stream().map(id -> (long) Tiers.of(id)).collect(Collectors.toSet()))
+                rows.keySet().stream()
+                    .map(id -> (long) SampleTiers.of(id))
+                    .collect(Collectors.toSet()))
             // Twice the limit, since the rows may have duplicates.
             + (extents.stream().anyMatch(each -> each.spans > spansPerTrace)
                 ? " LIMIT " + 2L * spansPerTrace + " BY trace_high, trace_low"
@@ -127,9 +132,9 @@ final class TraceLookup {
         session
             .shards()
             .read(
-                session.query(sql, SpanRows::whole),
+                session.query(sql, SpanDecoder::fullRow),
                 row -> {
-                  List<SpanRows.Row> ofTrace = rows.get(row.span().traceId());
+                  List<SpanDecoder.Row> ofTrace = rows.get(row.span().traceId());
                   if (ofTrace != null) {
                     ofTrace.add(row);
                   }
@@ -144,22 +149,22 @@ final class TraceLookup {
 
   /** Reads the spans of a sample that start in a range. Returns none if {@code onIdle} stops it. */
   List<Trace> readAll(TimeRange range, TraceIdSample sample, Supplier<Next> onIdle) {
-    Map<TraceId, List<SpanRows.Row>> rows = new HashMap<>();
+    Map<TraceId, List<SpanDecoder.Row>> rows = new HashMap<>();
     Sql sql =
         new Sql()
             .select(
-                SpanRows.WHOLE
+                SpanDecoder.ALL_COLUMNS
                     + " FROM "
                     + session.tables().spans()
                     + " WHERE "
                     + SqlCondition.during(range)
                     + " AND "
-                    + Tiers.where(sample));
+                    + SampleTiers.where(sample));
     boolean isComplete =
         session
             .shards()
             .read(
-                session.query(sql, SpanRows::whole),
+                session.query(sql, SpanDecoder::fullRow),
                 row -> {
                   rows.computeIfAbsent(row.span().traceId(), any -> new ArrayList<>()).add(row);
                   return Next.CONTINUE;
@@ -177,14 +182,15 @@ final class TraceLookup {
   }
 
   /**
-   * Does what a local store does on arrival: drops duplicates, merges fragments, applies limits.
+   * Builds a trace as a local store does on arrival: drops duplicates, merges fragments and applies
+   * the span limit.
    */
-  private Trace assemble(List<SpanRows.Row> rows) {
-    rows.sort(SpanRows.Row.BY_ARRIVAL);
+  private Trace assemble(List<SpanDecoder.Row> rows) {
+    rows.sort(SpanDecoder.Row.BY_ARRIVAL);
     Set<Span.Identity> known = new HashSet<>();
     List<Span> spans = new ArrayList<>(rows.size());
     List<Span> fragments = new ArrayList<>(0);
-    for (SpanRows.Row row : rows) {
+    for (SpanDecoder.Row row : rows) {
       if (row.span().fragment().isPresent()) {
         fragments.add(row.span());
       } else if (known.add(row.span().identity())) {
@@ -220,14 +226,14 @@ final class TraceLookup {
     index.forEach(linking::add);
     Sql sql = new Sql();
     sql.select(
-        SpanRows.WHOLE
+        SpanDecoder.ALL_COLUMNS
             + " FROM "
             + session.tables().spans()
             + " PREWHERE arrayExists(low -> low IN "
             + lows(ids.stream(), sql)
             + ", links) WHERE "
             + during(List.of(linking), sql));
-    return session.shards().list(session.query(sql, SpanRows::whole)).stream()
+    return session.shards().list(session.query(sql, SpanDecoder::fullRow)).stream()
         .flatMap(row -> IncomingLink.of(row.span(), ids).stream())
         .distinct()
         .sorted(IncomingLink.ORDER)

@@ -6,7 +6,7 @@ import io.meshspan.store.TraceIdSample;
 import io.meshspan.store.TracePosition;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.TraceVisitor.Next;
-import io.meshspan.store.clickhouse.TraceLookup.Extent;
+import io.meshspan.store.clickhouse.SqlTraceReader.Extent;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
@@ -27,16 +27,17 @@ import java.util.Set;
  * Visits matching traces, newest first.
  *
  * <p>It reads matching spans by descending start, in growing pages. A trace starts no later than
- * its spans. So once all spans after some time are known, so are all traces that start after it.
+ * any of its spans. So once all spans after a time have been read, all traces that start after it
+ * are known and can be visited.
  */
-final class TraceScan {
+final class SqlTraceScan {
   private static final int FIRST_CANDIDATES = 512;
   private static final int MAX_CANDIDATES = 32_768;
   private static final int FIRST_PAGE_SPANS = 2_048;
   private static final int MAX_PAGE_SPANS = 32_768;
 
-  private final Session session;
-  private final TraceLookup lookup;
+  private final QuerySession session;
+  private final SqlTraceReader lookup;
   private final TraceFilter filter;
   private final TraceIdSample sample;
   private final TraceVisitor visitor;
@@ -44,12 +45,15 @@ final class TraceScan {
   private final Queue<Extent> waiting = new PriorityQueue<>(Comparator.comparing(Extent::position));
   private long pageSpans = FIRST_PAGE_SPANS;
 
-  /** A span that SQL has passed. A fragment may match only together with the others. */
-  private record Candidate(Server server, Span span, boolean isIncomplete) {}
+  /**
+   * A span that the WHERE clause selected. An incomplete fragment is always a candidate, because it
+   * may match after merging.
+   */
+  private record Candidate(ClickHouseServer server, Span span, boolean isIncomplete) {}
 
-  TraceScan(
-      Session session,
-      TraceLookup lookup,
+  SqlTraceScan(
+      QuerySession session,
+      SqlTraceReader lookup,
       TraceFilter filter,
       TraceIdSample sample,
       TraceVisitor visitor) {
@@ -76,7 +80,8 @@ final class TraceScan {
   }
 
   /**
-   * Returns the latest start that unread spans may have, the least long for none; empty if stopped.
+   * Reads a page of candidates. Returns the latest start that unread spans may have, {@link
+   * Long#MIN_VALUE} if none remain, or empty if the visitor stopped.
    */
   private OptionalLong readCandidates(TimeRange range, long limit) {
     Sql sql = new Sql();
@@ -86,25 +91,25 @@ final class TraceScan {
       return OptionalLong.of(Long.MIN_VALUE);
     }
     String columns =
-        condition.rest().isEmpty()
+        condition.residual().isEmpty()
             ? "toInt64(1), toInt64(0), start, toInt64(0), source, '', 0, 0"
             : "span_id, parent_id, start, nanos, source, name, kind, status";
     sql.select(
         "trace_high, trace_low, "
             + columns
             + ", "
-            + SpanScan.fields(condition.keys(), sql)
+            + SqlSpanScan.fields(condition.keys(), sql)
             + ", incomplete FROM "
             + session.tables().spans()
             + " WHERE "
             + SqlCondition.during(range)
             + " AND "
-            + Tiers.where(sample)
+            + SampleTiers.where(sample)
             + " AND "
             + (hasFragments ? "(incomplete OR " + condition.where() + ")" : condition.where())
             + " ORDER BY minute DESC, start DESC LIMIT "
             + limit);
-    Map<Server, LongSummaryStatistics> starts = new HashMap<>();
+    Map<ClickHouseServer, LongSummaryStatistics> starts = new HashMap<>();
     Set<TraceId> found = new HashSet<>();
     boolean isComplete =
         session

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
-/** Reads how much a store has. */
-final class Statistics {
-  /** The rows of the table of traces that are read to count traces. */
+/** Queries for the size and the time range of a store. */
+final class StatisticsQueries {
+  /** The approximate number of index rows that are read to count traces. */
   private static final long MAX_ROWS = 100_000;
 
-  private Statistics() {}
+  private StatisticsQueries() {}
 
-  static OptionalLong earliestStart(Session session) {
+  static OptionalLong earliestStart(QuerySession session) {
     String spans = session.tables().spans();
     Sql sql =
         new Sql()
@@ -23,12 +23,17 @@ final class Statistics {
                     + " WHERE minute = (SELECT minute FROM "
                     + spans
                     + " ORDER BY minute LIMIT 1) HAVING count() > 0");
-    return session.shards().list(sql, RowReader::int64).stream().mapToLong(each -> each).min();
+    return session.shards().list(sql, RowBinaryReader::int64).stream()
+        .mapToLong(each -> each)
+        .min();
   }
 
-  /** Spans are counted with their duplicates. Many traces are estimated from those with low ids. */
-  static StoreCounts counts(Session session) {
-    Tables tables = session.tables();
+  /**
+   * Span counts include duplicates. In a large store, the trace count is estimated from a range of
+   * trace ids.
+   */
+  static StoreCounts counts(QuerySession session) {
+    TableNames tables = session.tables();
     List<long[]> sizes =
         session
             .shards()
@@ -56,18 +61,20 @@ final class Statistics {
     LongSet traces = new LongSet();
     session
         .shards()
-        .list(sql, RowReader::int64s)
+        .list(sql, RowBinaryReader::int64s)
         .forEach(ids -> LongStream.of(ids).forEach(traces::add));
     return new StoreCounts(
         sizes.stream().mapToLong(each -> each[0]).sum(), traces.size() * oneIn, 0);
   }
 
-  /** The size of the tables, without further replicas. */
-  static long bytes(Session session) {
+  /** The size of the tables, on one replica of each shard. */
+  static long bytes(QuerySession session) {
     Sql sql =
         new Sql()
             .select(
                 "sum(ifNull(total_bytes, 0)) FROM system.tables WHERE database = currentDatabase() AND engine LIKE '%MergeTree'");
-    return session.shards().list(sql, RowReader::int64).stream().mapToLong(each -> each).sum();
+    return session.shards().list(sql, RowBinaryReader::int64).stream()
+        .mapToLong(each -> each)
+        .sum();
   }
 }

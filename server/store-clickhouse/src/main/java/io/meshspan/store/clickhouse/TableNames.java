@@ -1,11 +1,11 @@
 package io.meshspan.store.clickhouse;
 
 /** The names of a store's tables. */
-record Tables(String prefix) {
-  static final Tables MAIN = new Tables("");
+record TableNames(String prefix) {
+  static final TableNames MAIN = new TableNames("");
 
   /** For traces that users archive. They do not expire. */
-  static final Tables ARCHIVE = new Tables("archive_");
+  static final TableNames ARCHIVE = new TableNames("archive_");
 
   String spans() {
     return prefix + "spans";

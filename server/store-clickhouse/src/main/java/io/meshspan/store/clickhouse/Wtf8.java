@@ -4,9 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
 
-/** UTF-8 that keeps half a surrogate pair, as three bytes (WTF-8). JSON can have such strings. */
-final class Utf8 {
-  private Utf8() {}
+/**
+ * WTF-8: UTF-8 that encodes an unpaired surrogate as three bytes instead of replacing it. JSON
+ * input can contain such strings.
+ */
+final class Wtf8 {
+  private Wtf8() {}
 
   static byte[] encode(String text) {
     ByteArrayOutputStream bytes = null;

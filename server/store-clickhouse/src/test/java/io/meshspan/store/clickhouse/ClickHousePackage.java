@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
-/** ClickHouse's engine from its makers' Python package, installed once in the user's cache. */
+/** Installs ClickHouse's official Python package, chdb-core, once into the user's cache. */
 final class ClickHousePackage {
   /** The listener is started through a function that the package does not document. */
   private static final String VERSION = "26.11.1";

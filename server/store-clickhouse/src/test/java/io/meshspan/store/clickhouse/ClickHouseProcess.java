@@ -17,10 +17,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * One server on loopback, which ends with this JVM. Needs no test library, so benchmarks use it.
+ * A ClickHouse server on loopback, which exits with this JVM. It depends on no test library, so
+ * benchmarks can use it.
  */
 public final class ClickHouseProcess implements AutoCloseable {
-  /** Has only the rights that the manual asks for, on databases that begin with "limited". */
+  /**
+   * A user with only the grants that the manual lists, on databases whose name starts with
+   * "limited".
+   */
   public static final String USER = "meshspan";
 
   public static final String PASSWORD = "p\u00e4ss:word";
@@ -82,7 +86,8 @@ public final class ClickHouseProcess implements AutoCloseable {
   }
 
   /**
-   * Below the ports that the system gives out, so that nobody takes it while the server is down.
+   * Picks a port below the ephemeral range, so that no client socket takes it while the server is
+   * down.
    */
   private static int freePort() throws IOException {
     for (int attempt = 0; ; attempt++) {
@@ -108,7 +113,7 @@ public final class ClickHouseProcess implements AutoCloseable {
     return process.toHandle();
   }
 
-  /** Starts it, also after {@link #kill}, and returns when it answers. */
+  /** Starts or restarts the server, and waits until it answers. */
   public void start() throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder("python3", "server.py", engine.toString())

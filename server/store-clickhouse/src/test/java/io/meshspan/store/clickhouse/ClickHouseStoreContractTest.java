@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
-/** The contract on two shards, as a user with no more rights than the manual asks for. */
+/** The store contract on two shards, as a user with only the grants that the manual lists. */
 @Tag("clickhouse")
 final class ClickHouseStoreContractTest extends SpanStoreContract {
   @Override

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever spans and queries contain, SQL drops no match, and no text becomes SQL. */
+/** For arbitrary spans and predicates, the generated SQL loses no match and allows no injection. */
 @Tag("clickhouse")
 final class HostileSpansInClickHouseTest {
   private static final StoreLimits WIDE = new StoreLimits(100_000, 100_000, 1L << 30);
@@ -84,7 +84,9 @@ final class HostileSpansInClickHouseTest {
     }
   }
 
-  /** One that a stored span suggests, so that most have matches. */
+  /**
+   * Returns a random predicate derived from a stored span, so that most predicates match something.
+   */
   private static SpanPredicate predicate(List<Span> all, Random random, int depth) {
     Span span = all.get(random.nextInt(all.size()));
     return switch (random.nextInt(depth == 0 ? 9 : 13)) {
@@ -149,7 +151,7 @@ final class HostileSpansInClickHouseTest {
                           .attributes(List.of(new Attribute("k", values.get(i))))
                           .build())
               .toList());
-      // Java accepts everything here, so this shows what SQL has passed.
+      // The Java predicate accepts every value, so the result shows what SQL selected.
       expected.forEach(
           (bound, passed) ->
               assertThat(

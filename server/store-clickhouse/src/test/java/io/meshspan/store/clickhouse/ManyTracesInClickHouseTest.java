@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What is done in pages, samples or within limits. */
+/** Paging, sampling and limits. */
 @Tag("clickhouse")
 final class ManyTracesInClickHouseTest {
   private static final long START = 1_700_000_000_000_000_000L;

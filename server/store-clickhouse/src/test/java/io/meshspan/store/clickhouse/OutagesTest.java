@@ -57,7 +57,7 @@ final class OutagesTest {
   }
 
   @Test
-  void writesGoOnWithoutAShardAndAreRefusedWithoutAny() throws IOException {
+  void writesContinueWithOneShardDownAndAreRefusedWithAllDown() throws IOException {
     try (ClickHouseStore store = ClickHouseStore.open(options)) {
       while (clickHouse
           .shard(0)
@@ -94,7 +94,7 @@ final class OutagesTest {
   }
 
   @Test
-  void aServerThatIsAwayAtTheStartOrLosesItsDatabaseGetsTables() throws IOException {
+  void createsTablesOnAServerThatStartsLateOrLosesItsDatabase() throws IOException {
     clickHouse.shard(1).kill();
     try (ClickHouseStore store = ClickHouseStore.open(options)) {
       clickHouse.shard(1).start();
@@ -118,7 +118,7 @@ final class OutagesTest {
   @DisabledOnOs(
       value = OS.WINDOWS,
       disabledReason = "Windows has no signal to stop a process with.")
-  void aFrozenServerHoldsUpNeitherWritesNorQueriesForLong() throws Exception {
+  void aFrozenServerBlocksNeitherWritesNorQueries() throws Exception {
     try (ClickHouseStore store = ClickHouseStore.open(options)) {
       assertThat(
               new ProcessBuilder("sh", "-c", "kill -STOP " + clickHouse.shard(0).handle().pid())

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Opening a store: its tables, and what users are told. */
+/** Schema creation and migration, and the errors of opening a store. */
 @Tag("clickhouse")
 final class SchemaTest {
   private final ClickHouseProcess server = TestClickHouse.shared().shard(0);

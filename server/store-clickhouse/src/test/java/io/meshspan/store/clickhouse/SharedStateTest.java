@@ -20,7 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The documents and the feed through which the processes of a store work together. */
+/** The shared documents and the span feed, through which backends cooperate. */
 @Tag("clickhouse")
 final class SharedStateTest {
   private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
@@ -75,7 +75,7 @@ final class SharedStateTest {
   }
 
   @Test
-  void aShardThatWasAwayGetsWhatItMissedAndThenHasItAlone() throws IOException {
+  void aShardThatWasDownIsRepairedAndThenServesTheDocumentAlone() throws IOException {
     try (TestClickHouse clickHouse = TestClickHouse.start(2)) {
       ClickHouseOptions options = clickHouse.newDatabase();
       try (ClickHouseStore store = ClickHouseStore.open(options);

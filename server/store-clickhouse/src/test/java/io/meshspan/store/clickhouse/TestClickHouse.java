@@ -80,7 +80,7 @@ public final class TestClickHouse implements AutoCloseable {
     return ClickHouseOptions.of(urls()).withDatabase("test_" + DATABASES.incrementAndGet());
   }
 
-  /** From 0. */
+  /** Returns a shard by its index, from 0. */
   public ClickHouseProcess shard(int index) {
     return shards.get(index);
   }

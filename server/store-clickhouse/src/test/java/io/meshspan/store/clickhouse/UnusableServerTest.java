@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Error messages that can be tested without ClickHouse. */
 final class UnusableServerTest {
   @Test
-  void aUrlOfSomethingElseIsNamed() throws IOException {
+  void reportsAUrlThatIsNotClickHouse() throws IOException {
     HttpServer other =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     other.createContext(
@@ -36,7 +36,7 @@ final class UnusableServerTest {
   }
 
   @Test
-  void anOldServerIsNamed() {
+  void reportsAnUnsupportedVersion() {
     URI url = URI.create("http://127.0.0.1:8123");
     Schema.checkRelease(url, "25.8.1.5101");
     for (String old : List.of("18.16.1", "25.3.6.56", "")) {

@@ -10,7 +10,7 @@ final class Wtf8Test {
   @ValueSource(
       strings = {"", "a\u00e9\ud83d\ude80", "\ud800", "\udc00\ud800x", "\ufffd\udfff\ud7ff"})
   void stringsSurviveTheirEncoding(String text) {
-    byte[] bytes = Utf8.encode(text);
-    assertThat(Utf8.decode(bytes, 0, bytes.length)).isEqualTo(text);
+    byte[] bytes = Wtf8.encode(text);
+    assertThat(Wtf8.decode(bytes, 0, bytes.length)).isEqualTo(text);
   }
 }

@@ -2,7 +2,7 @@ package io.meshspan.store.bytes;
 
 import java.nio.ByteBuffer;
 
-/** Reads what {@link ByteWriter} writes; other input causes a runtime exception. */
+/** Reads the encodings of {@link ByteWriter}. Malformed input causes a runtime exception. */
 public class ByteReader {
   private final ByteBuffer bytes;
 
@@ -19,7 +19,7 @@ public class ByteReader {
     return bytes.position();
   }
 
-  /** Signed. */
+  /** Reads a signed byte. */
   public final int int8() {
     return bytes.get();
   }
@@ -49,12 +49,12 @@ public class ByteReader {
     return (value >>> 1) ^ -(value & 1);
   }
 
-  /** The number of following elements, each of at least one byte. */
+  /** Reads an element count, and checks it against the remaining bytes at one byte per element. */
   public final int count() {
     return bounded(varint());
   }
 
-  /** A varint from 0 to this maximum. */
+  /** Reads a varint and checks that it is between 0 and {@code max}. */
   public final int upTo(long max) {
     long value = varint();
     if (value < 0 || value > Math.min(max, Integer.MAX_VALUE)) {
@@ -69,7 +69,7 @@ public class ByteReader {
     return read;
   }
 
-  /** The next bytes, not copied. */
+  /** Returns the next bytes without copying them. */
   public final ByteBuffer view(long length) {
     int bound = bounded(length);
     ByteBuffer view = bytes.slice(bytes.position(), bound);
@@ -78,7 +78,7 @@ public class ByteReader {
   }
 
   /**
-   * Values that {@link ByteWriter#packed} wrote.
+   * Reads values that {@link ByteWriter#packed} wrote.
    *
    * @param width 0 to 64 bits
    */

@@ -2,7 +2,7 @@ package io.meshspan.store.bytes;
 
 import java.util.Arrays;
 
-/** A growing byte array. Not thread-safe. */
+/** A growable byte buffer with integer encodings. Not thread-safe. */
 public class ByteWriter {
   private byte[] bytes;
   private int size;
@@ -29,13 +29,13 @@ public class ByteWriter {
 
   /** The lowest eight bits. */
   public final void int8(int value) {
-    room(1);
+    ensureCapacity(1);
     bytes[size++] = (byte) value;
   }
 
   /** Big-endian. */
   public final void int32(int value) {
-    room(4);
+    ensureCapacity(4);
     for (int shift = 24; shift >= 0; shift -= 8) {
       bytes[size++] = (byte) (value >>> shift);
     }
@@ -43,7 +43,7 @@ public class ByteWriter {
 
   /** Big-endian. */
   public final void int64(long value) {
-    room(8);
+    ensureCapacity(8);
     for (int shift = 56; shift >= 0; shift -= 8) {
       bytes[size++] = (byte) (value >>> shift);
     }
@@ -51,7 +51,7 @@ public class ByteWriter {
 
   /** Seven bits a byte, lowest first; the highest bit is set on all bytes but the last. */
   public final void varint(long value) {
-    room(10);
+    ensureCapacity(10);
     long rest = value;
     while ((rest & ~0x7FL) != 0) {
       bytes[size++] = (byte) (rest | 0x80);
@@ -66,7 +66,7 @@ public class ByteWriter {
   }
 
   public final void raw(byte[] from, int start, int length) {
-    room(length);
+    ensureCapacity(length);
     System.arraycopy(from, start, bytes, size, length);
     size += length;
   }
@@ -76,12 +76,13 @@ public class ByteWriter {
   }
 
   /**
-   * The lowest bits of each value, without gaps and lowest bit first; zeros fill the last byte.
+   * Bit-packs the lowest {@code width} bits of each value, lowest bit first, and pads the last byte
+   * with zeros.
    *
    * @param width 0 to 64 bits
    */
   public final void packed(long[] values, int count, int width) {
-    room(Math.toIntExact(((long) count * width + 7) >>> 3));
+    ensureCapacity(Math.toIntExact(((long) count * width + 7) >>> 3));
     long mask = width == 64 ? -1L : (1L << width) - 1;
     long pending = 0;
     int bits = 0;
@@ -103,7 +104,7 @@ public class ByteWriter {
     }
   }
 
-  private void room(int more) {
+  private void ensureCapacity(int more) {
     int needed = Math.addExact(size, more);
     if (needed > bytes.length) {
       bytes = Arrays.copyOf(bytes, (int) Math.max(needed, Math.min(bytes.length * 2L, 1 << 30)));

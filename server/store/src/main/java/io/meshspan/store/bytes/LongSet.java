@@ -2,7 +2,7 @@ package io.meshspan.store.bytes;
 
 import java.util.Arrays;
 
-/** An open-addressing set of numbers. Not thread-safe. */
+/** A hash set of primitive longs, with open addressing. Not thread-safe. */
 public final class LongSet {
   private long[] slots = new long[8]; // 0 is an empty slot
   private boolean hasZero;

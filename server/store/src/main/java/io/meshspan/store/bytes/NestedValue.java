@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Encodes any value as a string.
+ * Encodes an attribute value, including arrays and maps, as a string.
  *
  * <pre>
  * value := "t" text | "b" text (base64) | "i" decimal ";" | "d" decimal ";" (the double's bits) | "y" | "n" | "e"
@@ -16,7 +16,7 @@ import java.util.List;
  */
 public final class NestedValue {
   private final String from;
-  private int at;
+  private int position;
 
   private NestedValue(String from) {
     this.from = from;
@@ -33,18 +33,18 @@ public final class NestedValue {
       text(text.value(), out.append('t'));
     } else if (value instanceof AttributeValue.BytesValue bytes) {
       text(bytes.base64(), out.append('b'));
-    } else if (value instanceof AttributeValue.LongValue whole) {
-      out.append('i').append(whole.value()).append(';');
-    } else if (value instanceof AttributeValue.DoubleValue real) {
-      out.append('d').append(Double.doubleToRawLongBits(real.value())).append(';');
+    } else if (value instanceof AttributeValue.LongValue longValue) {
+      out.append('i').append(longValue.value()).append(';');
+    } else if (value instanceof AttributeValue.DoubleValue doubleValue) {
+      out.append('d').append(Double.doubleToRawLongBits(doubleValue.value())).append(';');
     } else if (value instanceof AttributeValue.BoolValue bool) {
       out.append(bool.value() ? 'y' : 'n');
     } else if (value instanceof AttributeValue.ArrayValue list) {
       out.append('l').append(list.values().size()).append(';');
       list.values().forEach(each -> append(each, out));
-    } else if (value instanceof AttributeValue.MapValue group) {
-      out.append('g').append(group.entries().size()).append(';');
-      for (Attribute each : group.entries()) {
+    } else if (value instanceof AttributeValue.MapValue map) {
+      out.append('g').append(map.entries().size()).append(';');
+      for (Attribute each : map.entries()) {
         text(each.key(), out);
         append(each.value(), out);
       }
@@ -60,7 +60,7 @@ public final class NestedValue {
   public static AttributeValue read(String text) {
     NestedValue reader = new NestedValue(text);
     AttributeValue value = reader.value(0);
-    if (reader.at != text.length()) {
+    if (reader.position != text.length()) {
       throw new IllegalArgumentException("data follows the end of a value");
     }
     return value;
@@ -71,7 +71,7 @@ public final class NestedValue {
     if (depth > AttributeValue.MAX_LEVELS) {
       throw new IllegalArgumentException("a value is nested too deeply");
     }
-    char type = from.charAt(at++);
+    char type = from.charAt(position++);
     return switch (type) {
       case 't' -> new AttributeValue.StringValue(text());
       case 'b' -> new AttributeValue.BytesValue(text());
@@ -79,14 +79,14 @@ public final class NestedValue {
       case 'd' -> new AttributeValue.DoubleValue(Double.longBitsToDouble(number()));
       case 'y' -> new AttributeValue.BoolValue(true);
       case 'n' -> new AttributeValue.BoolValue(false);
-      case 'l' -> sequence(depth);
-      case 'g' -> group(depth);
+      case 'l' -> array(depth);
+      case 'g' -> map(depth);
       case 'e' -> new AttributeValue.EmptyValue();
       default -> throw new IllegalArgumentException("unknown value type " + type);
     };
   }
 
-  private AttributeValue sequence(int depth) {
+  private AttributeValue array(int depth) {
     long count = number();
     List<AttributeValue> values = new ArrayList<>();
     for (long i = 0; i < count; i++) {
@@ -95,7 +95,7 @@ public final class NestedValue {
     return new AttributeValue.ArrayValue(values);
   }
 
-  private AttributeValue group(int depth) {
+  private AttributeValue map(int depth) {
     long count = number();
     List<Attribute> entries = new ArrayList<>();
     for (long i = 0; i < count; i++) {
@@ -106,14 +106,14 @@ public final class NestedValue {
 
   private String text() {
     int length = Math.toIntExact(number());
-    at += length;
-    return from.substring(at - length, at);
+    position += length;
+    return from.substring(position - length, position);
   }
 
   private long number() {
-    int end = from.indexOf(';', at);
-    long number = Long.parseLong(from, at, end, 10);
-    at = end + 1;
+    int end = from.indexOf(';', position);
+    long number = Long.parseLong(from, position, end, 10);
+    position = end + 1;
     return number;
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Reads and writes numbers of fixed and variable length, for all files of the store. Damaged input
- * causes a runtime exception and never a large allocation.
+ * Fixed-length and variable-length encodings for all files of the store. Corrupt input causes a
+ * runtime exception, never a large allocation.
  */
 package io.meshspan.store.bytes;

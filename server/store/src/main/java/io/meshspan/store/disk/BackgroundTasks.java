@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The threads of a store; they start with the first tasks. */
+/** The background threads of a store, started on demand. */
 final class BackgroundTasks implements AutoCloseable {
   // One each for syncs, flushes and merges, so that none waits for another.
   private final ScheduledThreadPoolExecutor threads =
@@ -27,7 +27,8 @@ final class BackgroundTasks implements AutoCloseable {
   }
 
   /**
-   * Waits for running tasks, for a minute at most. An interrupted one leaves an unfinished file.
+   * Waits up to a minute for running tasks, then interrupts them. An interrupted task may leave an
+   * unfinished file.
    */
   @Override
   public void close() {

@@ -28,13 +28,13 @@ final class BatchReader extends ByteReader {
   private final List<String> strings = new ArrayList<>();
   private final List<Scope> scopes = new ArrayList<>();
   private final List<Resource> resources = new ArrayList<>();
-  private int level;
+  private int depth;
 
   private BatchReader(byte[] body) {
     super(ByteBuffer.wrap(body, BatchWriter.HEADER_BYTES, body.length - BatchWriter.HEADER_BYTES));
   }
 
-  /** The batch in the body of a frame; empty if it is damaged. */
+  /** Decodes the body of a log frame; empty if it is corrupt. */
   static Optional<List<Span>> read(byte[] body) {
     BatchReader reader = new BatchReader(body);
     List<Span> batch = new ArrayList<>();
@@ -68,8 +68,8 @@ final class BatchReader extends ByteReader {
         .events(list(this::event))
         .links(list(this::link))
         .traceState(string())
-        .flags(smallInt())
-        .dropped(new Dropped(smallInt(), smallInt(), smallInt()))
+        .flags(zigzagInt())
+        .dropped(new Dropped(zigzagInt(), zigzagInt(), zigzagInt()))
         .scope(scope())
         .resource(resource())
         .fragment(SpanFragment.ofCode((flags & 0xFF) >> 2, List.of()))
@@ -80,7 +80,7 @@ final class BatchReader extends ByteReader {
     return of.get(Math.toIntExact(varint()));
   }
 
-  private int smallInt() {
+  private int zigzagInt() {
     return Math.toIntExact(zigzag());
   }
 
@@ -109,11 +109,11 @@ final class BatchReader extends ByteReader {
   }
 
   private Event event() {
-    return new Event(string(), int64(), attributes(), smallInt());
+    return new Event(string(), int64(), attributes(), zigzagInt());
   }
 
   private Link link() {
-    return new Link(traceId(), new SpanId(int64()), string(), attributes(), smallInt());
+    return new Link(traceId(), new SpanId(int64()), string(), attributes(), zigzagInt());
   }
 
   private Scope scope() {
@@ -142,7 +142,7 @@ final class BatchReader extends ByteReader {
 
   private <T> List<T> list(Supplier<T> one) {
     int count = count();
-    // Each of many nested lists could claim all remaining bytes.
+    // Caps the capacity: in corrupt input, each nested list could claim all remaining bytes.
     List<T> all = new ArrayList<>(Math.min(count, 64));
     for (int i = 0; i < count; i++) {
       all.add(one.get());
@@ -151,7 +151,7 @@ final class BatchReader extends ByteReader {
   }
 
   private AttributeValue value() {
-    if (++level > AttributeValue.MAX_LEVELS) {
+    if (++depth > AttributeValue.MAX_LEVELS) {
       throw new IllegalArgumentException("a value is nested too deeply");
     }
     int type = int8();
@@ -168,7 +168,7 @@ final class BatchReader extends ByteReader {
           case 8 -> new AttributeValue.EmptyValue();
           default -> throw new IllegalArgumentException("unknown value type " + type);
         };
-    level--;
+    depth--;
     return value;
   }
 }

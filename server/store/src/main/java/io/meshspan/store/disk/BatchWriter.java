@@ -16,7 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes one batch; the package's page has the grammar. */
+/** Encodes a batch for the write-ahead log. The package documentation specifies the format. */
 final class BatchWriter extends ByteWriter {
   static final byte VERSION = 1;
   static final byte CODEC = 0;
@@ -25,15 +25,15 @@ final class BatchWriter extends ByteWriter {
   private final Map<String, Integer> strings;
   private final Map<Scope, Integer> scopes = new HashMap<>();
   private final Map<Resource, Integer> resources = new HashMap<>();
-  private int level;
+  private int depth;
 
-  /** Starts with the room that typical spans need. */
+  /** Sizes the buffers for typical spans. */
   private BatchWriter(int spans) {
     super(HEADER_BYTES + Math.min(spans, 8_192) * 128);
     this.strings = new HashMap<>(Math.min(spans, 8_192) * 2);
   }
 
-  /** The body of a frame; several if the batch exceeds the maximum length. */
+  /** Encodes a batch as one frame body, or as several if it exceeds the maximum frame size. */
   static List<byte[]> bodies(List<Span> batch) {
     byte[] body = write(batch);
     if (body.length <= WriteAheadLog.FORMAT.maxBodyBytes()) {
@@ -169,7 +169,7 @@ final class BatchWriter extends ByteWriter {
   }
 
   private void value(AttributeValue value) {
-    if (++level > AttributeValue.MAX_LEVELS) {
+    if (++depth > AttributeValue.MAX_LEVELS) {
       throw new IllegalArgumentException(
           "a value has more than " + AttributeValue.MAX_LEVELS + " levels; flatten it");
     }
@@ -178,12 +178,12 @@ final class BatchWriter extends ByteWriter {
       string(text.value());
     } else if (value instanceof AttributeValue.BoolValue bool) {
       int8(bool.value() ? 2 : 1);
-    } else if (value instanceof AttributeValue.LongValue whole) {
+    } else if (value instanceof AttributeValue.LongValue longValue) {
       int8(3);
-      zigzag(whole.value());
-    } else if (value instanceof AttributeValue.DoubleValue real) {
+      zigzag(longValue.value());
+    } else if (value instanceof AttributeValue.DoubleValue doubleValue) {
       int8(4);
-      int64(Double.doubleToRawLongBits(real.value()));
+      int64(Double.doubleToRawLongBits(doubleValue.value()));
     } else if (value instanceof AttributeValue.BytesValue raw) {
       int8(5);
       string(raw.base64());
@@ -191,12 +191,12 @@ final class BatchWriter extends ByteWriter {
       int8(6);
       varint(list.values().size());
       list.values().forEach(this::value);
-    } else if (value instanceof AttributeValue.MapValue group) {
+    } else if (value instanceof AttributeValue.MapValue map) {
       int8(7);
-      attributes(group.entries());
+      attributes(map.entries());
     } else {
       int8(8);
     }
-    level--;
+    depth--;
   }
 }

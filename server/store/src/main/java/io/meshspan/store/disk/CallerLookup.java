@@ -15,14 +15,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the callers of a memtable's spans whose parent is elsewhere. Queries for the same trace
- * mostly follow each other.
+ * Resolves the parents of a memtable's spans across all sources. Caches the last trace, because
+ * lookups for one trace are consecutive.
  */
 final class CallerLookup {
   private final List<TraceSource> sources;
   private final ServiceCallObserver observer;
   private final BlockCache cache = new BlockCache();
-  private Optional<TraceId> last = Optional.empty();
+  private Optional<TraceId> cachedTrace = Optional.empty();
   private final Map<SpanId, Set<String>> callers = new HashMap<>();
 
   CallerLookup(List<TraceSource> sources, ServiceCallObserver observer) {
@@ -30,14 +30,14 @@ final class CallerLookup {
     this.observer = observer;
   }
 
-  /** Passes the calls of a span with this parent on to the observer. */
-  Next see(TraceId trace, SpanId parent, Resource callee) {
-    if (!last.equals(Optional.of(trace))) {
+  /** Reports one call for each distinct caller that has a span with the id {@code parent}. */
+  Next reportCalls(TraceId trace, SpanId parent, Resource callee) {
+    if (!cachedTrace.equals(Optional.of(trace))) {
       callers.clear();
       for (TraceSource source : sources) {
         source.resourcesOf(trace, cache, this::add);
       }
-      last = Optional.of(trace);
+      cachedTrace = Optional.of(trace);
     }
     for (String caller : callers.getOrDefault(parent, Set.of())) {
       if (observer.accept(caller, observer.nameOf(callee)) == Next.STOP) {

@@ -4,7 +4,7 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.BlockCache;
 import io.meshspan.store.segment.Segment;
-import io.meshspan.store.segment.SegmentHistory;
+import io.meshspan.store.segment.SegmentLineage;
 import io.meshspan.store.segment.SegmentWriter;
 import io.meshspan.store.segment.TracePart;
 import java.io.IOException;
@@ -24,26 +24,26 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** Merges small segments and drops expired ones. Thread-safe. */
 final class Compaction {
-  /** How many segments of the same hour and level are merged. */
-  static final int MERGED_SEGMENTS = 16;
+  /** The number of segments of one hour and level that are merged into one. */
+  static final int MERGE_FACTOR = 16;
 
   // Limits of a merged segment; they bound the memory for writing it.
   private static final long MAX_BYTES = 512L << 20;
   private static final long MAX_SPANS = 1L << 22;
-  private static final long MAX_TABLES_WEIGHT = 256L << 20;
+  private static final long MAX_TABLES_HEAP_BYTES = 256L << 20;
 
   private final AtomicReference<Snapshot> snapshot;
   private final SegmentFiles files;
   private final Retention retention;
   private final Clock clock;
   private final long maxBytes;
-  private final ReentrantLock running = new ReentrantLock();
+  private final ReentrantLock lock = new ReentrantLock();
   private final Set<Long> unmergeable = new HashSet<>();
   private volatile boolean isStopped;
   private volatile String error = "";
 
   /**
-   * A compaction that merges nothing yet.
+   * Creates the compaction of a store.
    *
    * @param maxSegmentBytes the maximum size of a merged segment
    */
@@ -60,7 +60,7 @@ final class Compaction {
     this.maxBytes = Math.min(MAX_BYTES, maxSegmentBytes);
   }
 
-  /** Why the last run failed; "" if it succeeded. */
+  /** The error of the last run; "" if it succeeded. */
   String error() {
     return error;
   }
@@ -70,29 +70,29 @@ final class Compaction {
     isStopped = true;
   }
 
-  /** Drops and merges what is due. Returns at once if another thread does. */
+  /** Applies retention, then merges segments. Returns immediately if another thread is doing so. */
   void run() {
-    if (!running.tryLock()) {
+    if (!lock.tryLock()) {
       return;
     }
     try {
       expire();
-      List<Segment> parts = mergeable();
-      while (!parts.isEmpty() && !isStopped) {
-        replace(parts, List.of(merge(parts)));
-        parts = mergeable();
+      List<Segment> inputs = mergeable();
+      while (!inputs.isEmpty() && !isStopped) {
+        replace(inputs, List.of(merge(inputs)));
+        inputs = mergeable();
       }
       error = "";
     } catch (IOException | RuntimeException | Error e) {
       error = "segments could not be merged or dropped: " + e;
     } finally {
-      running.unlock();
+      lock.unlock();
     }
   }
 
   /** Drops the segments that exceed retention, oldest first. */
   void expire() {
-    running.lock();
+    lock.lock();
     try {
       Instant oldest = clock.instant().minus(retention.age());
       List<Segment> segments = snapshot.get().segments();
@@ -107,14 +107,14 @@ final class Compaction {
       }
       replace(expired, List.of());
     } finally {
-      running.unlock();
+      lock.unlock();
     }
   }
 
-  private void replace(List<Segment> replaced, List<Segment> by) {
+  private void replace(List<Segment> replaced, List<Segment> replacements) {
     if (!replaced.isEmpty()) {
       synchronized (snapshot) {
-        snapshot.updateAndGet(current -> current.replace(replaced, by));
+        snapshot.updateAndGet(current -> current.replace(replaced, replacements));
       }
       replaced.forEach(files::delete);
     }
@@ -125,10 +125,10 @@ final class Compaction {
     Map<String, List<Segment>> groups = new LinkedHashMap<>();
     for (Segment segment : snapshot.get().segments()) {
       if (isMergeable(segment)) {
-        String hourAndLevel = segment.path().getParent() + "/" + segment.history().level();
+        String hourAndLevel = segment.path().getParent() + "/" + segment.lineage().level();
         List<Segment> group = groups.computeIfAbsent(hourAndLevel, any -> new ArrayList<>());
         group.add(segment);
-        if (group.size() == MERGED_SEGMENTS) {
+        if (group.size() == MERGE_FACTOR) {
           return group;
         }
       }
@@ -137,60 +137,61 @@ final class Compaction {
   }
 
   private boolean isMergeable(Segment segment) {
-    return segment.bytes() <= maxBytes / MERGED_SEGMENTS
-        && segment.spans() <= MAX_SPANS / MERGED_SEGMENTS
-        && segment.tablesWeight() <= MAX_TABLES_WEIGHT / MERGED_SEGMENTS
-        && segment.damagedBlocks().isEmpty() // stays, for repair
+    return segment.bytes() <= maxBytes / MERGE_FACTOR
+        && segment.spans() <= MAX_SPANS / MERGE_FACTOR
+        && segment.tablesHeapBytes() <= MAX_TABLES_HEAP_BYTES / MERGE_FACTOR
+        && segment.damagedBlocks().isEmpty() // kept for repair
         && !unmergeable.contains(segment.number());
   }
 
-  private Segment merge(List<Segment> parts) throws IOException {
+  private Segment merge(List<Segment> inputs) throws IOException {
     try {
-      return files.write(parts.get(0).path().getParent(), writer -> merge(parts, writer));
+      return files.write(inputs.get(0).path().getParent(), writer -> merge(inputs, writer));
     } catch (RuntimeException | Error e) {
-      // It would fail again each time.
-      parts.forEach(part -> unmergeable.add(part.number()));
+      // Not an I/O error, so a retry would fail in the same way.
+      inputs.forEach(part -> unmergeable.add(part.number()));
       throw e;
     }
   }
 
-  private SegmentHistory merge(List<Segment> parts, SegmentWriter writer) throws IOException {
-    PriorityQueue<Turn> turns =
-        new PriorityQueue<>(Comparator.comparing((Turn turn) -> turn.part.position()).reversed());
-    parts.forEach(part -> addNext(part.oldestFirst(), turns));
+  private SegmentLineage merge(List<Segment> inputs, SegmentWriter writer) throws IOException {
+    PriorityQueue<Cursor> cursors =
+        new PriorityQueue<>(
+            Comparator.comparing((Cursor cursor) -> cursor.part.position()).reversed());
+    inputs.forEach(part -> addNext(part.oldestFirst(), cursors));
     BlockCache cache = new BlockCache();
-    Set<TraceId> inSeveral = new HashSet<>();
-    while (!turns.isEmpty()) {
-      Turn turn = turns.poll();
-      TraceId id = turn.part.id();
-      List<Span> spans = turn.part.spans().get();
-      addNext(turn.rest, turns);
-      if (TraceParts.count(parts, id) == 1) {
+    Set<TraceId> joinedTraces = new HashSet<>();
+    while (!cursors.isEmpty()) {
+      Cursor cursor = cursors.poll();
+      TraceId id = cursor.part.id();
+      List<Span> spans = cursor.part.spans().get();
+      addNext(cursor.rest, cursors);
+      if (TraceParts.count(inputs, id) == 1) {
         writer.add(id, spans);
-      } else if (inSeveral.add(id)) {
-        writer.add(id, TraceParts.join(parts, id, cache));
+      } else if (joinedTraces.add(id)) {
+        writer.add(id, TraceParts.join(inputs, id, cache));
       }
     }
-    if (parts.stream().anyMatch(each -> !each.damagedBlocks().isEmpty())) {
+    if (inputs.stream().anyMatch(each -> !each.damagedBlocks().isEmpty())) {
       throw new IOException("a segment is damaged; it and those beside it are not merged");
     }
     List<Segment> others = new ArrayList<>(snapshot.get().segments());
-    others.removeAll(parts);
-    return new SegmentHistory(
-        parts.stream().mapToLong(each -> each.history().tracesBegun()).sum(),
-        parts.get(0).history().level() + 1,
-        parts.stream().map(Segment::number).toList(),
-        Snapshot.revisedTraces(parts)
+    others.removeAll(inputs);
+    return new SegmentLineage(
+        inputs.stream().mapToLong(each -> each.lineage().newTraces()).sum(),
+        inputs.get(0).lineage().level() + 1,
+        inputs.stream().map(Segment::number).toList(),
+        Snapshot.revisedTraces(inputs)
             .filter(id -> others.stream().anyMatch(each -> each.partsOf(id) > 0))
             .toList());
   }
 
-  private static void addNext(Iterator<TracePart> rest, PriorityQueue<Turn> turns) {
+  private static void addNext(Iterator<TracePart> rest, PriorityQueue<Cursor> cursors) {
     if (rest.hasNext()) {
-      turns.add(new Turn(rest.next(), rest));
+      cursors.add(new Cursor(rest.next(), rest));
     }
   }
 
-  /** The next part of a segment, and those behind it. */
-  private record Turn(TracePart part, Iterator<TracePart> rest) {}
+  /** The current trace part of a segment, and an iterator over the remaining ones. */
+  private record Cursor(TracePart part, Iterator<TracePart> rest) {}
 }

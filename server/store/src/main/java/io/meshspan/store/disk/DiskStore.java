@@ -24,20 +24,20 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /**
- * A store on disk. Acknowledged spans survive a kill of the process; only the most recent ones are
- * also in memory. Thread-safe.
+ * The embedded, log-structured store. Acknowledged spans survive a kill of the process; only the
+ * most recent spans are held in memory. Thread-safe.
  *
  * <pre>{@code
  * try (DiskStore store = DiskStore.open(directory, DiskStoreOptions.standard())) {
- *   store.append(batch); // Stored: it is safe
+ *   store.append(batch); // durable once this returns Stored
  * }
  * }</pre>
  *
- * <p>Spans are found once they are in the log. If the disk accepts no more, batches are refused as
- * {@link Reason#FULL} and may be sent again; queries still work.
+ * <p>Spans are visible once they are in the log. If the disk is full, batches are refused with
+ * {@link Reason#FULL} and may be retried; queries still work.
  */
 public final class DiskStore extends SnapshotQueries {
-  /** A segment takes at most this part of the bytes and the age that retention allows. */
+  /** A segment covers at most 1/{@code MIN_SEGMENTS} of the retention's size and age. */
   static final int MIN_SEGMENTS = 8;
 
   /** How long a batch waits for the flush of a memtable before it is refused. */
@@ -95,7 +95,7 @@ public final class DiskStore extends SnapshotQueries {
   }
 
   /**
-   * Opens or creates a directory and reads its logs.
+   * Opens or creates a store, and replays its write-ahead logs.
    *
    * @throws IOException if another store has it open, if it cannot be read or written, or if a
    *     newer Meshspan wrote it
@@ -146,12 +146,12 @@ public final class DiskStore extends SnapshotQueries {
     }
   }
 
-  /** What was read when the store was opened. */
+  /** The result of recovery when the store was opened. */
   public Recovery recovery() {
     return recovery;
   }
 
-  /** Why the disk cannot be written; empty if it can. */
+  /** The current error of logging, flushing or compaction; empty if there is none. */
   public Optional<String> writeError() {
     return Stream.of(commits.error(), compaction.error())
         .filter(error -> !error.isEmpty())
@@ -204,13 +204,13 @@ public final class DiskStore extends SnapshotQueries {
 
   /** Writes frozen memtables as segments and deletes their logs. */
   private void flush() {
-    // Checked again after the lock is released: a memtable may be frozen in between.
+    // Rechecked after the lock is released: another memtable may have been frozen meanwhile.
     while (!snapshot().frozen().isEmpty() && flushing.tryLock()) {
       String error = "";
       try {
         MemTable frozen = snapshot().frozen().get(0);
         long lastLog = commits.lastFrozenLog();
-        // A memtable of duplicates and refused spans is empty.
+        // A memtable is empty if it received only duplicates and rejected spans.
         List<Segment> written = frozen.isEmpty() ? List.of() : List.of(segments.write(frozen));
         synchronized (snapshot) {
           snapshot.updateAndGet(current -> current.flushed(written));
@@ -234,7 +234,9 @@ public final class DiskStore extends SnapshotQueries {
     compaction.run();
   }
 
-  /** Retries what failed, and flushes, merges and drops what is due. */
+  /**
+   * Periodic maintenance: retries failed deletes and writes, flushes an old memtable, and compacts.
+   */
   void maintain() {
     deletes.retry();
     commits.maintain();
@@ -252,7 +254,7 @@ public final class DiskStore extends SnapshotQueries {
 
   @Override
   public void close() {
-    compaction.stop(); // first, since a flush is followed by merges
+    compaction.stop(); // first, because a flush triggers merges
     if (commits.close()) {
       tasks.close();
       try {

@@ -6,9 +6,9 @@ import static java.util.Objects.requireNonNull;
  * The options of a store on disk.
  *
  * @param spansPerTrace further spans of a trace are rejected
- * @param memTableSpans how many spans a memtable has when it is written as a segment; memory and
- *     log hold up to twice as many
- * @param memTableBytes the estimated heap usage at which it is written; at most {@link
+ * @param memTableSpans the number of spans at which a memtable is flushed; memory and log hold up
+ *     to twice as many
+ * @param memTableBytes the estimated heap usage at which it is flushed; at most {@link
  *     #MAX_MEMTABLE_BYTES}
  */
 public record DiskStoreOptions(
@@ -17,7 +17,7 @@ public record DiskStoreOptions(
     Retention retention,
     int memTableSpans,
     long memTableBytes) {
-  /** A memtable's segment is mapped as a whole, which bounds its size. */
+  /** A segment is mapped as one buffer, which limits the size of a memtable. */
   public static final long MAX_MEMTABLE_BYTES = 1L << 30;
 
   public DiskStoreOptions {
@@ -35,9 +35,9 @@ public record DiskStoreOptions(
   /** Syncs every batch; memtables of 65,536 spans or an eighth of the JVM's maximum heap. */
   public static DiskStoreOptions standard() {
     long share = Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 8);
-    long headBytes = Math.min(share, MAX_MEMTABLE_BYTES);
+    long memTableBytes = Math.min(share, MAX_MEMTABLE_BYTES);
     return new DiskStoreOptions(
-        100_000, new Durability.Sync(), Retention.standard(), 1 << 16, headBytes);
+        100_000, new Durability.Sync(), Retention.standard(), 1 << 16, memTableBytes);
   }
 
   public DiskStoreOptions with(Durability other) {
@@ -48,8 +48,8 @@ public record DiskStoreOptions(
     return new DiskStoreOptions(spansPerTrace, durability, other, memTableSpans, memTableBytes);
   }
 
-  public DiskStoreOptions spansPerTrace(int most) {
-    return new DiskStoreOptions(most, durability, retention, memTableSpans, memTableBytes);
+  public DiskStoreOptions spansPerTrace(int max) {
+    return new DiskStoreOptions(max, durability, retention, memTableSpans, memTableBytes);
   }
 
   public DiskStoreOptions memTableSpans(int spans) {

@@ -4,12 +4,14 @@ import java.time.Duration;
 
 /** When a batch is acknowledged. */
 public sealed interface Durability {
-  /** After a sync, so that it survives a power failure. Concurrent batches share one sync. */
+  /**
+   * After an fsync, so that the batch survives a power failure. Concurrent batches share one fsync.
+   */
   record Sync() implements Durability {}
 
   /**
-   * After a write, so that it survives a kill of the process. A power failure may lose what came
-   * since the last sync.
+   * After the write, so that the batch survives a kill of the process. A power failure may lose the
+   * batches since the last fsync.
    *
    * @param every the time between two syncs, at least a millisecond
    */

@@ -20,11 +20,14 @@ import java.util.concurrent.atomic.AtomicReference;
  * sync share the next one. Thread-safe.
  */
 final class GroupCommit {
-  /** Fewer spans are read from the log quickly, and would make a poorly compressed segment. */
+  /**
+   * A smaller memtable is not flushed on close: its log replays quickly, and its segment would
+   * compress poorly.
+   */
   static final int MIN_FLUSHED_ON_CLOSE = 8_192;
 
-  /** The log may take this many times the memtable's size: it also has duplicates. */
-  private static final long LOG_TO_MEMTABLE = 2;
+  /** The log may grow to this multiple of the memtable's size, because it also holds duplicates. */
+  private static final long MAX_LOG_TO_MEMTABLE_RATIO = 2;
 
   private final AtomicReference<Snapshot> snapshot;
   private final DiskStoreOptions options;
@@ -33,7 +36,7 @@ final class GroupCommit {
   private final Clock clock;
   private final WriteAheadLog log;
   private final Runnable flush;
-  private final BlockingQueue<Waiting> queue = new LinkedBlockingQueue<>();
+  private final BlockingQueue<PendingBatch> queue = new LinkedBlockingQueue<>();
 
   // Guarded by this.
   private long loggedBytes; // for the active memtable
@@ -45,12 +48,12 @@ final class GroupCommit {
   private volatile String flushError = "";
 
   /**
-   * Continues with the active memtable, which may have spans of earlier logs.
+   * Creates a committer for the active memtable, which may hold replayed spans.
    *
    * @param memTableBytes the estimated size at which a memtable is frozen
-   * @param loggedBytes the size of the earlier logs
+   * @param loggedBytes the size of the replayed logs
    * @param firstArrival when their first span arrived; {@link Instant#MAX} if there is none
-   * @param flush starts to write a frozen memtable in the background
+   * @param flush starts flushing a frozen memtable in the background
    */
   GroupCommit(
       AtomicReference<Snapshot> snapshot,
@@ -74,7 +77,7 @@ final class GroupCommit {
   }
 
   AppendOutcome append(List<Span> spans) {
-    Waiting batch = new Waiting(spans, BatchWriter.bodies(spans));
+    PendingBatch batch = new PendingBatch(spans, BatchWriter.bodies(spans));
     queue.add(batch);
     synchronized (this) {
       awaitFlush();
@@ -101,7 +104,7 @@ final class GroupCommit {
   }
 
   private void commit() {
-    List<Waiting> batches = new ArrayList<>();
+    List<PendingBatch> batches = new ArrayList<>();
     queue.drainTo(batches);
     try {
       if (!isClosed && !isFull(2)) {
@@ -110,7 +113,7 @@ final class GroupCommit {
                 batches.stream().flatMap(batch -> batch.bodies.stream()).toList(),
                 options.durability());
         logError = "";
-        for (Waiting batch : batches) {
+        for (PendingBatch batch : batches) {
           synchronized (snapshot) {
             batch.outcome = snapshot.get().append(batch.spans);
           }
@@ -122,8 +125,8 @@ final class GroupCommit {
     } catch (IOException e) {
       logError = "the log cannot be written: " + e.getMessage();
     } finally {
-      // Whatever fails, all callers get an outcome. Spans that they send again are not duplicated.
-      for (Waiting batch : batches) {
+      // Every caller gets an outcome, whatever failed. A retry is safe: spans are deduplicated.
+      for (PendingBatch batch : batches) {
         if (batch.outcome == null) {
           batch.outcome = new Refused(isClosed ? Reason.CLOSED : Reason.FULL);
         }
@@ -132,11 +135,11 @@ final class GroupCommit {
     freezeIfFull();
   }
 
-  private boolean isFull(int times) {
+  private boolean isFull(int factor) {
     MemTable active = snapshot.get().active();
-    return active.spans() >= (long) times * options.memTableSpans()
-        || active.weight() >= times * memTableBytes
-        || loggedBytes >= LOG_TO_MEMTABLE * times * memTableBytes;
+    return active.spans() >= (long) factor * options.memTableSpans()
+        || active.heapBytes() >= factor * memTableBytes
+        || loggedBytes >= MAX_LOG_TO_MEMTABLE_RATIO * factor * memTableBytes;
   }
 
   /** Freezes the active memtable if it is full and the previous one was flushed. */
@@ -162,15 +165,15 @@ final class GroupCommit {
     }
   }
 
-  /** The last log with spans of the frozen memtable. */
+  /** The number of the last log that has spans of the frozen memtable. */
   synchronized long lastFrozenLog() {
     return lastFrozenLog;
   }
 
   /**
-   * Continues after a flush.
+   * Called when a flush ends. Wakes the appends that wait for it.
    *
-   * @param error why it failed; "" if it succeeded
+   * @param error the flush's error; "" if it succeeded
    */
   synchronized void flushed(String error) {
     flushError = error;
@@ -178,7 +181,10 @@ final class GroupCommit {
     notifyAll();
   }
 
-  /** Freezes a memtable with spans that retention would otherwise keep too long. */
+  /**
+   * Retries a failed log, and freezes a memtable that is full or old. Retention only deletes
+   * segments, so old spans must be flushed.
+   */
   synchronized void maintain() {
     if (!logError.isEmpty() && !isClosed) {
       retryLog();
@@ -189,7 +195,7 @@ final class GroupCommit {
     }
   }
 
-  /** Clients may wait for the error to clear before they send more. */
+  /** Probes the log with an empty batch: clients may send nothing until the error clears. */
   private void retryLog() {
     try {
       log.write(BatchWriter.bodies(List.of()), new Durability.Sync());
@@ -207,14 +213,14 @@ final class GroupCommit {
     }
   }
 
-  /** Why spans cannot be written; "" if they can. */
+  /** The current log or flush error; "" if there is none. */
   String error() {
     return logError.isEmpty() ? flushError : logError;
   }
 
   /**
    * Refuses all further batches, and starts to flush a large memtable, so that the next start need
-   * not read its log. Returns false if it was closed before.
+   * not replay its log. Returns false if it was already closed.
    */
   synchronized boolean close() {
     if (isClosed) {
@@ -233,12 +239,12 @@ final class GroupCommit {
   }
 
   /** A batch and, once it is committed, its outcome. */
-  private static final class Waiting {
+  private static final class PendingBatch {
     private final List<Span> spans;
     private final List<byte[]> bodies;
     private AppendOutcome outcome;
 
-    Waiting(List<Span> spans, List<byte[]> bodies) {
+    PendingBatch(List<Span> spans, List<byte[]> bodies) {
       this.spans = spans;
       this.bodies = bodies;
     }

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 final class LogReader {
   private LogReader() {}
 
-  /** Passes on all readable batches and returns the parts that were skipped. */
+  /** Passes each readable batch to a consumer and returns the byte ranges that were skipped. */
   static List<Skipped> replay(Path path, Consumer<List<Span>> batches) throws IOException {
     List<Skipped> skipped = new ArrayList<>();
     String name = String.valueOf(path.getFileName());

@@ -47,22 +47,22 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Recent spans, which are in the log but in no segment yet. One writer at a time; readers take no
- * lock and see each trace as it was between two batches.
+ * The in-memory table of spans that are in the log but not yet in a segment. One writer at a time.
+ * Readers take no lock, and a batch changes each trace atomically for them.
  */
 final class MemTable implements TraceSource {
-  /** The heap usage of the identity of a span that is in another source. */
-  private static final long KNOWN_SPAN_BYTES = 64;
+  /** The heap usage of remembering the identity of a span in another source. */
+  private static final long IDENTITY_BYTES = 64;
 
   private final ConcurrentSkipListMap<TracePosition, MemTableTrace> newestFirst =
       new ConcurrentSkipListMap<>();
   private final Map<TraceId, MemTableTrace> byId = new ConcurrentHashMap<>();
   private final Set<ServiceOperation> operations = ConcurrentHashMap.newKeySet();
   private final MemTableRollups rollups = new MemTableRollups();
-  private final TextIndex texts = new TextIndex();
+  private final MemTableIndex texts = new MemTableIndex();
   private final int spansPerTrace;
 
-  /** Traces without spans here: all that came were duplicates or beyond the limit. */
+  /** Traces of other sources whose incoming spans were all duplicates or over the limit. */
   private final Map<TraceId, MemTableTrace> emptyTraces = new HashMap<>();
 
   /** The traces in which this memtable replaces a span of another source. */
@@ -74,17 +74,17 @@ final class MemTable implements TraceSource {
   private Resource lastResource;
   private volatile long spans;
   private volatile long traces;
-  private volatile long tracesBegun;
-  private long weight;
+  private volatile long newTraces;
+  private long heapBytes;
 
   MemTable(int spansPerTrace) {
     this.spansPerTrace = spansPerTrace;
   }
 
-  /** Adds a batch without duplicates of spans that are here or in other sources. */
-  AppendOutcome.Stored append(List<Span> batch, Collection<? extends TraceSource> elsewhere) {
+  /** Adds a batch, skipping spans that are already here or in another source. */
+  AppendOutcome.Stored append(List<Span> batch, Collection<? extends TraceSource> otherSources) {
     try {
-      return appendByTrace(batch, elsewhere);
+      return appendByTrace(batch, otherSources);
     } catch (RuntimeException | Error e) { // such as an OutOfMemoryError, after some of the spans
       rollups.discard();
       throw e;
@@ -92,7 +92,7 @@ final class MemTable implements TraceSource {
   }
 
   private AppendOutcome.Stored appendByTrace(
-      List<Span> batch, Collection<? extends TraceSource> elsewhere) {
+      List<Span> batch, Collection<? extends TraceSource> otherSources) {
     Map<TraceId, List<Span>> byTrace =
         batch.stream().collect(groupingBy(Span::traceId, LinkedHashMap::new, toList()));
     List<Span> added = new ArrayList<>(batch.size());
@@ -101,7 +101,7 @@ final class MemTable implements TraceSource {
     BlockCache cache = new BlockCache();
     for (Map.Entry<TraceId, List<Span>> entry : byTrace.entrySet()) {
       MemTableTrace known = byId.get(entry.getKey());
-      MemTableTrace trace = known == null ? begin(entry.getKey(), elsewhere, cache) : known;
+      MemTableTrace trace = known == null ? openTrace(entry.getKey(), otherSources, cache) : known;
       List<Span> fragments = new ArrayList<>(0);
       for (Span span : entry.getValue()) {
         if (span.fragment().isPresent()) {
@@ -110,7 +110,7 @@ final class MemTable implements TraceSource {
           if (trace.knownSpans() < spansPerTrace) {
             texts.add(span, trace.texts());
             trace.add(span);
-            weigh(span);
+            account(span);
             added.add(span);
           } else {
             rejected++;
@@ -120,7 +120,7 @@ final class MemTable implements TraceSource {
       if (fragments.isEmpty()) {
         publish(trace);
       } else {
-        mergeAndPublish(trace, fragments, merger, elsewhere);
+        mergeAndPublish(trace, fragments, merger, otherSources);
       }
     }
     rollups.add(added);
@@ -131,46 +131,46 @@ final class MemTable implements TraceSource {
       MemTableTrace trace,
       List<Span> fragments,
       FragmentMerger merger,
-      Collection<? extends TraceSource> elsewhere) {
+      Collection<? extends TraceSource> otherSources) {
     rollups.discard();
-    List<Span> stored = trace.withIdsOf(fragments, () -> TraceParts.join(elsewhere, trace.id()));
+    List<Span> stored = trace.withIdsOf(fragments, () -> TraceParts.join(otherSources, trace.id()));
     FragmentMerger.Change change =
         merger.merge(stored, fragments, spansPerTrace - trace.knownSpans());
     change.written().forEach(span -> texts.add(span, trace.texts()));
     trace.apply(change);
-    change.written().forEach(this::weigh);
+    change.written().forEach(this::account);
     if (!change.replaced().isEmpty()) {
       hasReplacedSpans = true;
     }
     long expected = spans + change.written().size() - change.replaced().size();
     publish(trace);
-    if (spans > expected) { // a replaced span was not here
+    if (spans > expected) { // a replaced span is in another source
       revisedTraces.add(trace.id());
       TraceParts.hideReplaced(
-          Stream.<TraceSource>concat(Stream.of(this), elsewhere.stream()).toList(), trace.id());
+          Stream.<TraceSource>concat(Stream.of(this), otherSources.stream()).toList(), trace.id());
     }
   }
 
-  private MemTableTrace begin(
-      TraceId id, Collection<? extends TraceSource> elsewhere, BlockCache cache) {
+  private MemTableTrace openTrace(
+      TraceId id, Collection<? extends TraceSource> otherSources, BlockCache cache) {
     MemTableTrace empty = emptyTraces.get(id);
     if (empty != null) {
       return empty;
     }
-    List<Span> spansElsewhere = TraceParts.join(elsewhere, id, cache);
+    List<Span> spansElsewhere = TraceParts.join(otherSources, id, cache);
     MemTableTrace trace = new MemTableTrace(id, spansElsewhere);
     if (!spansElsewhere.isEmpty()) {
       emptyTraces.put(id, trace);
-      weight += spansElsewhere.size() * KNOWN_SPAN_BYTES;
+      heapBytes += spansElsewhere.size() * IDENTITY_BYTES;
     }
     return trace;
   }
 
   @SuppressWarnings("ReferenceEquality") // Only the same object takes no additional memory.
-  private void weigh(Span span) {
-    weight += SpanHeapUsage.of(span);
+  private void account(Span span) {
+    heapBytes += SpanHeapUsage.of(span);
     if (span.resource() == lastResource) {
-      weight -= SpanHeapUsage.ofShared(span);
+      heapBytes -= SpanHeapUsage.ofShared(span);
     }
     lastResource = span.resource();
     operations.add(operationOf(span));
@@ -180,10 +180,13 @@ final class MemTable implements TraceSource {
     return new ServiceOperation(span.service(), new Operation(span.name(), span.kind()));
   }
 
-  /** If memory runs out at any step, the next batch for the trace repeats it. */
+  /**
+   * Makes a trace's pending spans visible. After an OutOfMemoryError, the trace's next batch
+   * repeats this.
+   */
   private void publish(MemTableTrace trace) {
     long before = spans;
-    long begun = tracesBegun;
+    long begun = newTraces;
     spans = before + trace.publish();
     if (trace.isEmpty()) {
       return;
@@ -204,7 +207,7 @@ final class MemTable implements TraceSource {
     }
     if (old.isEmpty()) {
       traces = trace.number() + 1;
-      tracesBegun = begun + (trace.spansElsewhere() == 0 ? 1 : 0);
+      newTraces = begun + (trace.spansElsewhere() == 0 ? 1 : 0);
     }
   }
 
@@ -218,7 +221,7 @@ final class MemTable implements TraceSource {
     return spans == 0;
   }
 
-  /** Only for a frozen memtable. */
+  /** Must be called only after the memtable is frozen. */
   List<TraceId> revisedTraces() {
     return List.copyOf(revisedTraces);
   }
@@ -240,27 +243,27 @@ final class MemTable implements TraceSource {
     return hiddenSpans.keySet();
   }
 
-  /** How many traces had no span in another source when their first one came. */
-  long tracesBegun() {
-    return tracesBegun;
+  /** The number of traces that were in no other source when their first span arrived here. */
+  long newTraces() {
+    return newTraces;
   }
 
-  /** In nanoseconds since 1970. */
+  /** The earliest start of a trace, in nanoseconds since 1970. */
   OptionalLong earliestStart() {
     Map.Entry<TracePosition, MemTableTrace> last = newestFirst.lastEntry();
     return last == null ? OptionalLong.empty() : OptionalLong.of(last.getKey().startEpochNanos());
   }
 
   /** The estimated heap usage in bytes; only for the writer. */
-  long weight() {
-    return weight;
+  long heapBytes() {
+    return heapBytes;
   }
 
   Set<ServiceOperation> operations() {
     if (!hasReplacedSpans) {
       return operations;
     }
-    // An earlier version may have lacked its name, kind or service.
+    // Recomputed: a replaced version of a span may have had another name, kind or service.
     Set<ServiceOperation> current = new HashSet<>();
     forEachSpan(TimeRange.ALWAYS, span -> current.add(operationOf(span)));
     return current;
@@ -291,9 +294,9 @@ final class MemTable implements TraceSource {
     TracePosition newest =
         new TracePosition(
             filter.range().endEpochNanos(), new TraceId(Long.MIN_VALUE, Long.MIN_VALUE));
-    // The scan may have seen later traces already, in other sources.
+    // Skips traces added from now on: the scan may have visited them in other sources.
     long begun = traces;
-    Predicate<TextSignature> required = texts.requiredBy(filter.predicate());
+    Predicate<TraceBloomFilter> required = texts.requiredBy(filter.predicate());
     return new MemTableScan(
         newestFirst.tailMap(newest).values().iterator(),
         trace ->
@@ -304,7 +307,7 @@ final class MemTable implements TraceSource {
         shouldContinue);
   }
 
-  /** By first start, equal ones by descending id: in the order of a segment. */
+  /** The traces in segment order: by start, then by descending id. */
   Collection<MemTableTrace> oldestFirst() {
     return newestFirst.descendingMap().values();
   }

@@ -13,22 +13,22 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Predicate;
 
 /**
- * Lets a search skip the traces of a memtable that lack a string, by their {@link TextSignature}.
- * One writer, many readers.
+ * Lets a search skip the traces of a memtable that lack an attribute value, by their {@link
+ * TraceBloomFilter}. One writer, many readers.
  */
-final class TextIndex {
+final class MemTableIndex {
   private static final int KEY_BITS = 12;
 
   /**
-   * A bit for the hash of each key that signatures do not cover: it occurs in a resource or a
-   * scope, or has a value of another type.
+   * A hashed bit set of the keys that the Bloom filters do not cover: keys of resources and scopes,
+   * and keys with values that are not strings.
    */
-  private final AtomicLongArray otherKeys = new AtomicLongArray(1 << (KEY_BITS - 6));
+  private final AtomicLongArray unindexedKeys = new AtomicLongArray(1 << (KEY_BITS - 6));
 
   private Resource lastResource;
 
-  /** Adds a span to the signature of its trace, before it is published. */
-  void add(Span span, TextSignature to) {
+  /** Adds a span to its trace's Bloom filter. Must be called before the span is published. */
+  void add(Span span, TraceBloomFilter to) {
     add(span.attributes(), to);
     for (Event event : span.events()) {
       add(event.attributes(), to);
@@ -36,47 +36,47 @@ final class TextIndex {
     for (Link link : span.links()) {
       add(link.attributes(), to);
     }
-    addOthers(span.scope().attributes());
+    markAllUnindexed(span.scope().attributes());
     if (!span.resource().equals(lastResource)) {
-      addOthers(span.resource().attributes());
+      markAllUnindexed(span.resource().attributes());
       lastResource = span.resource();
     }
   }
 
-  private void add(List<Attribute> attributes, TextSignature to) {
+  private void add(List<Attribute> attributes, TraceBloomFilter to) {
     for (Attribute attribute : attributes) {
       if (attribute.value() instanceof AttributeValue.StringValue text) {
-        to.add(TextSignature.hash(attribute.key(), text.value()));
+        to.add(TraceBloomFilter.hash(attribute.key(), text.value()));
       } else {
-        addOther(attribute.key());
+        markUnindexed(attribute.key());
       }
     }
   }
 
-  private void addOthers(List<Attribute> attributes) {
+  private void markAllUnindexed(List<Attribute> attributes) {
     for (Attribute attribute : attributes) {
-      addOther(attribute.key());
+      markUnindexed(attribute.key());
     }
   }
 
-  private void addOther(String key) {
-    if (!isOther(key)) {
+  private void markUnindexed(String key) {
+    if (!isUnindexed(key)) {
       int bit = bit(key);
-      otherKeys.set(bit >>> 6, otherKeys.get(bit >>> 6) | 1L << bit);
+      unindexedKeys.set(bit >>> 6, unindexedKeys.get(bit >>> 6) | 1L << bit);
     }
   }
 
-  private boolean isOther(String key) {
+  private boolean isUnindexed(String key) {
     int bit = bit(key);
-    return (otherKeys.get(bit >>> 6) & 1L << bit) != 0;
+    return (unindexedKeys.get(bit >>> 6) & 1L << bit) != 0;
   }
 
   private static int bit(String key) {
     return (key.hashCode() * 0x9E3779B9) >>> (32 - KEY_BITS);
   }
 
-  /** What the signature of each trace with a matching span passes. */
-  Predicate<TextSignature> requiredBy(SpanPredicate test) {
+  /** Returns a test that passes the Bloom filter of every trace with a matching span. */
+  Predicate<TraceBloomFilter> requiredBy(SpanPredicate test) {
     if (test instanceof SpanPredicate.All all) {
       return allOf(all.of().stream().map(this::requiredBy).toList());
     } else if (test instanceof SpanPredicate.Any any) {
@@ -85,30 +85,30 @@ final class TextIndex {
       return requiredBy(related.self());
     } else if (test instanceof SpanPredicate.OnAttribute attribute
         && attribute.bound() instanceof ValueBound.TextIn in
-        && !isOther(attribute.key())) {
+        && !isUnindexed(attribute.key())) {
       return anyOf(in.texts().stream().map(text -> having(attribute.key(), text)).toList());
     }
-    return signature -> true;
+    return filter -> true;
   }
 
-  private static Predicate<TextSignature> having(String key, String text) {
-    long hash = TextSignature.hash(key, text);
-    return signature -> signature.mayContain(hash);
+  private static Predicate<TraceBloomFilter> having(String key, String text) {
+    long hash = TraceBloomFilter.hash(key, text);
+    return filter -> filter.mayContain(hash);
   }
 
-  private static Predicate<TextSignature> allOf(List<Predicate<TextSignature>> parts) {
-    return hasOutcome(parts, false).negate();
+  private static Predicate<TraceBloomFilter> allOf(List<Predicate<TraceBloomFilter>> parts) {
+    return anyReturns(parts, false).negate();
   }
 
-  private static Predicate<TextSignature> anyOf(List<Predicate<TextSignature>> parts) {
-    return hasOutcome(parts, true);
+  private static Predicate<TraceBloomFilter> anyOf(List<Predicate<TraceBloomFilter>> parts) {
+    return anyReturns(parts, true);
   }
 
-  private static Predicate<TextSignature> hasOutcome(
-      List<Predicate<TextSignature>> parts, boolean outcome) {
-    return signature -> {
-      for (Predicate<TextSignature> part : parts) {
-        if (part.test(signature) == outcome) {
+  private static Predicate<TraceBloomFilter> anyReturns(
+      List<Predicate<TraceBloomFilter>> parts, boolean outcome) {
+    return filter -> {
+      for (Predicate<TraceBloomFilter> part : parts) {
+        if (part.test(filter) == outcome) {
           return true;
         }
       }

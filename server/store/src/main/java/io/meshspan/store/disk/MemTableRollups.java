@@ -7,16 +7,16 @@ import io.meshspan.store.model.Span;
 import java.util.List;
 import java.util.Optional;
 
-/** The sums of a memtable's spans, kept up as they arrive. Thread-safe. */
+/** The rollups of a memtable, updated as spans arrive. Thread-safe. */
 final class MemTableRollups {
-  /** Span names that contain ids would have a sum for each span. */
+  /** Bounds memory: span names that contain ids would create a rollup per span. */
   static final int MAX_ROLLUPS = 4_096;
 
-  private SpanRollups sums = new SpanRollups(); // null once they are incomplete
+  private SpanRollups sums = new SpanRollups(); // null once discarded
   private long earliestStart = Long.MAX_VALUE;
   private long latestStart = Long.MIN_VALUE;
 
-  /** The sums at one moment, and the first and last start of their spans. */
+  /** A snapshot of the rollups, and the range of their spans' starts. */
   record State(List<SpanRollup> sums, TimeRange starts) {}
 
   synchronized void add(List<Span> spans) {
@@ -31,12 +31,12 @@ final class MemTableRollups {
     }
   }
 
-  /** For changes that sums cannot follow. */
+  /** Stops maintaining rollups, after a change that cannot be applied incrementally. */
   synchronized void discard() {
     sums = null;
   }
 
-  /** Empty if the spans have to be read. */
+  /** Empty if there are no rollups; the caller must then read the spans. */
   synchronized Optional<State> state() {
     return sums == null || sums.size() == 0
         ? Optional.empty()

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 
 /** The matching traces of a memtable. */
 final class MemTableScan implements Iterator<TracePart> {
-  /** Skipping a trace is much cheaper than asking whether to continue. */
+  /** Skipping a trace is much cheaper than calling {@code shouldContinue}. */
   private static final int TRACES_BETWEEN_CHECKS = 64;
 
   private final Iterator<MemTableTrace> traces;

@@ -33,23 +33,23 @@ final class MemTableTrace {
 
   private final TraceId id;
   private final List<Span.Identity> elsewhere;
-  private final TextSignature texts = new TextSignature();
+  private final TraceBloomFilter texts = new TraceBloomFilter();
   private long number;
 
   // Only for the writer.
   private final LongSet ids = new LongSet();
   private final List<Span> pending = new ArrayList<>(0);
-  private int sameIds;
+  private int repeatedIds;
   private boolean hasPendingVersions;
   private Optional<TracePosition> position = Optional.empty();
 
   private volatile State state = new State(new Span[4], 0, Long.MAX_VALUE, 0);
 
   /** Present once spans are hidden, which happens only after the memtable was frozen. */
-  private volatile Optional<List<Span>> withoutHidden = Optional.empty();
+  private volatile Optional<List<Span>> visibleSpans = Optional.empty();
 
   /**
-   * A trace without spans here.
+   * Creates an empty trace.
    *
    * @param elsewhere its spans in other sources
    */
@@ -57,13 +57,13 @@ final class MemTableTrace {
     this.id = id;
     this.elsewhere = elsewhere.stream().map(Span::identity).toList();
     for (Span span : elsewhere) {
-      know(span);
+      registerId(span);
     }
   }
 
-  private void know(Span span) {
+  private void registerId(Span span) {
     if (!ids.add(span.spanId().bits())) {
-      sameIds++;
+      repeatedIds++;
     }
   }
 
@@ -71,8 +71,8 @@ final class MemTableTrace {
     return id;
   }
 
-  /** Covers all spans that were published before. */
-  TextSignature texts() {
+  /** The Bloom filter of the string attributes of all published spans. */
+  TraceBloomFilter texts() {
     return texts;
   }
 
@@ -80,7 +80,7 @@ final class MemTableTrace {
     return state.size == 0;
   }
 
-  /** How many traces the memtable had before this one. */
+  /** The trace's sequence number in its memtable, from 0. */
   long number() {
     return number;
   }
@@ -90,14 +90,14 @@ final class MemTableTrace {
     number = before;
   }
 
-  /** How many spans were in other sources when the first one came. */
+  /** The number of spans that other sources had when this trace was opened. */
   int spansElsewhere() {
     return elsewhere.size();
   }
 
-  /** The number of spans here, in other sources and not published yet. */
+  /** The number of published, pending and other sources' spans. */
   int knownSpans() {
-    return ids.size() + sameIds;
+    return ids.size() + repeatedIds;
   }
 
   boolean isNew(Span span) {
@@ -118,7 +118,7 @@ final class MemTableTrace {
 
   /** Adds a span, which readers see after {@link #publish}. */
   void add(Span span) {
-    know(span);
+    registerId(span);
     pending.add(span);
   }
 
@@ -146,12 +146,12 @@ final class MemTableTrace {
   void apply(FragmentMerger.Change change) {
     hasPendingVersions |= !change.replaced().isEmpty();
     change.written().forEach(this::add);
-    sameIds -= change.replaced().size();
+    repeatedIds -= change.replaced().size();
   }
 
   /**
-   * Publishes the added spans, including those of an attempt that ran out of memory, and returns by
-   * how many spans the trace grew here.
+   * Publishes the pending spans, including those left by an attempt that ran out of memory. Returns
+   * the growth of the trace in this memtable.
    */
   int publish() {
     if (pending.isEmpty()) {
@@ -211,14 +211,14 @@ final class MemTableTrace {
 
   /** The published spans that are not hidden. */
   List<Span> visible() {
-    Optional<List<Span>> rest = withoutHidden;
+    Optional<List<Span>> rest = visibleSpans;
     return rest.isPresent() ? rest.get() : published();
   }
 
-  /** Hides the spans with these indexes into {@link #spans}, and no others. */
+  /** Replaces the set of hidden spans. The bits are indexes into {@link #spans}. */
   void hide(BitSet hidden) {
     List<Span> all = spans();
-    withoutHidden =
+    visibleSpans =
         hidden.isEmpty()
             ? Optional.empty()
             : Optional.of(
@@ -238,7 +238,7 @@ final class MemTableTrace {
   }
 
   /**
-   * Passes on the spans that start in the range and have a parent.
+   * Reports a call for each span that starts in the range and has a parent.
    *
    * @param known receives calls whose caller is known
    * @param unresolved receives all others
@@ -248,10 +248,10 @@ final class MemTableTrace {
     boolean isSimple = elsewhere.isEmpty() && spans.size() <= MAX_SEARCHED_SPANS;
     for (Span span : spans) {
       if (span.parent().isPresent() && range.contains(span.startEpochNanos())) {
-        Span parent = isSimple ? onlyWithId(spans, span.parent().get()) : null;
+        Span parent = isSimple ? findUnique(spans, span.parent().get()) : null;
         Next next =
             parent == null
-                ? unresolved.see(id, span.parent().get(), span.resource())
+                ? unresolved.reportCalls(id, span.parent().get(), span.resource())
                 : known.accept(known.nameOf(parent.resource()), known.nameOf(span.resource()));
         if (next == Next.STOP) {
           return Next.STOP;
@@ -262,7 +262,7 @@ final class MemTableTrace {
   }
 
   /** Null unless exactly one span has this id. */
-  private static Span onlyWithId(List<Span> spans, SpanId id) {
+  private static Span findUnique(List<Span> spans, SpanId id) {
     Span found = null;
     for (Span span : spans) {
       if (span.spanId().bits() == id.bits()) {

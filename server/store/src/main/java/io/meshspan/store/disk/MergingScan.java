@@ -22,32 +22,33 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Merges the parts of traces from all sources and visits complete traces, newest first. A source
- * sorts a part by its own first span; a trace that began earlier in another source is put back.
+ * A k-way merge of the trace parts of all sources, which visits complete traces, newest first. A
+ * source sorts each part by its own first span. If the complete trace starts earlier, it is
+ * requeued at that time.
  */
 final class MergingScan {
-  /** Marks a complete trace that was put back. */
+  /** Marks a complete trace that was requeued. */
   private static final Iterator<TracePart> COMPLETE = List.<TracePart>of().iterator();
 
   private final TraceSource active;
   private final TraceLocator locator;
   private final Queue<TraceSource> unopened;
-  private final PriorityQueue<Turn> turns =
-      new PriorityQueue<>(Comparator.comparing((Turn turn) -> turn.part.position()));
+  private final PriorityQueue<Cursor> cursors =
+      new PriorityQueue<>(Comparator.comparing((Cursor cursor) -> cursor.part.position()));
   private final BlockCache cache = new BlockCache();
   private final Set<TraceId> mayRepeat = new HashSet<>();
 
-  private MergingScan(Snapshot view) {
-    this.active = view.active();
-    this.locator = new TraceLocator(view);
+  private MergingScan(Snapshot snapshot) {
+    this.active = snapshot.active();
+    this.locator = new TraceLocator(snapshot);
     this.unopened =
-        view.sources().stream()
+        snapshot.sources().stream()
             .sorted(Comparator.comparingLong(TraceSource::latestPartStart).reversed())
             .collect(Collectors.toCollection(ArrayDeque::new));
   }
 
-  static void run(Snapshot view, TraceFilter filter, TraceVisitor visitor) {
-    new MergingScan(view).run(filter, visitor);
+  static void run(Snapshot snapshot, TraceFilter filter, TraceVisitor visitor) {
+    new MergingScan(snapshot).run(filter, visitor);
   }
 
   /**
@@ -57,15 +58,15 @@ final class MergingScan {
   private boolean hasNext(TraceFilter filter, TraceVisitor visitor) {
     BooleanSupplier shouldContinue = () -> visitor.onIdle() == TraceVisitor.Next.CONTINUE;
     while (!unopened.isEmpty()
-        && (turns.isEmpty()
-            || unopened.peek().latestPartStart() >= turns.peek().part.startEpochNanos())) {
+        && (cursors.isEmpty()
+            || unopened.peek().latestPartStart() >= cursors.peek().part.startEpochNanos())) {
       if (!shouldContinue.getAsBoolean()) {
         return false;
       }
       TraceSource source = unopened.remove();
-      nextOf(source.newestFirst(filter, id -> isElsewhere(id, source), shouldContinue), source);
+      advance(source.newestFirst(filter, id -> isElsewhere(id, source), shouldContinue), source);
     }
-    return !turns.isEmpty() && shouldContinue.getAsBoolean();
+    return !cursors.isEmpty() && shouldContinue.getAsBoolean();
   }
 
   private boolean isElsewhere(TraceId id, TraceSource here) {
@@ -77,66 +78,68 @@ final class MergingScan {
     return false;
   }
 
-  private void nextOf(Iterator<TracePart> rest, TraceSource source) {
+  private void advance(Iterator<TracePart> rest, TraceSource source) {
     if (rest.hasNext()) {
-      turns.add(new Turn(rest.next(), source, rest));
+      cursors.add(new Cursor(rest.next(), source, rest));
     }
   }
 
   private void run(TraceFilter filter, TraceVisitor visitor) {
     while (hasNext(filter, visitor)) {
-      Turn turn = turns.poll();
-      if (turn.isComplete()) {
-        if (show(turn.part.id(), turn.part.spans().get(), filter, visitor)) {
+      Cursor cursor = cursors.poll();
+      if (cursor.isComplete()) {
+        if (visitorStopsAt(cursor.part.id(), cursor.part.spans().get(), filter, visitor)) {
           return;
         }
         continue;
       }
-      nextOf(turn.rest, turn.source);
-      TracePart part = turn.part;
+      advance(cursor.rest, cursor.source);
+      TracePart part = cursor.part;
       if (mayRepeat.contains(part.id())) {
         continue;
       }
-      List<Span> all = complete(turn);
+      List<Span> all = complete(cursor);
       long start = all.get(0).startEpochNanos();
       if (start < part.startEpochNanos()) {
-        turns.add(new Turn(new TracePart(part.id(), start, () -> all), turn.source, COMPLETE));
-      } else if (show(part.id(), all, filter, visitor)) {
+        cursors.add(
+            new Cursor(new TracePart(part.id(), start, () -> all), cursor.source, COMPLETE));
+      } else if (visitorStopsAt(part.id(), all, filter, visitor)) {
         return;
       }
     }
   }
 
-  private List<Span> complete(Turn turn) {
-    TraceId id = turn.part.id();
-    List<Span> here = turn.part.spans().get();
-    // A new earlier span moves a trace of the active memtable behind its current position.
-    if (turn.source == active) {
+  private List<Span> complete(Cursor cursor) {
+    TraceId id = cursor.part.id();
+    List<Span> here = cursor.part.spans().get();
+    // A late span with an earlier start moves a trace of the active memtable, so the scan may meet
+    // it again.
+    if (cursor.source == active) {
       mayRepeat.add(id);
     }
-    List<TraceSource> sources = locator.sourcesOf(id, turn.source);
+    List<TraceSource> sources = locator.sourcesOf(id, cursor.source);
     if (TraceParts.count(sources, id) <= 1) {
       return here;
     }
     mayRepeat.add(id);
     List<Span> all = new ArrayList<>();
     for (TraceSource source : sources) {
-      boolean isAllOfIt = source == turn.source && source.partsOf(id) == 1;
-      all.addAll(isAllOfIt ? here : source.spansOf(id, cache));
+      boolean isAlreadyRead = source == cursor.source && source.partsOf(id) == 1;
+      all.addAll(isAlreadyRead ? here : source.spansOf(id, cache));
     }
     SpanVersions.removeReplaced(all);
     all.sort(Trace.BY_START);
     return all;
   }
 
-  private static boolean show(
+  private static boolean visitorStopsAt(
       TraceId id, List<Span> spans, TraceFilter filter, TraceVisitor visitor) {
     Trace trace = new Trace(id, spans);
     return filter.matches(trace) && visitor.visit(trace) == TraceVisitor.Next.STOP;
   }
 
-  /** The next part of a source, and those behind it. */
-  private record Turn(TracePart part, TraceSource source, Iterator<TracePart> rest) {
+  /** The current trace part of a source, and an iterator over the remaining ones. */
+  private record Cursor(TracePart part, TraceSource source, Iterator<TracePart> rest) {
     boolean isComplete() {
       return rest == COMPLETE;
     }

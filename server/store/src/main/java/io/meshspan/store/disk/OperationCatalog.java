@@ -17,33 +17,33 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The operations of each service in a store. Most segments have the same ones, so it keeps those of
- * all segments together while the heap has room, and adds those of new segments. It starts again
- * when a segment is gone. Thread-safe.
+ * The operations of each service in a store. Most segments have the same operations, so their union
+ * is cached behind a soft reference. New segments are added to the cache; a removed segment
+ * invalidates it. Thread-safe.
  */
 final class OperationCatalog {
   private static final Comparator<Operation> BY_NAME =
       Comparator.comparing(Operation::name).thenComparing(Operation::kind);
 
-  private SoftReference<Known> known = new SoftReference<>(null);
+  private SoftReference<Union> cached = new SoftReference<>(null);
 
   /**
-   * What some segments have.
+   * The union of the operations of some segments.
    *
-   * @param segments their numbers
+   * @param segments the numbers of those segments
    */
-  private record Known(Set<Long> segments, Map<String, Set<Operation>> operations) {
-    Known() {
+  private record Union(Set<Long> segments, Map<String, Set<Operation>> operations) {
+    Union() {
       this(new HashSet<>(), new HashMap<>());
     }
   }
 
-  /** Sorted. */
+  /** All services, sorted. */
   synchronized List<String> services(Snapshot now) {
     return parts(now).flatMap(part -> part.keySet().stream()).distinct().sorted().toList();
   }
 
-  /** The operations of some services, sorted by name and kind. */
+  /** The operations of the accepted services, sorted by name and kind. */
   synchronized SortedMap<String, List<Operation>> of(Snapshot now, Predicate<String> services) {
     Map<String, Set<Operation>> all = new HashMap<>();
     parts(now)
@@ -58,22 +58,22 @@ final class OperationCatalog {
   }
 
   private Stream<Map<String, Set<Operation>>> parts(Snapshot now) {
-    // Which spans are hidden can change, so segments that have some are read each time.
+    // Segments with hidden spans are not cached, because the hidden set can change.
     Map<Boolean, List<Segment>> byHidden =
         now.segments().stream()
             .collect(Collectors.partitioningBy(each -> !each.tracesWithHiddenSpans().isEmpty()));
-    Map<String, Set<Operation>> changing = new HashMap<>();
-    byHidden.get(true).forEach(segment -> add(segment.operations(), changing));
-    now.memTables().forEach(memTable -> add(memTable.operations(), changing));
-    return Stream.of(update(byHidden.get(false)).operations, changing);
+    Map<String, Set<Operation>> uncached = new HashMap<>();
+    byHidden.get(true).forEach(segment -> add(segment.operations(), uncached));
+    now.memTables().forEach(memTable -> add(memTable.operations(), uncached));
+    return Stream.of(update(byHidden.get(false)).operations, uncached);
   }
 
-  private Known update(List<Segment> segments) {
-    Known current = known.get();
+  private Union update(List<Segment> segments) {
+    Union current = cached.get();
     Set<Long> numbers = segments.stream().map(Segment::number).collect(Collectors.toSet());
     if (current == null || !numbers.containsAll(current.segments)) {
-      current = new Known();
-      known = new SoftReference<>(current);
+      current = new Union();
+      cached = new SoftReference<>(current);
     }
     for (Segment segment : segments) {
       if (!current.segments.contains(segment.number())) {

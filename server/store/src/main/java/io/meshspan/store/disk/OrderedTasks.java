@@ -14,12 +14,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Runs the parts of a query on all cores, and passes their results on in order. */
+/** Runs the tasks of a query in parallel and delivers their results in order. */
 final class OrderedTasks {
   private static final int CORES = Runtime.getRuntime().availableProcessors();
 
-  /** Bounds the memory of one query, and keeps it from delaying others for long. */
-  private static final int MAX_AHEAD = CORES + 1;
+  /**
+   * The maximum number of tasks in flight. It bounds a query's memory and its share of the threads.
+   */
+  private static final int MAX_IN_FLIGHT = CORES + 1;
 
   /** Shared by all stores; idle threads end. */
   private static final ExecutorService THREADS = threads();
@@ -44,7 +46,7 @@ final class OrderedTasks {
   }
 
   /**
-   * Runs tasks until the reader stops. Throws what a task throws.
+   * Runs tasks until the reader stops. Rethrows a task's exception.
    *
    * @param tasksOf called on this thread, shortly before the tasks of a source are due
    * @param reader called on this thread
@@ -56,7 +58,7 @@ final class OrderedTasks {
     Deque<CompletableFuture<T>> running = new ArrayDeque<>();
     try {
       do {
-        while (running.size() < MAX_AHEAD && (!waiting.isEmpty() || rest.hasNext())) {
+        while (running.size() < MAX_IN_FLIGHT && (!waiting.isEmpty() || rest.hasNext())) {
           if (waiting.isEmpty()) {
             waiting.addAll(tasksOf.apply(rest.next()));
           } else {

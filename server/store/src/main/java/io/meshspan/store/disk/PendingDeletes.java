@@ -16,20 +16,20 @@ import java.util.Optional;
  * Deletes unneeded files as soon as the operating system permits. Thread-safe.
  *
  * <p>Windows refuses to delete files that are open or mapped, and a segment stays mapped until the
- * JVM collects it. Such a file gets an empty marker beside it, which makes the next opening ignore
- * it, and is deleted later.
+ * JVM collects it. Such a file gets an empty marker beside it, so that recovery ignores it, and is
+ * deleted later.
  */
 final class PendingDeletes {
   /** The suffix of a marker. */
   static final String MARKER = ".deleted";
 
-  private static final Duration BEFORE_COLLECTION = Duration.ofMinutes(1);
-  private static final Duration BEFORE_WARNING = Duration.ofMinutes(10);
+  private static final Duration GC_DELAY = Duration.ofMinutes(1);
+  private static final Duration WARNING_DELAY = Duration.ofMinutes(10);
 
   private final FileOperations disk;
   private final Clock clock;
   private final Map<Path, Instant> pending = new LinkedHashMap<>();
-  private Instant lastCollection = Instant.MIN;
+  private Instant lastGc = Instant.MIN;
 
   PendingDeletes(FileOperations disk, Clock clock) {
     this.disk = disk;
@@ -38,24 +38,24 @@ final class PendingDeletes {
 
   /** Deletes a file now or later, and then its directory if that is empty. */
   synchronized void delete(Path file) {
-    if (!isDeleted(file)) {
+    if (!tryDelete(file)) {
       pending.putIfAbsent(file, clock.instant());
     }
   }
 
   /** Tries the pending deletes again. */
   synchronized void retry() {
-    pending.keySet().removeIf(this::isDeleted);
-    // An idle JVM may not collect for days. One collection is enough: files that are still refused
+    pending.keySet().removeIf(this::tryDelete);
+    // An idle JVM may not collect for days. One GC is enough: files that are still locked
     // afterwards are open in another program.
-    Instant due = clock.instant().minus(BEFORE_COLLECTION);
-    if (pending.values().stream().anyMatch(at -> at.isAfter(lastCollection) && at.isBefore(due))) {
-      lastCollection = clock.instant();
+    Instant due = clock.instant().minus(GC_DELAY);
+    if (pending.values().stream().anyMatch(at -> at.isAfter(lastGc) && at.isBefore(due))) {
+      lastGc = clock.instant();
       System.gc();
     }
   }
 
-  private boolean isDeleted(Path file) {
+  private boolean tryDelete(Path file) {
     try {
       disk.delete(file);
       // Windows may accept the call and keep the file until it is closed everywhere.
@@ -75,7 +75,7 @@ final class PendingDeletes {
     try {
       Files.delete(directory);
     } catch (IOException e) {
-      // It has other files. An empty directory is harmless.
+      // The directory is not empty, or stays behind harmlessly.
     }
   }
 
@@ -106,17 +106,17 @@ final class PendingDeletes {
 
   /** Describes files whose deletion has failed for so long that a user must act. */
   synchronized Optional<String> warning() {
-    Instant due = clock.instant().minus(BEFORE_WARNING);
-    List<Path> refused =
+    Instant due = clock.instant().minus(WARNING_DELAY);
+    List<Path> overdue =
         pending.entrySet().stream()
             .filter(each -> each.getValue().isBefore(due))
             .map(Map.Entry::getKey)
             .toList();
-    return refused.isEmpty()
+    return overdue.isEmpty()
         ? Optional.empty()
         : Optional.of(
             "%s cannot be deleted (%d such files); close programs that have"
-                    .formatted(refused.get(0), refused.size())
+                    .formatted(overdue.get(0), overdue.size())
                 + " it open, or check its permissions");
   }
 }

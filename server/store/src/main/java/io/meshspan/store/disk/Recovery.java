@@ -3,7 +3,7 @@ package io.meshspan.store.disk;
 import java.util.List;
 
 /**
- * What was read when a store was opened.
+ * The result of recovery when a store is opened.
  *
  * @param spans the number of recovered spans
  * @param skipped unreadable parts, in the order of the files
@@ -17,7 +17,7 @@ public record Recovery(long spans, List<Skipped> skipped) {
    * An unreadable part of a file.
    *
    * @param file its name in the store's directory
-   * @param position of the first byte
+   * @param position the offset of its first byte
    * @param bytes its length
    */
   public record Skipped(String file, long position, long bytes) {}

@@ -3,9 +3,9 @@ package io.meshspan.store.disk;
 import java.time.Duration;
 
 /**
- * How long spans are kept, from their arrival: until either limit is reached. The oldest segment is
- * deleted once its newest span has expired, so its oldest may be kept longer by an eighth of the
- * age and an hour. On Windows a segment's file stays until the JVM has unmapped it.
+ * The retention limits, by age since arrival and by size. Whole segments are deleted, once their
+ * newest span has expired. A span may therefore outlive the age by an eighth of it plus an hour. On
+ * Windows a segment's file stays until the JVM has unmapped it.
  *
  * @param age at least a minute
  * @param bytes the maximum size of all segments; above zero

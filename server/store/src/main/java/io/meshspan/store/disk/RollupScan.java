@@ -13,17 +13,17 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Reads the sums of a range: those that a source has for complete minutes, and its spans for the
- * ends of the range, or if it has no sums.
+ * Reads the rollups of a time range. Whole minutes come from a source's precomputed rollups. The
+ * partial minutes at both ends, and sources without rollups, are aggregated from spans.
  *
- * @param storedSums receives the former
- * @param ofSpans receives the latter
+ * @param precomputed receives the precomputed rollups
+ * @param fromSpans aggregates the spans
  */
-record RollupScan(TimeRange range, Consumer<SpanRollup> storedSums, SpanRollups ofSpans) {
+record RollupScan(TimeRange range, Consumer<SpanRollup> precomputed, SpanRollups fromSpans) {
   /**
    * Reads all sources.
    *
-   * @param shouldContinue asked before each segment
+   * @param shouldContinue checked before each segment
    */
   void run(
       Snapshot now,
@@ -34,7 +34,7 @@ record RollupScan(TimeRange range, Consumer<SpanRollup> storedSums, SpanRollups 
           .rollups()
           .ifPresentOrElse(
               state -> add(memTable::rollUp, () -> Optional.of(state.sums()), state.starts()),
-              () -> memTable.rollUp(range, ofSpans));
+              () -> memTable.rollUp(range, fromSpans));
     }
     for (Segment segment : now.segments()) {
       if (shouldContinue.getAsBoolean()) {
@@ -62,21 +62,21 @@ record RollupScan(TimeRange range, Consumer<SpanRollup> storedSums, SpanRollups 
     Optional<List<SpanRollup>> minutes =
         firstMinute <= lastMinute ? stored.get() : Optional.empty();
     if (minutes.isEmpty()) {
-      rollUp.accept(new TimeRange(from, last), ofSpans);
+      rollUp.accept(new TimeRange(from, last), fromSpans);
       return;
     }
     for (SpanRollup rollup : minutes.get()) {
       if (rollup.epochMinute() >= firstMinute && rollup.epochMinute() <= lastMinute) {
-        storedSums.accept(rollup);
+        precomputed.accept(rollup);
       }
     }
     long endBefore = firstMinute * SpanRollup.MINUTE_NANOS;
     if (!coversStart && endBefore >= from) {
-      rollUp.accept(new TimeRange(from, endBefore), ofSpans);
+      rollUp.accept(new TimeRange(from, endBefore), fromSpans);
     }
     long startAfter = (lastMinute + 1) * SpanRollup.MINUTE_NANOS + 1;
     if (!coversEnd && startAfter <= last) {
-      rollUp.accept(new TimeRange(startAfter, last), ofSpans);
+      rollUp.accept(new TimeRange(startAfter, last), fromSpans);
     }
   }
 }

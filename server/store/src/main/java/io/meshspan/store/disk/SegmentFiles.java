@@ -4,7 +4,7 @@ import io.meshspan.log.FileOutput;
 import io.meshspan.store.disk.Recovery.Skipped;
 import io.meshspan.store.segment.DamagedSegmentException;
 import io.meshspan.store.segment.Segment;
-import io.meshspan.store.segment.SegmentHistory;
+import io.meshspan.store.segment.SegmentLineage;
 import io.meshspan.store.segment.SegmentWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +45,7 @@ final class SegmentFiles {
       try {
         Segment segment = Segment.open(path, StoreFiles.number(path));
         all.add(segment);
-        replaced.addAll(segment.history().replaces());
+        replaced.addAll(segment.lineage().replaces());
       } catch (DamagedSegmentException e) {
         String name = path.getParent().getFileName() + "/" + path.getFileName();
         skipped.add(new Skipped(name, 0, Files.size(path)));
@@ -56,7 +56,7 @@ final class SegmentFiles {
     return all;
   }
 
-  /** Writes the spans of a memtable; they then survive a power failure. */
+  /** Flushes a memtable to a new segment and syncs it. */
   Segment write(MemTable memTable) throws IOException {
     return write(
         files.hour(clock.instant()),
@@ -64,7 +64,7 @@ final class SegmentFiles {
           for (MemTableTrace trace : memTable.oldestFirst()) {
             writer.add(trace.id(), trace.spans());
           }
-          return new SegmentHistory(memTable.tracesBegun(), 0, List.of(), memTable.revisedTraces());
+          return new SegmentLineage(memTable.newTraces(), 0, List.of(), memTable.revisedTraces());
         });
   }
 
@@ -90,7 +90,7 @@ final class SegmentFiles {
 
   /** Adds traces to a segment. */
   interface Content {
-    SegmentHistory writeTo(SegmentWriter writer) throws IOException;
+    SegmentLineage writeTo(SegmentWriter writer) throws IOException;
   }
 
   void delete(Segment segment) {

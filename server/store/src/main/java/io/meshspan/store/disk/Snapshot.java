@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The sources of a store's spans at one moment. Each span is in exactly one of them.
+ * An immutable list of a store's sources: its memtables and segments. Each span is visible in
+ * exactly one of them.
  *
  * <p>{@link #append}, {@link #flushed} and {@link #replace} hide replaced versions of spans.
- * Callers hold the monitor of the store's reference to its snapshot, so that a new segment misses
- * none.
+ * Callers must synchronize on the store's snapshot reference, so that a new segment misses no
+ * hidden span.
  *
  * @param active the memtable that new spans are added to
  * @param frozen memtables that are being written as segments; at most one
@@ -34,7 +35,7 @@ record Snapshot(MemTable active, List<MemTable> frozen, List<Segment> segments, 
   }
 
   static Stream<TraceId> revisedTraces(List<Segment> segments) {
-    return segments.stream().flatMap(each -> each.history().revisedTraces().stream()).distinct();
+    return segments.stream().flatMap(each -> each.lineage().revisedTraces().stream()).distinct();
   }
 
   private Snapshot hidingReplaced(Stream<TraceId> traces) {
@@ -43,7 +44,7 @@ record Snapshot(MemTable active, List<MemTable> frozen, List<Segment> segments, 
     return this;
   }
 
-  /** Adds a batch to the active memtable, without spans that are in any source. */
+  /** Adds a batch to the active memtable, skipping spans that any source already has. */
   AppendOutcome append(List<Span> batch) {
     List<TraceSource> others = sources();
     return active.append(batch, others.subList(1, others.size()));
@@ -53,7 +54,7 @@ record Snapshot(MemTable active, List<MemTable> frozen, List<Segment> segments, 
     return new Snapshot(next, List.of(active), segments, spansDropped);
   }
 
-  /** After the frozen memtable was written to these segments. */
+  /** Returns the snapshot in which these segments replace the frozen memtable. */
   Snapshot flushed(List<Segment> written) {
     List<Segment> all = new ArrayList<>(segments);
     all.addAll(written);
@@ -61,11 +62,11 @@ record Snapshot(MemTable active, List<MemTable> frozen, List<Segment> segments, 
         .hidingReplaced(frozen.stream().flatMap(each -> each.tracesWithHiddenSpans().stream()));
   }
 
-  Snapshot replace(List<Segment> replaced, List<Segment> by) {
+  Snapshot replace(List<Segment> replaced, List<Segment> replacements) {
     List<Segment> all = new ArrayList<>(segments);
     all.removeAll(replaced);
-    all.addAll(by);
-    if (by.isEmpty()) {
+    all.addAll(replacements);
+    if (replacements.isEmpty()) {
       // A span's new version may expire before the old one.
       return new Snapshot(active, frozen, all, spansDropped + spans(replaced))
           .hidingReplaced(revisedTraces(replaced));
@@ -99,7 +100,7 @@ record Snapshot(MemTable active, List<MemTable> frozen, List<Segment> segments, 
   }
 
   long traces() {
-    return memTables().stream().mapToLong(MemTable::tracesBegun).sum()
-        + segments.stream().mapToLong(each -> each.history().tracesBegun()).sum();
+    return memTables().stream().mapToLong(MemTable::newTraces).sum()
+        + segments.stream().mapToLong(each -> each.lineage().newTraces()).sum();
   }
 }

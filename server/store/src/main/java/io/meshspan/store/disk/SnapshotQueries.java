@@ -16,11 +16,11 @@ import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
-import io.meshspan.store.segment.CallSum;
-import io.meshspan.store.segment.CallSums;
+import io.meshspan.store.segment.CallAggregator;
+import io.meshspan.store.segment.CallCount;
 import io.meshspan.store.segment.CallerSources;
+import io.meshspan.store.segment.RowAggregator;
 import io.meshspan.store.segment.Segment;
-import io.meshspan.store.segment.SummedRows;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -93,8 +93,8 @@ abstract class SnapshotQueries implements SpanStore {
     }
     OrderedTasks.run(
         now.segments(),
-        segment -> SummedRows.tasks(segment, projection, grouping),
-        rows -> rows.passTo(observer));
+        segment -> RowAggregator.tasks(segment, projection, grouping),
+        rows -> rows.reportTo(observer));
   }
 
   @Override
@@ -109,8 +109,8 @@ abstract class SnapshotQueries implements SpanStore {
     CallerSources sources = new CallerSources(now.sources());
     OrderedTasks.run(
         now.segments(),
-        segment -> CallSums.tasks(segment, range, sources),
-        sums -> CallSum.pass(sums, observer));
+        segment -> CallAggregator.tasks(segment, range, sources),
+        sums -> CallCount.report(sums, observer));
   }
 
   @Override
@@ -154,12 +154,12 @@ abstract class SnapshotQueries implements SpanStore {
   }
 
   @Override
-  public Optional<List<SpanRollup>> rollups(TimeRange range, int most) {
+  public Optional<List<SpanRollup>> rollups(TimeRange range, int maxSize) {
     List<SpanRollup> stored = new ArrayList<>();
-    SpanRollups others = SpanRollups.upTo(most + 1);
-    BooleanSupplier areFew = () -> stored.size() + others.size() <= most;
-    new RollupScan(range, stored::add, others).run(snapshot(), Segment::rollups, areFew);
-    if (!areFew.getAsBoolean()) {
+    SpanRollups others = SpanRollups.upTo(maxSize + 1);
+    BooleanSupplier isWithinLimit = () -> stored.size() + others.size() <= maxSize;
+    new RollupScan(range, stored::add, others).run(snapshot(), Segment::rollups, isWithinLimit);
+    if (!isWithinLimit.getAsBoolean()) {
       return Optional.empty();
     }
     stored.addAll(others.toList());

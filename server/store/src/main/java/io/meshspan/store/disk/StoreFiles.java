@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The names of a store's files; the package's page lists them. */
+/** The layout of a store's directory, as the package documentation specifies it. */
 final class StoreFiles {
   private static final String LOG = ".log";
   private static final String SEGMENT = ".segment";
@@ -95,7 +95,7 @@ final class StoreFiles {
     return segment.resolveSibling(name(number(segment)) + UNFINISHED);
   }
 
-  /** Gives a finished segment its name, which then survives a power failure. */
+  /** Renames a finished segment to its final name and syncs the directory. */
   static void publish(Path segment) throws IOException {
     Files.move(unfinished(segment), segment, StandardCopyOption.ATOMIC_MOVE);
     Fsync.directory(segment.getParent());
@@ -133,7 +133,7 @@ final class StoreFiles {
     return all;
   }
 
-  /** Makes new names in the store's directory survive a power failure. */
+  /** Syncs the store's directory, so that new files survive a power failure. */
   void syncNames() throws IOException {
     Fsync.directory(directory);
   }

@@ -4,7 +4,7 @@ package io.meshspan.store.disk;
  * A Bloom filter of 256 bits for the string attributes of one trace. One writer; bits are never
  * cleared.
  */
-final class TextSignature {
+final class TraceBloomFilter {
   private long first;
   private long second;
   private long third;

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tells one query where the rest of a trace may be. Asking every segment about every trace takes
- * time in the square of the store's size. So once that has cost as much as finding the {@link
- * SplitTraces}, it finds them. Not thread-safe.
+ * Finds the sources that may hold other parts of a trace, for one query. Probing every segment for
+ * every trace is quadratic in the store's size. Once the probes have cost as much as building
+ * {@link SplitTraces}, it builds and uses that filter. Not thread-safe.
  */
 final class TraceLocator {
   private final Snapshot snapshot;
@@ -28,7 +28,7 @@ final class TraceLocator {
     this.probesLeft = snapshot.segments().stream().mapToLong(Segment::parts).sum();
   }
 
-  /** The sources that may have parts of a trace that is in this one, newest first. */
+  /** The sources that may have parts of a trace that was found in {@code here}, newest first. */
   List<TraceSource> sourcesOf(TraceId id, TraceSource here) {
     if (!(here instanceof Segment)) {
       return sources;

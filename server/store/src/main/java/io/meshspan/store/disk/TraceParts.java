@@ -30,7 +30,7 @@ final class TraceParts {
     return join(sources, id, new BlockCache());
   }
 
-  /** The same, for a caller that reads many traces. */
+  /** Like {@link #join(Collection, TraceId)}, with a cache for callers that read many traces. */
   static List<Span> join(Collection<? extends TraceSource> sources, TraceId id, BlockCache cache) {
     List<Span> spans = new ArrayList<>();
     int found = 0;
@@ -44,7 +44,9 @@ final class TraceParts {
     return spans;
   }
 
-  /** Hides the replaced spans of a trace in all sources of a store, and no others. */
+  /**
+   * Recomputes which spans of a trace are hidden: those that have a newer version in any source.
+   */
   static void hideReplaced(List<TraceSource> sources, TraceId id) {
     List<TraceSource> holders = sources.stream().filter(each -> each.partsOf(id) > 0).toList();
     if (holders.size() == 1) {

@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Writes batches to numbered logs. Not thread-safe. */
+/** The write-ahead log: a sequence of numbered files of batches. Not thread-safe. */
 final class WriteAheadLog {
-  /** Every frame's length leaves out the first two bytes of the body, its version and codec. */
+  /** A frame's length field excludes the first two bytes of its body, the version and the codec. */
   static final FrameFormat FORMAT = new FrameFormat(0x4D53464D, true, 2, (64 << 20) + 2);
 
   private final StoreFiles files;
@@ -18,9 +18,9 @@ final class WriteAheadLog {
   private FrameWriter frames; // null until the next batch
 
   /**
-   * Starts a log with the first batch.
+   * Creates a log. Its first file is created by the first write.
    *
-   * @param lastNumber the number before that of the first log
+   * @param lastNumber the highest file number in use
    */
   WriteAheadLog(StoreFiles files, FileOperations disk, PendingDeletes deletes, long lastNumber) {
     this.files = files;
@@ -29,7 +29,7 @@ final class WriteAheadLog {
     this.number = lastNumber;
   }
 
-  /** Writes all batches or, after an exception, none, and returns how many bytes they take. */
+  /** Writes all batches, or none if it throws. Returns the number of bytes written. */
   long write(List<byte[]> batches, Durability durability) throws IOException {
     long acknowledged = frames == null ? 0 : frames.length();
     try {
@@ -61,7 +61,7 @@ final class WriteAheadLog {
     }
   }
 
-  /** Ends the current log and returns the number of the last one. */
+  /** Syncs and closes the current file, and returns its number. */
   long roll() throws IOException {
     sync();
     if (frames != null) {

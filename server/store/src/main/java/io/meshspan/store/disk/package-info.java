@@ -1,22 +1,23 @@
 /**
- * The store on disk: a write-ahead log, memtables of recent spans, and segments of all others.
- * Acknowledged spans survive a kill of the process.
+ * The embedded store, a log-structured merge design: a write-ahead log, memtables for recent spans,
+ * and immutable segments for all others. Acknowledged spans survive a kill of the process.
  *
- * <h2>The path of a batch</h2>
+ * <h2>The write path</h2>
  *
  * <ol>
  *   <li>It is written to the log and synced, together with all other waiting batches.
  *   <li>It is added to the active memtable, where queries find it, and acknowledged.
  *   <li>A full memtable is frozen and written as a segment. Then its logs are deleted.
  *   <li>Sixteen segments of the same hour and level are merged into one of the next level. It names
- *       the segments that it replaces, so that after a kill the next opening can delete them.
+ *       the segments that it replaces, so that recovery can delete them after a crash.
  *   <li>Retention deletes whole segments.
  * </ol>
  *
- * Every span is in exactly one source of a {@code Snapshot}. Duplicates are dropped, both when a
- * client sends a batch again and when a log is replayed whose spans are in a segment already. When
- * a fragment is merged into a span of an older source, the new version goes to the active memtable,
- * and the old one is hidden until compaction drops it.
+ * A source is a memtable or a segment. Every span is visible in exactly one source of a {@code
+ * Snapshot}. Duplicates are dropped, both when a client sends a batch again and when a log is
+ * replayed whose spans are in a segment already. When a fragment is merged into a span of an older
+ * source, the new version goes to the active memtable, and the old one is hidden until compaction
+ * drops it.
  *
  * <h2>Files</h2>
  *

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Links by the trace that they point to. One writer, many readers. */
+/** An index of span links by target trace. One writer, many readers. */
 final class LinkIndex {
   private final Map<TraceId, Map<IncomingLink, Integer>> byTarget = new ConcurrentHashMap<>();
 

@@ -34,8 +34,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The store in memory. When it is full, it drops the traces that have been unchanged the longest.
- * One writer at a time publishes a new immutable state of a trace; readers take no lock.
+ * An in-memory store. When it is full, it evicts the least recently written traces. Writes are
+ * serialized and publish immutable trace states, so readers take no lock.
  */
 public final class MemoryStore implements SpanStore {
   private final StoreLimits limits;
@@ -46,11 +46,11 @@ public final class MemoryStore implements SpanStore {
   private final LinkIndex links = new LinkIndex();
   private final OperationIndex operations = new OperationIndex();
 
-  // Only for the writer; the trace that was added to last comes last.
+  // Guarded by this. In eviction order: the least recently written trace is first.
   private final LinkedHashMap<TraceId, Set<Identity>> identities = new LinkedHashMap<>();
   private final SharedHeapUsage shared = new SharedHeapUsage();
   private boolean closed;
-  private long weight;
+  private long heapBytes;
   private volatile StoreCounts counts = new StoreCounts(0, 0, 0);
 
   public MemoryStore(StoreLimits limits) {
@@ -72,14 +72,14 @@ public final class MemoryStore implements SpanStore {
         Set<Identity> known = touch(entry.getKey());
         StoredTrace before = byId.get(entry.getKey());
         List<Span> stored = before == null ? List.of() : before.trace().spans();
-        int room = limits.spansPerTrace() - stored.size();
+        int capacityLeft = limits.spansPerTrace() - stored.size();
         List<Span> accepted = new ArrayList<>();
         List<Span> fragments = new ArrayList<>(0);
         for (Span span : entry.getValue()) {
           if (span.fragment().isPresent()) {
             fragments.add(span);
           } else if (!known.contains(span.identity())) {
-            if (accepted.size() < room) {
+            if (accepted.size() < capacityLeft) {
               known.add(span.identity());
               accepted.add(span);
             } else {
@@ -91,19 +91,20 @@ public final class MemoryStore implements SpanStore {
         List<Span> replaced = List.of();
         if (!fragments.isEmpty()) {
           List<Span> all = Stream.concat(stored.stream(), accepted.stream()).toList();
-          FragmentMerger.Change change = merger.merge(all, fragments, room - accepted.size());
+          FragmentMerger.Change change =
+              merger.merge(all, fragments, capacityLeft - accepted.size());
           replaced = change.replaced();
           accepted.addAll(change.written());
           change.written().forEach(span -> known.add(span.identity()));
         }
         publish(entry.getKey(), before, accepted, replaced);
       }
-      makeRoom();
+      evict();
       return AppendOutcome.Stored.of(merger, batch.size(), added, rejected);
     }
   }
 
-  /** Moves a trace behind all others and returns its spans' identities. */
+  /** Marks a trace as the most recently written and returns the identities of its spans. */
   private Set<Identity> touch(TraceId id) {
     Set<Identity> known = identities.remove(id);
     identities.put(id, known == null ? new HashSet<>() : known);
@@ -125,9 +126,9 @@ public final class MemoryStore implements SpanStore {
     if (before != null && !before.position().equals(position)) {
       newestFirst.remove(before.position());
     }
-    weight += after.weight() - (before == null ? 0 : before.weight());
+    heapBytes += after.heapBytes() - (before == null ? 0 : before.heapBytes());
     for (Span span : added) {
-      weight += shared.add(span);
+      heapBytes += shared.add(span);
     }
     replaced.forEach(this::unindex);
     long spans = counts.spans() + added.size() - replaced.size();
@@ -137,18 +138,18 @@ public final class MemoryStore implements SpanStore {
   private void unindex(Span span) {
     links.remove(span);
     operations.remove(span);
-    weight -= shared.remove(span);
+    heapBytes -= shared.remove(span);
   }
 
-  private void makeRoom() {
-    while (counts.spans() > limits.spans() || (weight > limits.bytes() && counts.spans() > 0)) {
+  private void evict() {
+    while (counts.spans() > limits.spans() || (heapBytes > limits.bytes() && counts.spans() > 0)) {
       TraceId oldest = identities.keySet().iterator().next();
       identities.remove(oldest);
       StoredTrace dropped = byId.remove(oldest);
       newestFirst.remove(dropped.position());
       List<Span> spans = dropped.trace().spans();
       spans.forEach(this::unindex);
-      weight -= dropped.weight();
+      heapBytes -= dropped.heapBytes();
       counts =
           new StoreCounts(
               counts.spans() - spans.size(), byId.size(), counts.spansDropped() + spans.size());

@@ -11,26 +11,27 @@ import java.util.List;
  * thread-safe.
  */
 final class SharedHeapUsage {
-  private final IdentityHashMap<Object, Integer> users = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, Integer> referenceCounts = new IdentityHashMap<>();
 
-  /** The bytes that this span adds; 0 if other spans share its objects. */
+  /** Returns the bytes that this span adds; 0 if its resource and scope are already counted. */
   long add(Span span) {
     return add(span.resource(), span.resource().attributes())
         + add(span.scope(), span.scope().attributes());
   }
 
-  /** The bytes that become free without this span. */
+  /** Returns the bytes that removing this span frees. */
   long remove(Span span) {
     return remove(span.resource(), span.resource().attributes())
         + remove(span.scope(), span.scope().attributes());
   }
 
   private long add(Object shared, List<Attribute> attributes) {
-    return users.merge(shared, 1, Integer::sum) == 1 ? SpanHeapUsage.of(attributes) : 0;
+    return referenceCounts.merge(shared, 1, Integer::sum) == 1 ? SpanHeapUsage.of(attributes) : 0;
   }
 
   private long remove(Object shared, List<Attribute> attributes) {
-    boolean isLast = users.computeIfPresent(shared, (any, n) -> n == 1 ? null : n - 1) == null;
+    boolean isLast =
+        referenceCounts.computeIfPresent(shared, (any, n) -> n == 1 ? null : n - 1) == null;
     return isLast ? SpanHeapUsage.of(attributes) : 0;
   }
 }

@@ -4,7 +4,7 @@ package io.meshspan.store.memory;
  * The limits of a store in memory.
  *
  * @param spansPerTrace further spans of a trace are rejected
- * @param bytes of heap, estimated
+ * @param bytes the maximum estimated heap usage
  */
 public record StoreLimits(int spans, int spansPerTrace, long bytes) {
   public StoreLimits {

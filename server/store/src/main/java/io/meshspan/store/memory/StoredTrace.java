@@ -10,23 +10,23 @@ import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An immutable state of a trace; each batch creates the next one. */
+/** An immutable version of a trace. Each batch creates a new one. */
 final class StoredTrace {
-  private static final long TRACE_AND_INDEXES = 400;
+  private static final long TRACE_OVERHEAD_BYTES = 400;
 
   private final Trace trace;
   private final long latestStart;
-  private final long weight;
+  private final long heapBytes;
 
-  private StoredTrace(TraceId id, List<Span> spans, long weight) {
+  private StoredTrace(TraceId id, List<Span> spans, long heapBytes) {
     spans.sort(Trace.BY_START);
     this.trace = new Trace(id, spans);
     this.latestStart = spans.get(spans.size() - 1).startEpochNanos();
-    this.weight = weight;
+    this.heapBytes = heapBytes;
   }
 
   static StoredTrace of(TraceId id, List<Span> spans) {
-    return new StoredTrace(id, new ArrayList<>(spans), TRACE_AND_INDEXES + weight(spans));
+    return new StoredTrace(id, new ArrayList<>(spans), TRACE_OVERHEAD_BYTES + heapBytes(spans));
   }
 
   StoredTrace with(List<Span> added, List<Span> replaced) {
@@ -36,10 +36,10 @@ final class StoredTrace {
     if (!replaced.isEmpty()) {
       SpanVersions.removeReplaced(all);
     }
-    return new StoredTrace(trace.id(), all, weight + weight(added) - weight(replaced));
+    return new StoredTrace(trace.id(), all, heapBytes + heapBytes(added) - heapBytes(replaced));
   }
 
-  private static long weight(List<Span> spans) {
+  private static long heapBytes(List<Span> spans) {
     return spans.stream()
         .mapToLong(span -> SpanHeapUsage.of(span) - SpanHeapUsage.ofShared(span))
         .sum();
@@ -54,8 +54,8 @@ final class StoredTrace {
   }
 
   /** The estimated heap usage in bytes, without resources and scopes. */
-  long weight() {
-    return weight;
+  long heapBytes() {
+    return heapBytes;
   }
 
   boolean mayHaveSpanIn(TimeRange range) {

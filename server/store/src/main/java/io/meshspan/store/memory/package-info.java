@@ -1,2 +1,2 @@
-/** The store in memory. */
+/** The in-memory store. */
 package io.meshspan.store.memory;

@@ -11,28 +11,28 @@ import java.util.Set;
 final class AttributeKeyScan {
   private final SegmentTables tables;
   private final BitSet shapes = new BitSet();
-  private final BitSet partShapes = new BitSet();
+  private final BitSet eventShapes = new BitSet();
 
   AttributeKeyScan(Segment segment, TimeRange range) {
     this.tables = segment.tables();
-    boolean isWhole =
+    boolean coversSegment =
         segment.starts().stream()
             .allMatch(
                 starts ->
                     range.contains(starts.startEpochNanos())
                         && range.contains(starts.endEpochNanos()));
-    if (isWhole) {
+    if (coversSegment) {
       shapes.set(0, tables.shapes().size());
-      partShapes.set(0, tables.partShapes().size());
+      eventShapes.set(0, tables.eventShapes().size());
       return;
     }
-    segment.blocks(bounds -> bounds.overlap(range)).forEach(this::add);
+    segment.blocks(bounds -> bounds.overlaps(range)).forEach(this::add);
   }
 
   private void add(Block block) {
     mark(block.numbers(Section.SHAPES), tables.shapes().size(), shapes);
-    mark(block.numbers(Section.EVENT_SHAPES), tables.partShapes().size(), partShapes);
-    mark(block.numbers(Section.LINK_SHAPES), tables.partShapes().size(), partShapes);
+    mark(block.numbers(Section.EVENT_SHAPES), tables.eventShapes().size(), eventShapes);
+    mark(block.numbers(Section.LINK_SHAPES), tables.eventShapes().size(), eventShapes);
   }
 
   private static void mark(long[] numbers, int limit, BitSet in) {
@@ -51,8 +51,8 @@ final class AttributeKeyScan {
               AttributeKey.addAll(Place.RESOURCE, shape.resource().attributes(), keys);
               AttributeKey.addAll(Place.SCOPE, shape.scope().attributes(), keys);
             });
-    partShapes.stream()
-        .mapToObj(tables.partShapes()::get)
+    eventShapes.stream()
+        .mapToObj(tables.eventShapes()::get)
         .forEach(shape -> shape.columns().forEach(columns::set));
     columns.stream()
         .mapToObj(tables.columns()::get)

@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 
-/** The values of one key in the rows of a block, read in ascending order. */
-final class AttributeRows {
+/** Reads the values of one span attribute from a block, in ascending row order. */
+final class AttributeReader {
   private static final int NONE = -1;
 
   private final SegmentTables tables;
-  // The columns of the key. For each layout: the first of them that it has, and how often it has
-  // each.
+  // A key has one column per value type. By layout, columnOf is the first of these columns that
+  // occurs, and occurrences counts each of them.
   private final List<Integer> columns = new ArrayList<>();
   private final int[] columnOf;
-  private final int[][] timesOf;
+  private final int[][] occurrences;
 
   private final int[] next;
   private final List<List<Optional<AttributeValue>>> entries = new ArrayList<>();
@@ -26,7 +26,7 @@ final class AttributeRows {
   private int[] layouts = {};
   private int row;
 
-  AttributeRows(String key, SegmentTables tables) {
+  AttributeReader(String key, SegmentTables tables) {
     this.tables = tables;
     for (int number = 0; number < tables.columns().size(); number++) {
       Column column = tables.columns().get(number);
@@ -37,7 +37,7 @@ final class AttributeRows {
     }
     next = new int[columns.size()];
     columnOf = new int[tables.layouts().size()];
-    timesOf = new int[tables.layouts().size()][];
+    occurrences = new int[tables.layouts().size()][];
     Arrays.fill(columnOf, NONE);
     for (int layout = 0; layout < columnOf.length; layout++) {
       for (int number : tables.layouts().get(layout)) {
@@ -52,14 +52,14 @@ final class AttributeRows {
   private void add(int column, int layout) {
     if (columnOf[layout] == NONE) {
       columnOf[layout] = column;
-      timesOf[layout] = new int[columns.size()];
+      occurrences[layout] = new int[columns.size()];
     }
-    timesOf[layout][column]++;
+    occurrences[layout][column]++;
   }
 
-  void enter(Block entered) {
-    block = entered;
-    layouts = entered.layouts();
+  void setBlock(Block newBlock) {
+    block = newBlock;
+    layouts = newBlock.layouts();
     row = 0;
     Arrays.fill(next, 0);
     for (int i = 0; i < entries.size(); i++) {
@@ -67,56 +67,54 @@ final class AttributeRows {
     }
   }
 
-  /** Numbers the values of some rows of a block. The result is indexed by row. */
-  int[] numbers(Block of, BitSet rows, ToIntFunction<Optional<AttributeValue>> numbering) {
-    enter(of);
+  /** Maps the values of the given rows to ids. The result is indexed by row. */
+  int[] numbers(Block of, BitSet rows, ToIntFunction<Optional<AttributeValue>> idOf) {
+    setBlock(of);
     int[] numbers = new int[layouts.length];
-    Arrays.fill(numbers, numbering.applyAsInt(Optional.empty()));
-    for (int which = 0; which < next.length; which++) {
-      number(which, rows, numbering, numbers);
+    Arrays.fill(numbers, idOf.applyAsInt(Optional.empty()));
+    for (int columnIndex = 0; columnIndex < next.length; columnIndex++) {
+      number(columnIndex, rows, idOf, numbers);
     }
     return numbers;
   }
 
-  /** Numbers the rows whose value is in one column. Each distinct value is decoded once. */
+  /** Assigns ids to the rows whose value is in one column. Each distinct value is decoded once. */
   private void number(
-      int which, BitSet rows, ToIntFunction<Optional<AttributeValue>> numbering, int[] into) {
-    long[] stored = stored(which);
-    LongNumbers distinct = new LongNumbers();
+      int columnIndex, BitSet rows, ToIntFunction<Optional<AttributeValue>> idOf, int[] into) {
+    long[] codesOf = codesOf(columnIndex);
+    LongDictionary distinct = new LongDictionary();
     LongList numbers = new LongList();
     int index = 0;
     for (int at = 0; at < layouts.length; at++) {
-      int[] times = timesOf[layouts[at]];
-      if (times == null) {
+      int[] counts = occurrences[layouts[at]];
+      if (counts == null) {
         continue;
       }
-      if (columnOf[layouts[at]] == which && rows.get(at)) {
-        int seen = distinct.of(stored.length == 0 ? 0 : stored[index]);
+      if (columnOf[layouts[at]] == columnIndex && rows.get(at)) {
+        int seen = distinct.of(codesOf.length == 0 ? 0 : codesOf[index]);
         if (seen == numbers.size()) {
-          numbers.add(numbering.applyAsInt(value(which, index)));
+          numbers.add(idOf.applyAsInt(value(columnIndex, index)));
         }
         into[at] = (int) numbers.get(seen);
       }
-      index += times[which];
+      index += counts[columnIndex];
     }
   }
 
-  /**
-   * A number for each value of a column, which is equal for equal values; none for empty values.
-   */
-  private long[] stored(int which) {
-    Column.Type type = tables.columns().get(columns.get(which)).type();
-    int section = Section.FIRST_COLUMN + columns.get(which);
-    return type.isText() ? block.texts(section).codes() : block.numbers(section);
+  /** The raw numbers or dictionary codes of a column. The array is empty for the type EMPTY. */
+  private long[] codesOf(int columnIndex) {
+    Column.Type type = tables.columns().get(columns.get(columnIndex)).type();
+    int section = Section.FIRST_COLUMN + columns.get(columnIndex);
+    return type.isString() ? block.texts(section).codes() : block.numbers(section);
   }
 
   /** The value at a row, which must not precede the one of the last call. */
   Optional<AttributeValue> at(int target) {
     for (; row < target; row++) {
-      int[] times = timesOf[layouts[row]];
-      if (times != null) {
+      int[] counts = occurrences[layouts[row]];
+      if (counts != null) {
         for (int i = 0; i < next.length; i++) {
-          next[i] += times[i];
+          next[i] += counts[i];
         }
       }
     }
@@ -124,19 +122,20 @@ final class AttributeRows {
     return column == NONE ? Optional.empty() : value(column, next[column]);
   }
 
-  private Optional<AttributeValue> value(int which, int index) {
-    Column column = tables.columns().get(columns.get(which));
-    int section = Section.FIRST_COLUMN + columns.get(which);
-    if (!column.type().isText()) {
+  private Optional<AttributeValue> value(int columnIndex, int index) {
+    Column column = tables.columns().get(columns.get(columnIndex));
+    int section = Section.FIRST_COLUMN + columns.get(columnIndex);
+    if (!column.type().isString()) {
       long number = column.type() == Column.Type.EMPTY ? 0 : block.numbers(section)[index];
       return Optional.of(column.value(number));
     }
     StringColumn texts = block.texts(section);
-    if (entries.get(which).isEmpty()) {
+    if (entries.get(columnIndex).isEmpty()) {
       // Many rows share few distinct strings.
       entries.set(
-          which, texts.entries().stream().map(text -> Optional.of(column.value(text))).toList());
+          columnIndex,
+          texts.entries().stream().map(text -> Optional.of(column.value(text))).toList());
     }
-    return entries.get(which).get((int) texts.codes()[index]);
+    return entries.get(columnIndex).get((int) texts.codes()[index]);
   }
 }

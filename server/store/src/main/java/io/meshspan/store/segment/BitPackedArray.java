@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/** Numbers of different widths without gaps, lowest bit first. */
+/** A bit stream of numbers with varying widths, lowest bit first. */
 final class BitPackedArray {
   private long[] words;
   private long bits;
@@ -59,7 +59,7 @@ final class BitPackedArray {
   }
 
   /**
-   * Reads the next number, without branches: the processor cannot predict them here.
+   * Reads the next number. Branch-free, because the widths are unpredictable.
    *
    * @param width 0 to 63
    */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.ObjLongConsumer;
 
-/** The columns of one block, which are decoded when they are needed. Not thread-safe. */
+/** The columns of one block, decoded lazily. Not thread-safe. */
 final class Block {
   /** In {@link #parentRows}: the span has no parent. */
   static final int NO_PARENT = -1;
@@ -21,14 +21,14 @@ final class Block {
   private final BlockIndex.Entry entry;
   private final ByteBuffer bytes;
   private final SegmentTables tables;
-  private final Deflation deflation;
+  private final DeflateCodec codec;
   private final int rows;
   private final int traces;
   private final int[] ids;
   private final int[] counts;
   private final int[] offsets;
 
-  // What is decoded already: by id for the sections of all rows, by index for the columns.
+  // Decoded sections: the fixed ones by section id, and all of them by directory index.
   private final long[][] numbersById = new long[Section.FIRST_COLUMN][];
   private final long[][] numbers;
   private final StringColumn[] texts;
@@ -37,11 +37,11 @@ final class Block {
   private int[] parentRows;
   private int[] layouts;
 
-  Block(BlockIndex.Entry entry, ByteBuffer bytes, SegmentTables tables, Deflation deflation) {
+  Block(BlockIndex.Entry entry, ByteBuffer bytes, SegmentTables tables, DeflateCodec codec) {
     this.entry = entry;
     this.bytes = bytes;
     this.tables = tables;
-    this.deflation = deflation;
+    this.codec = codec;
     ByteReader in = new ByteReader(bytes);
     this.rows = entry.rows();
     this.traces = entry.traces();
@@ -63,7 +63,10 @@ final class Block {
     checkCounts();
   }
 
-  /** A constant column takes two bytes whatever its count, so counts are checked by each other. */
+  /**
+   * Cross-checks the value counts. A constant column takes two bytes for any count, so its length
+   * does not bound the allocation.
+   */
   private void checkCounts() {
     long events = count(Section.EVENT_SHAPES);
     long links = count(Section.LINK_SHAPES);
@@ -71,10 +74,11 @@ final class Block {
     require(count(Section.EVENT_TIMES) == events, "events");
     require(count(Section.LINK_TRACES) == links && count(Section.LINK_ROWS) == links, "links");
     // A row has three dropped counts.
-    long most = (rows + events + links) * Math.max(3, tables.widestShape());
+    long maxValues = (rows + events + links) * Math.max(3, tables.widestShape());
     for (int i = 0; i < ids.length; i++) {
       require(
-          counts[i] <= (BlockWriter.isRaw(ids[i]) ? bytes.limit() / Long.BYTES : most), "values");
+          counts[i] <= (BlockWriter.isRaw(ids[i]) ? bytes.limit() / Long.BYTES : maxValues),
+          "values");
     }
   }
 
@@ -106,7 +110,7 @@ final class Block {
     return traces;
   }
 
-  /** The number of traces in the blocks before. */
+  /** The number of trace parts in all earlier blocks. */
   int firstTrace() {
     return entry.firstTrace();
   }
@@ -161,7 +165,7 @@ final class Block {
       return readCorrelated(section - Section.FIRST_COLUMN, counts[index], in);
     }
     if (!BlockWriter.isRaw(section)) {
-      return IntegerColumn.read(in, counts[index], deflation);
+      return IntegerColumn.read(in, counts[index], codec);
     }
     long[] raw = new long[counts[index]];
     in.view((long) raw.length * Long.BYTES).asLongBuffer().get(raw);
@@ -171,7 +175,7 @@ final class Block {
   private long[] readCorrelated(int column, int count, ByteReader in) {
     in.int8();
     long[] strings = texts(Section.FIRST_COLUMN + (int) in.varint()).codes();
-    long[] values = IntegerColumn.read(in, count, deflation);
+    long[] values = IntegerColumn.read(in, count, codec);
     int[] resources =
         StringToNumberCorrelation.resources(
             numbers(Section.SHAPES), column, strings.length, tables);
@@ -186,7 +190,7 @@ final class Block {
       return new StringColumn(List.of(), NO_NUMBERS);
     }
     if (texts[index] == null) {
-      texts[index] = StringColumn.read(section(index), counts[index], tables.strings(), deflation);
+      texts[index] = StringColumn.read(section(index), counts[index], tables.strings(), codec);
     }
     return texts[index];
   }
@@ -206,7 +210,7 @@ final class Block {
     return firstRows;
   }
 
-  /** The number in the segment of each row's part of a trace. */
+  /** For each row, the number of its trace part in the segment. */
   int[] parts() {
     int[] first = firstRows();
     int[] parts = new int[rows];

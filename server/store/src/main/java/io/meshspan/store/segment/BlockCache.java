@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The blocks that one scan or merge has read last. Traces that continue in another segment are
- * neighbours there too, and would each decode the same block. Not thread-safe.
+ * An LRU cache of decoded blocks for one scan or merge. Adjacent traces that continue in another
+ * segment are adjacent there too, and would each decode the same block. Not thread-safe.
  */
 public final class BlockCache {
   private static final int MAX_BLOCKS = 6;
@@ -15,10 +15,11 @@ public final class BlockCache {
   private record Key(Segment segment, int block) {}
 
   /** Least recently used first. */
-  private final Map<Key, Optional<BlockTraces>> blocks = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<Key, Optional<BlockTraceReader>> blocks = new LinkedHashMap<>(16, 0.75f, true);
 
-  Optional<BlockTraces> get(Segment segment, int block, Supplier<Optional<BlockTraces>> read) {
-    Optional<BlockTraces> traces =
+  Optional<BlockTraceReader> get(
+      Segment segment, int block, Supplier<Optional<BlockTraceReader>> read) {
+    Optional<BlockTraceReader> traces =
         blocks.computeIfAbsent(new Key(segment, block), any -> read.get());
     if (blocks.size() > MAX_BLOCKS) {
       blocks.remove(blocks.keySet().iterator().next());

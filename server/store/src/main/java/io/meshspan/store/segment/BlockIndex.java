@@ -8,10 +8,10 @@ import java.util.List;
 /**
  * The positions and bounds of a segment's blocks.
  *
- * @param tablesWeight the estimated heap usage of the tables in bytes
+ * @param tablesHeapBytes the estimated heap usage of the tables in bytes
  * @param entries in the order of the file
  */
-record BlockIndex(long spans, SegmentHistory history, long tablesWeight, List<Entry> entries) {
+record BlockIndex(long spans, SegmentLineage lineage, long tablesHeapBytes, List<Entry> entries) {
   BlockIndex {
     entries = List.copyOf(entries);
   }
@@ -19,9 +19,9 @@ record BlockIndex(long spans, SegmentHistory history, long tablesWeight, List<En
   /**
    * One block.
    *
-   * @param offset of its first byte in the file
-   * @param firstTrace the number of traces in the blocks before it
-   * @param filterOffset of its filter in the filter section
+   * @param offset the offset of its first byte in the file
+   * @param firstTrace the number of trace parts in all earlier blocks
+   * @param filterOffset the offset of its Bloom filter in the filter section
    */
   record Entry(
       int number,
@@ -37,14 +37,14 @@ record BlockIndex(long spans, SegmentHistory history, long tablesWeight, List<En
 
   static BlockIndex read(ByteReader in) {
     long spans = in.varint();
-    long tracesBegun = in.varint();
+    long newTraces = in.varint();
     int level = (int) in.varint();
     int replaced = in.count();
     List<Long> replaces = new ArrayList<>(replaced);
     for (int i = 0; i < replaced; i++) {
       replaces.add(in.varint());
     }
-    long tablesWeight = in.varint();
+    long tablesHeapBytes = in.varint();
     int blocks = in.count();
     List<Entry> entries = new ArrayList<>(blocks);
     int offset = SegmentFormat.HEADER_BYTES;
@@ -55,11 +55,11 @@ record BlockIndex(long spans, SegmentHistory history, long tablesWeight, List<En
       int checksum = in.int32();
       int rows = in.upTo(SegmentWriter.ROWS_PER_BLOCK);
       int traces = in.upTo(rows);
-      long leastStart = in.varint();
-      long mostStart = leastStart + in.varint();
-      long mostDuration = in.varint();
+      long minStart = in.varint();
+      long maxStart = minStart + in.varint();
+      long maxDuration = in.varint();
       BlockBounds bounds =
-          new BlockBounds(leastStart, mostStart, mostDuration, in.varint(), in.int8() == 1);
+          new BlockBounds(minStart, maxStart, maxDuration, in.varint(), in.int8() == 1);
       int filterLength = Math.toIntExact(in.varint());
       entries.add(
           new Entry(
@@ -82,7 +82,7 @@ record BlockIndex(long spans, SegmentHistory history, long tablesWeight, List<En
       revised.add(new TraceId(in.int64(), in.int64()));
     }
     return new BlockIndex(
-        spans, new SegmentHistory(tracesBegun, level, replaces, revised), tablesWeight, entries);
+        spans, new SegmentLineage(newTraces, level, replaces, revised), tablesHeapBytes, entries);
   }
 
   int parts() {
@@ -93,7 +93,7 @@ record BlockIndex(long spans, SegmentHistory history, long tablesWeight, List<En
     return entries.get(entries.size() - 1);
   }
 
-  /** The block with this part of a trace. */
+  /** Returns the number of the block that contains a trace part. */
   int blockOf(int part) {
     int from = 0;
     int to = entries.size() - 1;

@@ -6,25 +6,28 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Adjacent blocks of a segment that one thread reads. They are many enough that their sums are far
- * fewer than their spans, and few enough to be read in milliseconds.
+ * A range of blocks, the unit of work of a parallel scan. It is large enough for aggregation to pay
+ * off, and small enough to be read in milliseconds.
  *
  * @param to exclusive
  */
-record BlockRun(int from, int to) {
+record BlockRange(int from, int to) {
   private static final int MAX_BLOCKS = 32;
 
-  /** The runs with spans that may start in a range. Their bounds do not depend on the range. */
-  static List<BlockRun> of(BlockIndex index, TimeRange range) {
-    List<BlockRun> runs = new ArrayList<>();
+  /**
+   * Returns the block ranges that overlap a time range. Their boundaries are fixed, so results can
+   * be cached by block range.
+   */
+  static List<BlockRange> of(BlockIndex index, TimeRange range) {
+    List<BlockRange> ranges = new ArrayList<>();
     int blocks = index.entries().size();
     for (int from = 0; from < blocks; from += MAX_BLOCKS) {
-      BlockRun run = new BlockRun(from, Math.min(blocks, from + MAX_BLOCKS));
-      if (run.bounds(index).anyMatch(bounds -> bounds.overlap(range))) {
-        runs.add(run);
+      BlockRange run = new BlockRange(from, Math.min(blocks, from + MAX_BLOCKS));
+      if (run.bounds(index).anyMatch(bounds -> bounds.overlaps(range))) {
+        ranges.add(run);
       }
     }
-    return runs;
+    return ranges;
   }
 
   Stream<BlockBounds> bounds(BlockIndex index) {

@@ -13,18 +13,18 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /** Decodes the traces of one block. Not thread-safe. */
-final class BlockTraces {
-  /** After so many requests for an earlier trace, decoding the whole block is cheaper. */
-  private static final int MAKE_ALL_FROM = 8;
+final class BlockTraceReader {
+  /** After this many backward seeks, decoding the whole block is cheaper. */
+  private static final int MAX_RESTARTS = 8;
 
   private final Segment segment;
   private final Block block;
   private final int[] firstRows;
   private int restarts;
-  private List<List<Span>> made;
+  private List<List<Span>> decoded;
   private RowReader reader;
 
-  BlockTraces(Segment segment, Block block) {
+  BlockTraceReader(Segment segment, Block block) {
     this.segment = segment;
     this.block = block;
     this.firstRows = block.firstRows();
@@ -51,12 +51,12 @@ final class BlockTraces {
 
   /** The spans of the trace with this index in the block. */
   List<Span> spans(int trace) {
-    if (made == null && (reader == null || reader.row() > firstRows[trace])) {
-      made = ++restarts >= MAKE_ALL_FROM ? makeAll() : null;
+    if (decoded == null && (reader == null || reader.row() > firstRows[trace])) {
+      decoded = ++restarts >= MAX_RESTARTS ? decodeAll() : null;
       reader = new RowReader(block, segment::traceId);
     }
-    if (made != null) {
-      return made.get(trace);
+    if (decoded != null) {
+      return decoded.get(trace);
     }
     while (reader.row() < firstRows[trace]) {
       reader.skip();
@@ -64,7 +64,7 @@ final class BlockTraces {
     return read(reader, trace);
   }
 
-  /** Passes on the id and resource of each span of a trace. */
+  /** Passes the id and resource of each visible span of a trace to a consumer. */
   void resources(int trace, BiConsumer<SpanId, Resource> to) {
     BitSet hidden = segment.hiddenRows(block);
     for (int row = firstRows[trace]; row < firstRows[trace + 1]; row++) {
@@ -77,17 +77,17 @@ final class BlockTraces {
 
   List<Span> all() {
     List<Span> all = new ArrayList<>(block.rows());
-    makeAll().forEach(all::addAll);
+    decodeAll().forEach(all::addAll);
     return all;
   }
 
-  List<List<Span>> makeAll() {
+  List<List<Span>> decodeAll() {
     List<List<Span>> all = new ArrayList<>(block.traces());
     inOrder().forEachRemaining(all::add);
     return all;
   }
 
-  /** Decodes each trace when it is reached. */
+  /** Returns an iterator that decodes the traces lazily. */
   Iterator<List<Span>> inOrder() {
     RowReader reader = new RowReader(block, segment::traceId);
     return IntStream.range(0, block.traces()).mapToObj(trace -> read(reader, trace)).iterator();

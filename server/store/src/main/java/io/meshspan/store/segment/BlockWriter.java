@@ -16,10 +16,10 @@ import java.util.function.ToLongFunction;
 
 /** Encodes the rows of one block as columns. */
 final class BlockWriter {
-  private static final int SEVERAL_ROWS = -1;
+  private static final int AMBIGUOUS_ROW = -1;
 
   private final SegmentTablesWriter tables;
-  private final Deflation deflation;
+  private final DeflateCodec codec;
   private final LongList[] numbers = new LongList[Section.FIRST_COLUMN];
   private final Map<Integer, List<String>> texts =
       Map.of(Section.STATUS_MESSAGES, new ArrayList<>(), Section.TRACE_STATES, new ArrayList<>());
@@ -29,10 +29,10 @@ final class BlockWriter {
   private int traces;
   private BlockBounds bounds = BlockBounds.NONE;
 
-  BlockWriter(SegmentTablesWriter tables, Deflation deflation) {
+  BlockWriter(SegmentTablesWriter tables, DeflateCodec codec) {
     this.tables = tables;
-    this.deflation = deflation;
-    this.columns = new ColumnsWriter(tables, deflation);
+    this.codec = codec;
+    this.columns = new ColumnsWriter(tables, codec);
     for (int i = 0; i < numbers.length; i++) {
       numbers[i] = new LongList();
     }
@@ -55,8 +55,8 @@ final class BlockWriter {
    *
    * @param firstStart the start of the trace's first span in this segment
    * @param spans in the order of their start
-   * @param shapes of each span
-   * @param linkReferences to the traces that links point to
+   * @param shapes the shape number of each span
+   * @param linkReferences encodes the target trace of a link; see {@link LinkTarget}
    */
   void add(
       long firstStart, List<Span> spans, int[] shapes, ToLongFunction<TraceId> linkReferences) {
@@ -65,7 +65,7 @@ final class BlockWriter {
     firstRows.add(rows);
     Map<SpanId, Integer> rowOf = new HashMap<>();
     for (int i = 0; i < spans.size(); i++) {
-      rowOf.merge(spans.get(i).spanId(), rows + i, (one, other) -> SEVERAL_ROWS);
+      rowOf.merge(spans.get(i).spanId(), rows + i, (one, other) -> AMBIGUOUS_ROW);
     }
     long before = firstStart;
     for (int i = 0; i < spans.size(); i++) {
@@ -87,7 +87,7 @@ final class BlockWriter {
     numbers[Section.DURATIONS].add(span.endEpochNanos() - span.startEpochNanos());
     if (span.parent().isPresent()) {
       Integer parentRow = rowOf.get(span.parent().get());
-      boolean here = parentRow != null && parentRow != SEVERAL_ROWS;
+      boolean here = parentRow != null && parentRow != AMBIGUOUS_ROW;
       numbers[Section.PARENTS].add(here ? rows - parentRow : 0);
       if (!here) {
         numbers[Section.FOREIGN_PARENTS].add(span.parent().get().bits());
@@ -123,7 +123,7 @@ final class BlockWriter {
     int shape = tables.shape(event);
     numbers[Section.EVENT_SHAPES].add(shape);
     numbers[Section.EVENT_TIMES].add(event.epochNanos() - spanStart);
-    columns.add(event.attributes(), tables.columnsOfPartShape(shape));
+    columns.add(event.attributes(), tables.columnsOfEventShape(shape));
   }
 
   private void add(Link link, ToLongFunction<TraceId> linkReferences) {
@@ -140,7 +140,7 @@ final class BlockWriter {
     if (row == LinkTarget.ELSEWHERE) {
       numbers[Section.LINK_SPANS].add(link.spanId().bits());
     }
-    columns.add(link.attributes(), tables.columnsOfPartShape(shape));
+    columns.add(link.attributes(), tables.columnsOfEventShape(shape));
   }
 
   /** The row of a link's target in this block; see {@link LinkTarget}. */
@@ -165,7 +165,7 @@ final class BlockWriter {
     return columns.textHashes();
   }
 
-  /** Returns the block and starts an empty one. */
+  /** Returns the encoded block and resets this writer. */
   byte[] finish() {
     SectionWriter sections = new SectionWriter();
     for (int id = 0; id < numbers.length; id++) {
@@ -175,11 +175,11 @@ final class BlockWriter {
         if (isRaw(id)) {
           row.writeRaw(section);
         } else {
-          row.writeIntegers(deflation, section);
+          row.writeIntegers(codec, section);
         }
         sections.add(id, row.size(), section);
       } else if (!texts.getOrDefault(id, List.of()).isEmpty()) {
-        StringColumn.write(texts.get(id), tables, deflation, section);
+        StringColumn.write(texts.get(id), tables, codec, section);
         sections.add(id, texts.get(id).size(), section);
       }
     }

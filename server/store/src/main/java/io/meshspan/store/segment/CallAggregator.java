@@ -8,54 +8,58 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** The calls between processes in a run of blocks. Thread-safe once it is read. */
-public final class CallSums {
+/** Counts the calls between resources in a range of blocks. Thread-safe once it has been read. */
+public final class CallAggregator {
   private final Segment segment;
   private final SplitCalls split;
-  private List<CallSum> withinParts = List.of();
+  private List<CallCount> withinParts = List.of();
 
-  private CallSums(Segment segment) {
+  private CallAggregator(Segment segment) {
     this.segment = segment;
     this.split = new SplitCalls(segment);
   }
 
-  /** A task for each run of blocks with spans in the range. Any thread may run them. */
-  public static List<Supplier<List<CallSum>>> tasks(
+  /** Returns a task for each block range that overlaps the time range. Any thread may run them. */
+  public static List<Supplier<List<CallCount>>> tasks(
       Segment segment, TimeRange range, CallerSources sources) {
-    return BlockRun.of(segment.index(), range).stream()
-        .<Supplier<List<CallSum>>>map(
-            run -> () -> segment.guard().get(() -> of(segment, run, range)).all(sources))
+    return BlockRange.of(segment.index(), range).stream()
+        .<Supplier<List<CallCount>>>map(
+            run ->
+                () -> segment.corruptionDetector().get(() -> of(segment, run, range)).all(sources))
         .toList();
   }
 
-  private List<CallSum> all(CallerSources sources) {
-    List<CallSum> all = new ArrayList<>(withinParts);
+  private List<CallCount> all(CallerSources sources) {
+    List<CallCount> all = new ArrayList<>(withinParts);
     all.addAll(split.sums(sources));
     return all;
   }
 
-  /** A map is asked for again and again, and only the ends of its range change. */
-  private static CallSums of(Segment segment, BlockRun run, TimeRange range) {
-    boolean isWhole = run.bounds(segment.index()).allMatch(bounds -> bounds.isWithin(range));
-    Supplier<CallSums> reading = () -> new CallSums(segment).read(run, range);
-    return isWhole ? segment.callsOfRuns().get(run, reading) : reading.get();
+  /**
+   * Caches block ranges that lie wholly in the time range. The service map is polled, and only the
+   * ends of its time range change.
+   */
+  private static CallAggregator of(Segment segment, BlockRange run, TimeRange range) {
+    boolean isCovered = run.bounds(segment.index()).allMatch(bounds -> bounds.isWithin(range));
+    Supplier<CallAggregator> loader = () -> new CallAggregator(segment).read(run, range);
+    return isCovered ? segment.callCache().get(run, loader) : loader.get();
   }
 
-  private CallSums read(BlockRun run, TimeRange range) {
+  private CallAggregator read(BlockRange run, TimeRange range) {
     SegmentTables tables = segment.tables();
-    LongNumbers pairs = new LongNumbers();
-    List<Sum> sums = new ArrayList<>();
+    LongDictionary pairs = new LongDictionary();
+    List<Counter> sums = new ArrayList<>();
     for (int number = run.from(); number < run.to(); number++) {
-      if (segment.index().entries().get(number).bounds().overlap(range)) {
+      if (segment.index().entries().get(number).bounds().overlaps(range)) {
         segment.block(number, tables).ifPresent(block -> add(block, range, pairs, sums));
       }
     }
     withinParts =
-        sums.stream().map(sum -> new CallSum(Set.of(sum.caller), sum.callee, sum.calls)).toList();
+        sums.stream().map(sum -> new CallCount(Set.of(sum.caller), sum.callee, sum.calls)).toList();
     return this;
   }
 
-  private void add(Block block, TimeRange range, LongNumbers pairs, List<Sum> sums) {
+  private void add(Block block, TimeRange range, LongDictionary pairs, List<Counter> sums) {
     int[] parentRows = block.parentRows();
     boolean isInRange = block.bounds().isWithin(range);
     BitSet hidden = segment.hiddenRows(block);
@@ -73,7 +77,7 @@ public final class CallSums {
         SpanShape caller = block.shape(parent);
         int pair = pairs.of(caller.resourceNumber(), callee.resourceNumber());
         if (pair == sums.size()) {
-          sums.add(new Sum(caller.resource(), callee.resource()));
+          sums.add(new Counter(caller.resource(), callee.resource()));
         }
         sums.get(pair).calls++;
       } else {
@@ -88,7 +92,7 @@ public final class CallSums {
   }
 
   private void addSplit(Block block, int row, long parentId) {
-    int trace = new BlockTraces(segment, block).traceOf(row);
+    int trace = new BlockTraceReader(segment, block).traceOf(row);
     long[] ids = block.numbers(Section.SPAN_IDS);
     int end = block.firstRows()[trace + 1];
     int at = block.firstRows()[trace];
@@ -98,12 +102,12 @@ public final class CallSums {
     split.add(block.firstTrace() + trace, parentId, at < end, block.shape(row).resource());
   }
 
-  private static final class Sum {
+  private static final class Counter {
     private final Resource caller;
     private final Resource callee;
     private long calls;
 
-    Sum(Resource caller, Resource callee) {
+    Counter(Resource caller, Resource callee) {
       this.caller = caller;
       this.callee = callee;
     }

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * How many spans of one process have their parent in another, or in the same.
+ * The number of calls between two resources: spans of the callee whose parent is in a caller.
  *
  * @param callers the resources of the spans with the parent's id; usually one
  */
-public record CallSum(Set<Resource> callers, Resource callee, long calls) {
-  /** Passes sums on. Callers that the observer gives the same name count once. */
-  public static Next pass(List<CallSum> sums, ServiceCallObserver to) {
-    for (CallSum sum : sums) {
-      for (String caller : sum.namesOfCallers(to)) {
-        if (to.accept(caller, to.nameOf(sum.callee), sum.calls) == Next.STOP) {
+public record CallCount(Set<Resource> callers, Resource callee, long calls) {
+  /** Reports counts to an observer. Callers that it gives the same name count once. */
+  public static Next report(List<CallCount> counts, ServiceCallObserver to) {
+    for (CallCount count : counts) {
+      for (String caller : count.namesOfCallers(to)) {
+        if (to.accept(caller, to.nameOf(count.callee), count.calls) == Next.STOP) {
           return Next.STOP;
         }
       }

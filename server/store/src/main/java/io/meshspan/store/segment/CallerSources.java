@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Where one query looks for the callers of spans. Thread-safe. */
+/** The sources in which one query looks up the parents of spans. Thread-safe. */
 public final class CallerSources {
   private final List<? extends TraceSource> all;
   private final List<Segment> segments;
@@ -14,7 +14,7 @@ public final class CallerSources {
   private long probesLeft;
   private SplitTraces split;
 
-  /** Takes all segments and memtables of a store. */
+  /** Wraps all segments and memtables of a store. */
   public CallerSources(List<? extends TraceSource> all) {
     this.all = all;
     this.segments =
@@ -32,10 +32,10 @@ public final class CallerSources {
   }
 
   /**
-   * A test that passes all traces with several parts in the segments. It passes every trace until
-   * asking the segments costs more than finding the {@link SplitTraces}.
+   * Returns a test that passes every trace with several parts in the segments. It passes all traces
+   * until probing the segments has cost more than building {@link SplitTraces}.
    *
-   * @param probes how often the caller would otherwise ask a segment for a trace
+   * @param probes the number of segment lookups that the caller needs without the test
    */
   synchronized Predicate<TraceId> mayBeSplit(long probes) {
     probesLeft -= probes;

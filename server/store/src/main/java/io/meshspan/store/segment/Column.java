@@ -5,24 +5,24 @@ import io.meshspan.store.bytes.NestedValue;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
 
-/** The attributes of one key and type. */
+/** Identifies an attribute column by place, key and value type. */
 record Column(Place place, String key, Type type) {
   enum Type {
-    TEXT,
+    STRING,
     BOOL,
-    WHOLE,
-    REAL,
+    LONG,
+    DOUBLE,
     /** Bytes, lists and maps, encoded by {@link NestedValue}. */
     NESTED,
     EMPTY;
 
     static Type of(AttributeValue value) {
       if (value instanceof AttributeValue.StringValue) {
-        return TEXT;
+        return STRING;
       } else if (value instanceof AttributeValue.LongValue) {
-        return WHOLE;
+        return LONG;
       } else if (value instanceof AttributeValue.DoubleValue) {
-        return REAL;
+        return DOUBLE;
       } else if (value instanceof AttributeValue.BoolValue) {
         return BOOL;
       } else if (value instanceof AttributeValue.EmptyValue) {
@@ -32,8 +32,8 @@ record Column(Place place, String key, Type type) {
     }
 
     /** Whether its values are stored as strings instead of numbers. */
-    boolean isText() {
-      return this == TEXT || this == NESTED;
+    boolean isString() {
+      return this == STRING || this == NESTED;
     }
   }
 
@@ -48,22 +48,22 @@ record Column(Place place, String key, Type type) {
   }
 
   static long number(AttributeValue value) {
-    if (value instanceof AttributeValue.LongValue whole) {
-      return whole.value();
-    } else if (value instanceof AttributeValue.DoubleValue real) {
-      return Double.doubleToRawLongBits(real.value());
+    if (value instanceof AttributeValue.LongValue longValue) {
+      return longValue.value();
+    } else if (value instanceof AttributeValue.DoubleValue doubleValue) {
+      return Double.doubleToRawLongBits(doubleValue.value());
     }
     return value instanceof AttributeValue.BoolValue bool && bool.value() ? 1 : 0;
   }
 
   AttributeValue value(String text) {
-    return type == Type.TEXT ? new AttributeValue.StringValue(text) : NestedValue.read(text);
+    return type == Type.STRING ? new AttributeValue.StringValue(text) : NestedValue.read(text);
   }
 
   AttributeValue value(long number) {
     return switch (type) {
-      case WHOLE -> new AttributeValue.LongValue(number);
-      case REAL -> new AttributeValue.DoubleValue(Double.longBitsToDouble(number));
+      case LONG -> new AttributeValue.LongValue(number);
+      case DOUBLE -> new AttributeValue.DoubleValue(Double.longBitsToDouble(number));
       case BOOL -> new AttributeValue.BoolValue(number != 0);
       default -> new AttributeValue.EmptyValue();
     };

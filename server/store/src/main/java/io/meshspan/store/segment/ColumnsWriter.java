@@ -12,27 +12,30 @@ import java.util.TreeMap;
 
 /** Encodes the attributes of one block, in a column for each key and type. */
 final class ColumnsWriter {
-  private static final int MIN_CORRELATED = 96;
+  private static final int MIN_CORRELATED_VALUES = 96;
 
-  /** Attributes that are set together have column numbers near each other. */
-  private static final int NEAR = 8;
+  /**
+   * How many neighbouring columns are tried as predictors. Attributes that are set together have
+   * close column numbers.
+   */
+  private static final int PREDICTOR_DISTANCE = 8;
 
   private final SegmentTablesWriter tables;
-  private final Deflation deflation;
+  private final DeflateCodec codec;
   private final Map<Integer, LongList> numbers = new HashMap<>();
   private final Map<Integer, List<String>> texts = new HashMap<>();
   private final LongList textHashes = new LongList();
 
-  ColumnsWriter(SegmentTablesWriter tables, Deflation deflation) {
+  ColumnsWriter(SegmentTablesWriter tables, DeflateCodec codec) {
     this.tables = tables;
-    this.deflation = deflation;
+    this.codec = codec;
   }
 
   /** Adds the attributes of a span, event or link to the columns of its shape. */
   void add(List<Attribute> attributes, int[] columns) {
     for (int i = 0; i < columns.length; i++) {
       Column.Type type = tables.column(columns[i]).type();
-      if (type.isText()) {
+      if (type.isString()) {
         texts
             .computeIfAbsent(columns[i], any -> new ArrayList<>())
             .add(Column.text(attributes.get(i).value()));
@@ -49,7 +52,7 @@ final class ColumnsWriter {
     return textHashes;
   }
 
-  /** Writes all columns and removes them. */
+  /** Writes all columns and resets this writer. */
   void write(long[] shapes, SectionWriter to) {
     textHashes.clear();
     TreeMap<Integer, ByteWriter> written = new TreeMap<>();
@@ -58,9 +61,9 @@ final class ColumnsWriter {
         .forEach(
             (column, values) -> {
               ByteWriter out = new ByteWriter();
-              StringColumn ofValues = StringColumn.write(values, tables, deflation, out);
-              strings.put(column, ofValues.codes());
-              addHashes(tables.column(column), ofValues.entries());
+              StringColumn encoded = StringColumn.write(values, tables, codec, out);
+              strings.put(column, encoded.codes());
+              addHashes(tables.column(column), encoded.entries());
               written.put(column, out);
             });
     numbers.forEach((column, values) -> written.put(column, write(column, shapes, strings)));
@@ -74,17 +77,17 @@ final class ColumnsWriter {
   }
 
   private void addHashes(Column column, List<String> distinct) {
-    if (column.type() == Column.Type.TEXT) {
-      distinct.forEach(text -> textHashes.add(StringFilter.hash(column.key(), text)));
+    if (column.type() == Column.Type.STRING) {
+      distinct.forEach(text -> textHashes.add(StringBloomFilter.hash(column.key(), text)));
     }
   }
 
   private ByteWriter write(int column, long[] shapes, Map<Integer, long[]> strings) {
     LongList values = numbers.get(column);
     ByteWriter plain = new ByteWriter();
-    values.writeIntegers(deflation, plain);
-    boolean isCheap = values.size() < MIN_CORRELATED || plain.size() * 4L < values.size();
-    if (isCheap || !isOfSpans(column) || tables.column(column).type() != Column.Type.WHOLE) {
+    values.writeIntegers(codec, plain);
+    boolean isCheap = values.size() < MIN_CORRELATED_VALUES || plain.size() * 4L < values.size();
+    if (isCheap || !isSpanColumn(column) || tables.column(column).type() != Column.Type.LONG) {
       return plain;
     }
     return differences(column, shapes, strings)
@@ -93,42 +96,40 @@ final class ColumnsWriter {
         .orElse(plain);
   }
 
-  private boolean isOfSpans(int column) {
+  private boolean isSpanColumn(int column) {
     return tables.column(column).place() == Place.SPAN;
   }
 
-  private ByteWriter write(Differences differences) {
+  private ByteWriter write(Residuals differences) {
     ByteWriter out = new ByteWriter();
     out.int8(IntegerColumn.CORRELATED);
     out.varint(differences.strings);
-    IntegerColumn.write(differences.values, differences.values.length, deflation, out);
+    IntegerColumn.write(differences.values, differences.values.length, codec, out);
     return out;
   }
 
-  /**
-   * The differences between a column and its prediction from a column of strings, and their
-   * estimated size.
-   */
+  /** The residuals of predicting a column from a string column, and their estimated size. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Differences(int strings, long[] values, long bits) {}
+  private record Residuals(int strings, long[] values, long bits) {}
 
-  /** The smallest differences that any column of strings yields. */
-  private Optional<Differences> differences(
-      int column, long[] shapes, Map<Integer, long[]> strings) {
+  /** The smallest residuals that any nearby string column yields. */
+  private Optional<Residuals> differences(int column, long[] shapes, Map<Integer, long[]> strings) {
     long[] values = numbers.get(column).toArray();
-    Differences least = null;
-    for (int other = Math.max(0, column - NEAR); other <= column + NEAR; other++) {
+    Residuals best = null;
+    for (int other = Math.max(0, column - PREDICTOR_DISTANCE);
+        other <= column + PREDICTOR_DISTANCE;
+        other++) {
       long[] others = strings.get(other);
-      if (others == null || others.length != values.length || !isOfSpans(other)) {
+      if (others == null || others.length != values.length || !isSpanColumn(other)) {
         continue;
       }
       int[] resources = StringToNumberCorrelation.resources(shapes, column, values.length, tables);
       long[] differences = new StringToNumberCorrelation(others, resources).differences(values);
       long bits = IntegerColumn.magnitudeBits(differences, differences.length);
-      if (least == null || bits < least.bits) {
-        least = new Differences(other, differences, bits);
+      if (best == null || bits < best.bits) {
+        best = new Residuals(other, differences, bits);
       }
     }
-    return Optional.ofNullable(least);
+    return Optional.ofNullable(best);
   }
 }

@@ -14,7 +14,7 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /**
- * A {@link SpanPredicate} for the columns of one segment. Conditions on a span's shape are
+ * A {@link SpanPredicate} compiled for the columns of one segment. Conditions on a span's shape are
  * evaluated once for each shape.
  */
 interface CompiledPredicate {
@@ -26,29 +26,30 @@ interface CompiledPredicate {
     return false;
   }
 
-  /** Whether a row may match in a block with this filter. */
-  default boolean mayMatch(StringFilter texts) {
+  /** Whether a row may match in a block with this Bloom filter. */
+  default boolean mayMatch(StringBloomFilter texts) {
     return true;
   }
 
-  /** Tells whether a trace of a block has no spans anywhere else. */
-  interface WholeTraces {
-    WholeTraces NONE = (block, trace) -> false;
+  /** Tells whether a block holds all spans of a trace. */
+  interface CompleteTraces {
+    CompleteTraces NONE = (block, trace) -> false;
 
     boolean contains(Block block, int trace);
   }
 
-  static CompiledPredicate of(SpanPredicate test, SegmentTables tables, WholeTraces whole) {
+  static CompiledPredicate of(
+      SpanPredicate test, SegmentTables tables, CompleteTraces completeTraces) {
     if (test instanceof SpanPredicate.All all) {
-      return new AllOf(all.of().stream().map(each -> of(each, tables, whole)).toList());
+      return new AllOf(all.of().stream().map(each -> of(each, tables, completeTraces)).toList());
     } else if (test instanceof SpanPredicate.Any any) {
-      return new AnyOf(any.of().stream().map(each -> of(each, tables, whole)).toList());
+      return new AnyOf(any.of().stream().map(each -> of(each, tables, completeTraces)).toList());
     } else if (test instanceof SpanPredicate.WithRelative related) {
       return new RelativePredicate(
-          of(related.self(), tables, whole),
+          of(related.self(), tables, completeTraces),
           related.relation(),
-          of(related.relative(), tables, whole),
-          whole);
+          of(related.relative(), tables, completeTraces),
+          completeTraces);
     } else if (test instanceof SpanPredicate.OnName name) {
       return shapes(tables, shape -> name.accepts().test(shape.name()));
     } else if (test instanceof SpanPredicate.OnService service) {
@@ -79,7 +80,7 @@ interface CompiledPredicate {
     for (int i = 0; i < tables.shapes().size(); i++) {
       accepted.set(i, accepts.test(tables.shapes().get(i)));
     }
-    return new OfShape(accepted, tables.shapes().size());
+    return new ShapePredicate(accepted, tables.shapes().size());
   }
 
   private static BitSet rows(long[] values, LongPredicate accepts) {
@@ -103,13 +104,13 @@ interface CompiledPredicate {
     for (int number = 0; number < tables.columns().size(); number++) {
       Column column = tables.columns().get(number);
       if (column.key().equals(test.key()) && test.places().contains(column.place())) {
-        parts.add(ColumnTest.of(number, column, test, tables));
+        parts.add(ColumnPredicate.of(number, column, test, tables));
       }
     }
     return new AnyOf(parts);
   }
 
-  record OfShape(BitSet shapes, int of) implements CompiledPredicate {
+  record ShapePredicate(BitSet shapes, int of) implements CompiledPredicate {
     @Override
     public BitSet rows(Block block) {
       BitSet rows = new BitSet(block.rows());
@@ -117,9 +118,9 @@ interface CompiledPredicate {
         rows.set(0, block.rows());
         return rows;
       }
-      long[] ofRows = block.numbers(Section.SHAPES);
-      for (int row = 0; row < ofRows.length; row++) {
-        if (shapes.get((int) ofRows[row])) {
+      long[] rowShapes = block.numbers(Section.SHAPES);
+      for (int row = 0; row < rowShapes.length; row++) {
+        if (shapes.get((int) rowShapes[row])) {
           rows.set(row);
         }
       }
@@ -152,7 +153,7 @@ interface CompiledPredicate {
     }
 
     @Override
-    public boolean mayMatch(StringFilter texts) {
+    public boolean mayMatch(StringBloomFilter texts) {
       return parts.stream().allMatch(part -> part.mayMatch(texts));
     }
   }
@@ -175,7 +176,7 @@ interface CompiledPredicate {
     }
 
     @Override
-    public boolean mayMatch(StringFilter texts) {
+    public boolean mayMatch(StringBloomFilter texts) {
       return parts.stream().anyMatch(part -> !part.matchesNothing() && part.mayMatch(texts));
     }
   }
@@ -183,17 +184,17 @@ interface CompiledPredicate {
   /**
    * Tests the values of one column.
    *
-   * @param hashes those of all accepted strings; empty if they are not known
+   * @param hashes the hashes of all accepted strings; empty if they are not known
    * @param occurrences how often each shape has the column
    */
-  record ColumnTest(
+  record ColumnPredicate(
       int number,
       Column column,
       Predicate<AttributeValue> accepts,
       List<Long> hashes,
       List<Integer> occurrences)
       implements CompiledPredicate {
-    static ColumnTest of(int number, Column column, OnAttribute test, SegmentTables tables) {
+    static ColumnPredicate of(int number, Column column, OnAttribute test, SegmentTables tables) {
       List<Integer> occurrences = new ArrayList<>();
       if (column.place() == Place.SPAN) {
         tables
@@ -201,18 +202,18 @@ interface CompiledPredicate {
             .forEach(shape -> occurrences.add(Collections.frequency(shape.columns(), number)));
       } else {
         tables
-            .partShapes()
+            .eventShapes()
             .forEach(shape -> occurrences.add(Collections.frequency(shape.columns(), number)));
       }
       List<Long> hashes =
-          column.type() == Column.Type.TEXT && test.bound() instanceof ValueBound.TextIn in
-              ? in.texts().stream().map(text -> StringFilter.hash(column.key(), text)).toList()
+          column.type() == Column.Type.STRING && test.bound() instanceof ValueBound.TextIn in
+              ? in.texts().stream().map(text -> StringBloomFilter.hash(column.key(), text)).toList()
               : List.of();
-      return new ColumnTest(number, column, test.accepts(), hashes, occurrences);
+      return new ColumnPredicate(number, column, test.accepts(), hashes, occurrences);
     }
 
     @Override
-    public boolean mayMatch(StringFilter texts) {
+    public boolean mayMatch(StringBloomFilter texts) {
       return hashes.isEmpty() || hashes.stream().anyMatch(texts::mayContain);
     }
 
@@ -233,7 +234,7 @@ interface CompiledPredicate {
       return rows;
     }
 
-    /** Adds the rows whose span, events or links have one of these values. */
+    /** Sets the rows whose span, events or links have a value with an accepted index. */
     private void mark(Block block, IntPredicate values, BitSet rows) {
       boolean isSpan = column.place() == Place.SPAN;
       boolean isEvent = column.place() == Place.EVENT;
@@ -264,15 +265,15 @@ interface CompiledPredicate {
       int section = Section.FIRST_COLUMN + number;
       if (!block.has(section)) {
         return accepted;
-      } else if (column.type().isText()) {
-        ofEntries(block.texts(section), accepted);
+      } else if (column.type().isString()) {
+        matchStrings(block.texts(section), accepted);
       } else {
-        ofNumbers(block.numbers(section), accepted);
+        matchNumbers(block.numbers(section), accepted);
       }
       return accepted;
     }
 
-    private void ofEntries(StringColumn texts, BitSet accepted) {
+    private void matchStrings(StringColumn texts, BitSet accepted) {
       BitSet entries = new BitSet();
       for (int i = 0; i < texts.entries().size(); i++) {
         entries.set(i, accepts.test(column.value(texts.entries().get(i))));
@@ -285,11 +286,11 @@ interface CompiledPredicate {
       }
     }
 
-    private void ofNumbers(long[] numbers, BitSet accepted) {
+    private void matchNumbers(long[] numbers, BitSet accepted) {
       for (int i = 0; i < numbers.length; i++) {
         // Values often repeat.
-        boolean again = i > 0 && numbers[i] == numbers[i - 1];
-        accepted.set(i, again ? accepted.get(i - 1) : accepts.test(column.value(numbers[i])));
+        boolean isRepeated = i > 0 && numbers[i] == numbers[i - 1];
+        accepted.set(i, isRepeated ? accepted.get(i - 1) : accepts.test(column.value(numbers[i])));
       }
     }
   }

@@ -7,9 +7,9 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
- * Reports content that is invalid although its checksum matches. Queries decode few columns and
- * check little. Only when one fails is the whole segment decoded, which tells damage from a failure
- * of the query's own callbacks. Thread-safe.
+ * Detects content that is invalid although its checksum matches. Queries decode few columns and
+ * validate little. If one throws, the whole segment is decoded to tell corruption from a failure in
+ * the query's callbacks. Thread-safe.
  */
 final class CorruptionDetector {
   private final Segment segment;
@@ -83,9 +83,9 @@ final class CorruptionDetector {
     return !segment.damagedBlocks().isEmpty();
   }
 
-  /** Also decodes what no row refers to, since scans of columns do. */
+  /** Also decodes values that no row refers to, because column scans read them. */
   private void decode(Block block) {
-    new BlockTraces(segment, block).makeAll();
+    new BlockTraceReader(segment, block).decodeAll();
     for (int section = 0; section < Section.FIRST_COLUMN; section++) {
       if (section != Section.STATUS_MESSAGES && section != Section.TRACE_STATES) {
         block.numbers(section);
@@ -95,7 +95,7 @@ final class CorruptionDetector {
     checkShapes(block, Section.LINK_COUNTS, Section.LINK_SHAPES);
     int section = Section.FIRST_COLUMN;
     for (Column column : block.tables().columns()) {
-      if (column.type().isText()) {
+      if (column.type().isString()) {
         StringColumn texts = block.texts(section++);
         texts.entries().forEach(column::value);
         checkIndexes(texts.codes(), texts.entries().size());
@@ -107,7 +107,7 @@ final class CorruptionDetector {
 
   private static void checkShapes(Block block, int counts, int shapes) {
     checkIndexes(block.numbers(counts), block.numbers(shapes).length + 1);
-    checkIndexes(block.numbers(shapes), block.tables().partShapes().size());
+    checkIndexes(block.numbers(shapes), block.tables().eventShapes().size());
   }
 
   private static void checkIndexes(long[] indexes, int size) {

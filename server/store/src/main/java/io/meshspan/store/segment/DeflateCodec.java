@@ -11,44 +11,47 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
 /** Raw Deflate. Inflating is thread-safe, deflating is not. */
-final class Deflation implements AutoCloseable {
+final class DeflateCodec implements AutoCloseable {
   private final Queue<Inflater> idle = new ConcurrentLinkedQueue<>();
-  // By strategy, because changing it takes longer than deflating. Created on first use: readers
-  // need none, and each takes 256 KiB.
+  // One per strategy, because switching the strategy takes longer than deflating. Created lazily:
+  // each takes 256 KiB, and readers need none.
   private final Map<Integer, Deflater> deflaters = new HashMap<>();
   private byte[] buffer = new byte[1 << 12];
 
-  Deflation() {}
+  DeflateCodec() {}
 
   byte[] deflate(byte[] raw) {
     return deflate(raw, Deflater.DEFAULT_STRATEGY);
   }
 
-  /** Deflates codes. Noise is only Huffman-coded: chance matches would cost more than they save. */
+  /**
+   * Deflates dictionary codes. Random-looking input is only Huffman-coded, because accidental
+   * matches cost more than they save.
+   */
   byte[] deflateCodes(byte[] raw) {
-    byte[] withSequences = deflate(raw, Deflater.DEFAULT_STRATEGY);
-    if (withSequences.length * 8L < entropyBits(raw)) {
-      return withSequences;
+    byte[] withMatches = deflate(raw, Deflater.DEFAULT_STRATEGY);
+    if (withMatches.length * 8L < entropyBits(raw)) {
+      return withMatches;
     }
-    byte[] without = deflate(raw, Deflater.HUFFMAN_ONLY);
-    return without.length < withSequences.length ? without : withSequences;
+    byte[] huffmanOnly = deflate(raw, Deflater.HUFFMAN_ONLY);
+    return huffmanOnly.length < withMatches.length ? huffmanOnly : withMatches;
   }
 
-  /** The size of an optimal code for single bytes. */
+  /** The order-0 entropy of the bytes, in bits. */
   private static double entropyBits(byte[] raw) {
-    int[] often = new int[256];
+    int[] histogram = new int[256];
     for (byte each : raw) {
-      often[each & 0xFF]++;
+      histogram[each & 0xFF]++;
     }
     double bits = 0;
-    for (int each : often) {
+    for (int each : histogram) {
       bits += each == 0 ? 0 : each * Math.log((double) raw.length / each);
     }
     return bits / Math.log(2);
   }
 
   private byte[] deflate(byte[] raw, int strategy) {
-    Deflater deflater = deflaters.computeIfAbsent(strategy, Deflation::deflater);
+    Deflater deflater = deflaters.computeIfAbsent(strategy, DeflateCodec::deflater);
     deflater.reset();
     deflater.setInput(raw);
     deflater.finish();

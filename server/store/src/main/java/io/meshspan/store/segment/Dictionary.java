@@ -6,38 +6,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
-/** Distinct values, numbered from 0 in the order of their addition. */
+/** A dictionary encoder: numbers distinct values from 0, in insertion order. */
 final class Dictionary<T> {
   /** The estimated heap usage of an entry without its value. */
   private static final int ENTRY_BYTES = 64;
 
-  private final ToLongFunction<T> weigh;
+  private final ToLongFunction<T> sizeOf;
   private final Map<T, Integer> numbers = new HashMap<>();
   private final List<T> inOrder = new ArrayList<>();
-  private long weight;
+  private long heapBytes;
 
   /**
-   * An empty dictionary.
+   * Creates an empty dictionary.
    *
-   * @param weigh estimates the heap usage of a value in bytes
+   * @param sizeOf estimates the heap usage of a value in bytes
    */
-  Dictionary(ToLongFunction<T> weigh) {
-    this.weigh = weigh;
+  Dictionary(ToLongFunction<T> sizeOf) {
+    this.sizeOf = sizeOf;
   }
 
-  int number(T what) {
-    Integer known = numbers.get(what);
+  int number(T value) {
+    Integer known = numbers.get(value);
     if (known != null) {
       return known;
     }
-    numbers.put(what, inOrder.size());
-    inOrder.add(what);
-    weight += ENTRY_BYTES + weigh.applyAsLong(what);
+    numbers.put(value, inOrder.size());
+    inOrder.add(value);
+    heapBytes += ENTRY_BYTES + sizeOf.applyAsLong(value);
     return inOrder.size() - 1;
   }
 
-  boolean has(T what) {
-    return numbers.containsKey(what);
+  boolean has(T value) {
+    return numbers.containsKey(value);
   }
 
   T get(int number) {
@@ -49,7 +49,7 @@ final class Dictionary<T> {
   }
 
   /** The estimated heap usage in bytes. */
-  long weight() {
-    return weight;
+  long heapBytes() {
+    return heapBytes;
   }
 }

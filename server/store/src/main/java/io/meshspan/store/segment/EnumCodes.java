@@ -5,7 +5,9 @@ import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.Status;
 import java.util.List;
 
-/** Enums as stored numbers, their indexes in these lists. New constants must be appended. */
+/**
+ * The stored codes of enums: each constant's index in these lists. New constants must be appended.
+ */
 public final class EnumCodes {
   public static final List<SpanKind> KINDS =
       List.of(
@@ -22,10 +24,10 @@ public final class EnumCodes {
   static final List<Place> PLACES = List.of(Place.SPAN, Place.EVENT, Place.LINK);
   static final List<Column.Type> TYPES =
       List.of(
-          Column.Type.TEXT,
+          Column.Type.STRING,
           Column.Type.BOOL,
-          Column.Type.WHOLE,
-          Column.Type.REAL,
+          Column.Type.LONG,
+          Column.Type.DOUBLE,
           Column.Type.NESTED,
           Column.Type.EMPTY);
 

@@ -3,11 +3,11 @@ package io.meshspan.store.segment;
 import java.util.List;
 
 /**
- * What the events or links of a series have in common.
+ * The fields that many events or links share, stored once per segment.
  *
  * @param text the name of an event, or the trace state of a link
  * @param dropped the number of dropped attributes
- * @param columns of the attributes, in order
+ * @param columns the column of each attribute, in order
  */
 record EventShape(String text, int dropped, List<Integer> columns) {
   EventShape {

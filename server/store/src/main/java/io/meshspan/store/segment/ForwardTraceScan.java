@@ -10,7 +10,7 @@ import java.util.NoSuchElementException;
 final class ForwardTraceScan implements Iterator<TracePart> {
   private final Segment segment;
   private final Iterator<Block> blocks;
-  private BlockTraces traces;
+  private BlockTraceReader traces;
   private Iterator<List<Span>> spans = Collections.emptyIterator();
   private int nextTrace;
 
@@ -22,7 +22,7 @@ final class ForwardTraceScan implements Iterator<TracePart> {
   @Override
   public boolean hasNext() {
     while (!spans.hasNext() && blocks.hasNext()) {
-      traces = new BlockTraces(segment, blocks.next());
+      traces = new BlockTraceReader(segment, blocks.next());
       spans = traces.inOrder();
       nextTrace = 0;
     }

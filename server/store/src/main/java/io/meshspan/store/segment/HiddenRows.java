@@ -6,9 +6,12 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** The rows of a segment that have a newer version elsewhere. Only in memory. Thread-safe. */
+/**
+ * The rows of a segment that a newer version in another source supersedes. Not persisted.
+ * Thread-safe.
+ */
 final class HiddenRows {
-  /** Rows of a block, by the number of a trace's part. */
+  /** Row indexes within a block, by trace part number. */
   private final NavigableMap<Integer, int[]> byPart = new ConcurrentSkipListMap<>();
 
   private volatile long count;

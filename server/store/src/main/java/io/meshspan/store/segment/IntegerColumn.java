@@ -6,12 +6,13 @@ import io.meshspan.store.bytes.LongSet;
 import java.util.Arrays;
 
 /**
- * Encodes a column of integers in the shortest of several forms; the package's page describes them.
+ * Encodes a column of integers with the smallest of several encodings. The package documentation
+ * specifies them.
  */
 final class IntegerColumn {
-  private static final int SAME = 0;
-  private static final int FRAME = 1;
-  private static final int DIFFERENCES = 2;
+  private static final int CONSTANT = 0;
+  private static final int FRAME_OF_REFERENCE = 1;
+  private static final int DELTA = 2;
   private static final int MAGNITUDES = 3;
   private static final int DICTIONARY = 4;
   private static final int DEFLATED_CODES = 5;
@@ -24,45 +25,46 @@ final class IntegerColumn {
   private static final int UNSIGNED_MAGNITUDES = 7;
 
   private static final int MAX_DISTINCT = 512;
-  private static final int MIN_DEFLATED = 96;
+  private static final int MIN_DEFLATED_VALUES = 96;
 
   private IntegerColumn() {}
 
-  static void write(long[] values, int count, Deflation deflation, ByteWriter out) {
+  static void write(long[] values, int count, DeflateCodec codec, ByteWriter out) {
     if (count == 0) {
       return;
     }
     Frame frame = Frame.of(values, count);
     if (frame.width == 0) {
-      out.int8(SAME);
-      out.zigzag(frame.least);
+      out.int8(CONSTANT);
+      out.zigzag(frame.min);
       return;
     }
-    long[] differences = differences(values, count);
-    Frame ofDifferences = Frame.of(differences, count - 1);
+    long[] deltas = deltas(values, count);
+    Frame deltaFrame = Frame.of(deltas, count - 1);
     long[] distinct = distinct(values, count);
     int codeWidth = 64 - Long.numberOfLeadingZeros(Math.max(0, distinct.length - 1));
-    long asFrame = (long) frame.width * count;
-    long asDifferences = (long) ofDifferences.width * (count - 1);
-    long asMagnitudes = magnitudeBits(values, count);
-    long asDictionary =
+    long frameBits = (long) frame.width * count;
+    long deltaBits = (long) deltaFrame.width * (count - 1);
+    long bitsAsMagnitudes = magnitudeBits(values, count);
+    long bitsAsDictionary =
         distinct.length == 0 ? Long.MAX_VALUE : codeWidth * (long) count + dictionaryBits(distinct);
-    long best = Math.min(Math.min(asFrame, asDifferences), Math.min(asMagnitudes, asDictionary));
+    long best =
+        Math.min(Math.min(frameBits, deltaBits), Math.min(bitsAsMagnitudes, bitsAsDictionary));
     if (distinct.length > 2
         && distinct.length <= 256
-        && writeDeflated(distinct, values, count, best - best / 8, deflation, out)) {
+        && writeDeflated(distinct, values, count, best - best / 8, codec, out)) {
       return;
     }
-    if (best == asFrame) {
-      out.int8(FRAME);
+    if (best == frameBits) {
+      out.int8(FRAME_OF_REFERENCE);
       frame.write(values, count, out);
-    } else if (best == asDifferences) {
-      out.int8(DIFFERENCES);
+    } else if (best == deltaBits) {
+      out.int8(DELTA);
       out.zigzag(values[0]);
-      ofDifferences.write(differences, count - 1, out);
-    } else if (best == asMagnitudes) {
-      out.int8(frame.least < 0 ? MAGNITUDES : UNSIGNED_MAGNITUDES);
-      writeMagnitudes(unsigned(values, count), count, deflation, out);
+      deltaFrame.write(deltas, count - 1, out);
+    } else if (best == bitsAsMagnitudes) {
+      out.int8(frame.min < 0 ? MAGNITUDES : UNSIGNED_MAGNITUDES);
+      writeMagnitudes(unsigned(values, count), count, codec, out);
     } else {
       out.int8(DICTIONARY);
       writeDistinct(distinct, out);
@@ -70,70 +72,70 @@ final class IntegerColumn {
     }
   }
 
-  static long[] read(ByteReader in, int count, Deflation deflation) {
+  static long[] read(ByteReader in, int count, DeflateCodec codec) {
     long[] values = new long[count];
     if (count == 0) {
       return values;
     }
-    int form = in.int8();
-    switch (form) {
-      case SAME -> Arrays.fill(values, in.zigzag());
-      case FRAME -> Frame.read(in, values, count);
-      case DIFFERENCES -> readDifferences(in, values, count);
+    int encoding = in.int8();
+    switch (encoding) {
+      case CONSTANT -> Arrays.fill(values, in.zigzag());
+      case FRAME_OF_REFERENCE -> Frame.read(in, values, count);
+      case DELTA -> readDeltas(in, values, count);
       case MAGNITUDES -> {
-        readMagnitudes(in, values, count, deflation);
+        readMagnitudes(in, values, count, codec);
         for (int i = 0; i < count; i++) {
           values[i] = (values[i] >>> 1) ^ -(values[i] & 1);
         }
       }
-      case UNSIGNED_MAGNITUDES -> readMagnitudes(in, values, count, deflation);
+      case UNSIGNED_MAGNITUDES -> readMagnitudes(in, values, count, codec);
       case DICTIONARY -> readDictionary(in, values, count);
-      case DEFLATED_CODES -> readDeflatedCodes(in, values, count, deflation);
-      default -> throw new IllegalArgumentException("unknown form of integers " + form);
+      case DEFLATED_CODES -> readDeflatedCodes(in, values, count, codec);
+      default -> throw new IllegalArgumentException("unknown form of integers " + encoding);
     }
     return values;
   }
 
-  private static long[] differences(long[] values, int count) {
-    long[] differences = new long[count];
+  private static long[] deltas(long[] values, int count) {
+    long[] deltas = new long[count];
     for (int i = 1; i < count; i++) {
-      differences[i - 1] = values[i] - values[i - 1];
+      deltas[i - 1] = values[i] - values[i - 1];
     }
-    return differences;
+    return deltas;
   }
 
-  private static void readDifferences(ByteReader in, long[] into, int count) {
+  private static void readDeltas(ByteReader in, long[] into, int count) {
     long value = in.zigzag();
-    long[] differences = new long[count];
-    Frame.read(in, differences, count - 1);
+    long[] deltas = new long[count];
+    Frame.read(in, deltas, count - 1);
     into[0] = value;
     for (int i = 1; i < count; i++) {
-      value += differences[i - 1];
+      value += deltas[i - 1];
       into[i] = value;
     }
   }
 
-  /** The estimated size of the magnitude form. */
+  /** The estimated size in bits of the magnitude encoding. */
   static long magnitudeBits(long[] values, int count) {
-    int[] often = new int[65];
+    int[] histogram = new int[65];
     long bits = 0;
     for (long each : unsigned(values, count)) {
       int length = width(each);
-      often[length]++;
+      histogram[length]++;
       bits += Math.max(0, length - 1);
     }
-    // The code for the lengths, and its table.
-    double ofLengths = 160;
-    for (int each : often) {
-      ofLengths += each == 0 ? 0 : each * Math.log((double) count / each) / Math.log(2);
+    // The entropy code of the bit lengths, plus its table.
+    double lengthBits = 160;
+    for (int each : histogram) {
+      lengthBits += each == 0 ? 0 : each * Math.log((double) count / each) / Math.log(2);
     }
-    return bits + (long) ofLengths;
+    return bits + (long) lengthBits;
   }
 
   /** Zigzag-encoded if any value is negative. */
   private static long[] unsigned(long[] values, int count) {
     long[] unsigned = Arrays.copyOf(values, count);
-    if (Frame.of(values, count).least < 0) {
+    if (Frame.of(values, count).min < 0) {
       for (int i = 0; i < count; i++) {
         unsigned[i] = (values[i] << 1) ^ (values[i] >> 63);
       }
@@ -144,7 +146,7 @@ final class IntegerColumn {
   // For values of very different magnitudes: the bit length of each, then its bits without the
   // highest, which is always 1.
   private static void writeMagnitudes(
-      long[] values, int count, Deflation deflation, ByteWriter out) {
+      long[] values, int count, DeflateCodec codec, ByteWriter out) {
     long[] lengths = new long[count];
     BitPackedArray bits = new BitPackedArray();
     for (int i = 0; i < count; i++) {
@@ -152,25 +154,25 @@ final class IntegerColumn {
       lengths[i] = length;
       bits.add(values[i], Math.max(0, length - 1));
     }
-    writeLengths(lengths, count, deflation, out);
+    writeLengths(lengths, count, codec, out);
     bits.writeTo(out);
   }
 
-  // Without the magnitude form, which would recurse forever.
-  private static void writeLengths(long[] lengths, int count, Deflation deflation, ByteWriter out) {
+  // Never uses the magnitude encoding, which would recurse forever.
+  private static void writeLengths(long[] lengths, int count, DeflateCodec codec, ByteWriter out) {
     Frame frame = Frame.of(lengths, count);
     long[] distinct = distinct(lengths, count);
-    long asFrame = (long) frame.width * count;
-    if (distinct.length == 0 || !writeDeflated(distinct, lengths, count, asFrame, deflation, out)) {
-      out.int8(FRAME);
+    long frameBits = (long) frame.width * count;
+    if (distinct.length == 0 || !writeDeflated(distinct, lengths, count, frameBits, codec, out)) {
+      out.int8(FRAME_OF_REFERENCE);
       frame.write(lengths, count, out);
     }
   }
 
-  private static void readMagnitudes(ByteReader in, long[] into, int count, Deflation deflation) {
+  private static void readMagnitudes(ByteReader in, long[] into, int count, DeflateCodec codec) {
     switch (in.int8()) {
-      case FRAME -> Frame.read(in, into, count);
-      case DEFLATED_CODES -> readDeflatedCodes(in, into, count, deflation);
+      case FRAME_OF_REFERENCE -> Frame.read(in, into, count);
+      case DEFLATED_CODES -> readDeflatedCodes(in, into, count, codec);
       default -> throw new IllegalArgumentException("unknown form of bit lengths");
     }
     replaceLengths(into, BitPackedArray.read(in));
@@ -238,19 +240,19 @@ final class IntegerColumn {
   }
 
   /**
-   * Writes deflated codes if they take fewer bits than this. They suit patterns, such as the shapes
-   * of a trace's spans, and values that are mostly the same.
+   * Writes deflated codes if they take fewer than {@code bits} bits. They suit repeating patterns,
+   * such as the shapes of a trace's spans, and values that are mostly the same.
    */
   private static boolean writeDeflated(
-      long[] distinct, long[] values, int count, long bits, Deflation deflation, ByteWriter out) {
-    if (count < MIN_DEFLATED) {
+      long[] distinct, long[] values, int count, long bits, DeflateCodec codec, ByteWriter out) {
+    if (count < MIN_DEFLATED_VALUES) {
       return false;
     }
     byte[] codes = new byte[count];
     for (int i = 0; i < count; i++) {
       codes[i] = (byte) Arrays.binarySearch(distinct, values[i]);
     }
-    byte[] deflated = deflation.deflateCodes(codes);
+    byte[] deflated = codec.deflateCodes(codes);
     if (deflated.length * 8L + dictionaryBits(distinct) >= bits) {
       return false;
     }
@@ -261,49 +263,48 @@ final class IntegerColumn {
     return true;
   }
 
-  private static void readDeflatedCodes(
-      ByteReader in, long[] into, int count, Deflation deflation) {
+  private static void readDeflatedCodes(ByteReader in, long[] into, int count, DeflateCodec codec) {
     long[] distinct = readDistinct(in);
-    byte[] codes = deflation.inflate(in.view(in.varint()), count);
+    byte[] codes = codec.inflate(in.view(in.varint()), count);
     for (int i = 0; i < count; i++) {
       into[i] = distinct[codes[i] & 0xFF];
     }
   }
 
-  static int width(long most) {
-    return 64 - Long.numberOfLeadingZeros(most);
+  static int width(long max) {
+    return 64 - Long.numberOfLeadingZeros(max);
   }
 
-  /** Frame-of-reference encoding: the difference of each value to the least one. */
-  private record Frame(long least, int width) {
+  /** Frame-of-reference encoding: the difference of each value to the minimum. */
+  private record Frame(long min, int width) {
     static Frame of(long[] values, int count) {
       if (count == 0) {
         return new Frame(0, 0);
       }
-      long least = values[0];
-      long most = values[0];
+      long min = values[0];
+      long max = values[0];
       for (int i = 1; i < count; i++) {
-        least = Math.min(least, values[i]);
-        most = Math.max(most, values[i]);
+        min = Math.min(min, values[i]);
+        max = Math.max(max, values[i]);
       }
-      return new Frame(least, IntegerColumn.width(most - least));
+      return new Frame(min, IntegerColumn.width(max - min));
     }
 
     void write(long[] values, int count, ByteWriter out) {
-      out.zigzag(least);
+      out.zigzag(min);
       out.int8(width);
       long[] distances = new long[count];
       for (int i = 0; i < count; i++) {
-        distances[i] = values[i] - least;
+        distances[i] = values[i] - min;
       }
       out.packed(distances, count, width);
     }
 
     static void read(ByteReader in, long[] into, int count) {
-      long least = in.zigzag();
+      long min = in.zigzag();
       in.packed(into, count, in.int8());
       for (int i = 0; i < count; i++) {
-        into[i] += least;
+        into[i] += min;
       }
     }
   }

@@ -14,10 +14,11 @@ final class LinkScan {
   /**
    * Reads no block unless the segment has one of the traces, or may link to one.
    *
-   * @param foreignTargets of the links that have the whole id of their trace
+   * @param foreignTargets the Bloom filter of the link targets that are stored by their full trace
+   *     id
    */
   static List<IncomingLink> run(
-      Segment segment, TracePartIndex parts, TraceIdFilter foreignTargets, Set<TraceId> ids) {
+      Segment segment, TracePartIndex parts, TraceIdBloomFilter foreignTargets, Set<TraceId> ids) {
     int[] inside =
         ids.stream().flatMap(id -> parts.of(id).stream()).mapToInt(part -> part).toArray();
     long[] outside =
@@ -30,7 +31,7 @@ final class LinkScan {
     if (inside.length + outside.length > 0) {
       for (Block block : segment.blocks(BlockBounds::hasLinks)) {
         if (pointsInside(inside, block) || mayPointOutside(outside, block)) {
-          new BlockTraces(segment, block)
+          new BlockTraceReader(segment, block)
               .all()
               .forEach(span -> found.addAll(IncomingLink.of(span, ids)));
         }

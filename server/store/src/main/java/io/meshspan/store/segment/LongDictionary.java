@@ -1,7 +1,7 @@
 package io.meshspan.store.segment;
 
-/** Numbers distinct longs from 0, in the order of their first use. Not thread-safe. */
-final class LongNumbers {
+/** A dictionary encoder for longs: numbers them from 0, in order of first use. Not thread-safe. */
+final class LongDictionary {
   // Open addressing. A slot has the number of its key plus one, or 0 if it is free.
   private long[] keys = new long[256];
   private int[] slots = new int[256];

@@ -30,8 +30,8 @@ final class LongList {
     size = 0;
   }
 
-  void writeIntegers(Deflation deflation, ByteWriter out) {
-    IntegerColumn.write(values, size, deflation, out);
+  void writeIntegers(DeflateCodec codec, ByteWriter out) {
+    IntegerColumn.write(values, size, codec, out);
   }
 
   void writeRaw(ByteWriter out) {

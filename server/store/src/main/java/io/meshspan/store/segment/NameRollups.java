@@ -7,8 +7,8 @@ import java.lang.ref.SoftReference;
 import java.util.List;
 
 /**
- * A segment's sums by minute, name and status. They are far fewer than its sums by service, and are
- * kept while the heap has room. Thread-safe.
+ * A segment's rollups by minute, name and status, cached behind a soft reference. They are far
+ * fewer than its rollups by service. Thread-safe.
  */
 final class NameRollups {
   private SoftReference<List<SpanRollup>> cached = new SoftReference<>(null);

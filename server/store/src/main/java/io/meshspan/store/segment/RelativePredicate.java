@@ -5,11 +5,15 @@ import io.meshspan.store.bytes.LongSet;
 import java.util.BitSet;
 
 /**
- * Drops the rows of traces in which no matching row has the wanted relative. It keeps all traces
- * that the block cannot decide: those with spans elsewhere, and those in which spans share an id.
+ * Evaluates a structural hint: drops the traces in which no matching row has the required relative.
+ * It keeps traces that one block cannot decide: those with spans in other blocks, and those in
+ * which spans share an id.
  */
 record RelativePredicate(
-    CompiledPredicate self, Relation relation, CompiledPredicate relative, WholeTraces whole)
+    CompiledPredicate self,
+    Relation relation,
+    CompiledPredicate relative,
+    CompleteTraces completeTraces)
     implements CompiledPredicate {
   @Override
   public BitSet rows(Block block) {
@@ -25,7 +29,7 @@ record RelativePredicate(
         trace++;
       }
       Part part = new Part(block, firstRows[trace], firstRows[trace + 1]);
-      if (!mayBeRelated(part, rows, relatives) && whole.contains(block, trace)) {
+      if (!mayBeRelated(part, rows, relatives) && completeTraces.contains(block, trace)) {
         rows.clear(part.from, part.to);
       }
     }
@@ -38,10 +42,10 @@ record RelativePredicate(
     }
     return switch (relation) {
           case SAME_TRACE -> true;
-          case PARENT -> part.hasBelow(rows, relatives, false);
-          case CHILD -> part.hasBelow(relatives, rows, false);
-          case ANCESTOR -> part.hasBelow(rows, relatives, true);
-          case DESCENDANT -> part.hasBelow(relatives, rows, true);
+          case PARENT -> part.hasDescendant(rows, relatives, false);
+          case CHILD -> part.hasDescendant(relatives, rows, false);
+          case ANCESTOR -> part.hasDescendant(rows, relatives, true);
+          case DESCENDANT -> part.hasDescendant(relatives, rows, true);
         }
         || part.hasSharedIds();
   }
@@ -52,13 +56,13 @@ record RelativePredicate(
   }
 
   @Override
-  public boolean mayMatch(StringFilter texts) {
+  public boolean mayMatch(StringBloomFilter texts) {
     return self.mayMatch(texts);
   }
 
   /** The rows of a trace in a block; {@code to} is exclusive. */
   private record Part(Block block, int from, int to) {
-    /** Up to here, comparing all pairs takes less time than a set. */
+    /** Up to this many rows, comparing all pairs is faster than a hash set. */
     private static final int MAX_COMPARED_ROWS = 16;
 
     boolean hasAny(BitSet rows) {
@@ -66,21 +70,24 @@ record RelativePredicate(
       return next >= 0 && next < to;
     }
 
-    /** Whether one of the lower rows is a child or, at any depth, a descendant of an upper one. */
-    boolean hasBelow(BitSet lower, BitSet upper, boolean atAnyDepth) {
+    /**
+     * Whether a row in {@code lower} is a child of a row in {@code upper}, or with {@code
+     * atAnyDepth} a descendant.
+     */
+    boolean hasDescendant(BitSet lower, BitSet upper, boolean atAnyDepth) {
       int[] parents = block.parentRows();
-      // Each row is left once, also in a cycle.
-      BitSet left = new BitSet(to - from);
+      // Visits each row once, even if the parents form a cycle.
+      BitSet visited = new BitSet(to - from);
       for (int row = lower.nextSetBit(from);
           row >= 0 && row < to;
           row = lower.nextSetBit(row + 1)) {
-        for (int at = row; parents[at] >= 0 && !left.get(at - from); at = parents[at]) {
+        for (int at = row; parents[at] >= 0 && !visited.get(at - from); at = parents[at]) {
           if (upper.get(parents[at])) {
             return true;
           } else if (!atAnyDepth) {
             break;
           }
-          left.set(at - from);
+          visited.set(at - from);
         }
       }
       return false;

@@ -15,7 +15,7 @@ final class ReverseTraceScan implements Iterator<TracePart> {
   private final SegmentTables tables;
   private final RowFilter filter;
   private int nextBlock;
-  private BlockTraces traces;
+  private BlockTraceReader traces;
   private BitSet matching = new BitSet();
   private int nextTrace = -1;
 
@@ -33,11 +33,11 @@ final class ReverseTraceScan implements Iterator<TracePart> {
             tables,
             filter.range(),
             filter.predicate(),
-            (block, trace) -> isWhole(segment, block, trace, isElsewhere));
+            (block, trace) -> isComplete(segment, block, trace, isElsewhere));
     this.nextBlock = segment.index().entries().size() - 1;
   }
 
-  private static boolean isWhole(
+  private static boolean isComplete(
       Segment segment, Block block, int trace, Predicate<TraceId> isElsewhere) {
     TraceId id = segment.traceId(block.firstTrace() + trace);
     boolean mayContinueHere = trace == 0 || trace == block.traces() - 1;
@@ -57,7 +57,7 @@ final class ReverseTraceScan implements Iterator<TracePart> {
 
   private void open(Block block) {
     BitSet rows = filter.rows(block);
-    traces = new BlockTraces(segment, block);
+    traces = new BlockTraceReader(segment, block);
     matching = new BitSet(block.traces());
     for (int row = rows.nextSetBit(0); row >= 0; ) {
       int trace = traces.traceOf(row);
@@ -72,7 +72,7 @@ final class ReverseTraceScan implements Iterator<TracePart> {
     if (!hasNext()) {
       throw new NoSuchElementException("no trace is left");
     }
-    BlockTraces of = traces;
+    BlockTraceReader of = traces;
     int trace = nextTrace;
     nextTrace = matching.previousSetBit(trace - 1);
     return new TracePart(of.id(trace), of.start(trace), () -> of.spans(trace));

@@ -19,27 +19,27 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The matching rows of a run of blocks, summed up as {@link SpanStore#sum} allows. Values that
- * rarely repeat would take as much heap as the spans, so the sums may end early; the other rows are
- * then read one by one when they are passed on. Not thread-safe.
+ * Aggregates the matching rows of a block range for {@link SpanStore#sum}. High-cardinality
+ * values would take as much heap as the spans, so aggregation stops at a limit. The remaining rows
+ * are then reported one by one. Not thread-safe.
  */
-public final class SummedRows {
-  private static final int MAX_SUMS = 8_192;
+public final class RowAggregator {
+  private static final int MAX_GROUPS = 8_192;
   private static final int MAX_VALUE_CHARACTERS = 1 << 20;
 
   private final Scan scan;
-  private final BlockRun run;
-  private final List<Sum> sums = new ArrayList<>();
-  private final LongNumbers groups = new LongNumbers();
+  private final BlockRange run;
+  private final List<Aggregate> aggregates = new ArrayList<>();
+  private final LongDictionary groups = new LongDictionary();
   private final Map<Integer, SeriesKey> series = new HashMap<>();
-  private final LongNumbers steps = new LongNumbers();
+  private final LongDictionary steps = new LongDictionary();
 
-  /** Numbers a shape, or 0, with the first value, that number with the second value, and so on. */
-  private final LongNumbers[] combinations;
+  /** Builds a group id key by key: each dictionary encodes the pair (id so far, next value). */
+  private final LongDictionary[] combinations;
 
   private final Map<Optional<AttributeValue>, Integer> values = new HashMap<>();
   private final List<Optional<AttributeValue>> valuesByNumber = new ArrayList<>();
-  private final AttributeRows[] attributes;
+  private final AttributeReader[] attributes;
   private long valueCharacters;
   private int nextBlock;
 
@@ -48,7 +48,7 @@ public final class SummedRows {
   private int step;
 
   /**
-   * What the runs of a segment share.
+   * The state that all tasks of a segment share.
    *
    * @param projection also the lock for its predicate, which need not be thread-safe
    */
@@ -59,21 +59,24 @@ public final class SummedRows {
       SpanGrouping grouping,
       RowFilter filter) {}
 
-  private SummedRows(Scan scan, BlockRun run) {
+  private RowAggregator(Scan scan, BlockRange run) {
     this.scan = scan;
     this.run = run;
     this.nextBlock = run.from();
     List<String> keys = scan.projection.keys();
     this.attributes =
-        keys.stream().map(key -> new AttributeRows(key, scan.tables)).toArray(AttributeRows[]::new);
-    this.combinations = keys.stream().map(key -> new LongNumbers()).toArray(LongNumbers[]::new);
+        keys.stream()
+            .map(key -> new AttributeReader(key, scan.tables))
+            .toArray(AttributeReader[]::new);
+    this.combinations =
+        keys.stream().map(key -> new LongDictionary()).toArray(LongDictionary[]::new);
   }
 
-  /** A task for each run of blocks with spans in the range. Any thread may run them. */
-  public static List<Supplier<SummedRows>> tasks(
+  /** Returns a task for each block range that overlaps the time range. Any thread may run them. */
+  public static List<Supplier<RowAggregator>> tasks(
       Segment segment, SpanProjection projection, SpanGrouping grouping) {
-    List<BlockRun> runs = BlockRun.of(segment.index(), projection.range());
-    if (runs.isEmpty()) {
+    List<BlockRange> ranges = BlockRange.of(segment.index(), projection.range());
+    if (ranges.isEmpty()) {
       return List.of();
     }
     SegmentTables tables = segment.tables();
@@ -85,18 +88,20 @@ public final class SummedRows {
               tables,
               projection.range(),
               projection.predicate(),
-              CompiledPredicate.WholeTraces.NONE);
+              CompiledPredicate.CompleteTraces.NONE);
     }
     Scan scan = new Scan(segment, tables, projection, grouping, filter);
-    return runs.stream()
-        .<Supplier<SummedRows>>map(
-            run -> () -> segment.guard().get(new SummedRows(scan, run)::sumUp))
+    return ranges.stream()
+        .<Supplier<RowAggregator>>map(
+            run ->
+                () ->
+                    segment.corruptionDetector().get(new RowAggregator(scan, run)::aggregateBlocks))
         .toList();
   }
 
-  private SummedRows sumUp() {
+  private RowAggregator aggregateBlocks() {
     while (nextBlock < run.to()
-        && sums.size() < MAX_SUMS
+        && aggregates.size() < MAX_GROUPS
         && valueCharacters < MAX_VALUE_CHARACTERS) {
       nextBlock().ifPresent(block -> add(block, rows(block)));
     }
@@ -135,7 +140,7 @@ public final class SummedRows {
     }
     group(numbers, selected, starts, durations);
     for (int i = nextNew(numbers, 0); i < numbers.length; i = nextNew(numbers, i + 1)) {
-      sums.add(new Sum(valuesAt(valuesOfRows, selected[i])));
+      aggregates.add(new Aggregate(valuesAt(valuesOfRows, selected[i])));
     }
     addRows(numbers, selected, new Columns(shapes, starts, durations, block.parts()));
   }
@@ -158,13 +163,15 @@ public final class SummedRows {
     return numbers;
   }
 
-  private static void combine(int[] numbers, int[] rows, int[] values, LongNumbers pairs) {
+  private static void combine(int[] numbers, int[] rows, int[] values, LongDictionary pairs) {
     for (int i = 0; i < rows.length; i++) {
       numbers[i] = pairs.of(numbers[i], values[rows[i]]);
     }
   }
 
-  /** Replaces the number of each row's combination by that of its sum. */
+  /**
+   * Replaces each row's combination id with its group id, which adds time step and duration bucket.
+   */
   private void group(int[] numbers, int[] rows, long[] starts, long[] durations) {
     boolean byDuration = scan.grouping.byDuration();
     for (int i = 0; i < rows.length; i++) {
@@ -173,9 +180,9 @@ public final class SummedRows {
     }
   }
 
-  /** The next index whose sum does not exist yet, or the length. */
+  /** Returns the next index whose group is new, or the length if there is none. */
   private int nextNew(int[] numbers, int from) {
-    int wanted = sums.size();
+    int wanted = aggregates.size();
     int at = wanted == groups.size() ? numbers.length : from;
     while (at < numbers.length && numbers[at] != wanted) {
       at++;
@@ -185,7 +192,7 @@ public final class SummedRows {
 
   private void addRows(int[] numbers, int[] rows, Columns columns) {
     for (int i = 0; i < rows.length; i++) {
-      sums.get(numbers[i]).add(columns, rows[i]);
+      aggregates.get(numbers[i]).add(columns, rows[i]);
     }
   }
 
@@ -219,22 +226,22 @@ public final class SummedRows {
     return step;
   }
 
-  /** Passes the sums on, and then the rows that they lack. Only once. */
-  public Next passTo(SpanObserver observer) {
+  /** Reports the aggregates, then the rows that were not aggregated. Must be called only once. */
+  public Next reportTo(SpanObserver observer) {
     if (observer.onIdle() == Next.STOP) {
       return Next.STOP;
     }
-    for (Sum sum : sums) {
-      if (observer.accept(sum) == Next.STOP) {
+    for (Aggregate aggregate : aggregates) {
+      if (observer.accept(aggregate) == Next.STOP) {
         return Next.STOP;
       }
     }
     return nextBlock == run.to()
         ? Next.CONTINUE
-        : scan.segment.guard().get(() -> passRestTo(observer));
+        : scan.segment.corruptionDetector().get(() -> reportRemainingRows(observer));
   }
 
-  private Next passRestTo(SpanObserver observer) {
+  private Next reportRemainingRows(SpanObserver observer) {
     RowCursor cursor = new RowCursor(scan.segment, scan.tables, scan.projection.keys());
     while (nextBlock < run.to()) {
       Block block = nextBlock().orElse(null);
@@ -246,8 +253,8 @@ public final class SummedRows {
   }
 
   /** The rows of a group, represented by the slowest. */
-  private final class Sum implements SpanCursor {
-    private final List<Optional<AttributeValue>> ofKeys;
+  private final class Aggregate implements SpanCursor {
+    private final List<Optional<AttributeValue>> attributeValues;
     private long count;
     private double totalNanos;
     private long minNanos = Long.MAX_VALUE;
@@ -256,8 +263,8 @@ public final class SummedRows {
     private int shape;
     private int part;
 
-    Sum(List<Optional<AttributeValue>> ofKeys) {
-      this.ofKeys = ofKeys;
+    Aggregate(List<Optional<AttributeValue>> attributeValues) {
+      this.attributeValues = attributeValues;
     }
 
     void add(Columns columns, int row) {
@@ -295,7 +302,7 @@ public final class SummedRows {
 
     @Override
     public Optional<AttributeValue> attribute(int index) {
-      return ofKeys.get(index);
+      return attributeValues.get(index);
     }
 
     @Override

@@ -7,50 +7,50 @@ import io.meshspan.store.model.TraceId;
 import java.util.List;
 import java.util.Optional;
 
-/** Moves over the rows of a segment's blocks. */
+/** A {@link SpanCursor} over the rows of a segment's blocks. */
 final class RowCursor implements SpanCursor {
   private final Segment segment;
   private final SegmentTables tables;
-  private final SeriesKey[] makes;
-  private final AttributeRows[] attributes;
+  private final SeriesKey[] seriesKeys;
+  private final AttributeReader[] attributes;
   private Block block;
   private long[] shapes = {};
   private int row;
 
   // Null until a row of the block needs them.
   private long[] starts;
-  private BlockTraces traces;
+  private BlockTraceReader traces;
 
   RowCursor(Segment segment, SegmentTables tables, List<String> keys) {
     this.segment = segment;
     this.tables = tables;
-    this.makes = new SeriesKey[tables.shapes().size()];
+    this.seriesKeys = new SeriesKey[tables.shapes().size()];
     this.attributes =
-        keys.stream().map(key -> new AttributeRows(key, tables)).toArray(AttributeRows[]::new);
+        keys.stream().map(key -> new AttributeReader(key, tables)).toArray(AttributeReader[]::new);
   }
 
-  void enter(Block entered) {
-    block = entered;
-    shapes = entered.numbers(Section.SHAPES);
+  void setBlock(Block newBlock) {
+    block = newBlock;
+    shapes = newBlock.numbers(Section.SHAPES);
     starts = null;
     traces = null;
-    for (AttributeRows each : attributes) {
-      each.enter(entered);
+    for (AttributeReader each : attributes) {
+      each.setBlock(newBlock);
     }
   }
 
   /** Moves to a row of the block, never backwards. */
-  void goTo(int next) {
+  void setRow(int next) {
     row = next;
   }
 
   @Override
   public SeriesKey series() {
     int shape = (int) shapes[row];
-    SeriesKey known = makes[shape];
+    SeriesKey known = seriesKeys[shape];
     if (known == null) {
       known = tables.shapes().get(shape).seriesKey();
-      makes[shape] = known;
+      seriesKeys[shape] = known;
     }
     return known;
   }
@@ -71,7 +71,7 @@ final class RowCursor implements SpanCursor {
   @Override
   public TraceId traceId() {
     if (traces == null) {
-      traces = new BlockTraces(segment, block);
+      traces = new BlockTraceReader(segment, block);
     }
     return traces.id(traces.traceOf(row));
   }

@@ -17,18 +17,18 @@ final class RowFilter {
       SegmentTables tables,
       TimeRange range,
       SpanPredicate predicate,
-      CompiledPredicate.WholeTraces whole) {
+      CompiledPredicate.CompleteTraces completeTraces) {
     this.segment = segment;
     this.range = range;
-    this.predicate = CompiledPredicate.of(predicate, tables, whole);
+    this.predicate = CompiledPredicate.of(predicate, tables, completeTraces);
     this.matchesNothing = this.predicate.matchesNothing();
-    this.inRange = CompiledPredicate.of(new SpanPredicate.OnStart(range), tables, whole);
+    this.inRange = CompiledPredicate.of(new SpanPredicate.OnStart(range), tables, completeTraces);
   }
 
   /** Whether a block may have matching rows, without reading it. */
   boolean mayMatch(int block) {
     return !matchesNothing
-        && segment.index().entries().get(block).bounds().overlap(range)
+        && segment.index().entries().get(block).bounds().overlaps(range)
         && predicate.mayMatch(segment.textFilter(block));
   }
 

@@ -39,7 +39,7 @@ final class RowReader {
   /**
    * Starts at the first row.
    *
-   * @param traceIds by the number of a part in the segment
+   * @param traceIds returns the trace id for a trace part number
    */
   RowReader(Block block, IntFunction<TraceId> traceIds) {
     this.block = block;
@@ -65,7 +65,7 @@ final class RowReader {
     if (shape.has(SpanShape.HAS_EVENTS)) {
       int last = nextEvent + (int) block.numbers(Section.EVENT_COUNTS)[nextEventCount++];
       while (nextEvent < last) {
-        count(partShape(Section.EVENT_SHAPES, nextEvent++).columns());
+        count(eventShape(Section.EVENT_SHAPES, nextEvent++).columns());
       }
     }
     if (shape.has(SpanShape.HAS_LINKS)) {
@@ -74,7 +74,7 @@ final class RowReader {
         boolean foreign = block.numbers(Section.LINK_TRACES)[nextLink] == LinkTarget.FOREIGN;
         nextForeignLink += foreign ? 1 : 0;
         nextLinkedId += rowOfLink(nextLink) == LinkTarget.ELSEWHERE ? 1 : 0;
-        count(partShape(Section.LINK_SHAPES, nextLink++).columns());
+        count(eventShape(Section.LINK_SHAPES, nextLink++).columns());
       }
     }
   }
@@ -85,8 +85,8 @@ final class RowReader {
     }
   }
 
-  private EventShape partShape(int section, int index) {
-    return tables.partShapes().get((int) block.numbers(section)[index]);
+  private EventShape eventShape(int section, int index) {
+    return tables.eventShapes().get((int) block.numbers(section)[index]);
   }
 
   Span read(TraceId trace, long start) {
@@ -175,7 +175,7 @@ final class RowReader {
       attributes.add(
           new Attribute(
               column.key(),
-              column.type().isText()
+              column.type().isString()
                   ? column.value(block.texts(section).value(index))
                   : column.value(
                       column.type() == Column.Type.EMPTY ? 0 : block.numbers(section)[index])));
@@ -187,7 +187,7 @@ final class RowReader {
     int count = (int) block.numbers(Section.EVENT_COUNTS)[nextEventCount++];
     List<Event> events = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      EventShape shape = partShape(Section.EVENT_SHAPES, nextEvent);
+      EventShape shape = eventShape(Section.EVENT_SHAPES, nextEvent);
       long time = start + block.numbers(Section.EVENT_TIMES)[nextEvent++];
       events.add(new Event(shape.text(), time, attributes(shape.columns()), shape.dropped()));
     }
@@ -198,7 +198,7 @@ final class RowReader {
     int count = (int) block.numbers(Section.LINK_COUNTS)[nextLinkCount++];
     List<Link> links = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      EventShape shape = partShape(Section.LINK_SHAPES, nextLink);
+      EventShape shape = eventShape(Section.LINK_SHAPES, nextLink);
       long reference = block.numbers(Section.LINK_TRACES)[nextLink];
       TraceId trace = linkedTrace(reference);
       SpanId span = linkedSpan(reference, rowOfLink(nextLink++));

@@ -1,6 +1,6 @@
 package io.meshspan.store.segment;
 
-/** The ids of a block's sections, as the package's page lists them. */
+/** The ids of a block's sections, as the package documentation specifies them. */
 final class Section {
   static final int TRACE_STARTS = 0;
   static final int TRACE_ROWS = 1;

@@ -37,8 +37,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * An immutable, memory-mapped file of spans. On the heap it has a few numbers for each block and,
- * while memory suffices, what its spans share. Thread-safe.
+ * An immutable, memory-mapped file of spans. The heap holds only its block index and, behind a soft
+ * reference, its {@link SegmentTables}. Thread-safe.
  *
  * <p>Damaged blocks are skipped and reported by {@link #damagedBlocks}. A query that meets invalid
  * content behind a valid checksum throws an {@link java.io.UncheckedIOException} whose cause is a
@@ -51,15 +51,15 @@ public final class Segment implements TraceSource {
   private final ByteBuffer[] sections;
   private final BlockIndex index;
   private final TracePartIndex parts;
-  private final TraceIdFilter linkTargets;
+  private final TraceIdBloomFilter linkTargets;
   private final NameRollups nameRollups = new NameRollups();
-  private final CorruptionDetector guard = new CorruptionDetector(this);
-  private final Deflation deflation = new Deflation();
+  private final CorruptionDetector corruptionDetector = new CorruptionDetector(this);
+  private final DeflateCodec codec = new DeflateCodec();
   private final BitSet verified = new BitSet();
   private final BitSet damaged = new BitSet();
   private SoftReference<SegmentTables> tables = new SoftReference<>(null);
   private final HiddenRows hidden = new HiddenRows();
-  private final SoftCache<BlockRun, CallSums> callsOfRuns = new SoftCache<>(hidden::version);
+  private final SoftCache<BlockRange, CallAggregator> callCache = new SoftCache<>(hidden::version);
   private volatile VisibleShapes visibleShapes = new VisibleShapes(-1, new BitSet());
 
   private Segment(Path path, long number, ByteBuffer bytes, ByteBuffer[] sections) {
@@ -76,18 +76,19 @@ public final class Segment implements TraceSource {
       Objects.checkFromIndexSize(
           entry.filterOffset(), entry.filterLength(), sections[SegmentFormat.TEXT_FILTERS].limit());
       Objects.checkFromToIndex(
-          entry.bounds().leastStart(), entry.bounds().mostStart(), Long.MAX_VALUE);
+          entry.bounds().minStart(), entry.bounds().maxStart(), Long.MAX_VALUE);
     }
     ByteBuffer filters = sections[SegmentFormat.TEXT_FILTERS];
     int afterBlocks = index.entries().stream().mapToInt(BlockIndex.Entry::filterLength).sum();
-    this.linkTargets = new TraceIdFilter(filters.slice(afterBlocks, filters.limit() - afterBlocks));
+    this.linkTargets =
+        new TraceIdBloomFilter(filters.slice(afterBlocks, filters.limit() - afterBlocks));
   }
 
   /**
    * Opens a file. Blocks are verified when they are read.
    *
    * @param number unique in the store
-   * @throws DamagedSegmentException if the file is no segment or its index is damaged
+   * @throws DamagedSegmentException if the file is not a segment or its index is damaged
    * @throws IOException if it cannot be read, or another version of Meshspan wrote it
    */
   public static Segment open(Path path, long number) throws IOException {
@@ -127,13 +128,13 @@ public final class Segment implements TraceSource {
     return index.spans() - hidden.count();
   }
 
-  /** The estimated heap usage in bytes of what its spans share, while the segment is in use. */
-  public long tablesWeight() {
-    return index.tablesWeight();
+  /** The estimated heap usage in bytes of its decoded {@link SegmentTables}. */
+  public long tablesHeapBytes() {
+    return index.tablesHeapBytes();
   }
 
-  public SegmentHistory history() {
-    return index.history();
+  public SegmentLineage lineage() {
+    return index.lineage();
   }
 
   /** From the first to the last start of a span; empty for a segment without spans. */
@@ -144,8 +145,8 @@ public final class Segment implements TraceSource {
     long least = Long.MAX_VALUE;
     long most = 0;
     for (BlockIndex.Entry entry : index.entries()) {
-      least = Math.min(least, entry.bounds().leastStart());
-      most = Math.max(most, entry.bounds().mostStart());
+      least = Math.min(least, entry.bounds().minStart());
+      most = Math.max(most, entry.bounds().maxStart());
     }
     return Optional.of(new TimeRange(least, most));
   }
@@ -164,7 +165,7 @@ public final class Segment implements TraceSource {
   /**
    * A part of the file whose checksum or content is wrong.
    *
-   * @param offset of its first byte
+   * @param offset the offset of its first byte
    */
   public record DamagedBlock(long offset, long length) {}
 
@@ -176,23 +177,22 @@ public final class Segment implements TraceSource {
     return index;
   }
 
-  CorruptionDetector guard() {
-    return guard;
+  CorruptionDetector corruptionDetector() {
+    return corruptionDetector;
   }
 
-  SoftCache<BlockRun, CallSums> callsOfRuns() {
-    return callsOfRuns;
+  SoftCache<BlockRange, CallAggregator> callCache() {
+    return callCache;
   }
 
   SegmentTables tables() {
-    synchronized (deflation) {
+    synchronized (codec) {
       SegmentTables read = tables.get();
       if (read == null) {
         read =
-            guard.shared(
+            corruptionDetector.shared(
                 "tables",
-                () ->
-                    SegmentTables.read(sections[SegmentFormat.TABLES], tablesWeight(), deflation));
+                () -> SegmentTables.read(sections[SegmentFormat.TABLES], tablesHeapBytes(), codec));
         tables = new SoftReference<>(read);
       }
       return read;
@@ -221,10 +221,10 @@ public final class Segment implements TraceSource {
         }
       }
     }
-    return Optional.of(new Block(entry, slice, shared, deflation));
+    return Optional.of(new Block(entry, slice, shared, codec));
   }
 
-  /** The undamaged blocks with such bounds; each is read when it is reached. */
+  /** The undamaged blocks whose bounds are accepted, read lazily. */
   Iterable<Block> blocks(Predicate<BlockBounds> bounds) {
     return () ->
         index.entries().stream()
@@ -233,13 +233,13 @@ public final class Segment implements TraceSource {
             .iterator();
   }
 
-  StringFilter textFilter(int block) {
+  StringBloomFilter textFilter(int block) {
     BlockIndex.Entry entry = index.entries().get(block);
-    return new StringFilter(
+    return new StringBloomFilter(
         sections[SegmentFormat.TEXT_FILTERS].slice(entry.filterOffset(), entry.filterLength()));
   }
 
-  /** The number of parts of traces. */
+  /** The number of trace parts. */
   public int parts() {
     return index.parts();
   }
@@ -268,23 +268,24 @@ public final class Segment implements TraceSource {
     return spans;
   }
 
-  private void forEachPart(TraceId id, BlockCache cache, BiConsumer<BlockTraces, Integer> action) {
+  private void forEachPart(
+      TraceId id, BlockCache cache, BiConsumer<BlockTraceReader, Integer> action) {
     for (int part : parts.of(id)) {
       int block = index.blockOf(part);
       int trace = part - index.entries().get(block).firstTrace();
-      guard.run(
+      corruptionDetector.run(
           () ->
               cache
                   .get(
                       this,
                       block,
-                      () -> block(block, tables()).map(read -> new BlockTraces(this, read)))
+                      () -> block(block, tables()).map(read -> new BlockTraceReader(this, read)))
                   .ifPresent(traces -> action.accept(traces, trace)));
     }
   }
 
   private void forEachBlock(Predicate<BlockBounds> bounds, Consumer<Block> action) {
-    guard.run(() -> blocks(bounds).forEach(action));
+    corruptionDetector.run(() -> blocks(bounds).forEach(action));
   }
 
   @Override
@@ -336,28 +337,28 @@ public final class Segment implements TraceSource {
     if (!starts().map(filter.range()::overlaps).orElse(false)) {
       return Collections.emptyIterator();
     }
-    return guard.scan(new ReverseTraceScan(this, filter, isElsewhere, shouldContinue));
+    return corruptionDetector.scan(new ReverseTraceScan(this, filter, isElsewhere, shouldContinue));
   }
 
   /** All traces, by the start of their first span here. */
   public Iterator<TracePart> oldestFirst() {
-    return guard.scan(new ForwardTraceScan(this));
+    return corruptionDetector.scan(new ForwardTraceScan(this));
   }
 
   /** Passes matching spans to an observer, in any order. */
   public TraceVisitor.Next observe(SpanProjection projection, SpanObserver observer) {
-    return guard.get(() -> SpanScan.run(this, projection, observer));
+    return corruptionDetector.get(() -> SpanScan.run(this, projection, observer));
   }
 
   /** Adds the keys of spans that start in the range, and possibly of others in their blocks. */
   public void addKeys(TimeRange range, Set<AttributeKey> to) {
-    guard.run(() -> new AttributeKeyScan(this, range).addTo(to));
+    corruptionDetector.run(() -> new AttributeKeyScan(this, range).addTo(to));
   }
 
   public Set<ServiceOperation> operations() {
     Set<ServiceOperation> all = new HashSet<>();
     for (SpanShape shape :
-        hidden.count() == 0 ? tables().shapes() : guard.get(this::visibleShapes)) {
+        hidden.count() == 0 ? tables().shapes() : corruptionDetector.get(this::visibleShapes)) {
       all.add(
           new ServiceOperation(
               shape.resource().service(), new Operation(shape.name(), shape.kind())));
@@ -385,42 +386,36 @@ public final class Segment implements TraceSource {
     return visible.numbers().stream().mapToObj(tables().shapes()::get).toList();
   }
 
-  /** The shapes of the rows that one version of {@link HiddenRows} leaves. */
+  /** The shapes of the visible rows, for one version of {@link HiddenRows}. */
   private record VisibleShapes(long version, BitSet numbers) {}
 
   public record ServiceOperation(String service, Operation operation) {}
 
   /** The links to these traces. */
   public List<IncomingLink> linksTo(Set<TraceId> ids) {
-    return guard.get(() -> LinkScan.run(this, parts, linkTargets, ids));
+    return corruptionDetector.get(() -> LinkScan.run(this, parts, linkTargets, ids));
   }
 
-  /**
-   * The sums of all spans by minute; empty if there were too many to store, or some spans are
-   * hidden.
-   */
+  /** The stored rollups; empty if there were too many to store, or if some spans are hidden. */
   public Optional<List<SpanRollup>> rollups() {
     return hidden.count() > 0
         ? Optional.empty()
-        : guard.shared(
+        : corruptionDetector.shared(
             "sums",
             () ->
                 SegmentRollups.read(
-                    sections[SegmentFormat.ROLL_UPS],
-                    index.spans(),
-                    tables().strings(),
-                    deflation));
+                    sections[SegmentFormat.ROLLUPS], index.spans(), tables().strings(), codec));
   }
 
-  /** Like {@link #rollups}, but summed over services and kinds, and cached. */
+  /** Like {@link #rollups}, but grouped by name and status only, and cached. */
   public Optional<List<SpanRollup>> rollupsByName() {
     return hidden.count() > 0 ? Optional.empty() : Optional.of(nameRollups.of(this));
   }
 
-  /** Sums the spans that start in the range, by reading their blocks. */
+  /** Aggregates the spans that start in the range, by reading their blocks. */
   public void rollUp(TimeRange range, SpanRollups into) {
     forEachBlock(
-        bounds -> bounds.overlap(range),
+        bounds -> bounds.overlaps(range),
         block -> {
           long[] starts = block.starts();
           long[] durations = block.numbers(Section.DURATIONS);

@@ -17,13 +17,13 @@ final class SegmentFormat {
   static final int INDEX = 1;
   static final int TRACE_IDS = 2;
   static final int PART_ORDER = 3;
-  static final int ROLL_UPS = 4;
+  static final int ROLLUPS = 4;
   static final int TEXT_FILTERS = 5;
   static final int FOOTER_BYTES = SECTIONS * 20 + 9;
 
   private SegmentFormat() {}
 
-  /** The sections behind the blocks, after their checksums were verified. */
+  /** Verifies the footer and returns the sections that follow the blocks. */
   static ByteBuffer[] sections(Path path, ByteBuffer bytes) throws IOException {
     int footerAt = bytes.limit() - FOOTER_BYTES;
     if (footerAt < HEADER_BYTES || bytes.getInt(0) != MARKER) {

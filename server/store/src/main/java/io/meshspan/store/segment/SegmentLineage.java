@@ -4,21 +4,21 @@ import io.meshspan.store.model.TraceId;
 import java.util.List;
 
 /**
- * The origin of a segment.
+ * How a segment was produced, and what it supersedes.
  *
- * @param tracesBegun how many of its traces had no span in an older segment
- * @param level 0 for a memtable's segment, otherwise one more than that of the merged segments
+ * @param newTraces how many of its traces had no span in an older segment
+ * @param level 0 for a flushed memtable, otherwise one more than that of the merged segments
  * @param replaces the numbers of the merged segments, which can be deleted
  * @param revisedTraces the traces in which it replaces a span of another segment
  */
-public record SegmentHistory(
-    long tracesBegun, int level, List<Long> replaces, List<TraceId> revisedTraces) {
-  public SegmentHistory {
+public record SegmentLineage(
+    long newTraces, int level, List<Long> replaces, List<TraceId> revisedTraces) {
+  public SegmentLineage {
     replaces = List.copyOf(replaces);
     revisedTraces = List.copyOf(revisedTraces);
   }
 
-  public SegmentHistory(long tracesBegun, int level, List<Long> replaces) {
-    this(tracesBegun, level, replaces, List.of());
+  public SegmentLineage(long newTraces, int level, List<Long> replaces) {
+    this(newTraces, level, replaces, List.of());
   }
 }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes and reads the sums of a segment's spans, unless there are too many to be useful. */
+/** Encodes and decodes a segment's rollups. They are omitted if there are too many to be useful. */
 final class SegmentRollups {
   private static final int MAX_ROLLUPS = 1 << 15;
 
@@ -25,7 +25,7 @@ final class SegmentRollups {
     }
   }
 
-  byte[] write(SegmentTablesWriter tables, Deflation deflation) {
+  byte[] write(SegmentTablesWriter tables, DeflateCodec codec) {
     ByteWriter out = new ByteWriter();
     out.int8(isTooLarge ? 0 : 1);
     LongList[] columns = new LongList[9];
@@ -50,20 +50,20 @@ final class SegmentRollups {
     out.varint(columns[0].size());
     out.varint(columns[8].size());
     for (LongList column : columns) {
-      column.writeIntegers(deflation, out);
+      column.writeIntegers(codec, out);
     }
     return out.toBytes();
   }
 
   static Optional<List<SpanRollup>> read(
-      ByteBuffer section, long spans, List<String> strings, Deflation deflation) {
+      ByteBuffer section, long spans, List<String> strings, DeflateCodec codec) {
     ByteReader in = new ByteReader(section);
     boolean isStored = in.int8() == 1;
     int count = in.upTo(Math.min(spans, MAX_ROLLUPS));
     int buckets = in.upTo(65L * count);
     long[][] columns = new long[9][];
     for (int i = 0; i < columns.length; i++) {
-      columns[i] = IntegerColumn.read(in, i == 8 ? buckets : count, deflation);
+      columns[i] = IntegerColumn.read(in, i == 8 ? buckets : count, codec);
     }
     List<SpanRollup> all = new ArrayList<>(count);
     int next = 0;

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /** Measures how many bytes each part of a segment takes. */
 public final class SegmentSizes {
   /** By section id. */
-  private static final List<String> OF_BLOCKS =
+  private static final List<String> BLOCK_SECTIONS =
       List.of(
           "starts of traces",
           "rows of traces",
@@ -35,7 +35,7 @@ public final class SegmentSizes {
           "fingerprints of fragments");
 
   /** By their order in the footer. */
-  private static final List<String> BEHIND_BLOCKS =
+  private static final List<String> FILE_SECTIONS =
       List.of("tables", "index", "trace ids", "order of trace ids", "sums by minute", "filters");
 
   private SegmentSizes() {}
@@ -46,8 +46,8 @@ public final class SegmentSizes {
    */
   public static Map<String, Long> of(Segment segment) {
     Map<String, Long> bytes = new TreeMap<>();
-    for (int i = 0; i < BEHIND_BLOCKS.size(); i++) {
-      bytes.put(BEHIND_BLOCKS.get(i), segment.sectionBytes(i));
+    for (int i = 0; i < FILE_SECTIONS.size(); i++) {
+      bytes.put(FILE_SECTIONS.get(i), segment.sectionBytes(i));
     }
     SegmentTables tables = segment.tables();
     for (int number = 0; number < segment.index().entries().size(); number++) {
@@ -65,7 +65,7 @@ public final class SegmentSizes {
 
   private static String name(int section, SegmentTables tables) {
     if (section < Section.FIRST_COLUMN) {
-      return OF_BLOCKS.get(section);
+      return BLOCK_SECTIONS.get(section);
     }
     Column column = tables.columns().get(section - Section.FIRST_COLUMN);
     return column.place() == Place.SPAN

@@ -14,24 +14,25 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What the spans of a segment share; {@link SegmentTablesWriter} writes it.
+ * The dictionaries that all blocks of a segment share: strings, columns and shapes. {@link
+ * SegmentTablesWriter} writes them.
  *
  * @param layouts the distinct lists of columns that the shapes have
- * @param partShapes of events and links
- * @param widestShape the most attributes of a span, event or link
+ * @param eventShapes the shapes of events and links
+ * @param widestShape the maximum number of attributes of a span, event or link
  */
 record SegmentTables(
     List<String> strings,
     List<Column> columns,
     List<SpanShape> shapes,
     List<List<Integer>> layouts,
-    List<EventShape> partShapes,
+    List<EventShape> eventShapes,
     int widestShape)
     implements StringToNumberCorrelation.Shapes {
 
-  static SegmentTables read(ByteBuffer section, long weight, Deflation deflation) {
+  static SegmentTables read(ByteBuffer section, long heapBytes, DeflateCodec codec) {
     ByteReader in = new ByteReader(section);
-    List<String> strings = texts(in, weight, deflation);
+    List<String> strings = texts(in, heapBytes, codec);
     List<Column> columns = new ArrayList<>();
     int columnCount = in.count();
     for (int i = 0; i < columnCount; i++) {
@@ -42,28 +43,28 @@ record SegmentTables(
               EnumCodes.TYPES.get((int) in.varint())));
     }
     List<Resource> resources = new ArrayList<>();
-    for (String each : texts(in, weight, deflation)) {
-      resources.add(new Resource(group(each).entries()));
+    for (String each : texts(in, heapBytes, codec)) {
+      resources.add(new Resource(parseMap(each).entries()));
     }
     List<Scope> scopes = new ArrayList<>();
-    List<String> scopeTexts = texts(in, weight, deflation);
+    List<String> scopeTexts = texts(in, heapBytes, codec);
     for (int i = 0; i < scopeTexts.size(); i += 3) {
       scopes.add(
           new Scope(
-              scopeTexts.get(i), scopeTexts.get(i + 1), group(scopeTexts.get(i + 2)).entries()));
+              scopeTexts.get(i), scopeTexts.get(i + 1), parseMap(scopeTexts.get(i + 2)).entries()));
     }
     int rawLength = Math.toIntExact(in.varint());
     ByteBuffer deflated = in.view(in.varint());
-    ByteReader described = new ByteReader(ByteBuffer.wrap(deflation.inflate(deflated, rawLength)));
+    ByteReader shapeBytes = new ByteReader(ByteBuffer.wrap(codec.inflate(deflated, rawLength)));
     List<SpanShape> shapes = new ArrayList<>();
-    // 100,000 operations have a handful of layouts.
+    // Layouts are deduplicated: even 100,000 shapes have only a few.
     Map<List<Integer>, Integer> layoutNumbers = new HashMap<>();
     List<List<Integer>> layouts = new ArrayList<>();
-    for (int[] numbers : shapes(described)) {
-      List<Integer> ofShape = columns(numbers, 7, columnCount);
-      int layout = layoutNumbers.computeIfAbsent(ofShape, any -> layouts.size());
+    for (int[] numbers : shapes(shapeBytes)) {
+      List<Integer> shapeColumns = columns(numbers, 7, columnCount);
+      int layout = layoutNumbers.computeIfAbsent(shapeColumns, any -> layouts.size());
       if (layout == layouts.size()) {
-        layouts.add(List.copyOf(ofShape));
+        layouts.add(List.copyOf(shapeColumns));
       }
       shapes.add(
           new SpanShape(
@@ -78,19 +79,19 @@ record SegmentTables(
               layout,
               layouts.get(layout)));
     }
-    List<EventShape> partShapes = new ArrayList<>();
-    for (int[] numbers : shapes(described)) {
-      partShapes.add(
+    List<EventShape> eventShapes = new ArrayList<>();
+    for (int[] numbers : shapes(shapeBytes)) {
+      eventShapes.add(
           new EventShape(strings.get(numbers[0]), numbers[1], columns(numbers, 2, columnCount)));
     }
     int widest = 0;
     for (SpanShape shape : shapes) {
       widest = Math.max(widest, shape.columns().size());
     }
-    for (EventShape shape : partShapes) {
+    for (EventShape shape : eventShapes) {
       widest = Math.max(widest, shape.columns().size());
     }
-    return new SegmentTables(strings, columns, shapes, layouts, partShapes, widest);
+    return new SegmentTables(strings, columns, shapes, layouts, eventShapes, widest);
   }
 
   @Override
@@ -103,14 +104,15 @@ record SegmentTables(
     return shapes.get(shape).resourceNumber();
   }
 
-  // A string may take less than a byte. But an entry weighs at least 64, and has up to three.
-  private static List<String> texts(ByteReader in, long weight, Deflation deflation) {
-    return StringTable.read(in, in.upTo(weight / 16), deflation);
+  // Bounds the count by the recorded heap usage, since a string may compress to less than a byte. A
+  // dictionary entry counts at least 64 bytes and has up to three strings.
+  private static List<String> texts(ByteReader in, long heapBytes, DeflateCodec codec) {
+    return StringTable.read(in, in.upTo(heapBytes / 16), codec);
   }
 
-  private static AttributeValue.MapValue group(String text) {
-    if (NestedValue.read(text) instanceof AttributeValue.MapValue group) {
-      return group;
+  private static AttributeValue.MapValue parseMap(String text) {
+    if (NestedValue.read(text) instanceof AttributeValue.MapValue parseMap) {
+      return parseMap;
     }
     throw new IllegalArgumentException("attributes are not a map");
   }

@@ -19,55 +19,55 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Numbers what the spans of a segment share, and writes each value once. */
+/** Builds and encodes the dictionaries of a new segment; see {@link SegmentTables}. */
 final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
-  /** A string that is a value in this many blocks is moved to the shared table. */
-  private static final int SHARED_FROM_BLOCKS = 3;
+  /** An attribute value that occurs in this many blocks moves to the shared string table. */
+  private static final int MIN_BLOCKS_TO_SHARE = 3;
 
   private static final int MAX_CANDIDATES = 1 << 16;
   private static final int MAX_CANDIDATE_CHARACTERS = 1 << 22;
 
   private final Dictionary<String> strings = new Dictionary<>(String::length);
-  private final Map<String, Integer> blocksOf = new HashMap<>();
+  private final Map<String, Integer> blockCounts = new HashMap<>();
   private long candidateCharacters;
   private final Dictionary<Column> columns = new Dictionary<>(column -> 0);
   private final Dictionary<Resource> resources =
       new Dictionary<>(resource -> SpanHeapUsage.of(resource.attributes()));
   private final Dictionary<Scope> scopes =
       new Dictionary<>(scope -> SpanHeapUsage.of(scope.attributes()) + scope.name().length());
-  private final Dictionary<Numbers> shapes = new Dictionary<>(Numbers::weight);
-  private final Dictionary<Numbers> partShapes = new Dictionary<>(Numbers::weight);
+  private final Dictionary<IntArrayKey> shapes = new Dictionary<>(IntArrayKey::heapBytes);
+  private final Dictionary<IntArrayKey> eventShapes = new Dictionary<>(IntArrayKey::heapBytes);
 
   // Successive spans often have the same resource.
   private Resource lastResource;
   private int lastResourceNumber;
 
   /** The estimated heap usage of the tables in bytes. */
-  long weight() {
-    return strings.weight()
-        + columns.weight()
-        + resources.weight()
-        + scopes.weight()
-        + shapes.weight()
-        + partShapes.weight();
+  long heapBytes() {
+    return strings.heapBytes()
+        + columns.heapBytes()
+        + resources.heapBytes()
+        + scopes.heapBytes()
+        + shapes.heapBytes()
+        + eventShapes.heapBytes();
   }
 
   int string(String text) {
     return strings.number(text);
   }
 
-  /** The number of a value's string plus one; 0 if it is not shared. */
+  /** Returns the value's index in the shared string table plus one, or 0 if it is stored inline. */
   int sharedValue(String text) {
     if (strings.has(text)) {
       return string(text) + 1;
     }
-    if (blocksOf.size() == MAX_CANDIDATES || candidateCharacters > MAX_CANDIDATE_CHARACTERS) {
-      blocksOf.clear();
+    if (blockCounts.size() == MAX_CANDIDATES || candidateCharacters > MAX_CANDIDATE_CHARACTERS) {
+      blockCounts.clear();
       candidateCharacters = 0;
     }
-    int blocks = blocksOf.merge(text, 1, Integer::sum);
+    int blocks = blockCounts.merge(text, 1, Integer::sum);
     candidateCharacters += blocks == 1 ? text.length() : 0;
-    return blocks < SHARED_FROM_BLOCKS ? 0 : string(text) + 1;
+    return blocks < MIN_BLOCKS_TO_SHARE ? 0 : string(text) + 1;
   }
 
   Column column(int number) {
@@ -85,7 +85,7 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
     numbers[5] = span.flags();
     numbers[6] = traits(span);
     columns(Place.SPAN, attributes, numbers, 7);
-    return shapes.number(new Numbers(numbers));
+    return shapes.number(new IntArrayKey(numbers));
   }
 
   private static int traits(Span span) {
@@ -109,19 +109,19 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
   }
 
   int shape(Event event) {
-    return partShape(event.name(), event.droppedAttributes(), Place.EVENT, event.attributes());
+    return eventShape(event.name(), event.droppedAttributes(), Place.EVENT, event.attributes());
   }
 
   int shape(Link link) {
-    return partShape(link.traceState(), link.droppedAttributes(), Place.LINK, link.attributes());
+    return eventShape(link.traceState(), link.droppedAttributes(), Place.LINK, link.attributes());
   }
 
-  private int partShape(String text, int dropped, Place place, List<Attribute> attributes) {
+  private int eventShape(String text, int dropped, Place place, List<Attribute> attributes) {
     int[] numbers = new int[2 + attributes.size()];
     numbers[0] = string(text);
     numbers[1] = dropped;
     columns(place, attributes, numbers, 2);
-    return partShapes.number(new Numbers(numbers));
+    return eventShapes.number(new IntArrayKey(numbers));
   }
 
   private void columns(Place place, List<Attribute> attributes, int[] into, int from) {
@@ -150,53 +150,53 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
   }
 
   /** The columns of an event's or link's shape. */
-  int[] columnsOfPartShape(int shape) {
-    return partShapes.get(shape).from(2);
+  int[] columnsOfEventShape(int shape) {
+    return eventShapes.get(shape).from(2);
   }
 
-  byte[] write(Deflation deflation) {
+  byte[] write(DeflateCodec codec) {
     columns.inOrder().forEach(column -> string(column.key()));
     ByteWriter out = new ByteWriter();
     out.varint(strings.inOrder().size());
-    StringTable.write(strings.inOrder(), deflation, out);
+    StringTable.write(strings.inOrder(), codec, out);
     out.varint(columns.inOrder().size());
     for (Column column : columns.inOrder()) {
       out.varint(EnumCodes.PLACES.indexOf(column.place()));
       out.varint(string(column.key()));
       out.varint(EnumCodes.TYPES.indexOf(column.type()));
     }
-    ByteWriter described = new ByteWriter();
+    ByteWriter shapeBytes = new ByteWriter();
     List<String> resourceTexts = new ArrayList<>();
     for (Resource resource : resources.inOrder()) {
-      resourceTexts.add(group(resource.attributes()));
+      resourceTexts.add(encodeMap(resource.attributes()));
     }
     List<String> scopeTexts = new ArrayList<>();
     for (Scope scope : scopes.inOrder()) {
       scopeTexts.add(scope.name());
       scopeTexts.add(scope.version());
-      scopeTexts.add(group(scope.attributes()));
+      scopeTexts.add(encodeMap(scope.attributes()));
     }
     out.varint(resourceTexts.size());
-    StringTable.write(resourceTexts, deflation, out);
+    StringTable.write(resourceTexts, codec, out);
     out.varint(scopeTexts.size());
-    StringTable.write(scopeTexts, deflation, out);
-    shapes(shapes.inOrder(), described);
-    shapes(partShapes.inOrder(), described);
-    byte[] raw = described.toBytes();
-    byte[] deflated = deflation.deflate(raw);
+    StringTable.write(scopeTexts, codec, out);
+    shapes(shapes.inOrder(), shapeBytes);
+    shapes(eventShapes.inOrder(), shapeBytes);
+    byte[] raw = shapeBytes.toBytes();
+    byte[] deflated = codec.deflate(raw);
     out.varint(raw.length);
     out.varint(deflated.length);
     out.raw(deflated, 0, deflated.length);
     return out.toBytes();
   }
 
-  private static String group(List<Attribute> attributes) {
+  private static String encodeMap(List<Attribute> attributes) {
     return NestedValue.write(new AttributeValue.MapValue(attributes));
   }
 
-  private static void shapes(List<Numbers> all, ByteWriter out) {
+  private static void shapes(List<IntArrayKey> all, ByteWriter out) {
     out.varint(all.size());
-    for (Numbers each : all) {
+    for (IntArrayKey each : all) {
       out.varint(each.numbers.length);
       for (int number : each.numbers) {
         out.zigzag(number);
@@ -205,16 +205,16 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
   }
 
   /** An array that compares by content. */
-  private static final class Numbers {
+  private static final class IntArrayKey {
     private final int[] numbers;
     private final int hash;
 
-    Numbers(int[] numbers) {
+    IntArrayKey(int[] numbers) {
       this.numbers = numbers;
       this.hash = Arrays.hashCode(numbers);
     }
 
-    long weight() {
+    long heapBytes() {
       return 20L * numbers.length;
     }
 
@@ -224,7 +224,7 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
 
     @Override
     public boolean equals(Object other) {
-      return other instanceof Numbers same && Arrays.equals(numbers, same.numbers);
+      return other instanceof IntArrayKey same && Arrays.equals(numbers, same.numbers);
     }
 
     @Override

@@ -8,26 +8,27 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Writes a segment; the package's page has the grammar. Not thread-safe. */
+/** Writes a segment; the package documentation specifies the format. Not thread-safe. */
 public final class SegmentWriter implements AutoCloseable {
   static final int ROWS_PER_BLOCK = 2_048;
-  private static final long WEIGHT_PER_BLOCK = 8L << 20;
+  private static final long MAX_BLOCK_HEAP_BYTES = 8L << 20;
 
   /**
-   * A trace in two blocks costs every query that meets it both of them, so small ones stay whole.
+   * Traces up to this size start a new block rather than being split: a split trace makes every
+   * query read both blocks.
    */
   static final int MAX_UNSPLIT_SPANS = ROWS_PER_BLOCK / 4;
 
   private final Destination destination;
-  private final Deflation deflation = new Deflation();
+  private final DeflateCodec codec = new DeflateCodec();
   private final SegmentTablesWriter tables = new SegmentTablesWriter();
-  private final BlockWriter block = new BlockWriter(tables, deflation);
-  private final SegmentRollups rollUps = new SegmentRollups();
+  private final BlockWriter block = new BlockWriter(tables, codec);
+  private final SegmentRollups rollups = new SegmentRollups();
   private final ByteWriter blockIndex = new ByteWriter();
   private final ByteWriter textFilters = new ByteWriter();
-  private final TracePartNumbers parts = new TracePartNumbers();
+  private final TracePartIndexWriter parts = new TracePartIndexWriter();
   private final LongList foreignTargets = new LongList(); // both halves of each id
-  private long weightOfBlock;
+  private long blockHeapBytes;
   private long position;
   private int blocks;
   private long spans;
@@ -52,10 +53,10 @@ public final class SegmentWriter implements AutoCloseable {
   }
 
   /**
-   * Adds a trace; each trace only once.
+   * Adds a trace. Each trace must be added only once.
    *
-   * @param inOrder at least one span, by start; the first one starts no earlier than that of the
-   *     trace before
+   * @param inOrder at least one span, sorted by start. The trace must not start before the previous
+   *     one.
    */
   public void add(TraceId trace, List<Span> inOrder) throws IOException {
     long firstStart = inOrder.get(0).startEpochNanos();
@@ -69,10 +70,10 @@ public final class SegmentWriter implements AutoCloseable {
     int from = 0;
     for (int i = 0; i < inOrder.size(); i++) {
       Span span = inOrder.get(i);
-      rollUps.add(span);
-      weightOfBlock += SpanHeapUsage.of(span);
+      rollups.add(span);
+      blockHeapBytes += SpanHeapUsage.of(span);
       boolean full =
-          block.rows() + (i + 1 - from) >= ROWS_PER_BLOCK || weightOfBlock >= WEIGHT_PER_BLOCK;
+          block.rows() + (i + 1 - from) >= ROWS_PER_BLOCK || blockHeapBytes >= MAX_BLOCK_HEAP_BYTES;
       if (full || i + 1 == inOrder.size()) {
         addPart(trace, firstStart, inOrder.subList(from, i + 1));
         from = i + 1;
@@ -117,14 +118,14 @@ public final class SegmentWriter implements AutoCloseable {
     blockIndex.int32(SegmentFormat.checksum(ByteBuffer.wrap(bytes)));
     blockIndex.varint(rows);
     blockIndex.varint(traces);
-    blockIndex.varint(bounds.leastStart());
-    blockIndex.varint(bounds.mostStart() - bounds.leastStart());
-    blockIndex.varint(bounds.mostDuration());
+    blockIndex.varint(bounds.minStart());
+    blockIndex.varint(bounds.maxStart() - bounds.minStart());
+    blockIndex.varint(bounds.maxDuration());
     blockIndex.varint(bounds.lastTraceStart());
     blockIndex.int8(bounds.hasLinks() ? 1 : 0);
-    blockIndex.varint(StringFilter.write(block.textHashes(), textFilters));
+    blockIndex.varint(StringBloomFilter.write(block.textHashes(), textFilters));
     blocks++;
-    weightOfBlock = 0;
+    blockHeapBytes = 0;
     write(bytes);
   }
 
@@ -133,17 +134,17 @@ public final class SegmentWriter implements AutoCloseable {
   }
 
   /** Completes the segment. */
-  public void finish(SegmentHistory history) throws IOException {
+  public void finish(SegmentLineage lineage) throws IOException {
     endBlock();
-    TraceIdFilter.write(foreignTargets, textFilters);
-    byte[] rollUpBytes = rollUps.write(tables, deflation);
+    TraceIdBloomFilter.write(foreignTargets, textFilters);
+    byte[] rollupBytes = rollups.write(tables, codec);
     List<byte[]> sections =
         List.of(
-            tables.write(deflation),
-            index(history),
+            tables.write(codec),
+            index(lineage),
             parts.ids(),
             parts.order(),
-            rollUpBytes,
+            rollupBytes,
             textFilters.toBytes());
     ByteWriter footer = new ByteWriter();
     for (byte[] section : sections) {
@@ -158,17 +159,17 @@ public final class SegmentWriter implements AutoCloseable {
     write(footer.toBytes());
   }
 
-  private byte[] index(SegmentHistory history) {
+  private byte[] index(SegmentLineage lineage) {
     ByteWriter index = new ByteWriter();
     index.varint(spans);
-    index.varint(history.tracesBegun());
-    index.varint(history.level());
-    index.varint(history.replaces().size());
-    history.replaces().forEach(index::varint);
-    index.varint(tables.weight());
+    index.varint(lineage.newTraces());
+    index.varint(lineage.level());
+    index.varint(lineage.replaces().size());
+    lineage.replaces().forEach(index::varint);
+    index.varint(tables.heapBytes());
     index.varint(blocks);
     index.raw(blockIndex);
-    for (TraceId id : history.revisedTraces()) {
+    for (TraceId id : lineage.revisedTraces()) {
       index.int64(id.high());
       index.int64(id.low());
     }
@@ -177,6 +178,6 @@ public final class SegmentWriter implements AutoCloseable {
 
   @Override
   public void close() {
-    deflation.close();
+    codec.close();
   }
 }

@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Keeps what was computed from a segment while the heap has room. Thread-safe. */
+/** A cache with soft values that are invalidated when a version changes. Thread-safe. */
 final class SoftCache<K, V> {
   private final LongSupplier version;
   private final Map<K, Entry<V>> entries = new ConcurrentHashMap<>();
@@ -23,12 +23,12 @@ final class SoftCache<K, V> {
   }
 
   /** Concurrent callers may each compute a value. */
-  V get(K key, Supplier<V> computing) {
+  V get(K key, Supplier<V> loader) {
     long now = version.getAsLong();
     Entry<V> entry = entries.get(key);
     V value = entry == null || entry.version != now ? null : entry.value.get();
     if (value == null) {
-      value = computing.get();
+      value = loader.get();
       entries.put(key, new Entry<>(now, new SoftReference<>(value)));
     }
     return value;

@@ -20,7 +20,7 @@ final class SpanScan {
             tables,
             projection.range(),
             projection.predicate(),
-            CompiledPredicate.WholeTraces.NONE);
+            CompiledPredicate.CompleteTraces.NONE);
     RowCursor cursor = new RowCursor(segment, tables, projection.keys());
     for (int number = 0; number < segment.index().entries().size(); number++) {
       if (filter.mayMatch(number)) {
@@ -37,9 +37,9 @@ final class SpanScan {
   }
 
   static Next run(Block block, BitSet rows, RowCursor cursor, SpanObserver observer) {
-    cursor.enter(block);
+    cursor.setBlock(block);
     for (int row = rows.nextSetBit(0); row >= 0; row = rows.nextSetBit(row + 1)) {
-      cursor.goTo(row);
+      cursor.setRow(row);
       if (observer.accept(cursor) == Next.STOP) {
         return Next.STOP;
       }

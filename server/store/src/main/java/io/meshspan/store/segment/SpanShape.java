@@ -9,12 +9,13 @@ import io.meshspan.store.model.Status;
 import java.util.List;
 
 /**
- * What the spans of a series have in common, except for ids, times and values.
+ * The fields that many spans share, stored once per segment: all except ids, times and attribute
+ * values.
  *
  * @param resourceNumber identifies the resource in the segment
  * @param traits the {@code HAS_} flags of its spans
  * @param layout the index of its columns in {@link SegmentTables#layouts}
- * @param columns of the attributes, in order; repeated for repeated keys
+ * @param columns the column of each attribute, in order; a repeated key repeats its column
  */
 record SpanShape(
     String name,

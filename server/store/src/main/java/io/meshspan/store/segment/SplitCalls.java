@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The spans of a run of blocks whose part of the trace does not tell their caller. Their callers
- * are looked up once, and again only when other sources have parts of these traces. Thread-safe
- * after the last {@link #add}.
+ * The spans of a block range whose parent cannot be resolved within their trace part. Their callers
+ * are looked up once and cached until the sources that hold these traces change. Thread-safe after
+ * the last {@link #add}.
  */
 final class SplitCalls {
   private final Segment segment;
@@ -26,12 +26,12 @@ final class SplitCalls {
   private volatile Lookup last = new Lookup(Set.of(), Map.of(), List.of());
 
   /**
-   * Refers to segments by number, so that deleted ones can be unmapped.
+   * The cached result. It refers to segments by number, so that deleted ones can be unmapped.
    *
    * @param searched the segments that were searched
-   * @param holders those with parts of the traces, and the versions of their hidden rows
+   * @param holders the segments with parts of the traces, each with the version of its hidden rows
    */
-  private record Lookup(Set<Long> searched, Map<Long, Long> holders, List<CallSum> sums) {
+  private record Lookup(Set<Long> searched, Map<Long, Long> holders, List<CallCount> sums) {
     boolean excludes(TraceSource source) {
       return source instanceof Segment segment
           && searched.contains(segment.number())
@@ -50,7 +50,7 @@ final class SplitCalls {
   }
 
   /**
-   * Adds a span; parts in ascending order.
+   * Adds a span. Parts must be added in ascending order.
    *
    * @param isParentInPart whether a row of the part has the parent's id, though it is hidden or not
    *     the only one
@@ -63,7 +63,7 @@ final class SplitCalls {
   }
 
   /** The calls whose caller is in one of the sources. */
-  List<CallSum> sums(CallerSources sources) {
+  List<CallCount> sums(CallerSources sources) {
     if (callees.isEmpty()) {
       return List.of();
     }
@@ -89,9 +89,10 @@ final class SplitCalls {
       }
     }
     if (versions.size() < holders.size()) {
-      return lookUp(holders, id -> true); // a memtable still changes
+      return lookUp(holders, id -> true); // not cached: a memtable can change
     }
-    List<CallSum> sums = versions.equals(known.holders) ? known.sums : lookUp(holders, mayBeSplit);
+    List<CallCount> sums =
+        versions.equals(known.holders) ? known.sums : lookUp(holders, mayBeSplit);
     last = new Lookup(sources.segmentNumbers(), versions, sums);
     return sums;
   }
@@ -110,7 +111,7 @@ final class SplitCalls {
     return traces;
   }
 
-  private List<CallSum> lookUp(List<TraceSource> holders, Predicate<TraceId> mayBeSplit) {
+  private List<CallCount> lookUp(List<TraceSource> holders, Predicate<TraceId> mayBeSplit) {
     Map<Call, long[]> counts = new HashMap<>();
     BlockCache cache = new BlockCache();
     Map<SpanId, Set<Resource>> spans = new HashMap<>();
@@ -120,7 +121,7 @@ final class SplitCalls {
       if (!withParentInPart.get(i) && !mayBeSplit.test(next)) {
         continue; // its parent is missing
       }
-      // A large trace has many parts in a row.
+      // The parts of a large trace are consecutive.
       if (!next.equals(trace)) {
         trace = next;
         spans = spansOf(trace, holders, cache);
@@ -130,8 +131,8 @@ final class SplitCalls {
         counts.computeIfAbsent(new Call(callers, callees.get(i)), any -> new long[1])[0]++;
       }
     }
-    List<CallSum> sums = new ArrayList<>(counts.size());
-    counts.forEach((call, count) -> sums.add(new CallSum(call.callers, call.callee, count[0])));
+    List<CallCount> sums = new ArrayList<>(counts.size());
+    counts.forEach((call, count) -> sums.add(new CallCount(call.callers, call.callee, count[0])));
     return sums;
   }
 

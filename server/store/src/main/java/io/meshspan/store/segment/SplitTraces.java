@@ -4,8 +4,8 @@ import io.meshspan.store.model.TraceId;
 import java.util.List;
 
 /**
- * Tells which traces may have several parts in some segments, with few false positives. It reads
- * all their trace ids once, into two Bloom filters: of the ids seen, and of those seen again.
+ * A Bloom filter of the traces that have several parts in a set of segments. It is built in one
+ * pass over all trace ids, with a second filter for the ids seen so far.
  */
 public final class SplitTraces {
   /** 32 MB. With more than 25 million traces, false positives increase. */
@@ -19,7 +19,7 @@ public final class SplitTraces {
 
   public static SplitTraces of(List<Segment> segments) {
     long parts = segments.stream().mapToLong(Segment::parts).sum();
-    long[] seen = new long[(int) Math.min(MAX_WORDS, parts / TraceIdFilter.IDS_PER_WORD + 1)];
+    long[] seen = new long[(int) Math.min(MAX_WORDS, parts / TraceIdBloomFilter.IDS_PER_WORD + 1)];
     long[] seenAgain = new long[seen.length / 4 + 1];
     for (Segment segment : segments) {
       for (int part = 0; part < segment.parts(); part++) {
@@ -40,11 +40,11 @@ public final class SplitTraces {
   }
 
   private static void add(long[] filter, long hash) {
-    filter[TraceIdFilter.word(hash, filter.length)] |= TraceIdFilter.bits(hash);
+    filter[TraceIdBloomFilter.word(hash, filter.length)] |= TraceIdBloomFilter.bits(hash);
   }
 
   private static boolean contains(long[] filter, long hash) {
-    long bits = TraceIdFilter.bits(hash);
-    return (filter[TraceIdFilter.word(hash, filter.length)] & bits) == bits;
+    long bits = TraceIdBloomFilter.bits(hash);
+    return (filter[TraceIdBloomFilter.word(hash, filter.length)] & bits) == bits;
   }
 }

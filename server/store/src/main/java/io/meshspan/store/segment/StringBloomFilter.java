@@ -4,18 +4,19 @@ import io.meshspan.store.bytes.ByteWriter;
 import java.nio.ByteBuffer;
 
 /**
- * A Bloom filter of the strings and keys in a block, with about 2 % false positives.
+ * A Bloom filter of the string attributes (key and value) in a block, with about 2 % false
+ * positives.
  *
- * <p>Source: B. H. Bloom, Space/time trade-offs in hash coding with allowable errors, 1970; two
- * hashes replace all others (Kirsch, Mitzenmacher, 2006).
+ * <p>Source: B. H. Bloom, Space/time trade-offs in hash coding with allowable errors, 1970; with
+ * double hashing (Kirsch, Mitzenmacher, 2006).
  */
-final class StringFilter {
+final class StringBloomFilter {
   private static final int BITS_PER_TEXT = 8;
   private static final int HASHES = 5;
 
   private final ByteBuffer bits;
 
-  StringFilter(ByteBuffer bits) {
+  StringBloomFilter(ByteBuffer bits) {
     this.bits = bits;
   }
 

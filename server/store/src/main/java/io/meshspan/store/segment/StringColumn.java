@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A column of strings: the distinct ones, in the order of their occurrence, and the index of each
- * value among them.
+ * A dictionary-encoded string column: the distinct strings in order of first occurrence, and a code
+ * for each value.
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record StringColumn(List<String> entries, long[] codes) {
 
   static StringColumn write(
-      List<String> values, SegmentTablesWriter tables, Deflation deflation, ByteWriter out) {
+      List<String> values, SegmentTablesWriter tables, DeflateCodec codec, ByteWriter out) {
     Map<String, Integer> known = new HashMap<>();
     List<String> distinct = new ArrayList<>();
     List<String> inline = new ArrayList<>();
@@ -36,26 +36,26 @@ record StringColumn(List<String> entries, long[] codes) {
       codes.add(code);
     }
     out.varint(entries.size());
-    entries.writeIntegers(deflation, out);
-    StringTable.write(inline, deflation, out);
-    codes.writeIntegers(deflation, out);
+    entries.writeIntegers(codec, out);
+    StringTable.write(inline, codec, out);
+    codes.writeIntegers(codec, out);
     return new StringColumn(distinct, codes.toArray());
   }
 
-  static StringColumn read(ByteReader in, int count, List<String> shared, Deflation deflation) {
+  static StringColumn read(ByteReader in, int count, List<String> shared, DeflateCodec codec) {
     int size = in.upTo(count);
-    long[] references = IntegerColumn.read(in, size, deflation);
+    long[] references = IntegerColumn.read(in, size, codec);
     int inlineCount = 0;
     for (long reference : references) {
       inlineCount += reference == 0 ? 1 : 0;
     }
-    List<String> inline = StringTable.read(in, inlineCount, deflation);
+    List<String> inline = StringTable.read(in, inlineCount, codec);
     List<String> entries = new ArrayList<>(size);
     int next = 0;
     for (long reference : references) {
       entries.add(reference == 0 ? inline.get(next++) : shared.get((int) reference - 1));
     }
-    return new StringColumn(entries, IntegerColumn.read(in, count, deflation));
+    return new StringColumn(entries, IntegerColumn.read(in, count, codec));
   }
 
   String value(int index) {

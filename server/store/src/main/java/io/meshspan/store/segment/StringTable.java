@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Encodes strings: their common prefix, then the rests as hex digits of four bits, deflated or
- * plain, whichever is shortest. Lossless for any UTF-16 units, including half surrogate pairs.
+ * Encodes a list of strings as a common prefix and suffixes. The suffixes are packed hex digits,
+ * deflated or plain, whichever is smallest. Lossless for any UTF-16 units, including unpaired
+ * surrogates.
  */
 final class StringTable {
   private static final int PLAIN = 0;
@@ -20,7 +21,7 @@ final class StringTable {
 
   private StringTable() {}
 
-  static void write(List<String> texts, Deflation deflation, ByteWriter out) {
+  static void write(List<String> texts, DeflateCodec codec, ByteWriter out) {
     if (texts.isEmpty()) {
       return;
     }
@@ -34,13 +35,13 @@ final class StringTable {
       lengths[i] = (long) text.length() - start;
       hex = hex && isHex(text, start);
     }
-    ByteWriter ofPrefix = new ByteWriter();
-    units(prefix, 0, ofPrefix);
+    ByteWriter prefixBytes = new ByteWriter();
+    units(prefix, 0, prefixBytes);
     if (hex) {
       out.int8(HEX);
-      out.varint(ofPrefix.size());
-      out.raw(ofPrefix);
-      IntegerColumn.write(lengths, count, deflation, out);
+      out.varint(prefixBytes.size());
+      out.raw(prefixBytes);
+      IntegerColumn.write(lengths, count, codec, out);
       BitPackedArray digits = new BitPackedArray();
       for (String text : texts) {
         for (int i = start; i < text.length(); i++) {
@@ -50,19 +51,19 @@ final class StringTable {
       digits.writeTo(out);
       return;
     }
-    ByteWriter rests = new ByteWriter();
+    ByteWriter suffixes = new ByteWriter();
     for (int i = 0; i < count; i++) {
-      int before = rests.size();
-      units(texts.get(i), start, rests);
-      lengths[i] = (long) rests.size() - before;
+      int before = suffixes.size();
+      units(texts.get(i), start, suffixes);
+      lengths[i] = (long) suffixes.size() - before;
     }
-    byte[] plain = rests.toBytes();
-    byte[] deflated = plain.length < MIN_DEFLATED_BYTES ? plain : deflation.deflate(plain);
+    byte[] plain = suffixes.toBytes();
+    byte[] deflated = plain.length < MIN_DEFLATED_BYTES ? plain : codec.deflate(plain);
     boolean shorter = deflated.length < plain.length - 2;
     out.int8(shorter ? DEFLATED : PLAIN);
-    out.varint(ofPrefix.size());
-    out.raw(ofPrefix);
-    IntegerColumn.write(lengths, count, deflation, out);
+    out.varint(prefixBytes.size());
+    out.raw(prefixBytes);
+    IntegerColumn.write(lengths, count, codec, out);
     out.varint(plain.length);
     if (shorter) {
       out.varint(deflated.length);
@@ -72,16 +73,16 @@ final class StringTable {
     }
   }
 
-  static List<String> read(ByteReader in, int count, Deflation deflation) {
+  static List<String> read(ByteReader in, int count, DeflateCodec codec) {
     List<String> texts = new ArrayList<>(count);
     if (count == 0) {
       return texts;
     }
-    int form = in.int8();
-    byte[] ofPrefix = in.raw(in.varint());
-    String prefix = text(ofPrefix, 0, ofPrefix.length);
-    long[] lengths = IntegerColumn.read(in, count, deflation);
-    if (form == HEX) {
+    int encoding = in.int8();
+    byte[] prefixBytes = in.raw(in.varint());
+    String prefix = text(prefixBytes, 0, prefixBytes.length);
+    long[] lengths = IntegerColumn.read(in, count, codec);
+    if (encoding == HEX) {
       BitPackedArray digits = BitPackedArray.read(in);
       for (long length : lengths) {
         StringBuilder text = new StringBuilder(prefix);
@@ -94,19 +95,19 @@ final class StringTable {
     }
     int size = Math.toIntExact(in.varint());
     byte[] bytes;
-    if (form == DEFLATED) {
+    if (encoding == DEFLATED) {
       ByteBuffer deflated = in.view(in.varint());
-      bytes = deflation.inflate(deflated, size);
-    } else if (form == PLAIN) {
+      bytes = codec.inflate(deflated, size);
+    } else if (encoding == PLAIN) {
       bytes = in.raw(size);
     } else {
-      throw new IllegalArgumentException("unknown form of strings " + form);
+      throw new IllegalArgumentException("unknown form of strings " + encoding);
     }
     int at = 0;
     for (long length : lengths) {
       int end = Math.addExact(at, Math.toIntExact(length));
-      String rest = text(bytes, at, end);
-      texts.add(prefix.isEmpty() ? rest : prefix + rest);
+      String suffix = text(bytes, at, end);
+      texts.add(prefix.isEmpty() ? suffix : prefix + suffix);
       at = end;
     }
     return texts;

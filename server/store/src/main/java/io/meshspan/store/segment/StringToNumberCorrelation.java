@@ -3,29 +3,29 @@ package io.meshspan.store.segment;
 import java.util.Arrays;
 
 /**
- * Predicts numbers from the strings of another column: the name of a thread nearly always
- * determines its id. The prediction is the first number with the same string and resource, since
- * two processes may have threads of the same name, and 0 for that first one. Only the differences
- * are stored.
+ * Predicts an integer column from a string column, so that only the residuals are stored. For
+ * example, a thread's name nearly always determines its id. The prediction is the first value with
+ * the same string and resource, or 0 for that first value. The resource matters because two
+ * processes may have threads of the same name.
  *
  * <p>Source: H. Liu, M. Stoian, A. van Renen, A. Kipf, Corra: correlation-aware column compression,
  * 2024.
  */
 final class StringToNumberCorrelation {
-  private static final int ITSELF = -1;
+  private static final int NO_PREDICTOR = -1;
   private static final int CACHED_SHAPES = 512;
 
   // For each number, the index of the one that predicts it.
-  private final int[] firstAlike;
+  private final int[] predictors;
 
   /**
    * Correlates two columns of the same length.
    *
-   * @param strings equal numbers for equal strings
-   * @param resources of the rows with the numbers
+   * @param strings the dictionary codes of the string column
+   * @param resources the resource number for each value
    */
   StringToNumberCorrelation(long[] strings, int[] resources) {
-    firstAlike = new int[strings.length];
+    predictors = new int[strings.length];
     // Open addressing: the first index of each pair, plus one.
     int[] firsts = new int[Integer.highestOneBit(strings.length + 1) << 2];
     int mask = firsts.length - 1;
@@ -37,26 +37,26 @@ final class StringToNumberCorrelation {
               || resources[firsts[slot] - 1] != resources[i])) {
         slot = (slot + 1) & mask;
       }
-      firstAlike[i] = firsts[slot] - 1;
+      predictors[i] = firsts[slot] - 1;
       if (firsts[slot] == 0) {
         firsts[slot] = i + 1;
       }
     }
   }
 
-  /** The differences between numbers and their predictions. */
+  /** Returns each value minus its prediction. */
   long[] differences(long[] numbers) {
     long[] differences = new long[numbers.length];
     for (int i = 0; i < numbers.length; i++) {
-      differences[i] = numbers[i] - (firstAlike[i] == ITSELF ? 0 : numbers[firstAlike[i]]);
+      differences[i] = numbers[i] - (predictors[i] == NO_PREDICTOR ? 0 : numbers[predictors[i]]);
     }
     return differences;
   }
 
-  /** Turns differences into numbers, in place. */
+  /** Restores the values from their residuals, in place. */
   void restore(long[] differences) {
     for (int i = 0; i < differences.length; i++) {
-      differences[i] += firstAlike[i] == ITSELF ? 0 : differences[firstAlike[i]];
+      differences[i] += predictors[i] == NO_PREDICTOR ? 0 : differences[predictors[i]];
     }
   }
 
@@ -71,15 +71,15 @@ final class StringToNumberCorrelation {
   /**
    * The resource of each value of a column.
    *
-   * @param shapes of the block's rows
-   * @param count of the values
+   * @param shapes the shape of each row of the block
+   * @param count the number of values in the column
    */
   static int[] resources(long[] shapes, int column, int count, Shapes known) {
     int[] resources = new int[count];
     int next = 0;
-    // The occurrences of the shapes that were seen last.
+    // A direct-mapped cache of how often each shape has the column.
     int[] cachedShapes = new int[CACHED_SHAPES];
-    int[] cachedTimes = new int[CACHED_SHAPES];
+    int[] cachedOccurrences = new int[CACHED_SHAPES];
     Arrays.fill(cachedShapes, -1);
     for (int row = 0; row < shapes.length; row++) {
       int shape = (int) shapes[row];
@@ -87,9 +87,9 @@ final class StringToNumberCorrelation {
       if (cachedShapes[slot] != shape) {
         cachedShapes[slot] = shape;
         // Shortcut for attributes that every span has.
-        cachedTimes[slot] = count == shapes.length ? 1 : known.occurrences(shape, column);
+        cachedOccurrences[slot] = count == shapes.length ? 1 : known.occurrences(shape, column);
       }
-      for (int left = cachedTimes[slot]; left > 0; left--) {
+      for (int left = cachedOccurrences[slot]; left > 0; left--) {
         resources[next++] = known.resourceOf(shape);
       }
     }

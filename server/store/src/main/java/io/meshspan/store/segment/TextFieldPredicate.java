@@ -40,7 +40,7 @@ record TextFieldPredicate(TextField field, String text, SegmentTables tables)
       if (block.shape(row).has(SpanShape.HAS_EVENTS)) {
         long[] shapes = block.numbers(Section.EVENT_SHAPES);
         for (long left = block.numbers(Section.EVENT_COUNTS)[nextCount++]; left > 0; left--) {
-          if (tables.partShapes().get((int) shapes[nextEvent++]).text().equals(text)) {
+          if (tables.eventShapes().get((int) shapes[nextEvent++]).text().equals(text)) {
             rows.set(row);
           }
         }

@@ -4,14 +4,14 @@ import io.meshspan.store.bytes.ByteWriter;
 import java.nio.ByteBuffer;
 
 /**
- * A Bloom filter of the trace ids that a segment has or links to, with about 2 % false positives.
- * Each new trace is looked up in all segments, so the bits of an id are in one word: a miss costs
- * one memory access.
+ * A blocked Bloom filter of the trace ids that a segment has or links to, with about 2 % false
+ * positives. Each new trace is looked up in all segments, so the bits of an id are in one word: a
+ * miss costs one memory access.
  *
  * <p>Source: F. Putze, P. Sanders, J. Singler, Cache-, hash- and space-efficient Bloom filters,
  * 2007.
  */
-final class TraceIdFilter {
+final class TraceIdBloomFilter {
   static final int IDS_PER_WORD = 6;
   private static final int BITS_PER_ID = 5;
 
@@ -23,7 +23,7 @@ final class TraceIdFilter {
    *
    * @param words empty for a segment without a filter, which may contain any id
    */
-  TraceIdFilter(ByteBuffer words) {
+  TraceIdBloomFilter(ByteBuffer words) {
     this.words = words;
     this.size = words.limit() / Long.BYTES;
   }

@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.function.IntToLongFunction;
 
 /**
- * Finds the parts of traces in a segment. Their numbers are ordered by a hash of the trace id; the
- * hashes are computed from the ids.
+ * The trace id index of a segment. It lists the part numbers sorted by a hash of the trace id. The
+ * hashes are not stored but recomputed from the ids.
  */
 final class TracePartIndex {
   /** Together with a part's number, a hash fits in a long. */
@@ -17,17 +17,19 @@ final class TracePartIndex {
 
   static final int MAX_PARTS = 1 << 24;
 
-  /** Follow the order, so that four bytes can be read at any of its places. */
+  /**
+   * Padding after the packed part numbers, so that a four-byte read at any entry stays in bounds.
+   */
   static final int PADDING_BYTES = 4;
 
   private static final int ID_BYTES = 16;
-  private static final int MAX_GUESSES = 6;
+  private static final int MAX_INTERPOLATIONS = 6;
 
   private final ByteBuffer ids;
   private final int count;
   private final ByteBuffer order;
   private final int width;
-  private final TraceIdFilter filter;
+  private final TraceIdBloomFilter filter;
 
   TracePartIndex(ByteBuffer ids, ByteBuffer order) {
     this.ids = ids;
@@ -35,7 +37,7 @@ final class TracePartIndex {
     this.order = order;
     this.width = order.get(0);
     int filterAt = Math.toIntExact(1 + (((long) count * width + 7) >>> 3) + PADDING_BYTES);
-    this.filter = new TraceIdFilter(order.slice(filterAt, order.limit() - filterAt));
+    this.filter = new TraceIdBloomFilter(order.slice(filterAt, order.limit() - filterAt));
   }
 
   /** Throws a runtime exception unless it has this many parts, and all can be read. */
@@ -49,7 +51,7 @@ final class TracePartIndex {
     }
   }
 
-  /** 64 bits; the highest ones are the most evenly spread, whichever part of the ids is random. */
+  /** A 64-bit hash whose high bits are uniform, whichever half of the id is random. */
   static long hash(long high, long low) {
     long mixed = (high ^ low * 0x9E3779B97F4A7C15L) * 0xC2B2AE3D27D4EB4FL;
     mixed ^= mixed >>> 32;
@@ -60,7 +62,7 @@ final class TracePartIndex {
     return new TraceId(ids.getLong(part * ID_BYTES), ids.getLong(part * ID_BYTES + 8));
   }
 
-  /** The parts of a trace, ascending. */
+  /** The part numbers of a trace, ascending. */
   List<Integer> of(TraceId id) {
     long fullHash = hash(id.high(), id.low());
     if (!filter.mayContain(fullHash)) {
@@ -68,9 +70,9 @@ final class TracePartIndex {
     }
     long hash = fullHash >>> (64 - HASH_BITS);
     List<Integer> parts = null;
-    int place = firstAtLeast(hash, count, this::hashAt);
-    for (; place < count && hashAt(place) == hash; place++) {
-      int part = partAt(place);
+    int index = firstAtLeast(hash, count, this::hashAt);
+    for (; index < count && hashAt(index) == hash; index++) {
+      int part = partAt(index);
       if (idOf(part).equals(id)) {
         parts = parts == null ? new ArrayList<>(2) : parts;
         parts.add(part);
@@ -79,41 +81,40 @@ final class TracePartIndex {
     return parts == null ? List.of() : parts;
   }
 
-  private int partAt(int place) {
-    long bit = (long) place * width;
+  private int partAt(int index) {
+    long bit = (long) index * width;
     int four = Integer.reverseBytes(order.getInt(1 + (int) (bit >>> 3)));
     return four >>> (bit & 7) & ((1 << width) - 1);
   }
 
-  private long hashAt(int place) {
-    int at = partAt(place) * ID_BYTES;
+  private long hashAt(int index) {
+    int at = partAt(index) * ID_BYTES;
     return hash(ids.getLong(at), ids.getLong(at + 8)) >>> (64 - HASH_BITS);
   }
 
   /**
-   * The place of the first hash that is not less than this one, or their count. Interpolation
-   * search finds evenly spread hashes; ids that were chosen to defeat it are found by binary
-   * search.
+   * Returns the index of the first hash that is at least {@code hash}, or {@code count}. Starts
+   * with interpolation search, and falls back to binary search for skewed or adversarial ids.
    *
    * @param hashAt ascending
    */
   static int firstAtLeast(long hash, int count, IntToLongFunction hashAt) {
     int from = 0;
     int to = count;
-    long least = 0;
-    long most = 1L << HASH_BITS;
-    for (int guesses = 0; from < to; guesses++) {
+    long lowHash = 0;
+    long highHash = 1L << HASH_BITS;
+    for (int steps = 0; from < to; steps++) {
       int at = (from + to) >>> 1;
-      if (guesses < MAX_GUESSES && hash >= least && hash < most) {
-        at = from + (int) ((hash - least) * (to - from) / (most - least));
+      if (steps < MAX_INTERPOLATIONS && hash >= lowHash && hash < highHash) {
+        at = from + (int) ((hash - lowHash) * (to - from) / (highHash - lowHash));
       }
-      long there = hashAt.applyAsLong(at);
-      if (there < hash) {
+      long probed = hashAt.applyAsLong(at);
+      if (probed < hash) {
         from = at + 1;
-        least = there;
+        lowHash = probed;
       } else {
         to = at;
-        most = there;
+        highHash = probed;
       }
     }
     return from;

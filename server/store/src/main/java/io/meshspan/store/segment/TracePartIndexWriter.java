@@ -4,8 +4,8 @@ import io.meshspan.store.bytes.ByteWriter;
 import io.meshspan.store.model.TraceId;
 import java.util.Arrays;
 
-/** Numbers the parts of traces in a new segment and writes what {@link TracePartIndex} reads. */
-final class TracePartNumbers {
+/** Numbers the trace parts of a new segment and encodes its {@link TracePartIndex}. */
+final class TracePartIndexWriter {
   private static final int NONE = -1;
 
   private final LongList ids = new LongList();
@@ -74,8 +74,8 @@ final class TracePartNumbers {
   }
 
   /**
-   * The numbers of all parts by hash, each in as many bits as the highest takes; then the filter of
-   * their ids.
+   * Encodes the part numbers, sorted by hash and bit-packed, followed by the Bloom filter of their
+   * trace ids.
    */
   byte[] order() {
     long[] sorted = hashes.toArray();
@@ -85,7 +85,7 @@ final class TracePartNumbers {
     out.int8(width);
     out.packed(sorted, sorted.length, width);
     out.raw(new byte[TracePartIndex.PADDING_BYTES], 0, TracePartIndex.PADDING_BYTES);
-    TraceIdFilter.write(ids, out);
+    TraceIdBloomFilter.write(ids, out);
     return out.toBytes();
   }
 }

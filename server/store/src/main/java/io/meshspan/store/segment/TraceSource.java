@@ -21,14 +21,14 @@ public interface TraceSource {
   /** The spans of this trace in this source, including hidden ones, in the order of their start. */
   List<Span> spansOf(TraceId id);
 
-  /** The same, for a caller that reads many traces. */
+  /** Like {@link #spansOf(TraceId)}, with a cache for callers that read many traces. */
   default List<Span> spansOf(TraceId id, BlockCache cache) {
     return spansOf(id);
   }
 
   /**
-   * Sets which spans of a trace have a newer version in another source. Counts, sums and scans of
-   * single spans then skip them. One caller at a time.
+   * Sets which spans of a trace have a newer version in another source. Counts, rollups and span
+   * scans then skip them. One caller at a time.
    *
    * @param spans indexes into {@link #spansOf}
    */
@@ -37,10 +37,10 @@ public interface TraceSource {
   /** The traces with hidden spans. */
   Set<TraceId> tracesWithHiddenSpans();
 
-  /** Passes on the id and resource of each span of this trace. */
+  /** Passes the id and resource of each visible span of this trace to a consumer. */
   void resourcesOf(TraceId id, BlockCache cache, BiConsumer<SpanId, Resource> to);
 
-  /** No part starts later, in nanoseconds since 1970. */
+  /** An upper bound for the start of any trace part, in nanoseconds since 1970. */
   default long latestPartStart() {
     return Long.MAX_VALUE;
   }

@@ -1,12 +1,25 @@
 /**
- * Segments: immutable files of spans in columns. {@link io.meshspan.store.segment.SegmentWriter}
+ * Segments: immutable, columnar files of spans. {@link io.meshspan.store.segment.SegmentWriter}
  * writes traces in the order of their start; {@link io.meshspan.store.segment.Segment} reads them
- * by id or newest first, without locks. Does not know the store that keeps the files.
+ * by id or newest first, without locks. The package does not depend on the store that manages the
+ * files.
+ *
+ * <h2>Terms</h2>
+ *
+ * <ul>
+ *   <li>A <em>trace part</em> is the spans of one trace in one block.
+ *   <li>A <em>shape</em> is what many spans share: name, kind, status, resource, scope, flags and
+ *       attribute keys. It is stored once, and each row refers to it.
+ *   <li>A <em>layout</em> is a shape's list of attribute columns.
+ *   <li>A <em>foreign</em> parent or link target is stored by its id, because no row or part number
+ *       identifies it.
+ *   <li>A <em>hidden</em> row is superseded by a newer version of its span in another source.
+ * </ul>
  *
  * <h2>The file, version 4</h2>
  *
  * <pre>
- * segment := marker:int32 (0x4D535347) version:int8 (4) block* tables index traceIds partOrder rollUps textFilters footer
+ * segment := marker:int32 (0x4D535347) version:int8 (4) block* tables index traceIds partOrder rollups textFilters footer
  * footer  := (offset:int64 length:int64 crc:int32)[6] version:int8 crc:int32 marker:int32
  * </pre>
  *
@@ -65,8 +78,8 @@
  *
  * <pre>
  * 0 constant         value:zigzag
- * 1 frame            least:zigzag width:int8 packed (value - least)
- * 2 differences      first:zigzag, then a frame (without form) of the differences
+ * 1 frame            min:zigzag width:int8 packed (value - min)
+ * 2 delta            first:zigzag, then a frame (without form) of the differences
  * 3 magnitudes       integers (of form 1 or 5) with the bit lengths of zigzag(value); bytes:varint, then the bits of each
  *                    without the highest, lowest bit first
  * 4 dictionary       size:varint, a frame of the distinct values in ascending order, packed indexes into them
@@ -89,7 +102,7 @@
  *           | 2: length:varint, four bits a digit, lowest bits first, if all rests consist of 0-9 and a-f (lengths are digits)
  * </pre>
  *
- * Each UTF-16 unit takes one to three bytes, as in UTF-8, so that half surrogate pairs are kept.
+ * Each UTF-16 unit takes one to three bytes, as in UTF-8, so that unpaired surrogates are kept.
  * Lists, maps and bytes are strings in the grammar of {@code NestedValue}.
  *
  * <h2>Sections after the blocks</h2>
@@ -98,29 +111,29 @@
  * tables  := strings: count:varint strings
  *            columns: count:varint (place:varint key:varint type:varint)*
  *            resources: count:varint strings (each a map); scopes: 3 * count:varint strings (name, version, map)
- *            rawLength:varint length:varint raw Deflate of: shapes partShapes
+ *            rawLength:varint length:varint raw Deflate of: shapes eventShapes
  * shapes  := count:varint (size:varint (number:zigzag)[size])*
  *            numbers: name kind status resource scope flags traits column*
  *            traits: 1 parent, 2 status message, 4 trace state, 8 dropped counts, 16 events, 32 links, 64 merged;
  *            from bit 7 on the code of a {@code SpanFragment}
- * partShapes := likewise: text (event's name, link's trace state) dropped column*
- * index   := spans:varint tracesBegun:varint level:varint replaced:varint (number:varint)*
- *            tablesWeight:varint blocks:varint entry* revisedTrace* (16 bytes each, to the end of the section)
- * entry   := length:varint crc:int32 rows:varint traces:varint leastStart:varint (mostStart - leastStart):varint mostDuration:varint
+ * eventShapes := likewise: text (event's name, link's trace state) dropped column*
+ * index   := spans:varint newTraces:varint level:varint replaced:varint (number:varint)*
+ *            tablesHeapBytes:varint blocks:varint entry* revisedTrace* (16 bytes each, to the end of the section)
+ * entry   := length:varint crc:int32 rows:varint traces:varint minStart:varint (maxStart - minStart):varint maxDuration:varint
  *            lastTraceStart:varint hasLinks:int8 filterLength:varint; blocks follow each other from byte 5 on
  * traceIds := 16 bytes for each part, in order
  * partOrder := width:int8 packed (the number of each part, by the highest 38 bits of its trace id's hash, then by itself) 4 bytes of zeros,
- *            then (word:int64)* to the end of the section: a {@code TraceIdFilter}, which may be absent;
+ *            then (word:int64)* to the end of the section: a {@code TraceIdBloomFilter}, which may be absent;
  *            {@code TracePartIndex} has the hash function
- * rollUps := there:int8 tallies:varint durations:varint integers[9]: minute, service, name, kind, status, spans, nanoseconds,
+ * rollups := isStored:int8 count:varint durations:varint integers[9]: minute, service, name, kind, status, spans, nanoseconds,
  *            (first &lt;&lt; 8 | end) element of its durations, and all durations one after the other
  *            (minute m has starts from m * 60 s + 1 ns to (m + 1) * 60 s)
- * textFilters := for each block a Bloom filter of its string values with their keys; see {@code StringFilter};
- *            then (word:int64)* to the end of the section: a {@code TraceIdFilter} of the ids in the blocks' sections 18, which may be absent
+ * textFilters := for each block a Bloom filter of its string values with their keys; see {@code StringBloomFilter};
+ *            then (word:int64)* to the end of the section: a {@code TraceIdBloomFilter} of the ids in the blocks' sections 18, which may be absent
  * </pre>
  *
- * Places from 0: span, event, link. Types from 0: text, bool, whole, real, nested, empty. Kinds and
- * statuses: {@link io.meshspan.store.segment.EnumCodes}.
+ * Places from 0: span, event, link. Types from 0: string, bool, long, double, nested, empty. Kinds
+ * and statuses: {@link io.meshspan.store.segment.EnumCodes}.
  *
  * <h2>Performance</h2>
  *

@@ -10,13 +10,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a store that is closed leaves for the next start. */
+/** Closing and reopening a store. */
 final class ClosedStoreTest {
   @TempDir Path directory;
 
   private DiskStore reopenedWith(int spans) throws IOException {
     try (DiskStore store = TestStores.open(directory, DiskStoreOptions.standard())) {
-      store.append(Spans.first(spans));
+      store.append(NumberedSpans.first(spans));
     }
     return TestStores.open(directory, DiskStoreOptions.standard());
   }
@@ -27,7 +27,8 @@ final class ClosedStoreTest {
       assertThat(store.segmentSpans()).isEqualTo(MIN_FLUSHED_ON_CLOSE);
       assertThat(new StoreFiles(directory).logs()).isEmpty();
       assertThat(store.recovery()).isEqualTo(new Recovery(MIN_FLUSHED_ON_CLOSE, List.of()));
-      assertThat(store.trace(Spans.trace(0)).orElseThrow().spans()).isEqualTo(Spans.first(4));
+      assertThat(store.trace(NumberedSpans.trace(0)).orElseThrow().spans())
+          .isEqualTo(NumberedSpans.first(4));
     }
   }
 

@@ -7,16 +7,16 @@ import io.meshspan.log.FrameFormat;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.segment.DamagedSegmentException;
 import io.meshspan.store.segment.Segment;
-import io.meshspan.store.segment.SegmentHistory;
+import io.meshspan.store.segment.SegmentLineage;
 import io.meshspan.store.segment.SegmentWriter;
 import io.meshspan.store.segment.TestSegments;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.file.StandardOpenOption;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -39,13 +39,13 @@ final class DamagedFilesTest {
         log.setLength(cut);
       }
       List<Span> read = new ArrayList<>();
-      long passedOver =
+      long skippedBytes =
           LogReader.replay(file, read::addAll).stream().mapToLong(Recovery.Skipped::bytes).sum();
       int at = cut;
       int before = (int) ends.stream().filter(end -> end <= at).count();
       int safe = before == 0 ? 0 : ends.get(before - 1);
       assertThat(read).as("cut at %d", cut).isEqualTo(spans(0, before));
-      assertThat(passedOver).as("cut at %d", cut).isEqualTo(cut - safe);
+      assertThat(skippedBytes).as("cut at %d", cut).isEqualTo(cut - safe);
     }
   }
 
@@ -72,7 +72,7 @@ final class DamagedFilesTest {
         List<Span> read = new ArrayList<>();
         segment.oldestFirst().forEachRemaining(part -> read.addAll(part.spans().get()));
         assertThat(sent).as("bit %d", bit).containsAll(read);
-        // The five bytes in front say the same as the footer, which alone counts.
+        // The header's version byte is not read; the footer's version counts.
         boolean reported = !segment.damagedBlocks().isEmpty() || bit / 8 == 4;
         assertThat(reported).as("bit %d", bit).isTrue();
       } catch (DamagedSegmentException reported) {
@@ -106,29 +106,32 @@ final class DamagedFilesTest {
     for (int round = 0; round < 60; round++) {
       Path store = Files.createTempDirectory(directory, "noisy");
       Path hour = Files.createDirectory(store.resolve("2026-11-25T14"));
-      Files.write(hour.resolve("00000000000000000001.segment"), noisy(segment, random));
-      Files.write(store.resolve("00000000000000000002.log"), noisy(log, random));
+      Files.write(hour.resolve("00000000000000000001.segment"), corrupted(segment, random));
+      Files.write(store.resolve("00000000000000000002.log"), corrupted(log, random));
       try (DiskStore opened = TestStores.open(store, DiskStoreOptions.standard())) {
         assertThat(opened.recovery().skipped()).as("seed %d", seed).isNotEmpty();
         for (int number = 0; number < BATCHES; number++) {
           opened
-              .trace(Spans.trace(number))
+              .trace(NumberedSpans.trace(number))
               .ifPresent(
                   trace ->
                       assertThat(spans(0, BATCHES)).as("seed %d", seed).containsAll(trace.spans()));
         }
-        // What of a segment is damaged is counted with it, and may be in the log too.
+        // Spans in damaged blocks are still counted, and may also be in the log.
         assertThat(opened.counts().spans()).isLessThanOrEqualTo(2 * BATCHES);
       }
     }
   }
 
-  /** Windows changes no file that is still mapped. */
+  /**
+   * Always a new file: Windows cannot overwrite a mapped one, and ext4 flushes a file that is
+   * overwritten.
+   */
   private Path newFile(byte[] bytes) throws IOException {
     return Files.write(Files.createTempFile(directory, "damaged", null), bytes);
   }
 
-  private static byte[] noisy(byte[] whole, Random random) {
+  private static byte[] corrupted(byte[] whole, Random random) {
     byte[] bytes = whole.clone();
     for (int i = 0; i < 3; i++) {
       bytes[random.nextInt(bytes.length)] ^= (byte) (1 + random.nextInt(255));
@@ -150,9 +153,9 @@ final class DamagedFilesTest {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (SegmentWriter writer = new SegmentWriter(bytes::write)) {
       for (int first = 0; first < BATCHES; first += 4) {
-        writer.add(Spans.trace(first), spans(first, first + 4));
+        writer.add(NumberedSpans.trace(first), spans(first, first + 4));
       }
-      writer.finish(new SegmentHistory(BATCHES / 4, 0, List.of()));
+      writer.finish(new SegmentLineage(BATCHES / 4, 0, List.of()));
     }
     return bytes.toByteArray();
   }
@@ -170,7 +173,7 @@ final class DamagedFilesTest {
   private static List<Span> spans(int from, int to) {
     List<Span> spans = new ArrayList<>();
     for (int number = from; number < to; number++) {
-      spans.add(Spans.of(number));
+      spans.add(NumberedSpans.of(number));
     }
     return spans;
   }

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The contract, with so little in memory that segments are written and merged all the time. */
+/** The store contract with a tiny memtable, so that flushes and merges run all the time. */
 final class DiskStoreContractTest extends LocalStoreContract {
   @TempDir Path directory;
 

@@ -52,7 +52,7 @@ final class FragmentsOnDiskTest {
           assertThat(store.append(withRetry))
               .as("seed %d", seed)
               .isEqualTo(model.append(withRetry));
-          SameAnswers.assertSameHeld(store, model, history);
+          SameAnswers.assertSameResults(store, model, history);
           assertThat(SameAnswers.calls(store, TimeRange.ALWAYS))
               .isEqualTo(SameAnswers.calls(model, TimeRange.ALWAYS));
         }
@@ -62,7 +62,7 @@ final class FragmentsOnDiskTest {
     }
     try (DiskStore store = open()) {
       assertThat(store.counts().spans()).isEqualTo(fragments.size() / 3);
-      assertThat(store.snapshot().segments()).anyMatch(each -> each.history().level() > 0);
+      assertThat(store.snapshot().segments()).anyMatch(each -> each.lineage().level() > 0);
     }
   }
 
@@ -88,7 +88,7 @@ final class FragmentsOnDiskTest {
   }
 
   private DiskStore open() throws IOException {
-    return TestStores.open(directory, OPTIONS, TestStores::unsynced, new MovedClock());
+    return TestStores.open(directory, OPTIONS, TestStores::unsynced, new ManualClock());
   }
 
   private static List<Span> fragments(GeneratedHistory history) {
@@ -99,7 +99,7 @@ final class FragmentsOnDiskTest {
     return new ArrayList<>(byId.values().stream().flatMap(span -> split(span).stream()).toList());
   }
 
-  /** A span as it is flushed, finished and tagged afterwards. */
+  /** Splits a span into three fragments: its start, its end, and late tags. */
   private static List<Span> split(Span span) {
     long start = span.startEpochNanos();
     return List.of(

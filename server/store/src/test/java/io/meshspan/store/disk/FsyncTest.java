@@ -41,7 +41,9 @@ final class FsyncTest {
       try (DiskStore store = DiskStore.open(directory, DiskStoreOptions.standard())) {
         long held = store.counts().spans();
         Thread.currentThread().interrupt();
-        assertThat(store.append(List.of(Spans.of(held)))).as(system).isEqualTo(new Stored(1, 0, 0));
+        assertThat(store.append(List.of(NumberedSpans.of(held))))
+            .as(system)
+            .isEqualTo(new Stored(1, 0, 0));
         assertThat(Thread.interrupted()).as("still interrupted, " + system).isTrue();
       }
     }
@@ -55,7 +57,7 @@ final class FsyncTest {
       recording.enable("jdk.FileForce").withThreshold(Duration.ZERO);
       recording.start();
       for (int number = 0; number < 3; number++) {
-        store.append(List.of(Spans.of(number)));
+        store.append(List.of(NumberedSpans.of(number)));
       }
       recording.dump(events);
     }

@@ -17,65 +17,66 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real files behind a quota that takes part of a write, as a full disk does. */
+/** Real files with a quota that causes partial writes, as a full disk does. */
 final class FullDiskTest {
-  private final AtomicLong room = new AtomicLong(Long.MAX_VALUE);
+  private final AtomicLong freeBytes = new AtomicLong(Long.MAX_VALUE);
   @TempDir Path directory;
 
   @Test
   void rejectsBatchesWhileTheDiskIsFullAndStillAnswersQueries() throws Exception {
     try (DiskStore store = open(1_000)) {
-      assertThat(store.append(List.of(Spans.of(0)))).isEqualTo(new Stored(1, 0, 0));
-      room.set(50);
-      assertThat(store.append(List.of(Spans.of(1)))).isEqualTo(new Refused(Reason.FULL));
-      assertThat(store.append(List.of(Spans.of(1)))).isEqualTo(new Refused(Reason.FULL));
+      assertThat(store.append(List.of(NumberedSpans.of(0)))).isEqualTo(new Stored(1, 0, 0));
+      freeBytes.set(50);
+      assertThat(store.append(List.of(NumberedSpans.of(1)))).isEqualTo(new Refused(Reason.FULL));
+      assertThat(store.append(List.of(NumberedSpans.of(1)))).isEqualTo(new Refused(Reason.FULL));
       assertThat(store.writeError())
           .hasValueSatisfying(text -> assertThat(text).contains("No space"));
-      assertThat(store.trace(Spans.trace(0)).orElseThrow().spans()).containsExactly(Spans.of(0));
-      room.set(Long.MAX_VALUE);
-      assertThat(store.append(List.of(Spans.of(1)))).isEqualTo(new Stored(1, 0, 0));
+      assertThat(store.trace(NumberedSpans.trace(0)).orElseThrow().spans())
+          .containsExactly(NumberedSpans.of(0));
+      freeBytes.set(Long.MAX_VALUE);
+      assertThat(store.append(List.of(NumberedSpans.of(1)))).isEqualTo(new Stored(1, 0, 0));
       assertThat(store.writeError()).isEmpty();
     }
     try (DiskStore again = open(1_000)) {
       assertThat(again.recovery().skipped()).isEmpty();
-      assertThat(again.trace(Spans.trace(0)).orElseThrow().spans())
-          .containsExactly(Spans.of(0), Spans.of(1));
+      assertThat(again.trace(NumberedSpans.trace(0)).orElseThrow().spans())
+          .containsExactly(NumberedSpans.of(0), NumberedSpans.of(1));
     }
   }
 
   @Test
   void keepsLogsUntilTheDiskHasRoomForASegment() throws Exception {
-    int taken = 0;
+    int accepted = 0;
     try (DiskStore store = open(10)) {
-      room.set(4_000);
+      freeBytes.set(4_000);
       for (int number = 0; number < 100; number++) {
-        if (!(store.append(List.of(Spans.of(number))) instanceof Stored)) {
+        if (!(store.append(List.of(NumberedSpans.of(number))) instanceof Stored)) {
           break;
         }
-        taken++;
+        accepted++;
       }
     }
-    assertThat(taken).isBetween(4, 99);
-    room.set(Long.MAX_VALUE);
+    assertThat(accepted).isBetween(4, 99);
+    freeBytes.set(Long.MAX_VALUE);
     try (DiskStore again = open(10)) {
-      assertThat(again.recovery()).isEqualTo(new Recovery(taken, List.of()));
-      // The next batches find what waits and start a segment of it.
+      assertThat(again.recovery()).isEqualTo(new Recovery(accepted, List.of()));
+      // The next append triggers the flush of the recovered spans.
       for (int number = 0; number < 20; number++) {
-        assertThat(again.append(List.of(Spans.of(number)))).isInstanceOf(Stored.class);
+        assertThat(again.append(List.of(NumberedSpans.of(number)))).isInstanceOf(Stored.class);
       }
       await().until(() -> !again.snapshot().segments().isEmpty());
       assertThat(again.writeError()).isEmpty();
-      assertThat(again.counts().spans()).isEqualTo(Math.max(taken, 20));
+      assertThat(again.counts().spans()).isEqualTo(Math.max(accepted, 20));
     }
   }
 
   @Test
   void keepsTheLogIfNoSegmentCanBeWrittenOnClose() throws Exception {
     try (DiskStore store = open(Integer.MAX_VALUE)) {
-      store.append(Spans.first(GroupCommit.MIN_FLUSHED_ON_CLOSE));
-      room.set(50);
+      store.append(NumberedSpans.first(GroupCommit.MIN_FLUSHED_ON_CLOSE));
+      freeBytes.set(50);
     }
-    room.set(Long.MAX_VALUE);
+    freeBytes.set(Long.MAX_VALUE);
     try (DiskStore again = open(Integer.MAX_VALUE)) {
       assertThat(again.segmentSpans()).isZero();
       assertThat(again.recovery())
@@ -94,7 +95,7 @@ final class FullDiskTest {
         };
     DiskStoreOptions options = DiskStoreOptions.standard().memTableSpans(1);
     try (DiskStore store = TestStores.open(directory, options, damaging, Clock.systemUTC())) {
-      store.append(List.of(Spans.of(0)));
+      store.append(List.of(NumberedSpans.of(0)));
       await().until(() -> store.writeError().isPresent());
       assertThat(new StoreFiles(directory).segments()).isEmpty();
       isDamaged.set(false);
@@ -103,10 +104,10 @@ final class FullDiskTest {
     }
   }
 
-  private DiskStore open(int headSpans) throws IOException {
+  private DiskStore open(int memTableSpans) throws IOException {
     return TestStores.open(
         directory,
-        DiskStoreOptions.standard().memTableSpans(headSpans),
+        DiskStoreOptions.standard().memTableSpans(memTableSpans),
         file -> new Limited(TestStores.unsynced(file)),
         Clock.systemUTC());
   }
@@ -120,7 +121,7 @@ final class FullDiskTest {
 
     @Override
     public void write(byte[] bytes) throws IOException {
-      int fits = (int) Math.min(bytes.length, Math.max(0, room.getAndAdd(-bytes.length)));
+      int fits = (int) Math.min(bytes.length, Math.max(0, freeBytes.getAndAdd(-bytes.length)));
       real.write(Arrays.copyOf(bytes, fits));
       if (fits < bytes.length) {
         throw new IOException("No space left on device");
@@ -138,7 +139,7 @@ final class FullDiskTest {
     }
   }
 
-  /** Writes as many bytes as it is given. */
+  /** Writes zeros instead of the given bytes. */
   private record Zeroes(FileOutput real) implements FileOutput {
     @Override
     public void write(byte[] bytes) throws IOException {

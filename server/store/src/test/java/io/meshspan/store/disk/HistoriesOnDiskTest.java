@@ -26,15 +26,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Generated histories in which the store is also restarted, and time passes and takes spans. */
+/** Generated histories with restarts and retention. */
 @Tag("rounds")
 final class HistoriesOnDiskTest {
   private static final StoreLimits LIMITS = new StoreLimits(100_000, 9, 1L << 30);
-  private static final Duration KEPT = Duration.ofHours(3);
+  private static final Duration RETENTION = Duration.ofHours(3);
 
   @TempDir Path directory;
 
-  private final MovedClock clock = new MovedClock();
+  private final ManualClock clock = new ManualClock();
 
   static List<Long> seeds() {
     return SpanStoreContract.seeds();
@@ -73,14 +73,14 @@ final class HistoriesOnDiskTest {
         for (int step = 0; step < 12; step++) {
           List<Span> batch = history.batch();
           assertThat(store.append(batch)).isEqualTo(model.append(batch));
-          SameAnswers.assertSameHeld(store, model, history);
+          SameAnswers.assertSameResults(store, model, history);
         }
-        clock.passes(Duration.ofMinutes(random.nextInt(150)));
+        clock.advance(Duration.ofMinutes(random.nextInt(150)));
         await().until(() -> store.snapshot().frozen().isEmpty());
-        Instant oldest = clock.instant().minus(KEPT).minus(Duration.ofHours(1));
-        long before = heldAndDropped(store);
+        Instant oldest = clock.instant().minus(RETENTION).minus(Duration.ofHours(1));
+        long before = storedPlusDropped(store);
         store.compaction.expire();
-        assertThat(heldAndDropped(store)).isEqualTo(before);
+        assertThat(storedPlusDropped(store)).isEqualTo(before);
         assertThat(new StoreFiles(directory).segments())
             .noneMatch(
                 file -> StoreFiles.endOfHour(file).isBefore(oldest.plus(Duration.ofHours(1))));
@@ -88,36 +88,36 @@ final class HistoriesOnDiskTest {
     }
     try (DiskStore store = open(options(8))) {
       await().until(() -> store.snapshot().frozen().isEmpty());
-      clock.passes(KEPT.plusHours(2));
+      clock.advance(RETENTION.plusHours(2));
       store.compaction.expire();
       assertThat(store.snapshot().segments()).isEmpty();
     }
   }
 
-  private static long heldAndDropped(DiskStore store) {
+  private static long storedPlusDropped(DiskStore store) {
     StoreCounts counts = store.counts();
     return counts.spans() + counts.spansDropped();
   }
 
-  /** A model that holds what the store holds now. */
+  /** Returns a model with the store's current spans. */
   private static NaiveStore modelOf(DiskStore store) {
-    List<Trace> held = new ArrayList<>();
+    List<Trace> stored = new ArrayList<>();
     store.scan(
         TraceFilter.of(TimeRange.ALWAYS),
         trace -> {
-          held.add(trace);
+          stored.add(trace);
           return TraceVisitor.Next.CONTINUE;
         });
     NaiveStore model = new NaiveStore(LIMITS);
-    held.forEach(trace -> model.append(trace.spans()));
+    stored.forEach(trace -> model.append(trace.spans()));
     return model;
   }
 
-  private static DiskStoreOptions options(int headSpans) {
+  private static DiskStoreOptions options(int memTableSpans) {
     return DiskStoreOptions.standard()
         .spansPerTrace(LIMITS.spansPerTrace())
-        .memTableSpans(headSpans)
-        .with(new Retention(KEPT, 1L << 30));
+        .memTableSpans(memTableSpans)
+        .with(new Retention(RETENTION, 1L << 30));
   }
 
   private DiskStore open(DiskStoreOptions options) throws IOException {

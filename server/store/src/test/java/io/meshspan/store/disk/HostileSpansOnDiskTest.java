@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Spans that try to break columns: each comes back as it went, and is found by what it says. */
+/** Spans with extreme values round-trip through the columnar format and can be searched. */
 @Tag("rounds")
 final class HostileSpansOnDiskTest {
   private static final StoreLimits LIMITS = new StoreLimits(100_000, 1_000, 1L << 40);
@@ -94,7 +94,7 @@ final class HostileSpansOnDiskTest {
         .isEqualTo(model.countByName(TimeRange.ALWAYS));
   }
 
-  /** Something that this span passes, and perhaps others. */
+  /** Returns a random predicate that matches this span. */
   private static SpanPredicate of(Span span, HostileSpans hostile) {
     SpanPredicate test = new SpanPredicate.OnName(span.name()::equals);
     List<SpanPredicate> ofAttributes = new ArrayList<>();
@@ -134,14 +134,14 @@ final class HostileSpansOnDiskTest {
   }
 
   private static List<Trace> scan(SpanStore store, SpanPredicate test) {
-    List<Trace> shown = new ArrayList<>();
+    List<Trace> visited = new ArrayList<>();
     store.scan(
         new TraceFilter(TimeRange.ALWAYS, test),
         trace -> {
-          shown.add(trace);
+          visited.add(trace);
           return Next.CONTINUE;
         });
-    return shown;
+    return visited;
   }
 
   private static List<String> observed(SpanStore store, SpanPredicate test) {
@@ -151,7 +151,7 @@ final class HostileSpansOnDiskTest {
         span -> {
           StringBuilder all = new StringBuilder(span.traceId() + " " + span.startEpochNanos());
           all.append(' ').append(span.durationNanos()).append(' ').append(span.series());
-          // From the last to the first: what one asks for is nothing to the others.
+          // Reads the keys in reverse order, to show that the order does not matter.
           for (int key = HostileSpans.KEYS.size() - 1; key >= 0; key--) {
             all.append(' ').append(span.attribute(key));
           }

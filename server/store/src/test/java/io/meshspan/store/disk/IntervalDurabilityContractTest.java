@@ -13,8 +13,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The contract where syncs come by the clock, so often that they meet appending and the writing of
- * segments.
+ * The store contract with real periodic syncs, so frequent that they race with appends and flushes.
  */
 final class IntervalDurabilityContractTest extends LocalStoreContract {
   @TempDir Path directory;

@@ -24,30 +24,30 @@ final class KilledProcessTest {
     Random random = new Random(seed);
     long acknowledged = 0;
     int kills = Integer.getInteger("store.kills", Boolean.getBoolean("test.soak") ? 20 : 3);
-    // On a busy machine, a process may be killed before its first compaction.
+    // Continues until the kills have also covered a compaction.
     boolean isCompacted = false;
     for (int round = 0; round < kills || (!isCompacted && round < 50); round++) {
       acknowledged = killedAfter(1 + random.nextInt(400), acknowledged);
       try (DiskStore store = DiskStore.open(directory, DiskStoreOptions.standard())) {
-        // What is gone stays so, and is missed in the end at the latest.
+        // Checks only recent spans here; the final check covers all of them.
         assertHas(store, Math.max(0, acknowledged - 1_000), acknowledged, seed);
         isCompacted |=
-            store.snapshot().segments().stream().anyMatch(each -> each.history().level() > 0);
+            store.snapshot().segments().stream().anyMatch(each -> each.lineage().level() > 0);
       }
     }
     try (DiskStore store = DiskStore.open(directory, DiskStoreOptions.standard())) {
       assertHas(store, 0, acknowledged, seed);
       assertThat(isCompacted).as("segments were compacted").isTrue();
-      // A kill may leave the last span unacknowledged though it is there.
+      // The last span may be stored but not yet acknowledged.
       assertThat(store.counts().spans()).isBetween(acknowledged, acknowledged + 1);
     }
   }
 
   private static void assertHas(DiskStore store, long from, long to, long seed) {
     for (long number = from; number < to; number++) {
-      assertThat(store.trace(Spans.trace(number)).orElseThrow().spans())
+      assertThat(store.trace(NumberedSpans.trace(number)).orElseThrow().spans())
           .as("seed %d", seed)
-          .contains(Spans.of(number));
+          .contains(NumberedSpans.of(number));
     }
   }
 
@@ -64,7 +64,7 @@ final class KilledProcessTest {
     }
   }
 
-  /** Answers the number after the last one that the process acknowledged before its death. */
+  /** Kills an appending process, and returns the number after the last one that it acknowledged. */
   private long killedAfter(int lines, long first) throws Exception {
     Process process = start(first);
     long next = first;
@@ -73,7 +73,8 @@ final class KilledProcessTest {
       for (int i = 0; line != null; i++) {
         next = Long.parseLong(line) + 1;
         if (i == lines) {
-          // The handle's, because the process's own would close the pipe on what was acknowledged.
+          // Kills through the handle: Process.destroyForcibly would close the pipe and lose
+          // acknowledgements.
           process.toHandle().destroyForcibly();
         }
         line = numbers.readLine();
@@ -91,7 +92,7 @@ final class KilledProcessTest {
             "-XX:TieredStopAtLevel=1",
             "-cp",
             System.getProperty("java.class.path"),
-            Appending.class.getName(),
+            AppendingProcess.class.getName(),
             directory.toString(),
             Long.toString(first))
         .redirectError(ProcessBuilder.Redirect.INHERIT)

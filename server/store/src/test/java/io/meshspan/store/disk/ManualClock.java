@@ -6,11 +6,11 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/** A clock that stands still until a test moves it. */
-final class MovedClock extends Clock {
+/** A clock that only a test advances. */
+final class ManualClock extends Clock {
   private volatile Instant now = Instant.parse("2026-11-25T14:10:00Z");
 
-  void passes(Duration time) {
+  void advance(Duration time) {
     now = now.plus(time);
   }
 

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What only a store with many blocks or segments does differently. */
+/** Behaviour that needs many blocks or segments. */
 final class ManySegmentsTest {
   private static final long SECOND = 1_000_000_000;
   private static final TraceId LINKED = new TraceId(9, 9);
@@ -81,7 +81,7 @@ final class ManySegmentsTest {
 
   @Test
   @Tag("rounds")
-  void sumsUpSpansWithFewValues() throws IOException {
+  void aggregatesSpansWithFewDistinctValues() throws IOException {
     // One task reads 32 blocks of 2,048 spans.
     int tasks = Boolean.getBoolean("test.soak") ? 3 : 2;
     int spans = (tasks - 1) * 65_536 + 4_000;
@@ -102,7 +102,7 @@ final class ManySegmentsTest {
   }
 
   @Test
-  void passesOnEverySpanWhoseValueDoesNotRepeat() throws IOException {
+  void reportsEverySpanIfValuesDoNotRepeat() throws IOException {
     try (DiskStore store = storeOf(List.of(withTerms(16_000, Integer.MAX_VALUE)))) {
       SameAnswers.assertSameSums(store, model, TraceFilter.of(TimeRange.ALWAYS));
     }
@@ -190,7 +190,7 @@ final class ManySegmentsTest {
     }
   }
 
-  /** Damage shows that a block was read. */
+  /** A corrupt block is reported when it is read, which reveals the read. */
   @Test
   void aSearchThatEndsEarlyReadsNoOlderSegment() throws IOException {
     Path older;

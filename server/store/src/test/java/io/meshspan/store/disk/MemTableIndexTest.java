@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-final class TextIndexTest {
+final class MemTableIndexTest {
   private static final TraceId TRACE = new TraceId(1, 2);
   private static final SpanId ID = new SpanId(3);
   private static final List<Attribute> CODE = List.of(Attribute.of("code", "500"));
@@ -27,8 +27,8 @@ final class TextIndexTest {
   }
 
   private static boolean mayMatch(SpanBuilder span, SpanPredicate test) {
-    TextIndex index = new TextIndex();
-    TextSignature signature = new TextSignature();
+    MemTableIndex index = new MemTableIndex();
+    TraceBloomFilter signature = new TraceBloomFilter();
     index.add(span.build(), signature);
     return index.requiredBy(test).test(signature);
   }

@@ -10,16 +10,16 @@ import io.meshspan.store.model.TraceId;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** Spans for these tests: each is a function of its number. */
-final class Spans {
-  private Spans() {}
+/** Test spans, each determined by its number. */
+final class NumberedSpans {
+  private NumberedSpans() {}
 
   static TraceId trace(long number) {
     return new TraceId(7, 1 + number / 4);
   }
 
   static List<Span> first(int count) {
-    return LongStream.range(0, count).mapToObj(Spans::of).toList();
+    return LongStream.range(0, count).mapToObj(NumberedSpans::of).toList();
   }
 
   static Span of(long number) {

@@ -15,24 +15,24 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Stores that get little to keep: what comes is little, or is refused. */
+/** Stores that receive few spans, or reject most of them. */
 final class QuietStoreTest {
-  private static final Duration KEPT = Duration.ofDays(2);
+  private static final Duration RETENTION = Duration.ofDays(2);
 
   @TempDir Path directory;
 
   @Test
   void fewSpansExpireToo() throws Exception {
     try (DiskStore store = open(DiskStoreOptions.standard(), Duration.ZERO)) {
-      store.append(List.of(Spans.of(1)));
+      store.append(List.of(NumberedSpans.of(1)));
       store.maintain();
       assertThat(store.segmentSpans()).isZero();
     }
-    try (DiskStore store = open(DiskStoreOptions.standard(), KEPT.dividedBy(2))) {
+    try (DiskStore store = open(DiskStoreOptions.standard(), RETENTION.dividedBy(2))) {
       store.maintain();
       await().until(() -> store.segmentSpans() == 1);
     }
-    try (DiskStore store = open(DiskStoreOptions.standard(), KEPT.multipliedBy(2))) {
+    try (DiskStore store = open(DiskStoreOptions.standard(), RETENTION.multipliedBy(2))) {
       store.compaction.expire();
       assertThat(store.counts().spans()).isZero();
     }
@@ -40,21 +40,21 @@ final class QuietStoreTest {
 
   @Test
   void aFullTraceThatContinuesDoesNotFillTheDisk() throws Exception {
-    long headBytes = 100_000;
+    long memTableBytes = 100_000;
     DiskStoreOptions options =
         new DiskStoreOptions(
-            10, new Durability.Interval(KEPT), Retention.standard(), 10, headBytes);
+            10, new Durability.Interval(RETENTION), Retention.standard(), 10, memTableBytes);
     try (DiskStore store = open(options, Duration.ZERO)) {
       for (int number = 0; number < 10; number++) {
         store.append(List.of(spanOfOneTrace(number)));
       }
       await().until(() -> store.segmentSpans() == 10);
-      long most = 0;
+      long maxBytes = 0;
       for (int number = 10; number < 5_000; number++) {
         assertThat(store.append(List.of(spanOfOneTrace(number)))).isEqualTo(new Stored(0, 0, 1));
-        most = Math.max(most, store.bytes());
+        maxBytes = Math.max(maxBytes, store.bytes());
       }
-      assertThat(most).isLessThan(5 * headBytes);
+      assertThat(maxBytes).isLessThan(5 * memTableBytes);
       assertThat(store.counts().spans()).isEqualTo(10);
       await().until(() -> store.snapshot().frozen().isEmpty());
       assertThat(store.snapshot().segments()).hasSize(1);
@@ -70,7 +70,7 @@ final class QuietStoreTest {
   private DiskStore open(DiskStoreOptions options, Duration later) throws IOException {
     return TestStores.open(
         directory,
-        options.with(new Retention(KEPT, 1L << 30)),
+        options.with(new Retention(RETENTION, 1L << 30)),
         TestStores::unsynced,
         Clock.offset(Clock.systemUTC(), later));
   }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real files that cannot always be deleted, as on Windows while they are open or mapped. */
 final class RefusedDeletesTest {
-  private static final int MERGED = Compaction.MERGED_SEGMENTS;
+  private static final int MERGED = Compaction.MERGE_FACTOR;
   private static final Duration LATER = Duration.ofMinutes(15);
 
   private volatile Predicate<Path> refused = file -> false;
@@ -92,15 +92,15 @@ final class RefusedDeletesTest {
     refused = file -> file.toString().endsWith(".segment");
     Duration age = Duration.ofHours(2);
     DiskStoreOptions options = options().with(new Retention(age, 1L << 30));
-    MovedClock clock = new MovedClock();
+    ManualClock clock = new ManualClock();
     try (DiskStore store = TestStores.open(directory, options, disk(), clock)) {
       append(store, 0);
-      clock.passes(age.plusHours(2));
+      clock.advance(age.plusHours(2));
       store.compaction.expire();
       assertThat(store.counts().spans()).isZero();
       assertThat(store.bytes()).isEqualTo(bytes()).isPositive();
       assertThat(store.fileWarning()).as("it may still go by itself").isEmpty();
-      clock.passes(LATER);
+      clock.advance(LATER);
       String refusedFile = files(".segment").get(0).toString();
       assertThat(store.fileWarning())
           .hasValueSatisfying(text -> assertThat(text).contains(refusedFile));
@@ -139,21 +139,21 @@ final class RefusedDeletesTest {
   void deletesUnusedSegmentsOfAnIdleJvm() throws Exception {
     Map<Path, WeakReference<Segment>> mapped = new ConcurrentHashMap<>();
     refused = file -> mapped.containsKey(file) && mapped.get(file).get() != null;
-    MovedClock clock = new MovedClock();
+    ManualClock clock = new ManualClock();
     try (DiskStore store = TestStores.open(directory, options(), disk(), clock)) {
       for (int number = 0; number < MERGED - 1; number++) {
         append(store, number);
       }
-      // Not in a loop, whose variable would keep the last one.
+      // Not a for loop, whose variable would keep the last segment reachable.
       store
           .snapshot()
           .segments()
           .forEach(each -> mapped.put(each.path(), new WeakReference<>(each)));
-      System.gc(); // moves them to where the JVM seldom collects
+      System.gc(); // promotes them to the old generation
       append(store, MERGED - 1);
       await().until(() -> store.snapshot().segments().size() == 1);
       store.compaction.expire(); // waits for the compaction, which still holds the segments
-      clock.passes(LATER);
+      clock.advance(LATER);
       await()
           .until(
               () -> {
@@ -185,8 +185,10 @@ final class RefusedDeletesTest {
   /** Appends a span and waits until it is in a segment and its log is deleted. */
   private void append(DiskStore store, int number) {
     long before = store.segmentSpans();
-    assertThat(store.append(List.of(Spans.of(number)))).isEqualTo(new Stored(1, 0, 0));
-    await().until(() -> store.segmentSpans() == before + 1 && new StoreFiles(directory).logs().isEmpty());
+    assertThat(store.append(List.of(NumberedSpans.of(number)))).isEqualTo(new Stored(1, 0, 0));
+    await()
+        .until(
+            () -> store.segmentSpans() == before + 1 && new StoreFiles(directory).logs().isEmpty());
   }
 
   private static void assertHoldsAll(DiskStore store) {
@@ -194,12 +196,12 @@ final class RefusedDeletesTest {
     assertThat(store.counts().spans()).isEqualTo(MERGED);
     List<Span> found = new ArrayList<>();
     IntStream.range(0, MERGED)
-        .mapToObj(Spans::trace)
+        .mapToObj(NumberedSpans::trace)
         .distinct()
         .forEach(id -> found.addAll(store.trace(id).orElseThrow().spans()));
     assertThat(found)
         .containsExactlyInAnyOrderElementsOf(
-            IntStream.range(0, MERGED).mapToObj(Spans::of).toList());
+            IntStream.range(0, MERGED).mapToObj(NumberedSpans::of).toList());
   }
 
   private long bytes() {

@@ -1,2 +1,2 @@
-/** What the durable store keeps: over restarts, kills, cuts, flipped bits and full disks. */
+/** Tests of the embedded store: restarts, kills, truncated and corrupt files, and full disks. */
 package io.meshspan.store.disk;

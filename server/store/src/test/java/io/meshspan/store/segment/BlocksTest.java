@@ -41,7 +41,7 @@ final class BlocksTest {
     assertThat(segment.spansOf(traceId(2))).isEqualTo(large);
   }
 
-  /** Damage shows that a block was read. */
+  /** A corrupt block is reported when it is read, which reveals the read. */
   @Test
   void aSearchForLinksReadsNoBlockOfASegmentWithoutThem() throws IOException {
     Span linking = span(1, 1, "a").links(List.of(Link.to(traceId(7), new SpanId(1)))).build();

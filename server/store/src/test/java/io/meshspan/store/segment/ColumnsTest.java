@@ -17,9 +17,9 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What goes into a column comes out of it, whichever form it takes. */
+/** Values round-trip through every column encoding. */
 final class ColumnsTest {
-  private final Deflation deflation = new Deflation();
+  private final DeflateCodec codec = new DeflateCodec();
 
   static List<Long> seeds() {
     return LongStream.concat(
@@ -37,10 +37,10 @@ final class ColumnsTest {
       int count = random.nextInt(4) == 0 ? random.nextInt(4) : random.nextInt(3_000);
       long[] values = LongStream.generate(numbers).limit(count).toArray();
       ByteWriter out = new ByteWriter();
-      IntegerColumn.write(values, count, deflation, out);
+      IntegerColumn.write(values, count, codec, out);
       out.int8(99);
       ByteReader in = new ByteReader(ByteBuffer.wrap(out.toBytes()));
-      assertThat(IntegerColumn.read(in, count, deflation)).as("seed %d", seed).isEqualTo(values);
+      assertThat(IntegerColumn.read(in, count, codec)).as("seed %d", seed).isEqualTo(values);
       assertThat(in.int8()).isEqualTo(99);
       assertThat(out.size()).isLessThan(40 + 9 * count);
     }
@@ -74,15 +74,15 @@ final class ColumnsTest {
           IntStream.range(0, random.nextInt(200)).mapToObj(i -> text(kind, random)).toList();
       SegmentTablesWriter tables = new SegmentTablesWriter();
       ByteWriter out = new ByteWriter();
-      StringColumn.write(values, tables, deflation, out);
-      ByteBuffer shared = ByteBuffer.wrap(tables.write(deflation));
+      StringColumn.write(values, tables, codec, out);
+      ByteBuffer shared = ByteBuffer.wrap(tables.write(codec));
       ByteReader in = new ByteReader(ByteBuffer.wrap(out.toBytes()));
       StringColumn read =
           StringColumn.read(
               in,
               values.size(),
-              SegmentTables.read(shared, tables.weight(), deflation).strings(),
-              deflation);
+              SegmentTables.read(shared, tables.heapBytes(), codec).strings(),
+              codec);
       List<String> back = IntStream.range(0, values.size()).mapToObj(read::value).toList();
       assertThat(back).as("seed %d", seed).isEqualTo(values);
       assertThat(in.atEnd()).isTrue();
@@ -146,17 +146,18 @@ final class ColumnsTest {
     LongList hashes = new LongList();
     int count = 1 + random.nextInt(2_000);
     for (int i = 0; i < count; i++) {
-      hashes.add(StringFilter.hash("mesh.message.id", seed + "-" + i));
+      hashes.add(StringBloomFilter.hash("mesh.message.id", seed + "-" + i));
     }
     ByteWriter out = new ByteWriter();
-    StringFilter.write(hashes, out);
-    StringFilter filter = new StringFilter(ByteBuffer.wrap(out.toBytes()));
+    StringBloomFilter.write(hashes, out);
+    StringBloomFilter filter = new StringBloomFilter(ByteBuffer.wrap(out.toBytes()));
     int others = 0;
     for (int i = 0; i < count; i++) {
-      assertThat(filter.mayContain(StringFilter.hash("mesh.message.id", seed + "-" + i))).isTrue();
+      assertThat(filter.mayContain(StringBloomFilter.hash("mesh.message.id", seed + "-" + i)))
+          .isTrue();
     }
     for (int i = 0; i < 20_000; i++) {
-      others += filter.mayContain(StringFilter.hash("mesh.source.id", seed + "-" + i)) ? 1 : 0;
+      others += filter.mayContain(StringBloomFilter.hash("mesh.source.id", seed + "-" + i)) ? 1 : 0;
     }
     assertThat(others).isLessThan(20_000 / 20 + 20_000 / Math.max(1, count / 4));
   }

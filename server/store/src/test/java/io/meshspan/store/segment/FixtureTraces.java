@@ -12,11 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What the segments that are kept under {@code resources} have: never change it. */
-final class TracesOfAllVersions {
+/** The traces in the segment fixtures under {@code resources}. Must never change. */
+final class FixtureTraces {
   private static final int TRACES = 40;
 
-  private TracesOfAllVersions() {}
+  private FixtureTraces() {}
 
   static List<List<Span>> inOrder() {
     List<List<Span>> all = new ArrayList<>();
@@ -44,7 +44,7 @@ final class TracesOfAllVersions {
       builder.events(List.of(new Event("vote", start + 7, List.of(), 0)));
     }
     if (row == 2 && trace > 0) {
-      // Into a trace before, into its own, and to where there is none.
+      // Links to an earlier trace, to its own trace, and to an unknown trace.
       builder.links(
           List.of(
               Link.to(id(trace - 1), id(trace - 1, 1)),

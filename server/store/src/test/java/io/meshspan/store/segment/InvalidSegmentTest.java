@@ -78,7 +78,7 @@ final class InvalidSegmentTest {
   void magnitudesAreNotNested() {
     ByteReader forms = new ByteReader(UTF_8.encode("\3".repeat(100_000)));
 
-    assertThatThrownBy(() -> IntegerColumn.read(forms, 1, new Deflation()))
+    assertThatThrownBy(() -> IntegerColumn.read(forms, 1, new DeflateCodec()))
         .hasMessage("unknown form of bit lengths");
   }
 

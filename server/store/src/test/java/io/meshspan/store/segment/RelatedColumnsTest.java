@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What one column or row says of another is not written again, and comes back all the same. */
+/** Correlated columns and nearby link targets take less space and round-trip. */
 final class RelatedColumnsTest {
   private static final int SPANS = 3_000;
   private static final int THREADS = 16;
@@ -31,8 +31,8 @@ final class RelatedColumnsTest {
 
   @Test
   void predictsThreadIdsFromThreadNames() throws Exception {
-    // The third process has threads of the same names with other ids; one span in fifty says the id
-    // of another thread, and one in seven has no thread at all.
+    // Three processes have threads with the same names but different ids. One span in fifty has
+    // another thread's id, and one in seven has no thread.
     int[] named = random.ints(SPANS, 0, THREADS).toArray();
     int[] others = random.ints(SPANS, 0, THREADS).toArray();
     long related = writtenAndRead(i -> ofThread(i, named[i], i % 50 == 0 ? others[i] : named[i]));
@@ -67,8 +67,8 @@ final class RelatedColumnsTest {
     List<Span> far = new ArrayList<>();
     for (int i = 0; i < SPANS; i++) {
       SpanId id = new SpanId(random.nextLong() | 1);
-      // To the trace's own first span, to traces before, some in a block before; or to none of
-      // these.
+      // Links to the span itself or to an earlier trace, sometimes in an earlier block. The far
+      // links have span ids that do not exist.
       int to = i - random.nextInt(Math.min(i + 1, 1_000));
       near.add(linked(i, id, i == to ? id : near.get(to).spanId(), to));
       far.add(linked(i, id, new SpanId(random.nextLong() | 1), to));
@@ -83,14 +83,14 @@ final class RelatedColumnsTest {
         .build();
   }
 
-  /** Answers how many bytes they took. */
+  /** Asserts that the spans round-trip, and returns the segment's size in bytes. */
   private long writtenAndRead(List<Span> spans) throws IOException {
     ByteArrayOutputStream written = new ByteArrayOutputStream();
     try (SegmentWriter writer = new SegmentWriter(written::write)) {
       for (Span span : spans) {
         writer.add(span.traceId(), List.of(span));
       }
-      writer.finish(new SegmentHistory(spans.size(), 0, List.of()));
+      writer.finish(new SegmentLineage(spans.size(), 0, List.of()));
     }
     Path file = Files.createTempFile(directory, "segment", null);
     Files.write(file, written.toByteArray());
@@ -98,7 +98,7 @@ final class RelatedColumnsTest {
     Segment segment = Segment.open(file, 1);
     segment.oldestFirst().forEachRemaining(part -> read.addAll(part.spans().get()));
     assertThat(read).isEqualTo(spans);
-    // By itself, past all others of its block.
+    // A lookup by id, which skips all earlier rows of the block.
     assertThat(segment.spansOf(new TraceId(1, SPANS))).containsExactly(spans.get(SPANS - 1));
     return written.size();
   }

@@ -62,17 +62,17 @@ final class SegmentFuzzTest extends FuzzTarget {
                   new SpanProjection(RANGE, PREDICATE, List.of("k")), SegmentFuzzTest::read),
           segment -> {
             var sources = new CallerSources(List.of(segment));
-            for (var task : CallSums.tasks(segment, RANGE, sources)) {
-              CallSum.pass(task.get(), (from, to) -> Next.CONTINUE);
+            for (var task : CallAggregator.tasks(segment, RANGE, sources)) {
+              CallCount.report(task.get(), (from, to) -> Next.CONTINUE);
             }
             segment.resourcesOf(SeedSpans.TRACE, new BlockCache(), (id, resource) -> {});
           },
           segment ->
-              SummedRows.tasks(
+              RowAggregator.tasks(
                       segment,
                       new SpanProjection(RANGE, PREDICATE, List.of("k")),
                       SpanGrouping.AS_ROLLUPS)
-                  .forEach(task -> task.get().passTo(SegmentFuzzTest::read)),
+                  .forEach(task -> task.get().reportTo(SegmentFuzzTest::read)),
           segment -> {
             segment.addKeys(RANGE, new HashSet<>());
             segment.linksTo(Set.of(new TraceId(3, 4)));

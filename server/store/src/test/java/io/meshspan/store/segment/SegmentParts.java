@@ -37,15 +37,15 @@ final class SegmentParts {
         Arrays.copyOfRange(
             file, SegmentFormat.HEADER_BYTES, SegmentFormat.HEADER_BYTES + (int) index.varint());
     entryEnd = index.position() + Integer.BYTES;
-    try (Deflation deflation = new Deflation()) {
+    try (DeflateCodec codec = new DeflateCodec()) {
       ByteReader tables = new ByteReader(sections[SegmentFormat.TABLES]);
-      StringTable.read(tables, tables.count(), deflation);
+      StringTable.read(tables, tables.count(), codec);
       skipVarints(tables, 3 * tables.count());
-      StringTable.read(tables, tables.count(), deflation);
-      StringTable.read(tables, tables.count(), deflation);
+      StringTable.read(tables, tables.count(), codec);
+      StringTable.read(tables, tables.count(), codec);
       parts[SegmentFormat.TABLES] = Arrays.copyOf(parts[SegmentFormat.TABLES], tables.position());
       int length = (int) tables.varint();
-      parts[SHAPES] = deflation.inflate(tables.view(tables.varint()), length);
+      parts[SHAPES] = codec.inflate(tables.view(tables.varint()), length);
     }
     byte[] joined = with(BLOCK, parts[BLOCK]);
     parts[FOOTER] =
@@ -63,7 +63,7 @@ final class SegmentParts {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     try (SegmentWriter writer = new SegmentWriter(file::write)) {
       writer.add(spans.get(0).traceId(), spans);
-      writer.finish(new SegmentHistory(1, 0, List.of()));
+      writer.finish(new SegmentLineage(1, 0, List.of()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -31,25 +31,25 @@ final class SegmentVersionsTest {
 
   @Test
   void aMinuteIncludesItsEndAndNotItsStart() throws Exception {
-    List<SpanRollup> tallies = ofVersion(SegmentFormat.VERSION).rollups().orElseThrow();
-    assertThat(tallies).extracting(SpanRollup::epochMinute).containsExactly(0L);
+    List<SpanRollup> rollups = ofVersion(SegmentFormat.VERSION).rollups().orElseThrow();
+    assertThat(rollups).extracting(SpanRollup::epochMinute).containsExactly(0L);
   }
 
   @Test
   void readsWhatTheFirstReleaseWrote() throws Exception {
-    Path file = Files.write(directory.resolve("segment"), kept("segment-4.base64"));
+    Path file = Files.write(directory.resolve("segment"), fixture("segment-4.base64"));
     Segment segment = Segment.open(file, 1);
     List<List<Span>> read = new ArrayList<>();
     segment.oldestFirst().forEachRemaining(part -> read.add(part.spans().get()));
-    assertThat(read).isEqualTo(TracesOfAllVersions.inOrder());
+    assertThat(read).isEqualTo(FixtureTraces.inOrder());
     for (List<Span> trace : read) {
       assertThat(segment.spansOf(trace.get(0).traceId())).isEqualTo(trace);
     }
     assertThat(segment.partsOf(TRACE)).isZero();
   }
 
-  /** A file that a writer of its version made, kept as text. */
-  private static byte[] kept(String name) throws IOException {
+  /** Decodes a Base64 fixture that a released version wrote. */
+  private static byte[] fixture(String name) throws IOException {
     try (InputStream text = SegmentVersionsTest.class.getResourceAsStream(name)) {
       return Base64.getMimeDecoder().decode(text.readAllBytes());
     }
@@ -65,12 +65,12 @@ final class SegmentVersionsTest {
         .hasMessageContaining("segment format 3, which no release wrote");
   }
 
-  /** What versions have in common, with a number of another in its footer. */
+  /** Writes a segment with another version number in its footer. */
   private Segment ofVersion(int version) throws IOException {
     ByteArrayOutputStream written = new ByteArrayOutputStream();
     try (SegmentWriter writer = new SegmentWriter(written::write)) {
       writer.add(TRACE, List.of(SPAN));
-      writer.finish(new SegmentHistory(1, 0, List.of()));
+      writer.finish(new SegmentLineage(1, 0, List.of()));
     }
     ByteBuffer bytes = ByteBuffer.wrap(written.toByteArray());
     int end = bytes.capacity();

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The remembered callers of a segment's spans follow the changes of the store. */
+/** The cached callers of a segment's spans follow changes of the store. */
 final class SplitCallsTest {
   private Segment callees;
   private Segment front;
@@ -35,9 +35,9 @@ final class SplitCallsTest {
         ++numbers, TestSegments.write(Stream.of(traces).map(List::of).toList()));
   }
 
-  private List<CallSum> sumsWith(Segment... others) {
+  private List<CallCount> sumsWith(Segment... others) {
     List<Segment> all = Stream.concat(Stream.of(callees), Stream.of(others)).toList();
-    return CallSums.tasks(callees, TimeRange.ALWAYS, new CallerSources(all)).stream()
+    return CallAggregator.tasks(callees, TimeRange.ALWAYS, new CallerSources(all)).stream()
         .map(Supplier::get)
         .flatMap(List::stream)
         .toList();
@@ -45,7 +45,7 @@ final class SplitCallsTest {
 
   private List<String> callersWith(Segment... others) {
     List<String> callers = new ArrayList<>();
-    CallSum.pass(
+    CallCount.report(
         sumsWith(others),
         (caller, callee) -> {
           callers.add(caller);
@@ -76,7 +76,7 @@ final class SplitCallsTest {
 
   @Test
   void aSegmentOfOtherTracesCausesNoNewLookup() throws IOException {
-    CallSum first = sumsWith(front).get(0);
+    CallCount first = sumsWith(front).get(0);
 
     assertThat(sumsWith(front, segmentOf(span(3, 1, "other").build())))
         .singleElement()

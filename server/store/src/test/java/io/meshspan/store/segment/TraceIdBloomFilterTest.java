@@ -8,8 +8,8 @@ import java.util.HexFormat;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-final class TraceIdFilterTest {
-  /** Of the ids 1 to {@code count}, which differ less than any random ones. */
+final class TraceIdBloomFilterTest {
+  /** Encodes the filter of the ids 1 to {@code count}, which are a harder case than random ids. */
   private static byte[] written(int count) {
     LongList ids = new LongList();
     for (int id = 1; id <= count; id++) {
@@ -17,11 +17,11 @@ final class TraceIdFilterTest {
       ids.add(id);
     }
     ByteWriter out = new ByteWriter();
-    TraceIdFilter.write(ids, out);
+    TraceIdBloomFilter.write(ids, out);
     return out.toBytes();
   }
 
-  private static long passing(TraceIdFilter filter, int from, int to) {
+  private static long passing(TraceIdBloomFilter filter, int from, int to) {
     return LongStream.rangeClosed(from, to)
         .filter(id -> filter.mayContain(TracePartIndex.hash(0, id)))
         .count();
@@ -29,13 +29,13 @@ final class TraceIdFilterTest {
 
   @Test
   void passesAllOfItsIdsAndFewOthers() {
-    TraceIdFilter filter = new TraceIdFilter(ByteBuffer.wrap(written(10_000)));
+    TraceIdBloomFilter filter = new TraceIdBloomFilter(ByteBuffer.wrap(written(10_000)));
 
     assertThat(passing(filter, 1, 10_000)).isEqualTo(10_000);
     assertThat(passing(filter, 10_001, 20_000)).isLessThan(300);
   }
 
-  /** Another hash would hide the traces of stored segments. */
+  /** The hash is part of the format: a change would hide the traces of stored segments. */
   @Test
   void keepsItsBits() {
     assertThat(HexFormat.of().formatHex(written(8))).isEqualTo("02f360427d60008a0100441228825241");

@@ -18,12 +18,12 @@ final class TracePartIndexTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3, 300, 1 << 12, 1 << 24})
-  void findsTheFirstPlaceOfAHashInAnyDistribution(int mostDifferent) {
-    Random random = new Random(mostDifferent);
+  void findsTheFirstPlaceOfAHashInAnyDistribution(int maxDistinct) {
+    Random random = new Random(maxDistinct);
     for (int round = 0; round < 200; round++) {
       long[] hashes =
           random
-              .longs(random.nextInt(1_000), 0, mostDifferent)
+              .longs(random.nextInt(1_000), 0, maxDistinct)
               .map(hash -> random.nextBoolean() ? hash : MAX_HASH - hash)
               .sorted()
               .toArray();
@@ -50,10 +50,10 @@ final class TracePartIndexTest {
   @ValueSource(ints = {1, 2, 3, 255, 256, 257, 5_000})
   void findsAllPartsOfSimilarIds(int traces) {
     Random random = new Random(traces);
-    TracePartNumbers numbers = new TracePartNumbers();
+    TracePartIndexWriter numbers = new TracePartIndexWriter();
     List<TraceId> ids = new ArrayList<>();
     for (int trace = 0; trace < traces; trace++) {
-      // Those of 64 bits too, and some that differ in their highest bits alone.
+      // Includes 64-bit ids, and ids that differ only in their high half.
       long low = random.nextInt(3) == 0 ? 7 : random.nextLong() | 1;
       ids.add(new TraceId(random.nextBoolean() ? 0 : random.nextLong(), low));
     }

@@ -1,2 +1,2 @@
-/** Tests of segments: their columns first. */
+/** Tests of the segment format. */
 package io.meshspan.store.segment;
