@@ -33,6 +33,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -65,6 +66,7 @@ public abstract class SpanStoreContract {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Tag("rounds")
   void answersAsTheNaiveModel(long seed) {
     GeneratedHistory history = new GeneratedHistory(seed);
     Set<List<Object>> known = new HashSet<>();
@@ -98,6 +100,7 @@ public abstract class SpanStoreContract {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Tag("rounds")
   void findsTheSameCallsAsTheNaiveModel(long seed) {
     Random random = new Random(seed);
     NaiveStore model = new NaiveStore(WIDE);

@@ -11,6 +11,12 @@ import org.junit.jupiter.api.Tag;
 /** The store contract on two shards, as a user with only the grants that the manual lists. */
 @Tag("clickhouse")
 final class ClickHouseStoreContractTest extends SpanStoreContract {
+  /** Each seed takes hundreds of queries: one by default, and three in a soak run. */
+  public static List<Long> seeds() {
+    List<Long> all = SpanStoreContract.seeds();
+    return all.subList(Math.max(1, all.size() - 3), all.size());
+  }
+
   @Override
   protected SpanStore open(StoreLimits limits) {
     TestClickHouse clickHouse = TestClickHouse.shared();

@@ -9,7 +9,6 @@ import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanPredicate.OnAttribute;
 import io.meshspan.store.SpanPredicate.Place;
 import io.meshspan.store.SpanStore;
-import io.meshspan.store.SpanStoreContract;
 import io.meshspan.store.TextField;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
@@ -40,8 +39,7 @@ final class HostileSpansInClickHouseTest {
   private static final StoreLimits WIDE = new StoreLimits(100_000, 100_000, 1L << 30);
 
   static List<Long> seeds() {
-    List<Long> all = SpanStoreContract.seeds();
-    return all.subList(Math.max(1, all.size() - 3), all.size());
+    return ClickHouseStoreContractTest.seeds();
   }
 
   @ParameterizedTest(name = "seed {0}")
