@@ -121,9 +121,9 @@ public sealed interface SpanPredicate {
   /**
    * Tests the duration in nanoseconds; both limits are inclusive.
    *
-   * @param rest a further condition on durations within the limits
+   * @param residual a further condition on durations within the limits
    */
-  record OnDuration(long minNanos, long maxNanos, Optional<LongPredicate> rest)
+  record OnDuration(long minNanos, long maxNanos, Optional<LongPredicate> residual)
       implements SpanPredicate {
     public static OnDuration between(long minNanos, long maxNanos) {
       return new OnDuration(minNanos, maxNanos, Optional.empty());
@@ -134,7 +134,9 @@ public sealed interface SpanPredicate {
     }
 
     public boolean accepts(long nanos) {
-      return nanos >= minNanos && nanos <= maxNanos && (rest.isEmpty() || rest.get().test(nanos));
+      return nanos >= minNanos
+          && nanos <= maxNanos
+          && (residual.isEmpty() || residual.get().test(nanos));
     }
 
     @Override
