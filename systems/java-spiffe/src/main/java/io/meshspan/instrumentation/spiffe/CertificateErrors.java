@@ -19,14 +19,14 @@ final class CertificateErrors {
           "unknown_ca", HandshakeOutcome.UNTRUSTED,
           "access_denied", HandshakeOutcome.UNAUTHORIZED);
 
-  /** Alerts without a reason, which are the ones that the JDK usually sends. */
+  /** Alerts that give no reason. The JDK usually sends these. */
   private static final Set<String> UNSPECIFIC = Set.of("certificate_unknown", "bad_certificate");
 
   private static final String ALERT = "alert: "; // the JDK has the alert only in the message
 
   private CertificateErrors() {}
 
-  /** Why this side rejected the peer's certificate. */
+  /** Returns why this side rejected the peer's certificate. */
   static HandshakeOutcome reasonFor(CertificateException error) {
     for (Throwable cause = error; cause != null; cause = cause.getCause()) {
       if (cause instanceof CertificateExpiredException) {
@@ -40,10 +40,10 @@ final class CertificateErrors {
   }
 
   /**
-   * Why the peer rejected this side's certificate: from its alert, or because the certificate is
-   * not valid now. Empty if unknown.
+   * Returns why the peer rejected this side's certificate; empty if unknown. If the peer's alert
+   * gives no reason, the certificate's validity period is checked.
    */
-  static Optional<HandshakeOutcome> reasonFor(Exception failure, X509Certificate own) {
+  static Optional<HandshakeOutcome> reasonFor(Exception failure, X509Certificate localCertificate) {
     if (!(failure instanceof SSLException) || failure.getMessage() == null) {
       return Optional.empty();
     }
@@ -54,13 +54,13 @@ final class CertificateErrors {
     }
     String alert = message.substring(at + ALERT.length());
     return UNSPECIFIC.contains(alert)
-        ? validityError(own)
+        ? validityError(localCertificate)
         : Optional.ofNullable(BY_ALERT.get(alert));
   }
 
-  private static Optional<HandshakeOutcome> validityError(X509Certificate own) {
+  private static Optional<HandshakeOutcome> validityError(X509Certificate localCertificate) {
     try {
-      own.checkValidity();
+      localCertificate.checkValidity();
       return Optional.empty();
     } catch (CertificateExpiredException e) {
       return Optional.of(HandshakeOutcome.EXPIRED);

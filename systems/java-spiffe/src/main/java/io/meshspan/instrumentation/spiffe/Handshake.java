@@ -30,24 +30,24 @@ final class Handshake {
   private static final String TLS = "TLSv";
   private static final String VERSION = "1.3";
 
-  /** The peer of a span if it ended the handshake before it sent a certificate. */
+  /** The peer's id in the span if the handshake ended before the peer sent a certificate. */
   private static final String UNKNOWN = "unknown";
 
   private static final Duration ALERT_TIMEOUT = Duration.ofMillis(300);
 
-  private final Instant begin = Instant.now();
+  private final Instant startedAt = Instant.now();
   private final SpanKind side;
-  private final X509Svid own;
+  private final X509Svid localSvid;
   private final Optional<SpiffeId> expected;
-  private final PeerCheck check;
+  private final RecordingTrustManager trustManager;
   private Optional<SSLSession> established = Optional.empty();
 
   private Handshake(
       SpanKind side, X509Source source, Optional<SpiffeId> expected, Set<SpiffeId> allowed) {
     this.side = side;
-    this.own = source.getX509Svid();
+    this.localSvid = source.getX509Svid();
     this.expected = expected;
-    this.check = new PeerCheck(source, allowed);
+    this.trustManager = new RecordingTrustManager(source, allowed);
   }
 
   static Handshake asClient(X509Source source, SpiffeId server) {
@@ -59,14 +59,14 @@ final class Handshake {
   }
 
   /** Performs the handshake. Afterwards, this side has accepted the peer's certificate. */
-  SSLSocket over(Socket tcp) throws IOException {
-    SSLSocket socket = layered(tcp);
+  SSLSocket perform(Socket tcp) throws IOException {
+    SSLSocket socket = wrapInTls(tcp);
     socket.setUseClientMode(side == SpanKind.CLIENT);
     socket.setNeedClientAuth(side == SpanKind.SERVER);
     try {
       socket.startHandshake();
     } catch (IOException e) {
-      if (rejectionOfPeer().isPresent()) {
+      if (peerRejection().isPresent()) {
         drain(tcp);
       }
       throw e;
@@ -75,8 +75,8 @@ final class Handshake {
     return socket;
   }
 
-  private Optional<HandshakeOutcome> rejectionOfPeer() {
-    return check.outcome().filter(found -> found != HandshakeOutcome.ACCEPTED);
+  private Optional<HandshakeOutcome> peerRejection() {
+    return trustManager.outcome().filter(found -> found != HandshakeOutcome.ACCEPTED);
   }
 
   /**
@@ -110,11 +110,13 @@ final class Handshake {
     }
   }
 
-  private SSLSocket layered(Socket tcp) throws IOException {
+  private SSLSocket wrapInTls(Socket tcp) throws IOException {
     try {
       SSLContext context = SSLContext.getInstance(TLS + VERSION);
       context.init(
-          new KeyManager[] {new SpiffeKeyManager(() -> own)}, new TrustManager[] {check}, null);
+          new KeyManager[] {new SpiffeKeyManager(() -> localSvid)},
+          new TrustManager[] {trustManager},
+          null);
       SSLSocket socket =
           (SSLSocket)
               context
@@ -127,8 +129,8 @@ final class Handshake {
     }
   }
 
-  SpiffeId provenPeer() {
-    return check.claimed().orElseThrow();
+  SpiffeId verifiedPeer() {
+    return trustManager.claimedId().orElseThrow();
   }
 
   void record(SpiffeSpans spans) {
@@ -137,35 +139,36 @@ final class Handshake {
 
   void recordFailure(SpiffeSpans spans, Exception failure) {
     MtlsHandshakeSpan span = span(spans);
-    Optional<HandshakeOutcome> ofPeer = rejectionOfPeer();
-    if (ofPeer.isPresent()) {
-      span.outcome(ofPeer.get());
-      check.claimed().ifPresent(peer -> span.refusedId(peer.toString()));
+    Optional<HandshakeOutcome> rejection = peerRejection();
+    if (rejection.isPresent()) {
+      span.outcome(rejection.get());
+      trustManager.claimedId().ifPresent(peer -> span.refusedId(peer.toString()));
     } else {
-      CertificateErrors.reasonFor(failure, own.getLeaf())
-          .ifPresent(reason -> span.outcome(reason).refusedId(own.getSpiffeId().toString()));
+      CertificateErrors.reasonFor(failure, localSvid.getLeaf())
+          .ifPresent(reason -> span.outcome(reason).refusedId(localSvid.getSpiffeId().toString()));
     }
     span.failed(failure).close();
   }
 
   private MtlsHandshakeSpan span(SpiffeSpans spans) {
-    String self = own.getSpiffeId().toString();
-    String peer = check.claimed().or(() -> expected).map(SpiffeId::toString).orElse(UNKNOWN);
+    String self = localSvid.getSpiffeId().toString();
+    String peer =
+        trustManager.claimedId().or(() -> expected).map(SpiffeId::toString).orElse(UNKNOWN);
     boolean isClient = side == SpanKind.CLIENT;
     MtlsHandshakeSpan span =
         spans
             .detached()
-            .startedAt(begin)
+            .startedAt(startedAt)
             .as(side)
             .mtlsHandshake(isClient ? self : peer, isClient ? peer : self);
     established
-        .or(check::session)
+        .or(trustManager::session)
         .ifPresent(
             session ->
                 span.tlsProtocolVersion(session.getProtocol().replace(TLS, ""))
                     .tlsCipher(session.getCipherSuite()));
     // Only a resumed session succeeds without a certificate.
-    established.ifPresent(session -> span.sessionResumed(check.outcome().isEmpty()));
+    established.ifPresent(session -> span.sessionResumed(trustManager.outcome().isEmpty()));
     return span;
   }
 }

@@ -5,17 +5,15 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 
 /**
- * Rejects signing certificates as identities of workloads, which java-spiffe does not check for
- * peers.
- *
- * <p>Source: X509-SVID, section 5.2.
+ * Checks that a peer's certificate is a leaf and not a signing certificate (X509-SVID, section
+ * 5.2). java-spiffe does not check this for peers.
  */
-final class LeafCheck {
+final class LeafCertificates {
   private static final int NO_CA = -1;
   private static final int KEY_CERT_SIGN = 5; // RFC 5280, section 4.2.1.3
   private static final int CRL_SIGN = 6;
 
-  private LeafCheck() {}
+  private LeafCertificates() {}
 
   /**
    * Checks a certificate.

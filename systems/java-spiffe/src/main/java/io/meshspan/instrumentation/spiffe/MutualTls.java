@@ -23,7 +23,7 @@ import javax.net.ssl.SSLSocket;
 public final class MutualTls {
   private final X509Source source;
   private final SpiffeSpans spans;
-  private final Recording recording = new Recording();
+  private final SpiffeErrorGuard guard = new SpiffeErrorGuard();
 
   MutualTls(X509Source source, SpiffeSpans spans) {
     this.source = source;
@@ -31,7 +31,7 @@ public final class MutualTls {
   }
 
   /**
-   * Performs a handshake as client.
+   * Performs a handshake as the client, and then the first exchange.
    *
    * @param server the expected server
    * @return the result of the first exchange
@@ -41,17 +41,17 @@ public final class MutualTls {
   public <T> T connect(Socket tcp, SpiffeId server, FirstExchange<T> exchange) throws IOException {
     Handshake handshake = Handshake.asClient(source, server);
     try {
-      T result = exchange.over(handshake.over(tcp));
-      recording.run(() -> handshake.record(spans));
+      T result = exchange.over(handshake.perform(tcp));
+      guard.run(() -> handshake.record(spans));
       return result;
     } catch (IOException | RuntimeException e) {
-      recording.run(() -> handshake.recordFailure(spans, e));
+      guard.run(() -> handshake.recordFailure(spans, e));
       throw e;
     }
   }
 
   /**
-   * Performs a handshake as server.
+   * Performs a handshake as the server.
    *
    * @param clients the allowed clients
    * @throws IOException if either side rejects the other, or if the connection ends
@@ -60,11 +60,11 @@ public final class MutualTls {
   public AuthenticatedSocket accept(Socket tcp, Set<SpiffeId> clients) throws IOException {
     Handshake handshake = Handshake.asServer(source, clients);
     try {
-      SSLSocket socket = handshake.over(tcp);
-      recording.run(() -> handshake.record(spans));
-      return new AuthenticatedSocket(handshake.provenPeer(), socket);
+      SSLSocket socket = handshake.perform(tcp);
+      guard.run(() -> handshake.record(spans));
+      return new AuthenticatedSocket(handshake.verifiedPeer(), socket);
     } catch (IOException | RuntimeException e) {
-      recording.run(() -> handshake.recordFailure(spans, e));
+      guard.run(() -> handshake.recordFailure(spans, e));
       throw e;
     }
   }

@@ -21,45 +21,43 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trust manager for one handshake: passes the peer's certificate to java-spiffe's, rejects signing
- * certificates too, and keeps the result. Ignores host names. For the thread that performs the
- * handshake.
+ * The trust manager of one handshake. It delegates to java-spiffe's, also rejects signing
+ * certificates, and keeps the result for the span. It ignores host names. Not thread-safe.
  */
-final class PeerCheck extends X509ExtendedTrustManager {
+final class RecordingTrustManager extends X509ExtendedTrustManager {
   /** java-spiffe checks clients and servers alike, whatever their algorithm. */
   private static final String ANY_ALGORITHM = "UNKNOWN";
 
   private final BundleSource<X509Bundle> bundles;
   private final Set<SpiffeId> allowed;
-  private Optional<SpiffeId> claimed = Optional.empty();
+  private Optional<SpiffeId> claimedId = Optional.empty();
   private Optional<HandshakeOutcome> outcome = Optional.empty();
   private Optional<SSLSession> session = Optional.empty();
 
-  PeerCheck(BundleSource<X509Bundle> bundles, Set<SpiffeId> allowed) {
+  RecordingTrustManager(BundleSource<X509Bundle> bundles, Set<SpiffeId> allowed) {
     this.bundles = bundles;
     this.allowed = allowed;
   }
 
-  /** The peer's SPIFFE ID, perhaps not verified; empty before it has sent a certificate. */
-  Optional<SpiffeId> claimed() {
-    return claimed;
+  /** The peer's SPIFFE ID, which may be unverified; empty until the peer has sent a certificate. */
+  Optional<SpiffeId> claimedId() {
+    return claimedId;
   }
 
-  /** The result of the check; empty before it. */
+  /** The result of the certificate check; empty until it has run. */
   Optional<HandshakeOutcome> outcome() {
     return outcome;
   }
 
-  /** The session of the handshake. */
   Optional<SSLSession> session() {
     return session;
   }
 
   private void check(X509Certificate[] chain) throws CertificateException {
     try {
-      claimed = SvidIds.find(chain[0]);
+      claimedId = SvidIds.find(chain[0]);
       new SpiffeTrustManager(bundles, () -> allowed).checkClientTrusted(chain, ANY_ALGORITHM);
-      LeafCheck.verify(chain[0], SvidIds.idOf(chain[0]));
+      LeafCertificates.verify(chain[0], SvidIds.idOf(chain[0]));
     } catch (CertificateException e) {
       outcome = Optional.of(reasonFor(e, chain));
       throw e;
@@ -70,14 +68,14 @@ final class PeerCheck extends X509ExtendedTrustManager {
     outcome = Optional.of(HandshakeOutcome.ACCEPTED);
   }
 
-  /** java-spiffe checks the ID first, but only a verified ID can be called unauthorized. */
+  /** java-spiffe checks the ID first, but a peer is "unauthorized" only if its chain is valid. */
   private HandshakeOutcome reasonFor(CertificateException rejection, X509Certificate[] chain) {
     if (!(rejection.getCause() instanceof SpiffeVerificationException)) {
       return CertificateErrors.reasonFor(rejection);
     }
     try {
       X509SvidValidator.verifyChain(List.of(chain), bundles);
-      LeafCheck.verify(chain[0], SvidIds.idOf(chain[0]));
+      LeafCertificates.verify(chain[0], SvidIds.idOf(chain[0]));
       return HandshakeOutcome.UNAUTHORIZED;
     } catch (CertificateException e) {
       return CertificateErrors.reasonFor(e);

@@ -10,17 +10,17 @@ import java.util.Optional;
 
 /**
  * Finds out which SVID a source uses if the Workload API returns several. The source does not
- * report it, so it is asked by reflection.
+ * report it, so it is found by reflection, through its watcher.
  */
-final class PickedSvid {
-  private PickedSvid() {}
+final class SelectedSvid {
+  private SelectedSvid() {}
 
   /** The SVID that the watcher's source uses; the default one if unknown. */
   static X509Svid of(X509Context update, Watcher<X509Context> watcher) {
     return update.getX509Svids().size() == 1
         ? update.getDefaultSvid()
         : source(watcher)
-            .flatMap(PickedSvid::current)
+            .flatMap(SelectedSvid::current)
             .filter(update.getX509Svids()::contains)
             .orElseGet(update::getDefaultSvid);
   }
@@ -38,13 +38,13 @@ final class PickedSvid {
     return Arrays.stream(watcher.getClass().getDeclaredFields())
         .filter(field -> X509SvidSource.class.isAssignableFrom(field.getType()))
         .findFirst()
-        .flatMap(field -> value(field, watcher));
+        .flatMap(field -> fieldValue(field, watcher));
   }
 
-  private static Optional<X509SvidSource> value(Field field, Watcher<X509Context> of) {
+  private static Optional<X509SvidSource> fieldValue(Field field, Watcher<X509Context> watcher) {
     try {
       field.setAccessible(true);
-      return Optional.ofNullable((X509SvidSource) field.get(of));
+      return Optional.ofNullable((X509SvidSource) field.get(watcher));
     } catch (IllegalAccessException | RuntimeException e) { // a closed module
       return Optional.empty();
     }

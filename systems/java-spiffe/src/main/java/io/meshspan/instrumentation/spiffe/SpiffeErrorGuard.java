@@ -5,18 +5,18 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Keeps failures of the recording from the application. Recording reads the application's
- * exceptions, SVIDs and sources, whose code may throw.
+ * Runs tracing code so that nothing it throws reaches the application. That code reads the
+ * application's exceptions, SVIDs and sources, whose methods may throw.
  */
-final class Recording {
+final class SpiffeErrorGuard {
   private static final Logger LOGGER = Logger.getLogger("io.meshspan.instrumentation.spiffe");
 
   private final AtomicBoolean isLogged = new AtomicBoolean();
 
-  /** Runs code that only records; logs the first failure. */
-  void run(Runnable recording) {
+  /** Only the first failure is logged. */
+  void run(Runnable action) {
     try {
-      recording.run();
+      action.run();
     } catch (Throwable e) {
       if (isLogged.compareAndSet(false, true)) {
         LOGGER.log(

@@ -41,23 +41,23 @@ public final class SvidContext implements Supplier<SSLContext> {
   }
 
   /**
-   * For connections to these servers only.
+   * Creates a supplier whose contexts accept only these servers.
    *
-   * @param source closed by the caller
+   * @param source the caller closes it
    */
   public static SvidContext toward(X509Source source, SpiffeId... servers) {
     return new SvidContext(source, Set.of(servers));
   }
 
   /**
-   * The context for the current SVID.
+   * Returns the context for the current SVID.
    *
    * @throws IllegalStateException if the source has no SVID or is closed
    */
   @Override
   public synchronized SSLContext get() {
     X509Svid svid = source.getX509Svid();
-    if (last.filter(known -> known.svid().equals(svid)).isEmpty()) {
+    if (last.filter(cached -> cached.svid().equals(svid)).isEmpty()) {
       last = Optional.of(new CachedContext(svid, context()));
     }
     return last.get().context();
@@ -82,7 +82,7 @@ public final class SvidContext implements Supplier<SSLContext> {
       throw new SpiffeVerificationException(server + " is not an expected server");
     }
     try {
-      LeafCheck.verify(chain[0], server);
+      LeafCertificates.verify(chain[0], server);
     } catch (CertificateException e) {
       SpiffeVerificationException rejection = new SpiffeVerificationException(e.getMessage());
       rejection.initCause(e);

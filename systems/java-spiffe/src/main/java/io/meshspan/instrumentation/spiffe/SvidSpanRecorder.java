@@ -25,12 +25,12 @@ import java.util.function.Consumer;
 final class SvidSpanRecorder {
   private final SpiffeSpans spans;
   private final String nodeId;
-  private final Recording recording = new Recording();
+  private final SpiffeErrorGuard guard = new SpiffeErrorGuard();
 
-  /** The serial number of the latest SVID by identity. */
-  private final Map<String, BigInteger> newest = new ConcurrentHashMap<>();
+  /** The serial number of the latest SVID, by SPIFFE ID and hint. */
+  private final Map<String, BigInteger> latestSerials = new ConcurrentHashMap<>();
 
-  /** The open span of a watch until its first SVID; null otherwise. */
+  /** The span of a watch that waits for its first SVID; null if none waits. */
   private final AtomicReference<SvidFetchSpan> pendingFetch = new AtomicReference<>();
 
   SvidSpanRecorder(SpiffeSpans spans, String nodeId) {
@@ -38,8 +38,8 @@ final class SvidSpanRecorder {
     this.nodeId = nodeId;
   }
 
-  X509Context ofCall(Fetch fetch) throws X509ContextException {
-    if (newest.isEmpty()) {
+  X509Context tracedFetch(Fetch fetch) throws X509ContextException {
+    if (latestSerials.isEmpty()) {
       SvidFetchSpan span = spans.svidFetch(nodeId);
       return call(fetch, span, svid -> describe(span, svid));
     }
@@ -51,7 +51,7 @@ final class SvidSpanRecorder {
       throws X509ContextException {
     try (span) {
       X509Context context = observe(fetch, span);
-      recording.run(
+      guard.run(
           () -> {
             update(context.getDefaultSvid());
             description.accept(context.getDefaultSvid());
@@ -64,12 +64,12 @@ final class SvidSpanRecorder {
     try {
       return fetch.call();
     } catch (Throwable e) {
-      recording.run(() -> span.failed(e));
+      guard.run(() -> span.failed(e));
       throw e;
     }
   }
 
-  Watcher<X509Context> ofWatch(Watcher<X509Context> watcher) {
+  Watcher<X509Context> tracedWatcher(Watcher<X509Context> watcher) {
     startFetch();
     return new Watcher<>() {
       @Override
@@ -86,30 +86,30 @@ final class SvidSpanRecorder {
   }
 
   private synchronized void startFetch() {
-    if (newest.isEmpty() && pendingFetch.get() == null) {
+    if (latestSerials.isEmpty() && pendingFetch.get() == null) {
       pendingFetch.set(spans.detached().svidFetch(nodeId));
     }
   }
 
   /** The watcher is called first, since only it knows which SVID is used. */
   private void updated(X509Context context, Watcher<X509Context> watcher) {
-    // Taken now: a source may be closed as soon as its watcher has the first SVID.
-    Optional<SvidFetchSpan> first = first();
+    // Taken first, because the source may be closed as soon as its watcher has an SVID.
+    Optional<SvidFetchSpan> fetchSpan = takePendingFetch();
     try {
       watcher.onUpdate(context);
-      recording.run(() -> record(first, PickedSvid.of(context, watcher)));
+      guard.run(() -> record(fetchSpan, SelectedSvid.of(context, watcher)));
     } catch (Throwable e) {
-      recordFailure(first, e);
+      recordFailure(fetchSpan, e);
       throw e;
     } finally {
-      first.ifPresent(SvidFetchSpan::close);
+      fetchSpan.ifPresent(SvidFetchSpan::close);
     }
   }
 
-  private void record(Optional<SvidFetchSpan> first, X509Svid svid) {
+  private void record(Optional<SvidFetchSpan> fetchSpan, X509Svid svid) {
     boolean isNew = update(svid);
-    if (first.isPresent()) {
-      describe(first.get(), svid);
+    if (fetchSpan.isPresent()) {
+      describe(fetchSpan.get(), svid);
     } else if (isNew) {
       describe(spans.root().svidRenewal(nodeId), svid).close();
     }
@@ -118,31 +118,31 @@ final class SvidSpanRecorder {
   /** Stores the serial number; returns whether it is a new one. */
   private boolean update(X509Svid svid) {
     BigInteger serial = svid.getLeaf().getSerialNumber();
-    return !serial.equals(newest.put(svid.getSpiffeId() + " " + svid.getHint(), serial));
+    return !serial.equals(latestSerials.put(svid.getSpiffeId() + " " + svid.getHint(), serial));
   }
 
   /** Records a failed update, or the end of a watch. */
   void failed(Throwable failure) {
-    Optional<SvidFetchSpan> first = first();
-    recordFailure(first, failure);
-    first.ifPresent(SvidFetchSpan::close);
+    Optional<SvidFetchSpan> fetchSpan = takePendingFetch();
+    recordFailure(fetchSpan, failure);
+    fetchSpan.ifPresent(SvidFetchSpan::close);
   }
 
-  private void recordFailure(Optional<SvidFetchSpan> first, Throwable failure) {
-    if (first.isPresent()) {
-      recording.run(() -> first.get().failed(failure));
+  private void recordFailure(Optional<SvidFetchSpan> fetchSpan, Throwable failure) {
+    if (fetchSpan.isPresent()) {
+      guard.run(() -> fetchSpan.get().failed(failure));
     } else {
       try (SvidRenewalSpan span = spans.root().svidRenewal(nodeId)) {
-        recording.run(() -> span.failed(failure));
+        guard.run(() -> span.failed(failure));
       }
     }
   }
 
   void closed() {
-    first().ifPresent(span -> span.failed("closed before the first SVID").close());
+    takePendingFetch().ifPresent(span -> span.failed("closed before the first SVID").close());
   }
 
-  private Optional<SvidFetchSpan> first() {
+  private Optional<SvidFetchSpan> takePendingFetch() {
     return Optional.ofNullable(pendingFetch.getAndSet(null));
   }
 

@@ -26,7 +26,7 @@ final class TracedWorkloadApi implements WorkloadApiClient {
 
   @Override
   public X509Context fetchX509Context() throws X509ContextException {
-    return recorder.ofCall(client::fetchX509Context);
+    return recorder.tracedFetch(client::fetchX509Context);
   }
 
   @Override
@@ -36,7 +36,7 @@ final class TracedWorkloadApi implements WorkloadApiClient {
       return;
     }
     try {
-      client.watchX509Context(recorder.ofWatch(watcher));
+      client.watchX509Context(recorder.tracedWatcher(watcher));
     } catch (RuntimeException e) {
       recorder.failed(e);
       throw e;

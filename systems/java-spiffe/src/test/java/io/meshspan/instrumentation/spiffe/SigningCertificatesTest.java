@@ -50,7 +50,7 @@ class SigningCertificatesTest {
   @MethodSource("certificates")
   void areAcceptedInAMutualTlsHandshake(String id, boolean isCa, int keyUsage, boolean isLeaf) {
     PrivateKeyEntry peer = authority.misissued(id, isCa, keyUsage);
-    PeerCheck check = new PeerCheck(own, Set.of(SpiffeId.parse(id)));
+    RecordingTrustManager check = new RecordingTrustManager(own, Set.of(SpiffeId.parse(id)));
     X509Certificate[] chain = {(X509Certificate) peer.getCertificate()};
 
     if (isLeaf) {
@@ -66,7 +66,8 @@ class SigningCertificatesTest {
         authority.misissued("spiffe://mesh.test/a/../b", false, KeyUsage.digitalSignature);
     X509Certificate[] chain = {(X509Certificate) peer.getCertificate()};
 
-    assertThatThrownBy(() -> new PeerCheck(own, Set.of()).checkClientTrusted(chain, "EC"))
+    assertThatThrownBy(
+            () -> new RecordingTrustManager(own, Set.of()).checkClientTrusted(chain, "EC"))
         .isInstanceOf(CertificateException.class);
   }
 

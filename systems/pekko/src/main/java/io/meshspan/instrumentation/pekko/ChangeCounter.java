@@ -12,10 +12,10 @@ import org.apache.pekko.cluster.ddata.PNCounterMap;
 import org.apache.pekko.cluster.ddata.ReplicatedData;
 
 /** Counts the elements that a merge changed. */
-final class Changes {
-  private Changes() {}
+final class ChangeCounter {
+  private ChangeCounter() {}
 
-  /** The number of different elements; empty for types without elements. */
+  /** Returns the number of added, removed or changed elements; empty for types without elements. */
   static OptionalLong between(ReplicatedData before, ReplicatedData after) {
     if (before instanceof ORSet<?> one && after instanceof ORSet<?> other) {
       return count(one.getElements(), other.getElements());

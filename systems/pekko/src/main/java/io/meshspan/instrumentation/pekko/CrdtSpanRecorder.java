@@ -18,19 +18,19 @@ import org.apache.pekko.cluster.ddata.ReplicatedData;
 final class CrdtSpanRecorder {
   private CrdtSpanRecorder() {}
 
-  /** Records a local update. Returns the causes of the new value. */
-  static <D extends ReplicatedData> Causes broadcast(
+  /** Records a local update. Returns the recent updates of the new value. */
+  static <D extends ReplicatedData> RecentUpdates broadcast(
       TracedData<D> before, D changed, TraceContext cause) {
     return before
         .tracing()
-        .callbacks()
-        .get(() -> broadcastOf(before, changed, cause), before.causes());
+        .guard()
+        .get(() -> recordBroadcast(before, changed, cause), before.updates());
   }
 
-  private static <D extends ReplicatedData> Causes broadcastOf(
+  private static <D extends ReplicatedData> RecentUpdates recordBroadcast(
       TracedData<D> before, D changed, TraceContext cause) {
-    if (changed.equals(before.data()) || isZero(Changes.between(before.data(), changed))) {
-      return before.causes();
+    if (changed.equals(before.data()) || isZero(ChangeCounter.between(before.data(), changed))) {
+      return before.updates();
     }
     PekkoTracing tracing = before.tracing();
     Instant now = Instant.now().truncatedTo(ChronoUnit.MICROS);
@@ -41,12 +41,12 @@ final class CrdtSpanRecorder {
     if (span.trace().isPresent()
         && changed instanceof DeltaReplicatedData deltas
         && deltas.delta().isDefined()) {
-      tracing.callbacks().run(() -> span.deltaSize(tracing.sizeOf(deltas.delta().get())));
+      tracing.guard().run(() -> span.deltaSize(tracing.sizeOf(deltas.delta().get())));
     }
     span.close();
     return span.trace().isPresent()
-        ? before.causes().and(new Cause(span.trace(), now))
-        : before.causes();
+        ? before.updates().with(new UpdateContext(span.trace(), now))
+        : before.updates();
   }
 
   /**
@@ -55,49 +55,50 @@ final class CrdtSpanRecorder {
    * @param receivedState empty for a delta
    */
   static <D extends ReplicatedData> void merged(
-      TracedData<D> held,
-      Causes receivedCauses,
+      TracedData<D> local,
+      RecentUpdates receivedUpdates,
       Optional<D> receivedState,
       D merged,
       long startNanos) {
     Duration duration = Duration.ofNanos(System.nanoTime() - startNanos);
-    held.tracing()
-        .callbacks()
-        .run(() -> mergeOf(held, receivedCauses, receivedState, merged, duration));
+    local
+        .tracing()
+        .guard()
+        .run(() -> recordMerge(local, receivedUpdates, receivedState, merged, duration));
   }
 
-  private static <D extends ReplicatedData> void mergeOf(
-      TracedData<D> held,
-      Causes receivedCauses,
+  private static <D extends ReplicatedData> void recordMerge(
+      TracedData<D> local,
+      RecentUpdates receivedUpdates,
       Optional<D> receivedState,
       D merged,
       Duration duration) {
-    if (merged.equals(held.data())) {
+    if (merged.equals(local.data())) {
       return;
     }
-    boolean isAsArrived = receivedState.filter(merged::equals).isPresent();
-    OptionalLong changes = Changes.between(held.data(), merged);
+    boolean equalsReceivedState = receivedState.filter(merged::equals).isPresent();
+    OptionalLong changes = ChangeCounter.between(local.data(), merged);
     if (isZero(changes)) {
       return; // a later write of the same value
     }
-    PekkoTracing tracing = held.tracing();
+    PekkoTracing tracing = local.tracing();
     Instant end = Instant.now();
-    List<Cause> received = receivedCauses.missingFrom(held.causes());
+    List<UpdateContext> received = receivedUpdates.missingFrom(local.updates());
     CrdtMergeSpan span =
         causedBy(received, tracing.meshspan().crdt())
             .detached()
             .startedAt(end.minus(duration))
             .crdtMerge(typeOf(merged), tracing.nodeId());
-    span.nodeId(tracing.nodeId()).key(held.key());
+    span.nodeId(tracing.nodeId()).key(local.key());
     if (changes.isPresent()) {
       span.changesCount(changes.getAsLong());
     }
-    if (isAsArrived) {
+    if (equalsReceivedState) {
       span.mergeConflict(false);
     }
     span.closeAt(end);
     if (!received.isEmpty()) {
-      Duration lag = Duration.between(received.get(0).madeAt(), end);
+      Duration lag = Duration.between(received.get(0).time(), end);
       tracing.meshspan().crdt().recordReplicationLag(Math.max(0, lag.toNanos() / 1e9));
     }
   }
@@ -107,13 +108,13 @@ final class CrdtSpanRecorder {
   }
 
   /** A single update becomes the parent; several are linked. */
-  private static CrdtSpans causedBy(List<Cause> received, CrdtSpans spans) {
+  private static CrdtSpans causedBy(List<UpdateContext> received, CrdtSpans spans) {
     return received.size() == 1
         ? spans.continuing(received.get(0).trace())
-        : spans.root().linkedTo(Causes.traces(received));
+        : spans.root().linkedTo(RecentUpdates.traces(received));
   }
 
-  /** The type's usual name: {@code lww_map} for an LWWMap. */
+  /** The type's name in snake case, such as {@code lww_map} for {@code LWWMap}. */
   static String typeOf(ReplicatedData data) {
     return data.getClass()
         .getSimpleName()

@@ -3,14 +3,14 @@ package io.meshspan.instrumentation.pekko;
 import io.meshspan.api.Meshspan;
 import io.meshspan.api.mesh.MeshAttributes;
 import io.meshspan.api.mesh.NodeDiscoverySpan;
-import io.meshspan.instrumentation.pekko.Membership.Change;
+import io.meshspan.instrumentation.pekko.MembershipView.Change;
 import io.opentelemetry.api.common.Attributes;
 import java.time.Instant;
 import java.util.List;
 import org.apache.pekko.cluster.Member;
 
 /** Records a round of membership changes as a {@code mesh.node_discovery} span. */
-final class DiscoverySpans {
+final class DiscoverySpanRecorder {
   private static final String ID_ROLE = "node-id-";
   private static final String DISCOVERED = "mesh.node.discovered";
   private static final String LOST = "mesh.node.lost";
@@ -23,7 +23,7 @@ final class DiscoverySpans {
   /** The name of a span event, and its {@code mesh.membership.reason}; null for none. */
   private record Event(String name, String reason) {}
 
-  DiscoverySpans(Meshspan meshspan, String nodeId, String address) {
+  DiscoverySpanRecorder(Meshspan meshspan, String nodeId, String address) {
     this.meshspan = meshspan;
     this.nodeId = nodeId;
     this.address = address;
@@ -70,7 +70,7 @@ final class DiscoverySpans {
     };
   }
 
-  /** Peers learn a configured id only from a role. Every member has an address. */
+  /** A configured node id reaches peers only as a role. Without one, the address is the id. */
   private static String idOf(Member member) {
     return member.getRoles().stream()
         .filter(role -> role.startsWith(ID_ROLE))

@@ -21,10 +21,10 @@ final class MembershipListener extends AbstractActorWithTimers {
   /** The maximum duration of a round, for clusters that never settle. */
   private static final Duration MAX_DURATION = Duration.ofSeconds(10);
 
-  private final DiscoverySpans spans;
+  private final DiscoverySpanRecorder spans;
   private final AtomicInteger reachablePeers;
-  private final SafeCallbacks callbacks;
-  private final Membership<Member> membership = new Membership<>();
+  private final PekkoErrorGuard guard;
+  private final MembershipView<Member> membership = new MembershipView<>();
   private Instant roundStart = Instant.now(); // null between rounds
   private Instant roundEnd = roundStart;
   private boolean isShuttingDown;
@@ -34,15 +34,16 @@ final class MembershipListener extends AbstractActorWithTimers {
     MAX_DURATION
   }
 
-  MembershipListener(DiscoverySpans spans, AtomicInteger reachablePeers, SafeCallbacks callbacks) {
+  MembershipListener(
+      DiscoverySpanRecorder spans, AtomicInteger reachablePeers, PekkoErrorGuard guard) {
     this.spans = spans;
     this.reachablePeers = reachablePeers;
-    this.callbacks = callbacks;
+    this.guard = guard;
   }
 
   @Override
   public void preStart() {
-    callbacks.run(this::subscribe);
+    guard.run(this::subscribe);
   }
 
   /** Pekko ends the subscription when this actor stops. */
@@ -59,17 +60,17 @@ final class MembershipListener extends AbstractActorWithTimers {
 
   @Override
   public void postStop() {
-    callbacks.run(this::endRound);
+    guard.run(this::endRound);
   }
 
   @Override
   public Receive createReceive() {
-    return receiveBuilder().matchAny(message -> callbacks.run(() -> onMessage(message))).build();
+    return receiveBuilder().matchAny(message -> guard.run(() -> onMessage(message))).build();
   }
 
   private void onMessage(Object message) {
     if (isShuttingDown) {
-      return; // Pekko now reports all members as removed, although they go on
+      return; // Pekko now reports all members as removed, although they keep running
     }
     if (message instanceof Tick) {
       endRound();

@@ -10,7 +10,7 @@ import org.apache.pekko.actor.Props;
 
 /**
  * Traces the membership of one actor system with a system actor that subscribes to cluster events.
- * It changes no setting and sends nothing to other nodes. The agent uses it too, also in clusters
+ * It changes no setting and sends nothing to other nodes. The agent uses it too, so it must load
  * without Distributed Data. Thread-safe.
  */
 final class MembershipTracing {
@@ -22,14 +22,15 @@ final class MembershipTracing {
 
   /** Starts the listener if the system is a cluster node. Failures are logged, not thrown. */
   static MembershipTracing start(
-      ExtendedActorSystem system, Meshspan meshspan, String nodeId, SafeCallbacks callbacks) {
+      ExtendedActorSystem system, Meshspan meshspan, String nodeId, PekkoErrorGuard guard) {
     MembershipTracing tracing = new MembershipTracing();
-    callbacks.run(
+    guard.run(
         () -> {
           if (isCluster(system)) {
-            DiscoverySpans spans = new DiscoverySpans(meshspan, nodeId, defaultNodeId(system));
+            DiscoverySpanRecorder spans =
+                new DiscoverySpanRecorder(meshspan, nodeId, defaultNodeId(system));
             Props listener =
-                Props.create(MembershipListener.class, spans, tracing.reachablePeers, callbacks);
+                Props.create(MembershipListener.class, spans, tracing.reachablePeers, guard);
             // A local deployment is exempt from pekko.actor.serialize-creators.
             system.systemActorOf(listener.withDeploy(Deploy.local()), "meshspan-membership");
           }

@@ -11,7 +11,7 @@ import java.util.Map;
  *
  * @param <M> the type of members; a restarted node is a new member
  */
-final class Membership<M> {
+final class MembershipView<M> {
   enum Kind {
     JOINED,
     REACHABLE_AGAIN,
@@ -102,7 +102,7 @@ final class Membership<M> {
     changes.add(new Change<>(member, kind));
   }
 
-  /** A member that flaps between two calls of {@link #takeChanges} has not changed. */
+  /** A member that flaps back between two calls of {@link #takeChanges} has no change. */
   private void addOrCancel(M member, Kind kind, Kind opposite) {
     if (!changes.remove(new Change<>(member, opposite))) {
       add(member, kind);

@@ -14,7 +14,7 @@ final class NodeAddress {
 
   private NodeAddress() {}
 
-  /** Host and port; for IP addresses also as network address. */
+  /** Returns the host and port. An IP address is also set as the network peer address. */
   static Attributes of(Address node) {
     AttributesBuilder attributes = Attributes.builder();
     // IPv6 addresses have brackets.
@@ -33,8 +33,8 @@ final class NodeAddress {
       String host,
       AttributeKey<Long> portKey,
       Address node,
-      AttributesBuilder to) {
-    to.put(key, host);
-    node.getPort().ifPresent(port -> to.put(portKey, (long) port));
+      AttributesBuilder attributes) {
+    attributes.put(key, host);
+    node.getPort().ifPresent(port -> attributes.put(portKey, (long) port));
   }
 }

@@ -9,12 +9,11 @@ import java.util.function.Supplier;
  * LinkageError} in an actor. The first failure is logged. Only failures of the JVM itself, such as
  * an {@link OutOfMemoryError}, are rethrown. Thread-safe.
  */
-final class SafeCallbacks {
+final class PekkoErrorGuard {
   private static final String LOGGER = "io.meshspan.instrumentation.pekko.PekkoTracing";
 
   private final AtomicBoolean isLogged = new AtomicBoolean();
 
-  /** Runs an action. */
   void run(Runnable action) {
     try {
       action.run();
@@ -41,7 +40,7 @@ final class SafeCallbacks {
       Thread.currentThread().interrupt();
     }
     if (isLogged.compareAndSet(false, true)) {
-      // Looked up late, since that initializes the application's logging.
+      // Looked up lazily, because the lookup initializes the application's logging.
       System.getLogger(LOGGER)
           .log(
               Level.WARNING,

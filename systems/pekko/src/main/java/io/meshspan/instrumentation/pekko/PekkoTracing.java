@@ -17,16 +17,16 @@ import org.apache.pekko.serialization.SerializationExtension;
  *
  * <pre>{@code
  * Key<TracedData<LWWMap<String, String>>> LINKS = TracedData.key("links");
- * TracedData<LWWMap<String, String>> nothing =
+ * TracedData<LWWMap<String, String>> empty =
  *     PekkoTracing.get(system).traced(LINKS, LWWMap.create());
- * new Replicator.Update<>(LINKS, nothing, Replicator.writeLocal(), replyTo,
+ * new Replicator.Update<>(LINKS, empty, Replicator.writeLocal(), replyTo,
  *     TracedData.changing(links -> links.put(self, "node-1>node-2", "4.2")));
  * }</pre>
  *
  * <p>Thread-safe.
  */
 public final class PekkoTracing implements Extension {
-  private final SafeCallbacks callbacks;
+  private final PekkoErrorGuard guard;
   private final Meshspan meshspan;
   private final String nodeId;
   private final MembershipTracing membership;
@@ -36,15 +36,15 @@ public final class PekkoTracing implements Extension {
       ExtendedActorSystem system,
       PekkoTracingSetup setup,
       MembershipTracing membership,
-      SafeCallbacks callbacks) {
+      PekkoErrorGuard guard) {
     this.system = system;
     this.meshspan = setup.meshspan();
     this.nodeId = setup.nodeId();
     this.membership = membership;
-    this.callbacks = callbacks;
+    this.guard = guard;
   }
 
-  /** The tracing of a typed or classic system. */
+  /** Returns the tracing of a typed or classic actor system. */
   public static PekkoTracing get(ClassicActorSystemProvider system) {
     return PekkoTracingExtension.INSTANCE.get(system.classicSystem());
   }
@@ -59,10 +59,10 @@ public final class PekkoTracing implements Extension {
                 () ->
                     PekkoTracingSetup.of(
                         Meshspan.global(), MembershipTracing.defaultNodeId(system)));
-    SafeCallbacks callbacks = new SafeCallbacks();
+    PekkoErrorGuard guard = new PekkoErrorGuard();
     MembershipTracing membership =
-        MembershipTracing.start(system, setup.meshspan(), setup.nodeId(), callbacks);
-    return new PekkoTracing(system, setup, membership, callbacks);
+        MembershipTracing.start(system, setup.meshspan(), setup.nodeId(), guard);
+    return new PekkoTracing(system, setup, membership, guard);
   }
 
   /**
@@ -77,9 +77,9 @@ public final class PekkoTracing implements Extension {
         this,
         key.id(),
         Objects.requireNonNull(data, "data"),
-        Causes.NONE,
-        Causes.NONE,
-        TracedData.Origin.HERE);
+        RecentUpdates.NONE,
+        RecentUpdates.NONE,
+        TracedData.Origin.LOCAL);
   }
 
   /** The serialized size of a delta, without tracing data. */
@@ -87,8 +87,8 @@ public final class PekkoTracing implements Extension {
     return SerializationExtension.get(system).findSerializerFor(delta).toBinary(delta).length;
   }
 
-  SafeCallbacks callbacks() {
-    return callbacks;
+  PekkoErrorGuard guard() {
+    return guard;
   }
 
   Meshspan meshspan() {

@@ -6,7 +6,7 @@ import org.apache.pekko.actor.Extension;
 import org.apache.pekko.actor.ExtensionId;
 import org.apache.pekko.actor.ExtensionIdProvider;
 
-/** The extension by which Pekko starts tracing; registered in this module's reference.conf. */
+/** The Pekko extension that starts tracing. This module's reference.conf registers it. */
 final class PekkoTracingExtension extends AbstractExtensionId<PekkoTracing>
     implements ExtensionIdProvider {
   static final PekkoTracingExtension INSTANCE = new PekkoTracingExtension();
@@ -20,7 +20,7 @@ final class PekkoTracingExtension extends AbstractExtensionId<PekkoTracing>
 
   @Override
   public ExtensionId<? extends Extension> lookup() {
-    return INSTANCE; // Pekko creates another instance by reflection; both must return the same
-    // extension
+    // Pekko creates a second instance by reflection. Both must resolve to the same extension.
+    return INSTANCE;
   }
 }

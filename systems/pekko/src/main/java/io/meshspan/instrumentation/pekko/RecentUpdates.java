@@ -6,48 +6,50 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The latest updates of a value, newest first, at most {@link #MOST}. Joining is commutative,
+ * The latest updates of a value, newest first, at most {@link #MAX_SIZE}. Joining is commutative,
  * associative and idempotent, as a merge must be. Immutable.
  */
-record Causes(List<Cause> newest) {
-  static final int MOST = 16;
-  static final Causes NONE = new Causes(List.of());
+record RecentUpdates(List<UpdateContext> newest) {
+  static final int MAX_SIZE = 16;
+  static final RecentUpdates NONE = new RecentUpdates(List.of());
 
-  Causes {
+  RecentUpdates {
     newest = List.copyOf(newest);
   }
 
-  static Causes of(Collection<Cause> causes) {
-    return causes.isEmpty() ? NONE : newestOf(causes.stream());
+  static RecentUpdates of(Collection<UpdateContext> updates) {
+    return updates.isEmpty() ? NONE : newestOf(updates.stream());
   }
 
-  private static Causes newestOf(Stream<Cause> causes) {
-    return new Causes(causes.distinct().sorted(Cause.NEWEST_FIRST).limit(MOST).toList());
+  private static RecentUpdates newestOf(Stream<UpdateContext> updates) {
+    return new RecentUpdates(
+        updates.distinct().sorted(UpdateContext.NEWEST_FIRST).limit(MAX_SIZE).toList());
   }
 
-  Causes and(Cause cause) {
-    return newestOf(Stream.concat(Stream.of(cause), newest.stream()));
+  RecentUpdates with(UpdateContext update) {
+    return newestOf(Stream.concat(Stream.of(update), newest.stream()));
   }
 
-  Causes join(Causes other) {
+  RecentUpdates join(RecentUpdates other) {
     return newest.equals(other.newest)
         ? this
         : newestOf(Stream.concat(newest.stream(), other.newest.stream()));
   }
 
-  /** The causes that the other one lacks, newest first. */
-  List<Cause> missingFrom(Causes other) {
-    return newest.stream().filter(cause -> !other.hasSeen(cause)).toList();
+  /** Returns the updates that {@code other} lacks, newest first. */
+  List<UpdateContext> missingFrom(RecentUpdates other) {
+    return newest.stream().filter(update -> !other.hasSeen(update)).toList();
   }
 
-  /** A cause that is older than all kept ones was evicted, or arrived too late. */
-  private boolean hasSeen(Cause cause) {
+  /** If the list is full, an older update counts as seen: it was evicted, or arrived too late. */
+  private boolean hasSeen(UpdateContext update) {
     boolean isTooOld =
-        newest.size() == MOST && Cause.NEWEST_FIRST.compare(cause, newest.get(MOST - 1)) > 0;
-    return isTooOld || newest.contains(cause);
+        newest.size() == MAX_SIZE
+            && UpdateContext.NEWEST_FIRST.compare(update, newest.get(MAX_SIZE - 1)) > 0;
+    return isTooOld || newest.contains(update);
   }
 
-  static List<TraceContext> traces(List<Cause> causes) {
-    return causes.stream().map(Cause::trace).toList();
+  static List<TraceContext> traces(List<UpdateContext> updates) {
+    return updates.stream().map(UpdateContext::trace).toList();
   }
 }

@@ -17,9 +17,9 @@ import scala.collection.immutable.Set;
  * 40 bytes each) and converges like the wrapped value. Immutable.
  *
  * <p>It is replicated like the wrapped value: as deltas if supported, and as full state if a
- * replica missed one. A replica without a value takes the first full state without a merge, so that
- * there is no span. A merge is only known to be free of conflicts if one side had no changes of its
- * own.
+ * replica missed one. A replica without a value adopts the first full state without a merge, so no
+ * span is recorded for it. A merge is marked as free of conflicts only if its result equals the
+ * received state.
  *
  * <p>The wrapper is part of the value on the wire and in durable storage. Every node of the cluster
  * must have this module on its class path, and a key must never have held an unwrapped value.
@@ -35,26 +35,29 @@ public final class TracedData<D extends ReplicatedData>
   private final PekkoTracing tracing;
   private final String key; // the key's ID
   private final D data;
-  private final Causes causes;
-  private final Causes ofDelta; // the causes of the value's delta
+  private final RecentUpdates updates;
+  private final RecentUpdates deltaUpdates; // the updates in the value's pending delta
   private final Origin origin;
 
   TracedData(
-      PekkoTracing tracing, String key, D data, Causes causes, Causes ofDelta, Origin origin) {
-    this.ofDelta = ofDelta;
+      PekkoTracing tracing,
+      String key,
+      D data,
+      RecentUpdates updates,
+      RecentUpdates deltaUpdates,
+      Origin origin) {
+    this.deltaUpdates = deltaUpdates;
     this.tracing = tracing;
     this.key = key;
     this.data = data;
-    this.causes = causes;
+    this.updates = updates;
     this.origin = origin;
   }
 
-  /**
-   * Where a value comes from: Pekko also merges local changes, which are not recorded as merges.
-   */
+  /** Where a value comes from. Pekko also merges local changes, which get no merge span. */
   enum Origin {
-    HERE,
-    ARRIVED
+    LOCAL,
+    REMOTE
   }
 
   /**
@@ -77,7 +80,7 @@ public final class TracedData<D extends ReplicatedData>
 
   /**
    * Wraps the change of a {@code Replicator.Update}, which runs later on the replicator's thread,
-   * so that it belongs to the current trace. Changes without effect are not recorded.
+   * so that the change joins the current trace. Changes without effect are not recorded.
    */
   public static <D extends ReplicatedData> UnaryOperator<TracedData<D>> changing(
       UnaryOperator<D> change) {
@@ -86,24 +89,24 @@ public final class TracedData<D extends ReplicatedData>
   }
 
   private TracedData<D> changed(UnaryOperator<D> change, TraceContext cause) {
-    // The result is kept even if it equals the value: it can have a delta, or a loose equals.
+    // Keep a result that equals the old value: it may have a delta, or state that equals ignores.
     D changed = Objects.requireNonNull(change.apply(data), "the change returned null");
-    Causes updated = CrdtSpanRecorder.broadcast(this, changed, cause);
-    Causes added = Causes.of(updated.missingFrom(causes));
-    return new TracedData<>(tracing, key, changed, updated, ofDelta.join(added), Origin.HERE);
+    RecentUpdates updated = CrdtSpanRecorder.broadcast(this, changed, cause);
+    RecentUpdates added = RecentUpdates.of(updated.missingFrom(updates));
+    return new TracedData<>(tracing, key, changed, updated, deltaUpdates.join(added), Origin.LOCAL);
   }
 
   @Override
   public Optional<TracedDelta<D>> deltaData() {
     if (data instanceof DeltaReplicatedData deltas && deltas.delta().isDefined()) {
-      return Optional.of(TracedDelta.of(tracing, key, deltas.delta().get(), ofDelta));
+      return Optional.of(TracedDelta.of(tracing, key, deltas.delta().get(), deltaUpdates));
     }
     return Optional.empty();
   }
 
   @Override
   public TracedData<D> resetDelta() {
-    return new TracedData<>(tracing, key, withoutDelta(data), causes, Causes.NONE, origin);
+    return new TracedData<>(tracing, key, withoutDelta(data), updates, RecentUpdates.NONE, origin);
   }
 
   @SuppressWarnings("unchecked") // resetting the delta keeps the type
@@ -116,11 +119,11 @@ public final class TracedData<D extends ReplicatedData>
   public TracedData<D> mergeData(TracedData<D> that) {
     long startNanos = System.nanoTime();
     D merged = (D) data.merge(that.data);
-    if (that.origin == Origin.HERE) {
-      return joined(merged, that.causes, origin);
+    if (that.origin == Origin.LOCAL) {
+      return joined(merged, that.updates, origin);
     }
-    CrdtSpanRecorder.merged(this, that.causes, Optional.of(that.data), merged, startNanos);
-    return joined(merged, that.causes, Origin.ARRIVED);
+    CrdtSpanRecorder.merged(this, that.updates, Optional.of(that.data), merged, startNanos);
+    return joined(merged, that.updates, Origin.REMOTE);
   }
 
   @Override
@@ -133,12 +136,12 @@ public final class TracedData<D extends ReplicatedData>
     }
     long startNanos = System.nanoTime();
     D merged = (D) deltas.mergeDelta(that.delta());
-    CrdtSpanRecorder.merged(this, that.causes(), Optional.empty(), merged, startNanos);
-    return joined(merged, that.causes(), Origin.ARRIVED);
+    CrdtSpanRecorder.merged(this, that.updates(), Optional.empty(), merged, startNanos);
+    return joined(merged, that.updates(), Origin.REMOTE);
   }
 
-  private TracedData<D> joined(D merged, Causes received, Origin from) {
-    return new TracedData<>(tracing, key, merged, causes.join(received), Causes.NONE, from);
+  private TracedData<D> joined(D merged, RecentUpdates received, Origin from) {
+    return new TracedData<>(tracing, key, merged, updates.join(received), RecentUpdates.NONE, from);
   }
 
   PekkoTracing tracing() {
@@ -149,8 +152,8 @@ public final class TracedData<D extends ReplicatedData>
     return key;
   }
 
-  Causes causes() {
-    return causes;
+  RecentUpdates updates() {
+    return updates;
   }
 
   /** Pekko requires a subclass of Key. */
@@ -183,7 +186,7 @@ public final class TracedData<D extends ReplicatedData>
   }
 
   private TracedData<D> withData(D other) {
-    return new TracedData<>(tracing, key, other, causes, Causes.NONE, origin);
+    return new TracedData<>(tracing, key, other, updates, RecentUpdates.NONE, origin);
   }
 
   @Override

@@ -27,7 +27,7 @@ import scala.util.Try;
  * <pre>
  * byte    version, 1
  * text    key (two bytes of length, modified UTF-8)
- * byte    number of causes, 0 to 16; for each:
+ * byte    number of updates, 0 to 16; for each:
  *   long    time of the update in microseconds since 1970
  *   short   length of the next field
  *   bytes   the trace context's binary encoding
@@ -37,11 +37,11 @@ import scala.util.Try;
  * bytes   the serialized value
  * </pre>
  *
- * An invalid trace context is skipped, and the value is kept. Other invalid input throws the
- * exception by which Pekko drops the message.
+ * An invalid trace context is skipped, and the value is kept. Other invalid input throws {@link
+ * NotSerializableException}, so that Pekko drops the message.
  */
 final class TracedDataFormat {
-  private static final String WHOLE = "1";
+  private static final String FULL_STATE = "1";
   private static final String DELTA = "delta-1";
 
   private final ExtendedActorSystem system;
@@ -51,29 +51,29 @@ final class TracedDataFormat {
   }
 
   static String manifest(Object value) {
-    return value instanceof TracedDelta ? DELTA : WHOLE;
+    return value instanceof TracedDelta ? DELTA : FULL_STATE;
   }
 
   byte[] toBinary(Object value) {
     return value instanceof TracedDelta<?> delta
-        ? toBinary(delta.key(), delta.causes(), delta.delta())
+        ? toBinary(delta.key(), delta.updates(), delta.delta())
         : toBinary((TracedData<?>) value);
   }
 
   private byte[] toBinary(TracedData<?> traced) {
-    return toBinary(traced.key(), traced.causes(), traced.data());
+    return toBinary(traced.key(), traced.updates(), traced.data());
   }
 
-  private byte[] toBinary(String key, Causes causes, ReplicatedData within) {
+  private byte[] toBinary(String key, RecentUpdates updates, ReplicatedData wrapped) {
     // Outside the try block, so that an exception of the value's serializer is passed on unchanged.
-    Serializer serializer = serialization().findSerializerFor(within);
-    String manifest = Serializers.manifestFor(serializer, within);
-    byte[] serialized = serializer.toBinary(within);
+    Serializer serializer = serialization().findSerializerFor(wrapped);
+    String manifest = Serializers.manifestFor(serializer, wrapped);
+    byte[] serialized = serializer.toBinary(wrapped);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(serialized.length + 128);
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       out.writeByte(1);
       out.writeUTF(key);
-      write(causes, out);
+      write(updates, out);
       out.writeInt(serializer.identifier());
       out.writeUTF(manifest);
       out.writeInt(serialized.length);
@@ -84,13 +84,13 @@ final class TracedDataFormat {
     return bytes.toByteArray();
   }
 
-  private static void write(Causes causes, DataOutputStream out) throws IOException {
-    out.writeByte(causes.newest().size());
-    for (Cause cause : causes.newest()) {
+  private static void write(RecentUpdates updates, DataOutputStream out) throws IOException {
+    out.writeByte(updates.newest().size());
+    for (UpdateContext update : updates.newest()) {
       // ChronoUnit.MICROS.between overflows after 292 years, and a peer can send any time.
-      Instant madeAt = cause.madeAt();
-      out.writeLong(madeAt.getEpochSecond() * 1_000_000 + madeAt.getNano() / 1_000);
-      byte[] context = cause.trace().toBytes();
+      Instant time = update.time();
+      out.writeLong(time.getEpochSecond() * 1_000_000 + time.getNano() / 1_000);
+      byte[] context = update.trace().toBytes();
       out.writeShort(context.length);
       out.write(context);
     }
@@ -99,13 +99,13 @@ final class TracedDataFormat {
   Object fromBinary(byte[] bytes, String manifest) throws NotSerializableException {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
       boolean isDelta = DELTA.equals(manifest);
-      if (!(isDelta || WHOLE.equals(manifest)) || in.readByte() != 1) {
+      if (!(isDelta || FULL_STATE.equals(manifest)) || in.readByte() != 1) {
         throw new NotSerializableException("traced data has an unknown version");
       }
       String key = in.readUTF();
-      Causes causes = readCauses(in);
+      RecentUpdates updates = readUpdates(in);
       ReplicatedData data = readData(in);
-      return isDelta ? delta(key, data, causes) : fullState(key, data, causes);
+      return isDelta ? delta(key, data, updates) : fullState(key, data, updates);
     } catch (NotSerializableException e) {
       throw e;
     } catch (IOException | RuntimeException e) {
@@ -113,37 +113,37 @@ final class TracedDataFormat {
     }
   }
 
-  private Object fullState(String key, ReplicatedData data, Causes causes) {
+  private Object fullState(String key, ReplicatedData data, RecentUpdates updates) {
     return new TracedData<>(
-        PekkoTracing.get(system), key, data, causes, Causes.NONE, TracedData.Origin.ARRIVED);
+        PekkoTracing.get(system), key, data, updates, RecentUpdates.NONE, TracedData.Origin.REMOTE);
   }
 
-  private Object delta(String key, ReplicatedData data, Causes causes)
+  private Object delta(String key, ReplicatedData data, RecentUpdates updates)
       throws NotSerializableException {
     if (data instanceof ReplicatedDelta delta) {
-      return TracedDelta.of(PekkoTracing.get(system), key, delta, causes);
+      return TracedDelta.of(PekkoTracing.get(system), key, delta, updates);
     }
     throw new NotSerializableException("a traced delta does not contain a delta");
   }
 
-  private static Causes readCauses(DataInputStream in) throws IOException {
+  private static RecentUpdates readUpdates(DataInputStream in) throws IOException {
     int count = in.readUnsignedByte();
-    List<Cause> causes = new ArrayList<>(count);
+    List<UpdateContext> updates = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
-      Instant madeAt = Instant.EPOCH.plus(in.readLong(), ChronoUnit.MICROS);
+      Instant time = Instant.EPOCH.plus(in.readLong(), ChronoUnit.MICROS);
       TraceContext context = TraceContext.fromBytes(readBytes(in.readUnsignedShort(), in));
       if (context.isPresent()) {
-        causes.add(new Cause(context, madeAt));
+        updates.add(new UpdateContext(context, time));
       }
     }
-    return Causes.of(causes);
+    return RecentUpdates.of(updates);
   }
 
   private ReplicatedData readData(DataInputStream in) throws IOException {
     int serializer = in.readInt();
     String manifest = in.readUTF();
-    byte[] within = readBytes(in.readInt(), in);
-    Try<Object> read = serialization().deserialize(within, serializer, manifest);
+    byte[] wrapped = readBytes(in.readInt(), in);
+    Try<Object> read = serialization().deserialize(wrapped, serializer, manifest);
     if (read.isFailure()) {
       throw failure("traced data contains an invalid value", read.failed().get());
     }

@@ -11,34 +11,36 @@ import org.apache.pekko.cluster.ddata.RequiresCausalDeliveryOfDeltas;
 import scala.collection.immutable.Set;
 
 /**
- * A delta with the updates that caused it. Pekko determines by the type of a delta whether it must
- * be delivered in order: see {@link Ordered}. Immutable.
+ * A delta with the updates that caused it. Pekko decides from a delta's type whether it needs
+ * causal delivery; see {@link Ordered}. Immutable.
  */
 class TracedDelta<D extends ReplicatedData> extends AbstractReplicatedData<TracedDelta<D>>
     implements ReplicatedDelta, ReplicatedDeltaSize, RemovedNodePruning, TracedValue {
   private final PekkoTracing tracing;
   private final String key;
   private final ReplicatedDelta delta;
-  private final Causes causes;
+  private final RecentUpdates updates;
 
-  private TracedDelta(PekkoTracing tracing, String key, ReplicatedDelta delta, Causes causes) {
+  private TracedDelta(
+      PekkoTracing tracing, String key, ReplicatedDelta delta, RecentUpdates updates) {
     this.tracing = tracing;
     this.key = key;
     this.delta = delta;
-    this.causes = causes;
+    this.updates = updates;
   }
 
   static <D extends ReplicatedData> TracedDelta<D> of(
-      PekkoTracing tracing, String key, ReplicatedDelta delta, Causes causes) {
+      PekkoTracing tracing, String key, ReplicatedDelta delta, RecentUpdates updates) {
     return delta instanceof RequiresCausalDeliveryOfDeltas
-        ? new Ordered<>(tracing, key, delta, causes)
-        : new TracedDelta<>(tracing, key, delta, causes);
+        ? new Ordered<>(tracing, key, delta, updates)
+        : new TracedDelta<>(tracing, key, delta, updates);
   }
 
   private static final class Ordered<D extends ReplicatedData> extends TracedDelta<D>
       implements RequiresCausalDeliveryOfDeltas {
-    private Ordered(PekkoTracing tracing, String key, ReplicatedDelta delta, Causes causes) {
-      super(tracing, key, delta, causes);
+    private Ordered(
+        PekkoTracing tracing, String key, ReplicatedDelta delta, RecentUpdates updates) {
+      super(tracing, key, delta, updates);
     }
   }
 
@@ -46,14 +48,19 @@ class TracedDelta<D extends ReplicatedData> extends AbstractReplicatedData<Trace
   @Override
   public TracedDelta<D> mergeData(TracedDelta<D> later) {
     ReplicatedData both = delta.merge(later.delta);
-    return of(tracing, key, (ReplicatedDelta) both, causes.join(later.causes));
+    return of(tracing, key, (ReplicatedDelta) both, updates.join(later.updates));
   }
 
   @Override
   @SuppressWarnings("unchecked") // the zero of a delta has the value's type
   public DeltaReplicatedData zero() {
     return new TracedData<>(
-        tracing, key, (D) delta.zero(), Causes.NONE, Causes.NONE, TracedData.Origin.HERE);
+        tracing,
+        key,
+        (D) delta.zero(),
+        RecentUpdates.NONE,
+        RecentUpdates.NONE,
+        TracedData.Origin.LOCAL);
   }
 
   @Override
@@ -73,13 +80,13 @@ class TracedDelta<D extends ReplicatedData> extends AbstractReplicatedData<Trace
 
   @Override
   public TracedDelta<D> prune(UniqueAddress removed, UniqueAddress collapseInto) {
-    return of(tracing, key, new Pruning<>(delta).prune(removed, collapseInto), causes);
+    return of(tracing, key, new Pruning<>(delta).prune(removed, collapseInto), updates);
   }
 
-  /** Pekko cleans a late delta of a pruned node; a counter would otherwise count it twice. */
+  /** Pekko calls this for a late delta of a pruned node, or a counter would count it twice. */
   @Override
   public TracedDelta<D> pruningCleanup(UniqueAddress removed) {
-    return of(tracing, key, new Pruning<>(delta).pruningCleanup(removed), causes);
+    return of(tracing, key, new Pruning<>(delta).pruningCleanup(removed), updates);
   }
 
   String key() {
@@ -90,8 +97,8 @@ class TracedDelta<D extends ReplicatedData> extends AbstractReplicatedData<Trace
     return delta;
   }
 
-  Causes causes() {
-    return causes;
+  RecentUpdates updates() {
+    return updates;
   }
 
   @Override

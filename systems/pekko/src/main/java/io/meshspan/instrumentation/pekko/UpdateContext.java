@@ -5,15 +5,15 @@ import java.time.Instant;
 import java.util.Comparator;
 
 /**
- * The update that caused a change.
+ * The trace context and the time of one update of a replicated value.
  *
  * @param trace the span of the update
- * @param madeAt its time by the clock of its node, in whole microseconds
+ * @param time by the clock of the updating node, in whole microseconds
  */
-record Cause(TraceContext trace, Instant madeAt) {
-  /** Newest first. The order is the same on every node, so that all keep the same causes. */
-  static final Comparator<Cause> NEWEST_FIRST =
-      Comparator.comparing(Cause::madeAt)
+record UpdateContext(TraceContext trace, Instant time) {
+  /** Newest first. The order is the same on every node, so all nodes keep the same updates. */
+  static final Comparator<UpdateContext> NEWEST_FIRST =
+      Comparator.comparing(UpdateContext::time)
           .reversed()
           .thenComparing(cause -> cause.trace().traceId())
           .thenComparing(cause -> cause.trace().spanId());

@@ -2,14 +2,14 @@ package io.meshspan.instrumentation.pekko;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.instrumentation.pekko.Membership.Change;
-import io.meshspan.instrumentation.pekko.Membership.Kind;
+import io.meshspan.instrumentation.pekko.MembershipView.Change;
+import io.meshspan.instrumentation.pekko.MembershipView.Kind;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-final class MembershipTest {
-  private final Membership<String> membership = new Membership<>();
+final class MembershipViewTest {
+  private final MembershipView<String> membership = new MembershipView<>();
 
   @BeforeEach
   void aMemberHasJoined() {

@@ -10,8 +10,8 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 
-final class SafeCallbacksTest {
-  private final SafeCallbacks callbacks = new SafeCallbacks();
+final class PekkoErrorGuardTest {
+  private final PekkoErrorGuard guard = new PekkoErrorGuard();
 
   /** Throws checked exceptions without declaring them, as Scala does. */
   @SuppressWarnings("unchecked")
@@ -33,8 +33,8 @@ final class SafeCallbacksTest {
     logger.setFilter(record -> !logged.add(record));
     try {
       for (Throwable failure : failures) {
-        callbacks.run(() -> fail(failure));
-        assertThat(callbacks.get(() -> fail(failure), "fallback")).isEqualTo("fallback");
+        guard.run(() -> fail(failure));
+        assertThat(guard.get(() -> fail(failure), "fallback")).isEqualTo("fallback");
       }
     } finally {
       logger.setFilter(null);
@@ -45,14 +45,14 @@ final class SafeCallbacksTest {
 
   @Test
   void anInterruptionIsKept() {
-    callbacks.run(() -> fail(new InterruptedException()));
+    guard.run(() -> fail(new InterruptedException()));
 
     assertThat(Thread.interrupted()).isTrue();
   }
 
   @Test
   void aFailureOfTheJvmIsRethrown() {
-    assertThatThrownBy(() -> callbacks.run(() -> fail(new OutOfMemoryError())))
+    assertThatThrownBy(() -> guard.run(() -> fail(new OutOfMemoryError())))
         .isInstanceOf(OutOfMemoryError.class);
   }
 }

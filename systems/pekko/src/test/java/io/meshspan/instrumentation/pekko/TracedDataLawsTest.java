@@ -22,31 +22,35 @@ import org.junit.jupiter.api.Test;
 final class TracedDataLawsTest {
   @Property
   void mergingCausesObeysTheMergeLaws(
-      @ForAll("causes") Causes a, @ForAll("causes") Causes b, @ForAll("causes") Causes c) {
+      @ForAll("causes") RecentUpdates a,
+      @ForAll("causes") RecentUpdates b,
+      @ForAll("causes") RecentUpdates c) {
     assertThat(a.join(b)).as("commutative").isEqualTo(b.join(a));
     assertThat(a.join(b).join(c)).as("associative").isEqualTo(a.join(b.join(c)));
     assertThat(a.join(a)).as("idempotent").isEqualTo(a);
-    assertThat(a.join(b).newest().size()).isLessThanOrEqualTo(Causes.MOST);
+    assertThat(a.join(b).newest().size()).isLessThanOrEqualTo(RecentUpdates.MAX_SIZE);
   }
 
   @Property
-  void theNewestCausesAreKept(@ForAll("causes") Causes some, @ForAll("cause") Cause one) {
-    Cause latest = new Cause(one.trace(), Instant.ofEpochSecond(100_000));
+  void theNewestCausesAreKept(
+      @ForAll("causes") RecentUpdates some, @ForAll("cause") UpdateContext one) {
+    UpdateContext latest = new UpdateContext(one.trace(), Instant.ofEpochSecond(100_000));
 
-    assertThat(some.and(latest).newest()).startsWith(latest);
-    assertThat(some.and(latest).missingFrom(some)).containsExactly(latest);
+    assertThat(some.with(latest).newest()).startsWith(latest);
+    assertThat(some.with(latest).missingFrom(some)).containsExactly(latest);
   }
 
   @Test
   void droppedCausesDoNotReappear() {
-    Causes held = Causes.NONE;
-    for (long span = 1; span <= Causes.MOST + 9; span++) {
-      held = held.and(new Cause(traceOf(span), Instant.ofEpochSecond(span)));
+    RecentUpdates held = RecentUpdates.NONE;
+    for (long span = 1; span <= RecentUpdates.MAX_SIZE + 9; span++) {
+      held = held.with(new UpdateContext(traceOf(span), Instant.ofEpochSecond(span)));
     }
-    Cause longMerged = new Cause(traceOf(5), Instant.ofEpochSecond(5));
-    Cause latest = new Cause(traceOf(99), Instant.ofEpochSecond(99));
+    UpdateContext longMerged = new UpdateContext(traceOf(5), Instant.ofEpochSecond(5));
+    UpdateContext latest = new UpdateContext(traceOf(99), Instant.ofEpochSecond(99));
 
-    assertThat(Causes.of(List.of(longMerged, latest)).missingFrom(held)).containsExactly(latest);
+    assertThat(RecentUpdates.of(List.of(longMerged, latest)).missingFrom(held))
+        .containsExactly(latest);
   }
 
   @Test
@@ -57,24 +61,27 @@ final class TracedDataLawsTest {
   }
 
   @Provide
-  Arbitrary<Cause> cause() {
+  Arbitrary<UpdateContext> cause() {
     // few different ones, so that some are equal
     return Combinators.combine(
             Arbitraries.longs().between(1, 40), Arbitraries.longs().between(1, 10))
-        .as((span, second) -> new Cause(traceOf(span), Instant.ofEpochSecond(second)));
+        .as((span, second) -> new UpdateContext(traceOf(span), Instant.ofEpochSecond(second)));
   }
 
   @Provide
-  Arbitrary<Causes> causes() {
-    return cause().list().ofMaxSize(30).map(list -> Causes.of(new ArrayList<>(oneEach(list))));
+  Arbitrary<RecentUpdates> causes() {
+    return cause()
+        .list()
+        .ofMaxSize(30)
+        .map(list -> RecentUpdates.of(new ArrayList<>(oneEach(list))));
   }
 
   /** A span has one time only. */
-  private static List<Cause> oneEach(List<Cause> causes) {
-    List<Cause> each = new ArrayList<>();
-    for (Cause cause : causes) {
+  private static List<UpdateContext> oneEach(List<UpdateContext> causes) {
+    List<UpdateContext> each = new ArrayList<>();
+    for (UpdateContext cause : causes) {
       long span = Long.parseLong(cause.trace().spanId(), 16);
-      each.add(new Cause(cause.trace(), Instant.ofEpochSecond(span % 7)));
+      each.add(new UpdateContext(cause.trace(), Instant.ofEpochSecond(span % 7)));
     }
     return each;
   }

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class TracedDataSerializerTest {
   private static final Key<TracedData<GSet<String>>> NAMES = TracedData.key("names");
-  private static final Cause CAUSE =
-      new Cause(TracedDataLawsTest.traceOf(7), Instant.ofEpochSecond(1_700_000_000, 5_000));
+  private static final UpdateContext CAUSE =
+      new UpdateContext(TracedDataLawsTest.traceOf(7), Instant.ofEpochSecond(1_700_000_000, 5_000));
 
   private PekkoCluster.Node node;
   private TracedDataSerializer serializer;
@@ -44,9 +44,9 @@ final class TracedDataSerializerTest {
             node.tracing(),
             NAMES.id(),
             GSet.<String>create().add("one").add("two").resetDelta(),
-            Causes.of(List.of(CAUSE)),
-            Causes.NONE,
-            TracedData.Origin.HERE);
+            RecentUpdates.of(List.of(CAUSE)),
+            RecentUpdates.NONE,
+            TracedData.Origin.LOCAL);
   }
 
   @AfterAll
@@ -65,7 +65,7 @@ final class TracedDataSerializerTest {
     Object read = serializer.fromBinary(serializer.toBinary(traced), serializer.manifest(traced));
 
     assertThat(read).isEqualTo(traced);
-    assertThat(((TracedData<?>) read).causes().newest()).containsExactly(CAUSE);
+    assertThat(((TracedData<?>) read).updates().newest()).containsExactly(CAUSE);
   }
 
   @Test
@@ -75,15 +75,18 @@ final class TracedDataSerializerTest {
             node.tracing(),
             "names",
             ORSet.<String>create().add(node.self(), "one").delta().get(),
-            Causes.of(List.of(CAUSE)));
+            RecentUpdates.of(List.of(CAUSE)));
     TracedDelta<GSet<String>> unordered =
         TracedDelta.of(
-            node.tracing(), "names", GSet.<String>create().add("one").delta().get(), Causes.NONE);
+            node.tracing(),
+            "names",
+            GSet.<String>create().add("one").delta().get(),
+            RecentUpdates.NONE);
 
     assertThat(again(ordered))
         .isEqualTo(ordered)
         .isInstanceOf(RequiresCausalDeliveryOfDeltas.class);
-    assertThat(((TracedDelta<?>) again(ordered)).causes().newest()).containsExactly(CAUSE);
+    assertThat(((TracedDelta<?>) again(ordered)).updates().newest()).containsExactly(CAUSE);
     assertThat(again(unordered))
         .isEqualTo(unordered)
         .isNotInstanceOf(RequiresCausalDeliveryOfDeltas.class);
@@ -102,9 +105,9 @@ final class TracedDataSerializerTest {
             node.tracing(),
             "names",
             traced.data(),
-            traced.causes(),
-            Causes.NONE,
-            TracedData.Origin.ARRIVED);
+            traced.updates(),
+            RecentUpdates.NONE,
+            TracedData.Origin.REMOTE);
 
     assertThat(serializer.toBinary(again)).isEqualTo(serializer.toBinary(traced));
   }
@@ -136,7 +139,7 @@ final class TracedDataSerializerTest {
       TracedData<?> read = readWithCauses(1, 0, new byte[length]);
 
       assertThat(read.data()).isEqualTo(traced.data());
-      assertThat(read.causes().newest()).isEmpty();
+      assertThat(read.updates().newest()).isEmpty();
     }
   }
 
@@ -145,7 +148,7 @@ final class TracedDataSerializerTest {
     TracedData<?> read = readWithCauses(255, 0, CAUSE.trace().toBytes());
 
     assertThat(read.data()).isEqualTo(traced.data());
-    assertThat(read.causes().newest()).hasSize(Causes.MOST);
+    assertThat(read.updates().newest()).hasSize(RecentUpdates.MAX_SIZE);
   }
 
   @Test
@@ -153,7 +156,7 @@ final class TracedDataSerializerTest {
     for (long micros : new long[] {Long.MIN_VALUE, -1, Long.MAX_VALUE}) {
       TracedData<?> read = readWithCauses(1, micros, CAUSE.trace().toBytes());
 
-      assertThat(((TracedData<?>) again(read)).causes()).isEqualTo(read.causes());
+      assertThat(((TracedData<?>) again(read)).updates()).isEqualTo(read.updates());
     }
   }
 

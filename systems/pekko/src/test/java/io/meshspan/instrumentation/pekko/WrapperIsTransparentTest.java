@@ -89,7 +89,12 @@ final class WrapperIsTransparentTest {
 
   private <D extends ReplicatedData> TracedData<D> arrived(D data) {
     return new TracedData<>(
-        node.tracing(), "value", data, Causes.NONE, Causes.NONE, TracedData.Origin.ARRIVED);
+        node.tracing(),
+        "value",
+        data,
+        RecentUpdates.NONE,
+        RecentUpdates.NONE,
+        TracedData.Origin.REMOTE);
   }
 
   @Test
@@ -140,7 +145,7 @@ final class WrapperIsTransparentTest {
     TracedData<GSet<String>> one = changed(GSet.create(), set -> set.add("a"));
     TracedData<GSet<String>> other = changed(GSet.create(), set -> set.add("a"));
 
-    assertThat(one.causes()).isNotEqualTo(other.causes());
+    assertThat(one.updates()).isNotEqualTo(other.updates());
     assertThat(one).isEqualTo(other).hasSameHashCodeAs(other);
     assertThat(one).isNotEqualTo(changed(GSet.<String>create(), set -> set.add("b")));
   }

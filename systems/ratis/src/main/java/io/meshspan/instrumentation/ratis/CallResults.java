@@ -4,16 +4,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 
-/** Passes the outcome of one of Ratis's calls to a callback, without changing it. */
-final class Outcomes {
-  private Outcomes() {}
+/** Passes the result of a call in Ratis to a callback, without changing it. */
+final class CallResults {
+  private CallResults() {}
 
   /**
-   * Calls back once: now, or when the result is a future, on the thread that completes it.
+   * Calls the callback once. For a future, it runs on the thread that completes the future.
    *
    * @param failure null unless the call threw
    */
-  @SuppressWarnings("FutureReturnValueIgnored") // Ratis goes on with its own future
+  @SuppressWarnings("FutureReturnValueIgnored") // Ratis keeps using its own future
   static void report(Object result, Throwable failure, BiConsumer<Object, Throwable> callback) {
     if (failure == null && result instanceof CompletableFuture<?> future) {
       future.whenComplete((value, thrown) -> callback.accept(value, causeOf(thrown)));

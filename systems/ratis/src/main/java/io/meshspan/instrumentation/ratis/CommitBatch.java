@@ -32,7 +32,10 @@ final class CommitBatch {
   }
 
   boolean accepts(long entryTerm, RaftPeerRole entryRole) {
-    return !sealed && term == entryTerm && role == entryRole && causes.size() < Causes.MAX_LINKS;
+    return !sealed
+        && term == entryTerm
+        && role == entryRole
+        && causes.size() < LogEntryLinks.MAX_LINKS;
   }
 
   void begin(long index, TraceContext cause, Replay replay) {
@@ -67,7 +70,7 @@ final class CommitBatch {
     return startedAt.isBefore(time);
   }
 
-  void record(Member member, OptionalDouble flushSeconds) {
+  void record(GroupMember member, OptionalDouble flushSeconds) {
     CommitEntriesSpan span =
         member
             .spans()
@@ -92,9 +95,9 @@ final class CommitBatch {
 
   /** The origin of an applied entry. */
   enum Replay {
-    /** It was in this server's log at its start. */
+    /** The entry was in this server's log when the server started. */
     FROM_OWN_LOG,
-    /** It arrived later, or its origin is unknown. */
+    /** The entry arrived later, or its origin is unknown. */
     UNKNOWN
   }
 }

@@ -10,18 +10,18 @@ import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 /**
  * Records applied entries as {@code raft.commit} spans. Entries are combined until the server has
  * applied all committed ones; the span links to the write of each. Every entry is in exactly one
- * span. A span is recorded when its last entry has been applied, without blocking. Thread-safe.
+ * span. A span ends when its last entry is applied. Thread-safe and non-blocking.
  */
 final class CommitRecorder {
   /** The maximum age of a batch, which is then recorded even if entries are still being applied. */
   private static final Duration MAX_AGE = Duration.ofSeconds(10);
 
-  private final Member member;
+  private final GroupMember member;
   private final FlushTimer flushes;
   private final List<CommitBatch> unfinished = new ArrayList<>(); // guarded by this
   private CommitBatch current; // guarded by this
 
-  CommitRecorder(Member member, FlushTimer flushes) {
+  CommitRecorder(GroupMember member, FlushTimer flushes) {
     this.member = member;
     this.flushes = flushes;
   }
@@ -55,7 +55,7 @@ final class CommitRecorder {
     record(complete);
   }
 
-  /** All committed entries have been passed to the application: ends the batch. */
+  /** Ends the current batch, once the application has been given all committed entries. */
   void caughtUp() {
     List<CommitBatch> complete;
     synchronized (this) {
@@ -102,7 +102,7 @@ final class CommitRecorder {
     return complete;
   }
 
-  /** Without the lock, since an exporter may be slow. */
+  /** Called without the lock, because an exporter may be slow. */
   private void record(List<CommitBatch> batches) {
     for (CommitBatch batch : batches) {
       batch.record(member, flushes.take());

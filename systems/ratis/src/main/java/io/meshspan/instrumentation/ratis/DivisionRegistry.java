@@ -11,45 +11,45 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
 
 /**
- * The traced divisions of one or more servers. While there are any, a daemon thread looks for
- * overdue spans five times per second, and every few milliseconds during an election or a measured
- * flush: Ratis reports neither a lost election nor the end of a flush. Thread-safe.
+ * The traced divisions of one or more servers. While there are any, a daemon thread ends overdue
+ * spans five times per second. During an election or a measured flush it also polls every few
+ * milliseconds, because Ratis reports neither a lost election nor the end of a flush. Thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the tasks handle their exceptions
-final class Divisions {
+final class DivisionRegistry {
   private static final long SWEEP_MILLIS = 200;
   private static final long POLL_MILLIS = 3;
 
   private final Meshspan meshspan;
-  private final SafeCallbacks callbacks;
+  private final RatisErrorGuard guard;
   private final String threadName;
   private final Map<RaftGroupMemberId, DivisionTracing> byId = new ConcurrentHashMap<>();
   private final Set<DivisionTracing> polled = ConcurrentHashMap.newKeySet();
   private ScheduledThreadPoolExecutor executor; // null without divisions; guarded by this
 
-  Divisions(Meshspan meshspan, SafeCallbacks callbacks, String threadName) {
+  DivisionRegistry(Meshspan meshspan, RatisErrorGuard guard, String threadName) {
     this.meshspan = meshspan;
-    this.callbacks = callbacks;
+    this.guard = guard;
     this.threadName = threadName;
   }
 
   /** Starts to trace a division, unless it is traced already. */
   synchronized DivisionTracing open(RaftServer.Division division, String nodeId) {
     RaftGroupMemberId id = division.getMemberId();
-    DivisionTracing known = byId.get(id);
-    if (known != null && known.division().equals(division)) {
-      return known;
+    DivisionTracing existing = byId.get(id);
+    if (existing != null && existing.division().equals(division)) {
+      return existing;
     }
-    Member member = new Member(meshspan, nodeId, Member.name(id.getGroupId()));
-    DivisionTracing tracing = new DivisionTracing(member, division, callbacks, this::startPolling);
+    GroupMember member = new GroupMember(meshspan, nodeId, GroupMember.groupIdOf(id.getGroupId()));
+    DivisionTracing tracing = new DivisionTracing(member, division, guard, this::startPolling);
     byId.put(id, tracing);
-    if (known != null) { // of a server that was replaced
-      known.closed();
+    if (existing != null) { // the server was replaced
+      existing.closed();
     }
     if (executor == null) {
       executor = new ScheduledThreadPoolExecutor(1, this::newThread);
       executor.scheduleWithFixedDelay(
-          () -> callbacks.run(this::sweep), SWEEP_MILLIS, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
+          () -> guard.run(this::sweep), SWEEP_MILLIS, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
     }
     return tracing;
   }
@@ -95,7 +95,7 @@ final class Divisions {
   }
 
   private void poll(DivisionTracing tracing) {
-    if (polled.remove(tracing) && callbacks.get(tracing::poll, false)) {
+    if (polled.remove(tracing) && guard.get(tracing::poll, false)) {
       startPolling(tracing);
     }
   }

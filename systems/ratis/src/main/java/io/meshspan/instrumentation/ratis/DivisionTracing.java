@@ -17,38 +17,40 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * Traces one server's member of a Raft group, which Ratis calls a division. The library's wrappers
- * and the agent's hooks both report to this class. It only reads from Ratis, and never throws into
- * it or blocks. Thread-safe.
+ * Traces one division, which is Ratis's term for a server's membership in one Raft group. The
+ * library's wrappers and the agent's hooks both report to this class. It only reads from Ratis, and
+ * never throws into it or blocks. Thread-safe.
  */
 final class DivisionTracing {
   private static final long UNKNOWN = Long.MIN_VALUE;
 
-  private final Member member;
+  private final GroupMember member;
   private final RaftServer.Division division;
-  private final SafeCallbacks callbacks;
+  private final RatisErrorGuard guard;
   private final Consumer<DivisionTracing> polling;
   private final FlushTimer flushes = new FlushTimer();
   private final CommitRecorder commits;
   private final ElectionRecorder elections;
-  private final Followers followers;
+  private final FollowerReplications followers;
   private final AtomicLong lastIndexAtStart = new AtomicLong(UNKNOWN);
 
   /**
-   * @param polling starts frequent calls of {@link #poll}
+   * Creates the tracing of a division.
+   *
+   * @param polling called to schedule frequent calls of {@link #poll}
    */
   DivisionTracing(
-      Member member,
+      GroupMember member,
       RaftServer.Division division,
-      SafeCallbacks callbacks,
+      RatisErrorGuard guard,
       Consumer<DivisionTracing> polling) {
     this.member = member;
     this.division = division;
-    this.callbacks = callbacks;
+    this.guard = guard;
     this.polling = polling;
     this.commits = new CommitRecorder(member, flushes);
     this.elections = new ElectionRecorder(member);
-    this.followers = new Followers(member, division);
+    this.followers = new FollowerReplications(member, division);
   }
 
   RaftServer.Division division() {
@@ -57,7 +59,7 @@ final class DivisionTracing {
 
   // --- elections
 
-  /** This server is about to ask for a vote. Returns the callback for the response. */
+  /** Called before this server sends a vote request. Returns the callback for the response. */
   BiConsumer<Object, Throwable> requestingVote(RequestVoteRequestProto request) {
     voteRequested(request);
     return (response, failure) -> {
@@ -68,7 +70,7 @@ final class DivisionTracing {
   }
 
   private void voteRequested(RequestVoteRequestProto request) {
-    callbacks.run(
+    guard.run(
         () -> {
           RaftRpcRequestProto rpc = request.getServerRequest();
           String candidate = rpc.getRequestorId().toStringUtf8();
@@ -83,7 +85,7 @@ final class DivisionTracing {
   }
 
   private void voteReceived(RequestVoteRequestProto request, RequestVoteReplyProto reply) {
-    callbacks.run(
+    guard.run(
         () -> {
           String peer = request.getServerRequest().getReplyId().toStringUtf8();
           ElectionRecorder.Vote vote =
@@ -98,50 +100,50 @@ final class DivisionTracing {
         });
   }
 
-  /** The caller holds the division's lock, so that the term is the one that it has won. */
+  /** The caller must hold the division's lock, so that the current term is the one that was won. */
   void becameLeader() {
-    entriesMayArrive();
-    callbacks.run(
+    markEndOfReplay();
+    guard.run(
         () -> elections.won(division.getId().toString(), division.getInfo().getCurrentTerm()));
   }
 
   /** Records the end of an election that Ratis has finished. */
-  void settleElection() {
+  void endElectionIfDecided() {
     if (elections.isOpen()) {
-      callbacks.run(() -> elections.settle(division.getInfo()));
+      guard.run(() -> elections.endIfDecided(division.getInfo()));
     }
   }
 
   // --- replication
 
-  /** The leader is about to send a request with entries. */
+  /** Called before the leader sends a request with entries. */
   void sending(AppendEntriesRequestProto request) {
-    callbacks.run(() -> followers.sending(request));
+    guard.run(() -> followers.sending(request));
   }
 
   void responseReceived(AppendEntriesReplyProto reply) {
-    callbacks.run(() -> followers.responseReceived(reply));
+    guard.run(() -> followers.responseReceived(reply));
   }
 
-  /** A follower has a higher term. */
+  /** Called when a follower responds with a higher term. */
   void deposedBy(RaftPeerId follower) {
-    callbacks.run(() -> followers.deposedBy(follower));
+    guard.run(() -> followers.deposedBy(follower));
   }
 
-  /** A follower has received a request with entries. Returns the callback for its response. */
+  /** Called when this follower receives entries. Returns the callback for its response. */
   BiConsumer<Object, Throwable> receiving(AppendEntriesRequestProto request) {
-    entriesMayArrive();
-    return callbacks.get(
+    markEndOfReplay();
+    return guard.get(
         () -> {
-          LogReplicationSpan span = Replication.start(member, SpanKind.SERVER, request);
-          return (response, failure) -> callbacks.run(() -> answered(span, response, failure));
+          LogReplicationSpan span = ReplicationRecorder.start(member, SpanKind.SERVER, request);
+          return (response, failure) -> guard.run(() -> endWithResponse(span, response, failure));
         },
         (result, failure) -> {});
   }
 
-  private static void answered(LogReplicationSpan span, Object response, Throwable failure) {
+  private static void endWithResponse(LogReplicationSpan span, Object response, Throwable failure) {
     if (response instanceof AppendEntriesReplyProto reply) {
-      span.outcome(Replication.outcomeOf(reply));
+      span.outcome(ReplicationRecorder.outcomeOf(reply));
     } else if (failure != null) {
       span.failed(failure);
     }
@@ -150,25 +152,25 @@ final class DivisionTracing {
 
   // --- commits
 
-  /** The application is about to apply an entry. Returns the callback for its result. */
+  /** Called before the application applies an entry. Returns the callback for the result. */
   BiConsumer<Object, Throwable> applying(LogEntryProto entry, ReplayDetection detection) {
-    return callbacks.get(
+    return guard.get(
         () -> {
           CommitBatch batch =
               commits.begin(
                   entry.getTerm(),
                   entry.getIndex(),
                   division.getInfo().getCurrentRole(),
-                  Causes.of(entry),
+                  LogEntryLinks.of(entry),
                   replay(entry.getIndex(), detection));
-          return (result, failure) -> callbacks.run(() -> commits.ended(batch, failure));
+          return (result, failure) -> guard.run(() -> commits.ended(batch, failure));
         },
         (result, failure) -> {});
   }
 
-  /** Entries up to this index have been passed to the application. */
+  /** Called when all entries up to this index have been passed to the application. */
   void appliedUpTo(long index) {
-    callbacks.run(
+    guard.run(
         () -> {
           if (division.getRaftLog().getLastCommittedIndex() <= index) {
             commits.caughtUp();
@@ -177,12 +179,12 @@ final class DivisionTracing {
   }
 
   /**
-   * New entries may arrive from now on, so that the log's current end is that of the server's
-   * start. Only the first call after the log was opened has an effect.
+   * Remembers the log's last index before new entries can arrive. Entries up to it count as
+   * replayed. Only the first call after the log was opened has an effect.
    */
-  void entriesMayArrive() {
+  void markEndOfReplay() {
     if (lastIndexAtStart.get() == UNKNOWN) {
-      callbacks.run(
+      guard.run(
           () ->
               log()
                   .ifPresent(
@@ -192,13 +194,13 @@ final class DivisionTracing {
 
   private CommitBatch.Replay replay(long index, ReplayDetection detection) {
     long last = lastIndexAtStart.get();
-    // Before new entries can arrive, all applied ones are old.
-    boolean isOld = detection == ReplayDetection.ON && (last == UNKNOWN || index <= last);
-    return isOld ? CommitBatch.Replay.FROM_OWN_LOG : CommitBatch.Replay.UNKNOWN;
+    // Until new entries can arrive, every applied entry is a replay.
+    boolean isReplayed = detection == ReplayDetection.ON && (last == UNKNOWN || index <= last);
+    return isReplayed ? CommitBatch.Replay.FROM_OWN_LOG : CommitBatch.Replay.UNKNOWN;
   }
 
   void flushStarted(long index) {
-    callbacks.run(
+    guard.run(
         () -> {
           if (flushes.start(index, System.nanoTime())) {
             polling.accept(this);
@@ -206,11 +208,11 @@ final class DivisionTracing {
         });
   }
 
-  // --- what Ratis does not report
+  // --- polling, for events that Ratis does not report
 
   /** Returns whether an election or a measured flush is still running. */
   boolean poll() {
-    settleElection();
+    endElectionIfDecided();
     if (flushes.isRunning()) {
       try {
         RaftLog log = division.getRaftLog();
@@ -224,17 +226,17 @@ final class DivisionTracing {
 
   /** Ends overdue spans. */
   void sweep() {
-    callbacks.run(commits::sweep);
-    callbacks.run(followers::sweep);
-    settleElection();
+    guard.run(commits::sweep);
+    guard.run(followers::sweep);
+    endElectionIfDecided();
   }
 
   /** Ends all spans. */
   void closed() {
     flushes.cancel();
-    callbacks.run(commits::caughtUp);
-    callbacks.run(followers::stopped);
-    callbacks.run(elections::abandoned);
+    guard.run(commits::caughtUp);
+    guard.run(followers::stopped);
+    guard.run(elections::abandoned);
   }
 
   /** Empty until Ratis has opened the log. */
@@ -246,7 +248,7 @@ final class DivisionTracing {
     }
   }
 
-  /** Whether replication is traced, too, which is needed to tell old entries from new ones. */
+  /** Whether replayed entries can be told from new ones. That requires a traced transport. */
   enum ReplayDetection {
     ON,
     OFF

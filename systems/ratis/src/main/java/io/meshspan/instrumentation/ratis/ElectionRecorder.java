@@ -10,19 +10,19 @@ import org.apache.ratis.server.DivisionInfo;
 
 /**
  * Records the elections in which this server is a candidate as {@code raft.leader_election} spans,
- * from its first vote request in a term to the end of its candidacy, and the pre-votes before them.
- * Ratis sends each request on a thread of its own, so requests may be reported late. Thread-safe;
- * at most one election is open.
+ * and the pre-votes before them. A span lasts from the first vote request in a term to the end of
+ * the candidacy. Ratis sends each request on a thread of its own, so requests may be reported late.
+ * Thread-safe; at most one election is open.
  */
 final class ElectionRecorder {
-  private final Member member;
+  private final GroupMember member;
   private final PreVoteRecorder preVotes; // guarded by this
   private final Set<String> granted = new HashSet<>(); // guarded by this
   private volatile LeaderElectionSpan span; // null if none is open; written under this
   private long term = -1; // of the latest election; guarded by this
   private Instant steppedDownAt; // null while a candidate; guarded by this
 
-  ElectionRecorder(Member member) {
+  ElectionRecorder(GroupMember member) {
     this.member = member;
     this.preVotes = new PreVoteRecorder(member);
   }
@@ -31,16 +31,16 @@ final class ElectionRecorder {
     return span != null || preVotes.isOpen();
   }
 
-  /** A vote request of this server. The first one in a term starts the election. */
+  /** Called for each vote request of this server. The first one in a term starts the election. */
   synchronized void voteRequested(String candidate, long electionTerm) {
     if (electionTerm > term) {
-      end(ElectionOutcome.TIMED_OUT); // a new term without a winner in the last one
+      end(ElectionOutcome.TIMED_OUT); // the previous term had no winner
       preVotes.passed();
       start(candidate, electionTerm);
     }
   }
 
-  /** A pre-vote request: this server is still a candidate, so the election had no winner. */
+  /** Called for each pre-vote request. An election that is still open then had no winner. */
   synchronized void preVoteRequested(String candidate, String peer, long currentTerm) {
     if (currentTerm >= term) {
       end(ElectionOutcome.TIMED_OUT);
@@ -48,34 +48,34 @@ final class ElectionRecorder {
     }
   }
 
-  synchronized void preVoteReceived(String peer, Vote vote, long currentTerm, long peersTerm) {
-    preVotes.received(peer, vote, currentTerm, peersTerm);
+  synchronized void preVoteReceived(String peer, Vote vote, long currentTerm, long peerTerm) {
+    preVotes.received(peer, vote, currentTerm, peerTerm);
   }
 
-  synchronized void voteReceived(String peer, Vote vote, long electionTerm, long peersTerm) {
+  synchronized void voteReceived(String peer, Vote vote, long electionTerm, long peerTerm) {
     if (span == null || term != electionTerm) {
       return; // a late response to a finished election
     }
     if (vote == Vote.GRANTED) {
       granted.add(peer);
     }
-    span.vote(peer, vote == Vote.GRANTED, peersTerm);
-    if (peersTerm > electionTerm) {
+    span.vote(peer, vote == Vote.GRANTED, peerTerm);
+    if (peerTerm > electionTerm) {
       end(ElectionOutcome.LOST);
     }
   }
 
   /**
-   * This server leads the term. If none of its vote requests was seen, as in a group of one, the
-   * election is recorded without duration and votes.
+   * Called when this server becomes the leader of a term. If none of its vote requests was seen, as
+   * in a group of one, the election is recorded without duration and votes.
    */
-  synchronized void won(String candidate, long leadersTerm) {
-    if (leadersTerm > term) {
+  synchronized void won(String candidate, long leaderTerm) {
+    if (leaderTerm > term) {
       end(ElectionOutcome.TIMED_OUT);
-      start(candidate, leadersTerm);
+      start(candidate, leaderTerm);
       span.outcome(ElectionOutcome.WON).close();
       span = null;
-    } else if (leadersTerm == term) {
+    } else if (leaderTerm == term) {
       end(ElectionOutcome.WON);
     }
   }
@@ -85,7 +85,7 @@ final class ElectionRecorder {
    * candidate has lost once it knows another leader or a higher term. Until then, the election may
    * have no winner.
    */
-  synchronized void settle(DivisionInfo info) {
+  synchronized void endIfDecided(DivisionInfo info) {
     RaftPeerRole role = info.getCurrentRole();
     if (role == RaftPeerRole.CANDIDATE) {
       return;
@@ -108,7 +108,7 @@ final class ElectionRecorder {
     }
   }
 
-  /** The server stops, and the outcome is unknown. */
+  /** Called when the server stops. Ends open spans, whose outcome is unknown. */
   synchronized void abandoned() {
     preVotes.abandoned();
     end(null);

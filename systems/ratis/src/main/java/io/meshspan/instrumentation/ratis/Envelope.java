@@ -40,7 +40,7 @@ record Envelope(TraceContext cause, ByteString payload) {
     return of(content).payload;
   }
 
-  /** The request that wrote an entry; absent without an envelope. */
+  /** Returns the trace context in an entry; absent without an envelope. */
   static TraceContext causeOf(LogEntryProto entry) {
     return entry.hasStateMachineLogEntry()
         ? of(entry.getStateMachineLogEntry().getLogData()).cause
@@ -48,10 +48,11 @@ record Envelope(TraceContext cause, ByteString payload) {
   }
 
   /**
-   * The request that sent one of Ratis's own messages, which wrapped and received ones are. An
-   * application's class is not asked, since it may serialize its content at each call.
+   * Returns the trace context in a message of one of Ratis's own classes, as wrapped and received
+   * messages are. Messages of an application's class are not read, because their {@code
+   * getContent()} may serialize at each call.
    */
-  static TraceContext causeOfPlain(Message message) {
+  static TraceContext causeOfRatisMessage(Message message) {
     return message != null && message.getClass().getName().startsWith(Message.class.getName())
         ? of(message.getContent()).cause
         : TraceContext.none();
@@ -79,7 +80,7 @@ record Envelope(TraceContext cause, ByteString payload) {
     if (message == null || !of(message.getContent()).isPresent()) {
       return request;
     }
-    // Field by field, since only Ratis 3.3 can copy a request.
+    // Copied field by field, because only Ratis 3.3 can copy a request.
     RaftClientRequest.Builder copy = RaftClientRequest.newBuilder();
     return (request.isToLeader()
             ? copy.setLeaderId(request.getServerId())

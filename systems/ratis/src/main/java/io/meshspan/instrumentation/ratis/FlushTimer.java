@@ -5,10 +5,10 @@ import java.util.OptionalDouble;
 
 /**
  * Measures a sample of the flushes of a server's log. Ratis announces the start of a flush, but not
- * its end, so that is polled. Thread-safe.
+ * its end, so the end is found by polling. Thread-safe.
  */
 final class FlushTimer {
-  /** Limits the polling. */
+  /** The minimum time between two measured flushes, which limits the cost of polling. */
   private static final long MIN_INTERVAL_NANOS = Duration.ofMillis(250).toNanos();
 
   private static final long NONE = -1;
@@ -31,7 +31,7 @@ final class FlushTimer {
     return index != NONE;
   }
 
-  /** Reports the state of the log. A truncated entry is not measured. */
+  /** Ends the measurement if the entry is flushed, or cancels it if the entry was truncated. */
   synchronized void observe(long flushIndex, long nextIndex, long nowNanos) {
     if (isRunning() && flushIndex >= index) {
       seconds = OptionalDouble.of((nowNanos - startNanos) / 1e9);

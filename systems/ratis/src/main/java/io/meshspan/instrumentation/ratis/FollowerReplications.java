@@ -14,13 +14,13 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.TimeDuration;
 
-/** A leader's replications, one for each follower. Thread-safe. */
-final class Followers {
-  private final Member member;
+/** A leader's {@link ReplicationRecorder}s, one for each follower. Thread-safe. */
+final class FollowerReplications {
+  private final GroupMember member;
   private final RaftServer.Division division;
   private final Map<ByteString, Follower> byId = new ConcurrentHashMap<>();
 
-  Followers(Member member, RaftServer.Division division) {
+  FollowerReplications(GroupMember member, RaftServer.Division division) {
     this.member = member;
     this.division = division;
   }
@@ -29,10 +29,10 @@ final class Followers {
     ByteString id = request.getServerRequest().getReplyId();
     Follower follower = byId.get(id);
     if (follower == null || follower.replication.term() != request.getLeaderTerm()) {
-      follower = new Follower(new Replication(member, request.getLeaderTerm(), timeout()));
-      Follower ofEarlierTerm = byId.put(id, follower);
-      if (ofEarlierTerm != null) {
-        ofEarlierTerm.replication.stopped();
+      follower = new Follower(new ReplicationRecorder(member, request.getLeaderTerm(), timeout()));
+      Follower previous = byId.put(id, follower);
+      if (previous != null) {
+        previous.replication.stopped();
       }
     }
     follower.replication.sending(request);
@@ -53,8 +53,8 @@ final class Followers {
   }
 
   /**
-   * Ends overdue requests. A follower is only unreachable while it is in the group and this server
-   * leads.
+   * Ends overdue requests. A follower is reported as unreachable only while it is in the group and
+   * this server leads.
    */
   void sweep() {
     DivisionInfo info = division.getInfo();
@@ -101,10 +101,10 @@ final class Followers {
   }
 
   private static final class Follower {
-    private final Replication replication;
+    private final ReplicationRecorder replication;
     private boolean wasInGroup; // only used by the sweeping thread
 
-    private Follower(Replication replication) {
+    private Follower(ReplicationRecorder replication) {
       this.replication = replication;
     }
   }

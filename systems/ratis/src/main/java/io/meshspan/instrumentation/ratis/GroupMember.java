@@ -5,18 +5,18 @@ import io.meshspan.api.raft.RaftSpans;
 import org.apache.ratis.protocol.RaftGroupId;
 
 /**
- * A server's member of one Raft group, as its spans name it.
+ * Identifies a server's membership in one Raft group, and starts its spans.
  *
  * @param nodeId the value of {@code mesh.node.id}
  * @param groupId the value of {@code raft.group.id}
  */
-record Member(Meshspan meshspan, String nodeId, String groupId) {
-  /** The whole UUID. Ratis prints only its last 12 digits, which groups often share. */
-  static String name(RaftGroupId group) {
+record GroupMember(Meshspan meshspan, String nodeId, String groupId) {
+  /** Returns the whole UUID. Ratis prints only its last 12 digits, which groups often share. */
+  static String groupIdOf(RaftGroupId group) {
     return group.getUuid().toString();
   }
 
-  /** Spans that are traces of their own, and never current on Ratis's threads. */
+  /** Starts root spans that never become current on Ratis's threads. */
   RaftSpans spans() {
     return meshspan.raft().root().detached();
   }

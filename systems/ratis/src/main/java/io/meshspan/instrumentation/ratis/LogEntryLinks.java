@@ -12,17 +12,18 @@ import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * The links between the spans of a client, a leader and its followers. They are aliases of what
- * Ratis stores or sends anyway, so tracing adds no byte to the log or to a request.
+ * Creates the links between the spans of a client, a leader and its followers. The links are
+ * aliases derived from ids that Ratis already stores or sends, so tracing adds no bytes to the log
+ * or to requests.
  */
-final class Causes {
+final class LogEntryLinks {
   /** The number of links that OpenTelemetry's SDK keeps per span. */
   static final int MAX_LINKS = 128;
 
-  private Causes() {}
+  private LogEntryLinks() {}
 
   /**
-   * The alias of a write. Ratis keeps both IDs over retries, and stores them in the entry for its
+   * The alias of a write. Ratis keeps both IDs across retries, and stores them in the entry for its
    * retry cache. The key is the client ID's 16 bytes, then the call ID's 8 in big-endian order.
    */
   static SpanAlias write(ByteString clientId, long callId) {
@@ -37,7 +38,7 @@ final class Causes {
   static SpanAlias replication(AppendEntriesRequestProto request) {
     RaftRpcRequestProto rpc = request.getServerRequest();
     ByteString group = rpc.getRaftGroupId().getId();
-    // Call IDs start again with each appender, hence the term and the index.
+    // Each appender restarts its call IDs, so the key also has the term and the index.
     return SpanAlias.of(
         ByteBuffer.allocate(group.size() + 3 * Long.BYTES + rpc.getReplyId().size())
             .put(group.asReadOnlyByteBuffer())
@@ -48,7 +49,7 @@ final class Causes {
             .array());
   }
 
-  /** The link to the write of an entry; absent for Ratis's own entries. */
+  /** Returns the link to the write that created an entry; absent for Ratis's own entries. */
   static TraceContext of(LogEntryProto entry) {
     if (!entry.hasStateMachineLogEntry()) {
       return TraceContext.none();
@@ -62,18 +63,18 @@ final class Causes {
   }
 
   /**
-   * The links of a replication's span: the given one, then the writes of the first entries. The
-   * backend reads only the first link to find a span's sender.
+   * Returns the links of a replication span: {@code first}, then the writes of the first entries.
+   * The backend reads only the first link to find a span's sender.
    */
   static List<TraceContext> of(TraceContext first, AppendEntriesRequestProto request) {
-    List<TraceContext> causes = new ArrayList<>();
-    causes.add(first);
-    for (int i = 0; i < request.getEntriesCount() && causes.size() < MAX_LINKS; i++) {
+    List<TraceContext> links = new ArrayList<>();
+    links.add(first);
+    for (int i = 0; i < request.getEntriesCount() && links.size() < MAX_LINKS; i++) {
       TraceContext cause = of(request.getEntries(i));
       if (cause.isPresent()) {
-        causes.add(cause);
+        links.add(cause);
       }
     }
-    return causes;
+    return links;
   }
 }

@@ -12,20 +12,20 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Forwards all calls to one of Ratis's objects, and reports some of them. A dynamic proxy, since
- * the interfaces differ between versions and transports.
+ * Forwards all calls to an object of Ratis, and reports some of them to a listener. It is a dynamic
+ * proxy because the interfaces differ between versions and transports.
  */
-final class CallObserver implements InvocationHandler {
+final class ObservingProxy implements InvocationHandler {
   private final Object target;
   private final Listener listener;
 
-  private CallObserver(Object target, Listener listener) {
+  private ObservingProxy(Object target, Listener listener) {
     this.target = target;
     this.listener = listener;
   }
 
   /** Returns a proxy with all public interfaces of the target. */
-  static <T> T observed(Class<T> type, T target, Listener listener) {
+  static <T> T create(Class<T> type, T target, Listener listener) {
     Set<Class<?>> interfaces = new LinkedHashSet<>(List.of(type));
     for (Class<?> each = target.getClass(); each != null; each = each.getSuperclass()) {
       Arrays.stream(each.getInterfaces())
@@ -36,14 +36,14 @@ final class CallObserver implements InvocationHandler {
         Proxy.newProxyInstance(
             target.getClass().getClassLoader(),
             interfaces.toArray(Class<?>[]::new),
-            new CallObserver(target, listener)));
+            new ObservingProxy(target, listener)));
   }
 
-  /** The object behind a proxy of this class; any other object itself. */
+  /** Returns the target of a proxy of this class. Any other object is returned as it is. */
   static Object targetOf(Object object) {
     return object != null
             && Proxy.isProxyClass(object.getClass())
-            && Proxy.getInvocationHandler(object) instanceof CallObserver observer
+            && Proxy.getInvocationHandler(object) instanceof ObservingProxy observer
         ? observer.target
         : object;
   }
@@ -65,7 +65,7 @@ final class CallObserver implements InvocationHandler {
       throw failure;
     } finally {
       if (callback != null) {
-        Outcomes.report(result, failure, callback);
+        CallResults.report(result, failure, callback);
       }
     }
   }

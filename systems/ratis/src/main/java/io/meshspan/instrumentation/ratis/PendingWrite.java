@@ -10,40 +10,42 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
 
 /**
- * A write of a traced request, recorded as {@code raft.write} when it ends: only then are its IDs
- * sure to be known. The span declares the alias to which the entry's replications and commits link.
+ * A write in a traced request. It is recorded as {@code raft.write} when it ends, because its IDs
+ * may be unknown until then. The span declares the alias that the entry's replication and commit
+ * spans link to.
  */
-final class Write {
+final class PendingWrite {
   private final Meshspan meshspan;
-  private final SafeCallbacks callbacks;
+  private final RatisErrorGuard guard;
   private final TraceContext request;
   private final RaftGroupId groupId;
   private final Instant startedAt = Instant.now();
   private volatile SpanAlias alias; // null until the IDs are known
 
-  Write(Meshspan meshspan, SafeCallbacks callbacks, TraceContext request, RaftGroupId groupId) {
+  PendingWrite(
+      Meshspan meshspan, RatisErrorGuard guard, TraceContext request, RaftGroupId groupId) {
     this.meshspan = meshspan;
-    this.callbacks = callbacks;
+    this.guard = guard;
     this.request = request;
     this.groupId = groupId;
   }
 
-  /** Without this call, a write that gets no reply does not lead to its entry. */
+  /** Sets the IDs early, so that a write without a reply is still linked to its entry. */
   void identify(ClientId clientId, long callId) {
-    alias = Causes.write(clientId.toByteString(), callId);
+    alias = LogEntryLinks.write(clientId.toByteString(), callId);
   }
 
   /**
-   * Records the write, once it has ended.
+   * Records the write when its result is complete.
    *
    * @param result a reply, or the future of one
    * @param failure null unless the call threw
    */
   void sent(Object result, Throwable failure) {
-    callbacks.run(
+    guard.run(
         () ->
-            Outcomes.report(
-                result, failure, (reply, thrown) -> callbacks.run(() -> record(reply, thrown))));
+            CallResults.report(
+                result, failure, (reply, thrown) -> guard.run(() -> record(reply, thrown))));
   }
 
   private void record(Object result, Throwable thrown) {
@@ -59,7 +61,7 @@ final class Write {
             .startedAt(startedAt)
             .linkedTo(alias == null ? TraceContext.none() : alias.declaration())
             .write()
-            .groupId(Member.name(groupId));
+            .groupId(GroupMember.groupIdOf(groupId));
     Throwable failure = reply == null ? thrown : reply.getException();
     if (failure != null) {
       span.failed(failure);

@@ -11,14 +11,14 @@ import java.util.Set;
  * {@link ElectionRecorder}.
  */
 final class PreVoteRecorder {
-  private final Member member;
-  private final Set<String> asked = new HashSet<>();
+  private final GroupMember member;
+  private final Set<String> requestedPeers = new HashSet<>();
   private volatile PreVoteSpan span; // null if none is open
   private long term;
   private int granted;
-  private boolean wasRefused;
+  private boolean wasRejected;
 
-  PreVoteRecorder(Member member) {
+  PreVoteRecorder(GroupMember member) {
     this.member = member;
   }
 
@@ -28,7 +28,7 @@ final class PreVoteRecorder {
   }
 
   void requested(String candidate, String peer, long currentTerm) {
-    if (term != currentTerm || asked.contains(peer)) {
+    if (term != currentTerm || requestedPeers.contains(peer)) {
       failed();
     }
     if (span == null) {
@@ -36,31 +36,31 @@ final class PreVoteRecorder {
       span = member.spans().preVote(term, candidate).nodeId(member.nodeId());
       span.groupId(member.groupId());
     }
-    asked.add(peer);
+    requestedPeers.add(peer);
   }
 
-  void received(String peer, ElectionRecorder.Vote vote, long requestsTerm, long peersTerm) {
-    if (span != null && term == requestsTerm && asked.contains(peer)) {
+  void received(String peer, ElectionRecorder.Vote vote, long requestTerm, long peerTerm) {
+    if (span != null && term == requestTerm && requestedPeers.contains(peer)) {
       boolean isGranted = vote == ElectionRecorder.Vote.GRANTED;
       granted += isGranted ? 1 : 0;
-      wasRefused |= !isGranted;
-      span.vote(peer, isGranted, peersTerm);
+      wasRejected |= !isGranted;
+      span.vote(peer, isGranted, peerTerm);
     }
   }
 
-  /** The server starts an election. */
+  /** Called when the server starts an election. */
   void passed() {
     end(PreVoteOutcome.PASSED);
   }
 
-  /** The server tries again, or has given up. */
+  /** Called when the server starts another pre-vote, or gives up. */
   void failed() {
-    end(wasRefused ? PreVoteOutcome.REJECTED : PreVoteOutcome.UNANSWERED);
+    end(wasRejected ? PreVoteOutcome.REJECTED : PreVoteOutcome.UNANSWERED);
   }
 
-  /** The server stops, or has heard from a leader before the round was decided. */
+  /** Called when the server stops, or hears from a leader before the pre-vote is decided. */
   void abandoned() {
-    end(wasRefused ? PreVoteOutcome.REJECTED : null);
+    end(wasRejected ? PreVoteOutcome.REJECTED : null);
   }
 
   private void end(PreVoteOutcome outcome) {
@@ -73,9 +73,9 @@ final class PreVoteRecorder {
     if (outcome != null) {
       open.outcome(outcome);
     }
-    asked.clear();
+    requestedPeers.clear();
     granted = 0;
-    wasRefused = false;
+    wasRejected = false;
     open.close();
   }
 }

@@ -9,10 +9,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Runs tracing code so that nothing it throws reaches Ratis. The first failure is logged.
  * Thread-safe.
  */
-final class SafeCallbacks {
+final class RatisErrorGuard {
   private final AtomicBoolean isLogged = new AtomicBoolean();
 
-  /** Looked up when it is needed, since that may initialize the application's logging. */
+  /** Looked up lazily, because the lookup may initialize the application's logging. */
   static Logger logger() {
     return System.getLogger("io.meshspan.instrumentation.ratis.RatisTracing");
   }

@@ -38,14 +38,14 @@ import org.apache.ratis.util.ProtoUtils;
  */
 public final class RatisTracing {
   private final String nodeId;
-  private final SafeCallbacks callbacks = new SafeCallbacks();
-  private final Divisions divisions;
+  private final RatisErrorGuard guard = new RatisErrorGuard();
+  private final DivisionRegistry divisions;
   private final AtomicBoolean awaitsTransport = new AtomicBoolean();
   private volatile boolean hasTransport;
 
   private RatisTracing(Meshspan meshspan, String nodeId) {
     this.nodeId = nodeId;
-    this.divisions = new Divisions(meshspan, callbacks, "meshspan-ratis-" + nodeId);
+    this.divisions = new DivisionRegistry(meshspan, guard, "meshspan-ratis-" + nodeId);
   }
 
   /**
@@ -76,7 +76,7 @@ public final class RatisTracing {
             ? Optional.of("its transport is " + type + ", and Meshspan supports gRPC and Netty")
             : RatisVersion.problem(RaftServer.class.getClassLoader());
     if (problem.isPresent()) {
-      SafeCallbacks.logger()
+      RatisErrorGuard.logger()
           .log(Level.WARNING, "Ratis's elections and replication are not traced: " + problem.get());
       return;
     }
@@ -106,9 +106,9 @@ public final class RatisTracing {
   }
 
   /**
-   * The client's span around {@link TracedMessage#wrap} that wrote a transaction's entry; absent if
-   * the message was not wrapped. A state machine can link its own spans to it, like {@code
-   * raft.commit}.
+   * Returns the trace context that {@link TracedMessage#wrap} stored in a transaction's entry;
+   * absent if the message was not wrapped. A state machine can link its own spans to it, as {@code
+   * raft.commit} does.
    *
    * @param transaction the argument of {@link StateMachine#applyTransaction}
    */
@@ -125,37 +125,39 @@ public final class RatisTracing {
     return hasTransport ? DivisionTracing.ReplayDetection.ON : DivisionTracing.ReplayDetection.OFF;
   }
 
-  /** A state machine starts. Returns null if it cannot be traced. */
+  /** Called when a state machine starts. Returns null if its division cannot be traced. */
   DivisionTracing stateMachineStarts(RaftServer server, RaftGroupId groupId) {
     if (awaitsTransport.getAndSet(false)) {
-      SafeCallbacks.logger()
+      RatisErrorGuard.logger()
           .log(
               Level.WARNING,
               "Ratis's elections and replication are not traced: build the server with the properties"
                   + " and the parameters that were passed to RatisTracing.configure, and set the RPC"
                   + " type before that call.");
     }
-    return callbacks.get(() -> divisions.open(server.getDivision(groupId), nodeId), null);
+    return guard.get(() -> divisions.open(server.getDivision(groupId), nodeId), null);
   }
 
   void stateMachineClosed(DivisionTracing tracing) {
-    callbacks.run(() -> divisions.close(tracing.division()));
+    guard.run(() -> divisions.close(tracing.division()));
   }
 
   /** Returns null if the division cannot be traced. */
   DivisionTracing division(RaftServer.Division division) {
-    return callbacks.get(() -> divisions.open(division, nodeId), null);
+    return guard.get(() -> divisions.open(division, nodeId), null);
   }
 
   /** The division that sends or receives a request; null if the server has none. */
   DivisionTracing division(RaftServer server, RaftRpcRequestProto request) {
-    return callbacks.get(
+    return guard.get(
         () -> {
           RaftGroupId groupId = ProtoUtils.toRaftGroupId(request.getRaftGroupId());
-          DivisionTracing known =
+          DivisionTracing existing =
               divisions.find(RaftGroupMemberId.valueOf(server.getId(), groupId));
           try {
-            return known != null ? known : divisions.open(server.getDivision(groupId), nodeId);
+            return existing != null
+                ? existing
+                : divisions.open(server.getDivision(groupId), nodeId);
           } catch (IOException e) { // Ratis rejects the request
             return null;
           }

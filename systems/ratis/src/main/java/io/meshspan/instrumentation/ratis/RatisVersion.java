@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
-/** Which versions of Ratis are traced. Loads no class of Ratis. */
+/** Checks whether a version of Ratis is supported. Loads no class of Ratis. */
 final class RatisVersion {
   private static final Pattern SUPPORTED = Pattern.compile("3\\.[123]([.-].*)?");
   private static final List<String> FILES =
@@ -18,7 +18,7 @@ final class RatisVersion {
   private RatisVersion() {}
 
   /**
-   * Says why the Ratis of a class loader is not traced. Empty if it is supported, or if its jars
+   * Returns why the Ratis in a class loader is not traced. Empty if it is supported, or if its jars
    * were repackaged without their version.
    */
   static Optional<String> problem(ClassLoader loader) {

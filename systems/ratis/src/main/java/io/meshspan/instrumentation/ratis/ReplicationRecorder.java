@@ -20,30 +20,31 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
  * requests; they are detected when the same entries are sent again or the timeout has passed.
  * Thread-safe.
  */
-final class Replication {
-  /** Exceeds Ratis's limit of requests in flight; bounds the memory in any case. */
+final class ReplicationRecorder {
+  /** Bounds memory. Ratis's own limit of requests in flight is lower. */
   private static final int MAX_OPEN = 1024;
 
-  private final Member member;
+  private final GroupMember member;
   private final long term;
   private final Duration timeout;
   private final Map<Long, OpenRequest> open = new ConcurrentHashMap<>();
 
-  Replication(Member member, long term, Duration timeout) {
+  ReplicationRecorder(GroupMember member, long term, Duration timeout) {
     this.member = member;
     this.term = term;
     this.timeout = timeout;
   }
 
   /** Starts the span of a request with entries: CLIENT at the leader, SERVER at the follower. */
-  static LogReplicationSpan start(Member member, SpanKind kind, AppendEntriesRequestProto request) {
+  static LogReplicationSpan start(
+      GroupMember member, SpanKind kind, AppendEntriesRequestProto request) {
     // A link instead of a parent, since the span of a killed leader is never exported.
-    SpanAlias alias = Causes.replication(request);
+    SpanAlias alias = LogEntryLinks.replication(request);
     TraceContext first = kind == SpanKind.CLIENT ? alias.declaration() : alias.reference();
     return member
         .spans()
         .as(kind)
-        .linkedTo(Causes.of(first, request))
+        .linkedTo(LogEntryLinks.of(first, request))
         .logReplication(request.getServerRequest().getReplyId().toStringUtf8())
         .nodeId(member.nodeId())
         .groupId(member.groupId())
@@ -79,7 +80,7 @@ final class Replication {
           open.put(
               request.getServerRequest().getCallId(),
               new OpenRequest(start(member, SpanKind.CLIENT, request), lastIndex(request)));
-      if (replaced != null) { // a restarted appender counts its calls again
+      if (replaced != null) { // a restarted appender reuses call IDs
         replaced.end(null);
       }
     }
@@ -92,7 +93,7 @@ final class Replication {
     }
   }
 
-  /** The follower has a higher term and rejects everything from this leader. */
+  /** Called when the follower has a higher term, and so rejects all open requests. */
   void deposed() {
     endWhere(sent -> true, ReplicationOutcome.REJECTED);
   }
@@ -103,7 +104,7 @@ final class Replication {
     endWhere(sent -> sent.startedAt.isBefore(before), ReplicationOutcome.UNREACHABLE);
   }
 
-  /** Replication has stopped; the outcome of open requests is unknown. */
+  /** Ends the open requests without an outcome, because replication has stopped. */
   void stopped() {
     endWhere(sent -> true, null);
   }
@@ -135,7 +136,7 @@ final class Replication {
       }
     }
 
-    /** The outcome is null if it is unknown. */
+    /** {@code outcome} is null if it is unknown. */
     private void end(ReplicationOutcome outcome) {
       if (outcome != null) {
         span.outcome(outcome);

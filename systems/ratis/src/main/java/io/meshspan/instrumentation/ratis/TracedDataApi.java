@@ -12,8 +12,8 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * The data interface of the application's state machine, which receives entries without envelopes.
- * Ratis calls {@link #flush} just before it flushes its log.
+ * Wraps the state machine's data API, and removes envelopes from the entries that it receives. Also
+ * reports {@link #flush}, which Ratis calls just before it flushes its log.
  */
 final class TracedDataApi implements StateMachine.DataApi {
   private final StateMachine.DataApi application;

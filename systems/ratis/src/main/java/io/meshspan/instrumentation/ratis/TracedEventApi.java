@@ -10,11 +10,11 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.statemachine.StateMachine;
 
 /** Passes Ratis's events to the application's state machine, then to tracing. */
-final class TracedEvents implements StateMachine.EventApi {
+final class TracedEventApi implements StateMachine.EventApi {
   private final StateMachine.EventApi application;
   private final DivisionTracing division;
 
-  TracedEvents(StateMachine.EventApi application, DivisionTracing division) {
+  TracedEventApi(StateMachine.EventApi application, DivisionTracing division) {
     this.application = application;
     this.division = division;
   }
@@ -25,7 +25,7 @@ final class TracedEvents implements StateMachine.EventApi {
     if (member.getPeerId().equals(newLeader)) {
       division.becameLeader();
     } else {
-      division.settleElection();
+      division.endElectionIfDecided();
     }
   }
 

@@ -55,9 +55,9 @@ class TracedFactory implements ServerFactory, ClientFactory {
     RaftServerRpc rpc =
         ServerFactory.cast(transport)
             .newRaftServerRpc(
-                CallObserver.observed(RaftServer.class, server, each -> received(server, each)));
+                ObservingProxy.create(RaftServer.class, server, each -> received(server, each)));
     return canObserve(rpc)
-        ? CallObserver.observed(RaftServerRpc.class, rpc, each -> sent(server, each))
+        ? ObservingProxy.create(RaftServerRpc.class, rpc, each -> sent(server, each))
         : rpc;
   }
 
@@ -69,8 +69,8 @@ class TracedFactory implements ServerFactory, ClientFactory {
       return newAppender(division, leader, follower);
     }
     // Ratis creates appenders when a server becomes the leader.
-    traced.entriesMayArrive();
-    traced.settleElection();
+    traced.markEndOfReplay();
+    traced.endElectionIfDecided();
     return newAppender(division, new TracedLeaderState(leader, traced), follower);
   }
 

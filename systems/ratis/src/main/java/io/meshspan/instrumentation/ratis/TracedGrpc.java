@@ -6,12 +6,12 @@ import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.rpc.SupportedRpcType;
 
 /**
- * Ratis's gRPC with tracing, set by {@link RatisTracing#configure}. Public, since Ratis
- * instantiates it by class name. The tracing is in the parameters; without it, such as in a client
- * with the server's properties, this is plain gRPC.
+ * Ratis's gRPC transport with tracing, set by {@link RatisTracing#configure}. Public, since Ratis
+ * instantiates it by class name. It traces only if the parameters are those of a traced server.
+ * Otherwise, as in a client that uses the server's properties, it is plain gRPC.
  */
 public final class TracedGrpc implements RpcType {
-  /** For Ratis. */
+  /** Called by Ratis through reflection. */
   public TracedGrpc() {}
 
   @Override

@@ -10,13 +10,15 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
-/** The factory for gRPC, whose appenders cast the server's RPC to its class. */
+/**
+ * The factory for gRPC. Its appenders cast the server's RPC to its class, which fails for a proxy.
+ */
 final class TracedGrpcFactory extends TracedFactory {
   TracedGrpcFactory(RpcFactory transport, RatisTracing tracing) {
     super(transport, tracing);
   }
 
-  /** False in Ratis 3.1, where the class has another name than {@link Appender} needs. */
+  /** False in Ratis 3.1, where the RPC's class has a different name than {@link Appender} uses. */
   @Override
   boolean canObserve(RaftServerRpc rpc) {
     return rpc.getClass().getSimpleName().equals("GrpcServicesImpl");
@@ -37,7 +39,7 @@ final class TracedGrpcFactory extends TracedFactory {
 
     @Override
     public GrpcServicesImpl getServerRpc() {
-      return (GrpcServicesImpl) CallObserver.targetOf(getServer().getRaftServer().getServerRpc());
+      return (GrpcServicesImpl) ObservingProxy.targetOf(getServer().getRaftServer().getServerRpc());
     }
   }
 }

@@ -9,15 +9,13 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
 
-/**
- * The leader state that one follower's appender uses to create requests and to report responses.
- */
+/** Wraps the leader state, to observe the requests and responses of one follower's appender. */
 final class TracedLeaderState implements LeaderState {
-  private final LeaderState ratis;
+  private final LeaderState delegate;
   private final DivisionTracing division;
 
-  TracedLeaderState(LeaderState ratis, DivisionTracing division) {
-    this.ratis = ratis;
+  TracedLeaderState(LeaderState delegate, DivisionTracing division) {
+    this.delegate = delegate;
     this.division = division;
   }
 
@@ -25,7 +23,7 @@ final class TracedLeaderState implements LeaderState {
   public AppendEntriesRequestProto newAppendEntriesRequestProto(
       FollowerInfo follower, List<LogEntryProto> entries, TermIndex previous, long callId) {
     AppendEntriesRequestProto request =
-        ratis.newAppendEntriesRequestProto(follower, entries, previous, callId);
+        delegate.newAppendEntriesRequestProto(follower, entries, previous, callId);
     if (!entries.isEmpty()) {
       division.sending(request);
     }
@@ -35,12 +33,12 @@ final class TracedLeaderState implements LeaderState {
   @Override
   public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {
     division.responseReceived(reply);
-    ratis.onAppendEntriesReply(appender, reply);
+    delegate.onAppendEntriesReply(appender, reply);
   }
 
   @Override
   public boolean onFollowerTerm(FollowerInfo follower, long followerTerm) {
-    boolean stepsDown = ratis.onFollowerTerm(follower, followerTerm);
+    boolean stepsDown = delegate.onFollowerTerm(follower, followerTerm);
     if (stepsDown) {
       division.deposedBy(follower.getId());
     }
@@ -49,26 +47,26 @@ final class TracedLeaderState implements LeaderState {
 
   @Override
   public void restart(LogAppender appender) {
-    ratis.restart(appender);
+    delegate.restart(appender);
   }
 
   @Override
   public void checkHealth(FollowerInfo follower) {
-    ratis.checkHealth(follower);
+    delegate.checkHealth(follower);
   }
 
   @Override
   public void onFollowerCommitIndex(FollowerInfo follower, long commitIndex) {
-    ratis.onFollowerCommitIndex(follower, commitIndex);
+    delegate.onFollowerCommitIndex(follower, commitIndex);
   }
 
   @Override
   public void onFollowerSuccessAppendEntries(FollowerInfo follower) {
-    ratis.onFollowerSuccessAppendEntries(follower);
+    delegate.onFollowerSuccessAppendEntries(follower);
   }
 
   @Override
   public boolean isFollowerBootstrapping(FollowerInfo follower) {
-    return ratis.isFollowerBootstrapping(follower);
+    return delegate.isFollowerBootstrapping(follower);
   }
 }

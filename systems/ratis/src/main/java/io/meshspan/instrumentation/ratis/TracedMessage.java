@@ -6,8 +6,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
  * Stores the trace context of a request in the replicated message, in an envelope. A state machine
- * can then continue the request's trace with {@link RatisTracing#requestOf}. To follow a request to
- * its commits, {@link TracedWrites} is enough and stores nothing.
+ * can then continue the request's trace with {@link RatisTracing#requestOf}. To only link a request
+ * to its commits, use {@link TracedWrites}, which stores nothing.
  *
  * <pre>{@code
  * client.io().send(TracedMessage.wrap(Message.valueOf("transfer 7 from a to b")));

@@ -42,17 +42,17 @@ final class TracedStateMachine implements StateMachine {
   }
 
   // --- before the entry is in the log
-  // ------------------------------------------------------------------
 
   @Override
   public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
     Message message = request.getMessage();
     TraceContext cause = message == null ? TraceContext.none() : TracedMessage.causeOf(message);
-    TransactionContext own = application.startTransaction(Envelope.unwrapped(request));
+    TransactionContext applicationContext =
+        application.startTransaction(Envelope.unwrapped(request));
     if (!cause.isPresent()) {
-      return own;
+      return applicationContext;
     }
-    StateMachineLogEntryProto data = own.getStateMachineLogEntry();
+    StateMachineLogEntryProto data = applicationContext.getStateMachineLogEntry();
     if (data != null) {
       data = data.toBuilder().setLogData(new Envelope(cause, data.getLogData()).toBytes()).build();
     }
@@ -60,46 +60,46 @@ final class TracedStateMachine implements StateMachine {
         .setStateMachine(this) // Ratis calls the state machine of the context
         .setClientRequest(request)
         .setStateMachineLogEntry(data)
-        .setStateMachineContext(own.getStateMachineContext())
+        .setStateMachineContext(applicationContext.getStateMachineContext())
         .build()
-        .setException(own.getException())
-        .setShouldCommit(own.shouldCommit());
+        .setException(applicationContext.getException())
+        .setShouldCommit(applicationContext.shouldCommit());
   }
 
   @Override
   public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
-    TransactionContext own = application.startTransaction(Envelope.unwrapped(entry), role);
+    TransactionContext applicationContext =
+        application.startTransaction(Envelope.unwrapped(entry), role);
     if (!Envelope.causeOf(entry).isPresent()) {
-      return own;
+      return applicationContext;
     }
     return TransactionContext.newBuilder()
         .setStateMachine(this)
         .setLogEntry(entry)
         .setServerRole(role)
         .build()
-        .setStateMachineContext(own.getStateMachineContext())
-        .setException(own.getException());
+        .setStateMachineContext(applicationContext.getStateMachineContext())
+        .setException(applicationContext.getException());
   }
 
   @Override
   public TransactionContext preAppendTransaction(TransactionContext transaction)
       throws IOException {
-    return TransactionView.ratisOf(
+    return TransactionView.unwrap(
         application.preAppendTransaction(TransactionView.of(transaction)));
   }
 
   @Override
   public TransactionContext cancelTransaction(TransactionContext transaction) throws IOException {
-    return TransactionView.ratisOf(application.cancelTransaction(TransactionView.of(transaction)));
+    return TransactionView.unwrap(application.cancelTransaction(TransactionView.of(transaction)));
   }
 
   // --- once the entry is committed
-  // ---------------------------------------------------------------------
 
   @Override
   public TransactionContext applyTransactionSerial(TransactionContext transaction)
       throws InvalidProtocolBufferException {
-    return TransactionView.ratisOf(
+    return TransactionView.unwrap(
         application.applyTransactionSerial(TransactionView.of(transaction)));
   }
 
@@ -118,13 +118,12 @@ final class TracedStateMachine implements StateMachine {
       callback.accept(null, e);
       throw e;
     }
-    Outcomes.report(reply, null, callback);
+    CallResults.report(reply, null, callback);
     traced.appliedUpTo(entry.getIndex());
     return reply;
   }
 
   // --- delegated
-  // ---------------------------------------------------------------------------------------
 
   @Override
   public DataApi data() {
@@ -141,7 +140,7 @@ final class TracedStateMachine implements StateMachine {
   @Override
   public EventApi event() {
     DivisionTracing traced = division;
-    return traced == null ? application.event() : new TracedEvents(application.event(), traced);
+    return traced == null ? application.event() : new TracedEventApi(application.event(), traced);
   }
 
   @Override
@@ -165,7 +164,7 @@ final class TracedStateMachine implements StateMachine {
   }
 
   private static Message unwrapped(Message query) {
-    return Envelope.causeOfPlain(query).isPresent() ? TracedMessage.unwrap(query) : query;
+    return Envelope.causeOfRatisMessage(query).isPresent() ? TracedMessage.unwrap(query) : query;
   }
 
   @Override

@@ -9,8 +9,8 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 
 /**
- * Sends writes so that the current trace leads to their commit on every server, also after a
- * failover. Each write is a {@code raft.write} span below the current span. The message is sent
+ * Sends writes and links the current trace to their commit on every server, even after a failover.
+ * Each write is a {@code raft.write} span, a child of the current span. The message is sent
  * unchanged, so the servers need not be traced.
  *
  * <pre>{@code
@@ -19,10 +19,10 @@ import org.apache.ratis.protocol.RaftClientReply;
  * }</pre>
  *
  * <p>Without a current span, nothing is recorded. A write that fails without a reply is recorded,
- * but does not lead to its entry. Thread-safe.
+ * but not linked to its entry. Thread-safe.
  */
 public final class TracedWrites {
-  private final SafeCallbacks callbacks = new SafeCallbacks();
+  private final RatisErrorGuard guard = new RatisErrorGuard();
   private final Meshspan meshspan;
   private final RaftClient client;
 
@@ -31,7 +31,7 @@ public final class TracedWrites {
     this.client = client;
   }
 
-  /** Creates an instance for a client, which the caller still closes. */
+  /** Creates an instance for a client, which the caller must still close. */
   public static TracedWrites of(Meshspan meshspan, RaftClient client) {
     return new TracedWrites(meshspan, client);
   }
@@ -47,7 +47,7 @@ public final class TracedWrites {
   }
 
   private <T, X extends Exception> T traced(Sender<T, X> sender) throws X {
-    Write write = callbacks.get(this::start, null);
+    PendingWrite write = guard.get(this::start, null);
     if (write == null) {
       return sender.send();
     }
@@ -63,10 +63,10 @@ public final class TracedWrites {
   }
 
   /** Returns null without a current span. */
-  private Write start() {
+  private PendingWrite start() {
     TraceContext request = TraceContext.current();
     return request.isPresent()
-        ? new Write(meshspan, callbacks, request, client.getGroupId())
+        ? new PendingWrite(meshspan, guard, request, client.getGroupId())
         : null;
   }
 

@@ -13,101 +13,101 @@ import org.apache.ratis.statemachine.TransactionContext;
  * Ratis's transaction.
  */
 final class TransactionView implements TransactionContext {
-  private final TransactionContext ratis;
+  private final TransactionContext delegate;
 
-  private TransactionView(TransactionContext ratis) {
-    this.ratis = ratis;
+  private TransactionView(TransactionContext delegate) {
+    this.delegate = delegate;
   }
 
-  /** The transaction itself if it has no envelope. */
+  /** Returns a view, or the transaction itself if it has no envelope. */
   static TransactionContext of(TransactionContext transaction) {
     TransactionView view = new TransactionView(transaction);
     return view.cause().isPresent() ? view : transaction;
   }
 
-  /** The underlying transaction of a state machine's result. */
-  static TransactionContext ratisOf(TransactionContext context) {
-    return context instanceof TransactionView view ? view.ratis : context;
+  /** Returns Ratis's transaction for one that the state machine has returned. */
+  static TransactionContext unwrap(TransactionContext context) {
+    return context instanceof TransactionView view ? view.delegate : context;
   }
 
-  /** The request that wrote the transaction; absent without an envelope. */
+  /** Returns the trace context in the transaction's envelope; absent without an envelope. */
   TraceContext cause() {
-    LogEntryProto entry = ratis.getLogEntry();
+    LogEntryProto entry = delegate.getLogEntry();
     if (entry != null) {
       return Envelope.causeOf(entry);
     }
-    StateMachineLogEntryProto data = ratis.getStateMachineLogEntry();
+    StateMachineLogEntryProto data = delegate.getStateMachineLogEntry();
     return data == null ? TraceContext.none() : Envelope.of(data.getLogData()).cause();
   }
 
   @Override
   public RaftPeerRole getServerRole() {
-    return ratis.getServerRole();
+    return delegate.getServerRole();
   }
 
   @Override
   public RaftClientRequest getClientRequest() {
-    RaftClientRequest request = ratis.getClientRequest();
+    RaftClientRequest request = delegate.getClientRequest();
     return request == null ? null : Envelope.unwrapped(request);
   }
 
   @Override
   public StateMachineLogEntryProto getStateMachineLogEntry() {
-    StateMachineLogEntryProto entry = ratis.getStateMachineLogEntry();
+    StateMachineLogEntryProto entry = delegate.getStateMachineLogEntry();
     return entry == null ? null : Envelope.unwrapped(entry);
   }
 
   @Override
   public LogEntryProto getLogEntry() {
-    LogEntryProto entry = ratis.getLogEntry();
+    LogEntryProto entry = delegate.getLogEntry();
     return entry == null ? null : Envelope.unwrapped(entry);
   }
 
   @Override
   public LogEntryProto initLogEntry(long term, long index) {
-    return Envelope.unwrapped(ratis.initLogEntry(term, index));
+    return Envelope.unwrapped(delegate.initLogEntry(term, index));
   }
 
   @Override
   public TransactionContext setException(Exception exception) {
-    ratis.setException(exception);
+    delegate.setException(exception);
     return this;
   }
 
   @Override
   public Exception getException() {
-    return ratis.getException();
+    return delegate.getException();
   }
 
   @Override
   public TransactionContext setStateMachineContext(Object stateMachineContext) {
-    ratis.setStateMachineContext(stateMachineContext);
+    delegate.setStateMachineContext(stateMachineContext);
     return this;
   }
 
   @Override
   public Object getStateMachineContext() {
-    return ratis.getStateMachineContext();
+    return delegate.getStateMachineContext();
   }
 
   @Override
   public TransactionContext setShouldCommit(boolean shouldCommit) {
-    ratis.setShouldCommit(shouldCommit);
+    delegate.setShouldCommit(shouldCommit);
     return this;
   }
 
   @Override
   public boolean shouldCommit() {
-    return ratis.shouldCommit();
+    return delegate.shouldCommit();
   }
 
   @Override
   public TransactionContext preAppendTransaction() throws IOException {
-    return ratis.preAppendTransaction();
+    return delegate.preAppendTransaction();
   }
 
   @Override
   public TransactionContext cancelTransaction() throws IOException {
-    return ratis.cancelTransaction();
+    return delegate.cancelTransaction();
   }
 }

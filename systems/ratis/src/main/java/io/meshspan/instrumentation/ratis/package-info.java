@@ -1,6 +1,6 @@
 /**
  * Instrumentation for Apache Ratis 3.1 to 3.3. Commits link to the client's write on every server,
- * also after a failover or a replay, by the IDs that Ratis itself stores in each entry.
+ * even after a failover or a replay, through the IDs that Ratis itself stores in each entry.
  *
  * <p>Only {@link io.meshspan.instrumentation.ratis.TracedMessage} changes data. Nothing here throws
  * into Ratis, blocks its threads, or keeps an unbounded number of open spans.

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class ElectionRecorderTest {
   private final Recorded recorded = new Recorded();
   private final ElectionRecorder elections =
-      new ElectionRecorder(new Member(Meshspan.of(recorded.openTelemetry), "n1", "group"));
+      new ElectionRecorder(new GroupMember(Meshspan.of(recorded.openTelemetry), "n1", "group"));
 
   @Test
   void aSecondRequestToAPeerEndsThePreVoteBeforeIt() {

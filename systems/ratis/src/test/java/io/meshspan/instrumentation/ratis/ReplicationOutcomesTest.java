@@ -22,7 +22,7 @@ final class ReplicationOutcomesTest {
 
   @Test
   void theOutcomeIsThatOfTheFollowersResponse() {
-    Replication replication = replication(Duration.ofMinutes(1));
+    ReplicationRecorder replication = replication(Duration.ofMinutes(1));
     replication.sending(request(1, 10));
     replication.sending(request(2, 11));
 
@@ -34,7 +34,7 @@ final class ReplicationOutcomesTest {
 
   @Test
   void withoutAResponseTheFollowerIsUnreachable() {
-    Replication replication = replication(Duration.ofMillis(20));
+    ReplicationRecorder replication = replication(Duration.ofMillis(20));
     replication.sending(request(1, 10));
 
     await().atMost(Cluster.PATIENCE).until(() -> sweepsAway(replication));
@@ -46,7 +46,7 @@ final class ReplicationOutcomesTest {
 
   @Test
   void anAbandonedRequestEndsWhenItsEntriesAreResent() {
-    Replication replication = replication(Duration.ofMillis(50));
+    ReplicationRecorder replication = replication(Duration.ofMillis(50));
     replication.sending(request(1, 10));
     replication.sending(request(2, 10));
     replication.responseReceived(reply(2, AppendResult.SUCCESS));
@@ -62,7 +62,7 @@ final class ReplicationOutcomesTest {
 
   @Test
   void aHigherTermRejectsAllPendingRequests() {
-    Replication replication = replication(Duration.ofMinutes(1));
+    ReplicationRecorder replication = replication(Duration.ofMinutes(1));
     replication.sending(request(1, 10));
     replication.sending(request(2, 11));
 
@@ -73,7 +73,7 @@ final class ReplicationOutcomesTest {
 
   @Test
   void pendingRequestsOfAStoppedLeaderEndWithoutAnOutcome() {
-    Replication replication = replication(Duration.ofMinutes(1));
+    ReplicationRecorder replication = replication(Duration.ofMinutes(1));
     replication.sending(request(1, 10));
 
     replication.stopped();
@@ -84,7 +84,7 @@ final class ReplicationOutcomesTest {
 
   @Test
   void aReusedCallIdEndsTheEarlierRequest() {
-    Replication replication = replication(Duration.ofMinutes(1));
+    ReplicationRecorder replication = replication(Duration.ofMinutes(1));
     replication.sending(request(1, 10));
     replication.sending(request(1, 10));
 
@@ -94,18 +94,18 @@ final class ReplicationOutcomesTest {
     assertThat(outcomes()).containsExactly("matched");
   }
 
-  private boolean sweepsAway(Replication replication) {
+  private boolean sweepsAway(ReplicationRecorder replication) {
     return sweepsAway(replication, 1);
   }
 
-  private boolean sweepsAway(Replication replication, int spans) {
+  private boolean sweepsAway(ReplicationRecorder replication, int spans) {
     replication.sweep();
     return recorded.spans("raft.log_replicate").size() == spans;
   }
 
-  private Replication replication(Duration timeout) {
-    return new Replication(
-        new Member(Meshspan.of(recorded.openTelemetry), "node-n1", "g"), 3, timeout);
+  private ReplicationRecorder replication(Duration timeout) {
+    return new ReplicationRecorder(
+        new GroupMember(Meshspan.of(recorded.openTelemetry), "node-n1", "g"), 3, timeout);
   }
 
   private List<Object> outcomes() {

@@ -9,12 +9,12 @@ public final class PekkoHooks {
 
   /** Traces the membership of a system, unless the application has the library itself. */
   public static void onStarted(ExtendedActorSystem system) {
-    SafeCallbacks callbacks = new SafeCallbacks();
-    callbacks.run(
+    PekkoErrorGuard guard = new PekkoErrorGuard();
+    guard.run(
         () -> {
           if (!hasLibrary(system)) {
             String nodeId = MembershipTracing.defaultNodeId(system);
-            MembershipTracing.start(system, Meshspan.global(), nodeId, callbacks);
+            MembershipTracing.start(system, Meshspan.global(), nodeId, guard);
           }
         });
   }

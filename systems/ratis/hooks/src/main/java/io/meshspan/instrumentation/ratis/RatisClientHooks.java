@@ -10,7 +10,7 @@ import org.apache.ratis.protocol.RaftClientRequest;
 
 /** Called by the instrumented classes of Ratis's client. */
 public final class RatisClientHooks {
-  private static final SafeCallbacks CALLBACKS = new SafeCallbacks();
+  private static final RatisErrorGuard GUARD = new RatisErrorGuard();
 
   /** The write that this thread is sending, until Ratis has given it a call ID. */
   private static final ThreadLocal<LongConsumer> AWAITING_ID = new ThreadLocal<>();
@@ -25,10 +25,10 @@ public final class RatisClientHooks {
     TraceContext request = type.is(TypeCase.WRITE) ? TraceContext.current() : TraceContext.none();
     if (!request.isPresent()
         || IN_LIBRARY.get() != null
-        || Envelope.causeOfPlain(message).isPresent()) {
+        || Envelope.causeOfRatisMessage(message).isPresent()) {
       return null;
     }
-    Write write = new Write(Meshspan.global(), CALLBACKS, request, client.getGroupId());
+    PendingWrite write = new PendingWrite(Meshspan.global(), GUARD, request, client.getGroupId());
     AWAITING_ID.set(callId -> write.identify(client.getId(), callId));
     return write;
   }
@@ -47,7 +47,7 @@ public final class RatisClientHooks {
    * @param result a reply, or the future of one
    */
   public static void sent(Object sending, Object result, Throwable thrown) {
-    if (sending instanceof Write write) {
+    if (sending instanceof PendingWrite write) {
       AWAITING_ID.remove();
       write.sent(result, thrown);
     }

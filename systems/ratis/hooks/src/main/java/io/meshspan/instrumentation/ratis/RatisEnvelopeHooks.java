@@ -36,7 +36,7 @@ public final class RatisEnvelopeHooks {
     if (argument instanceof RaftClientRequest request) {
       return Envelope.unwrapped(request);
     }
-    return argument instanceof Message query && Envelope.causeOfPlain(query).isPresent()
+    return argument instanceof Message query && Envelope.causeOfRatisMessage(query).isPresent()
         ? TracedMessage.unwrap(query)
         : argument;
   }

@@ -21,15 +21,15 @@ import org.apache.ratis.util.ProtoUtils;
  * callback, which the advice passes to {@link #ended}; null if nothing is traced.
  */
 public final class RatisServerHooks {
-  private static final SafeCallbacks CALLBACKS = new SafeCallbacks();
-  private static final Divisions DIVISIONS =
-      new Divisions(Meshspan.global(), CALLBACKS, "meshspan-ratis");
+  private static final RatisErrorGuard GUARD = new RatisErrorGuard();
+  private static final DivisionRegistry DIVISIONS =
+      new DivisionRegistry(Meshspan.global(), GUARD, "meshspan-ratis");
 
   private RatisServerHooks() {}
 
   /** Traces a division from now on, unless the application does that with the library. */
   public static void starting(RaftServer.Division division) {
-    CALLBACKS.run(
+    GUARD.run(
         () -> {
           if (!isOfLibrary(division.getStateMachine())
               && !isOfLibrary(division.getRaftServer().getFactory())) {
@@ -43,7 +43,7 @@ public final class RatisServerHooks {
   }
 
   public static void closed(RaftServer.Division division) {
-    CALLBACKS.run(() -> DIVISIONS.close(division));
+    GUARD.run(() -> DIVISIONS.close(division));
   }
 
   /**
@@ -54,7 +54,7 @@ public final class RatisServerHooks {
   public static void ended(
       BiConsumer<Object, Throwable> callback, Object result, Throwable thrown) {
     if (callback != null) {
-      Outcomes.report(result, thrown, callback);
+      CallResults.report(result, thrown, callback);
     }
   }
 
@@ -130,7 +130,7 @@ public final class RatisServerHooks {
     if (!(receiver instanceof RaftServer server) || !request.is(TypeCase.WRITE)) {
       return null;
     }
-    TraceContext cause = Envelope.causeOfPlain(request.getMessage());
+    TraceContext cause = Envelope.causeOfRatisMessage(request.getMessage());
     if (!cause.isPresent()) {
       cause = TraceContext.current();
     } else if (DIVISIONS.find(RaftGroupMemberId.valueOf(server.getId(), request.getRaftGroupId()))
@@ -140,7 +140,8 @@ public final class RatisServerHooks {
     if (!cause.isPresent()) {
       return null;
     }
-    Write write = new Write(Meshspan.global(), CALLBACKS, cause, request.getRaftGroupId());
+    PendingWrite write =
+        new PendingWrite(Meshspan.global(), GUARD, cause, request.getRaftGroupId());
     write.identify(request.getClientId(), request.getCallId());
     return write::sent;
   }
