@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Faults of Kafka's partitions, and which broker is named for them. */
+/** Faults of partitions, and which broker is named for them. The brokers are of no known system. */
 final class PartitionFaultsTest {
   private final Servers kafka = new Servers("kraft");
 
@@ -153,7 +153,7 @@ final class PartitionFaultsTest {
         (span, second) -> span.with("replication.partitions.below_minimum", 1));
     assertThat(sentences(kafka.run(120).findings()))
         .containsExactly(
-            "Writes with acks=all fail in 1 partition: without k3, too few replicas are in sync.");
+            "Replicated writes fail in 1 partition: without k3, too few replicas are in sync.");
   }
 
   @Test
@@ -172,8 +172,23 @@ final class PartitionFaultsTest {
     List<Finding> findings = kafka.run(140).findings();
     assertThat(names(findings)).containsExactly("offline-partitions mesh", "lost-leader k5");
     assertThat(findings.get(0).report().sentence())
-        .startsWith("No broker leads 1 partition (logs-7)");
+        .startsWith("No server leads 1 partition (logs-7)");
     assertThat(seconds(findings.get(0).until().orElseThrow())).isBetween(78.0, 81.0);
+  }
+
+  @Test
+  void aFencedBrokerWithStaleMetadataDoesNotHideOfflinePartitions() {
+    IntStream.of(60, 70, 80, 90).forEach(at -> reportState("k5", "fenced", at));
+    for (String node : List.of("k1", "k2", "k3", "k4")) {
+      kafka.during(
+          60,
+          100,
+          node,
+          "replication.status",
+          (span, second) -> span.with("replication.partitions.offline", 3));
+    }
+    assertThat(names(kafka.run(100).findings()))
+        .containsExactly("fenced-broker k5", "offline-partitions mesh");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.meshspan.codegen.java;
 
+import java.util.stream.Stream;
 import io.meshspan.codegen.GeneratedFile;
 import io.meshspan.codegen.registry.AttributeDefinition;
 import io.meshspan.codegen.registry.AttributeType.Enumeration;
@@ -15,7 +16,7 @@ public final class NameSources {
 
   private NameSources() {}
 
-  /** Generates one class each for spans, events, attributes, enum values and kinds of finding. */
+  /** Generates a class each for spans, events, attributes, enum values, findings and systems. */
   public static List<GeneratedFile> of(Registry registry) {
     JavaFile spans = open("SpanNames", "Names of the registry's spans.");
     JavaFile events = open("EventNames", "Names of the registry's span events.");
@@ -37,8 +38,9 @@ public final class NameSources {
       }
     }
     registry.findings().forEach(finding -> add(kinds, finding.kind(), finding.kind()));
-    return List.of(spans, events, keys, values, kinds).stream()
-        .map(file -> file.line("}").finish())
+    return Stream.concat(
+            Stream.of(spans, events, keys, values, kinds).map(file -> file.line("}").finish()),
+            Stream.of(SystemCatalogSource.of(registry.systems())))
         .toList();
   }
 

@@ -1,34 +1,41 @@
 package io.meshspan.diagnosis.rules;
 
+import static io.meshspan.model.names.SpanNames.REPLICATION_STATUS;
+import static io.meshspan.model.names.SpanNames.REPLICATION_SLOW_IO;
+import static io.meshspan.model.names.SpanNames.REPLICATION_IN_SYNC_CHANGE;
+import static io.meshspan.model.names.SpanNames.REPLICATION_BROKER_CHANGE;
+import static io.meshspan.model.names.SpanNames.RAFT_STATUS;
+import static io.meshspan.model.names.SpanNames.RAFT_SESSION_EXPIRY;
+import static io.meshspan.model.names.SpanNames.RAFT_LOG_FLUSH;
 import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.servers.KafkaClusters;
+import io.meshspan.diagnosis.servers.ReplicatedClusters;
 import io.meshspan.diagnosis.servers.Quorums;
 import io.meshspan.diagnosis.servers.SlowDisks;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.verdict.Reporter;
 
-/** Finds the faults of servers that report their own state, such as Kafka and ZooKeeper. */
+/** Finds the faults of servers that report their own state once a second. */
 final class ServerRule implements Rule {
   private final SlowDisks disks;
   private final Quorums quorums;
-  private final KafkaClusters clusters;
+  private final ReplicatedClusters clusters;
 
   ServerRule(Nodes nodes, Reporter reporter, DiagnosisSettings settings) {
     disks = new SlowDisks(reporter, settings.minSlowdown().toNanos());
     quorums = new Quorums(nodes, reporter, settings.noLeaderFor().toNanos());
-    clusters = new KafkaClusters(nodes, quorums, reporter);
+    clusters = new ReplicatedClusters(nodes, quorums, reporter);
   }
 
   @Override
   public void subscribe(Subscriptions spans) {
-    spans.add("raft.log_flush", disks::onFlush);
-    spans.add("replication.slow_io", disks::onSlowIo);
+    spans.add(RAFT_LOG_FLUSH, disks::onFlush);
+    spans.add(REPLICATION_SLOW_IO, disks::onSlowIo);
     spans.add(Pauses.SPAN, disks::onPause);
-    spans.add("raft.status", quorums::onStatus);
-    spans.add("raft.session_expiry", quorums::onSessionExpiry);
-    spans.add("replication.status", clusters::onStatus);
-    spans.add("replication.broker_change", clusters::onBrokerChange);
-    spans.add("replication.in_sync_change", clusters::onInSyncChange);
+    spans.add(RAFT_STATUS, quorums::onStatus);
+    spans.add(RAFT_SESSION_EXPIRY, quorums::onSessionExpiry);
+    spans.add(REPLICATION_STATUS, clusters::onStatus);
+    spans.add(REPLICATION_BROKER_CHANGE, clusters::onBrokerChange);
+    spans.add(REPLICATION_IN_SYNC_CHANGE, clusters::onInSyncChange);
   }
 
   @Override

@@ -1,5 +1,11 @@
 package io.meshspan.diagnosis.servers;
 
+import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_FENCED;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_BROKER_STATE;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_BROKER_ID;
+import io.meshspan.model.names.KindNames;
+import io.meshspan.model.replication.ClusterSnapshot;
+import io.meshspan.model.systems.TracedSystem.ReplicationWords;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Subject;
@@ -13,35 +19,34 @@ import io.meshspan.diagnosis.verdict.Reporter;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What the nodes of one Kafka cluster say of its brokers. A broker may have no agent, and so no
- * node.
+ * The brokers of one cluster, as its nodes report them. A broker without the agent has no {@link
+ * Node}, and is known only from its peers' spans.
  */
 final class Brokers {
-  /** More names than this are not brokers. */
+  /** Bounds the memory that malformed spans can use. */
   static final int MAX_BROKERS = 2000;
 
   /** Nodes repeat a fenced state every ten seconds. */
-  private static final long STATE_IS_KEPT = 35 * SECOND;
+  private static final long FENCED_STATE_TIMEOUT = 35 * SECOND;
 
-  /** After a broker is back, its own and its peers' reports still speak of its absence. */
-  private static final long AFTERMATH = 5 * SECOND;
+  /** For this long after a broker's return, statuses still reflect its absence. */
+  private static final long RECOVERY_TIME = 5 * SECOND;
 
   private final Nodes nodes;
   private final Reporter reporter;
   private final MeshId mesh;
-  private final Map<Node, Latest> statuses = new LinkedHashMap<>();
+  private final Map<Node, ReceivedSpan> statuses = new LinkedHashMap<>();
   private final Map<String, Fencing> fenced = new TreeMap<>();
   private Node anyNode;
 
   /** The first and the latest report that a broker is fenced. */
-  record Fencing(Latest first, Latest last) {}
+  record Fencing(ReceivedSpan first, ReceivedSpan last) {}
 
   Brokers(Nodes nodes, Reporter reporter, Node first) {
     this.nodes = nodes;
@@ -53,18 +58,18 @@ final class Brokers {
   void onStatus(Span span, Node node, long now) {
     anyNode = node;
     statuses.merge(
-        node, new Latest(node, span, now), (old, next) -> old.isNewerThan(span, now) ? old : next);
+        node, new ReceivedSpan(node, span, now), (old, next) -> old.isNewerThan(span, now) ? old : next);
   }
 
   void onBrokerChange(Span span, Node node, long now) {
     anyNode = node;
-    String name = nameIn(span, "replication.broker.id");
-    Latest report = new Latest(node, span, now);
-    if (!Attributes.text(span, "replication.broker.state").equals("fenced")) {
+    String name = nameIn(span, REPLICATION_BROKER_ID);
+    ReceivedSpan report = new ReceivedSpan(node, span, now);
+    if (!Attributes.text(span, REPLICATION_BROKER_STATE).equals(REPLICATION_BROKER_STATE_FENCED)) {
       Fencing ended = fenced.get(name);
       if (ended != null && !ended.first().isNewerThan(span, now)) {
         fenced.remove(name);
-        reporter.end(topic("fenced-broker", name), span.endEpochNanos());
+        reporter.end(topic(KindNames.FENCED_BROKER, name), span.endEpochNanos());
       }
     } else if (!name.isEmpty() && fenced.size() < MAX_BROKERS) {
       fenced.merge(
@@ -76,15 +81,24 @@ final class Brokers {
     return Texts.shortened(Attributes.text(span, key), 200);
   }
 
-  /** Drops what is out of date. Returns false once the cluster is gone. */
+  /** Removes retired nodes and expired fencings. Returns false once the cluster is gone. */
   boolean update(long now) {
     statuses.keySet().removeIf(Node::isRetired);
-    fenced.values().removeIf(each -> now - each.last().at() > STATE_IS_KEPT);
+    fenced.values().removeIf(each -> now - each.last().at() > FENCED_STATE_TIMEOUT);
     return !statuses.isEmpty() || !fenced.isEmpty();
   }
 
-  List<Latest> currentStatuses(long now) {
-    return statuses.values().stream().filter(each -> each.isCurrent(now)).toList();
+  ClusterSnapshot<ReceivedStatus> snapshot(long now) {
+    return new ClusterSnapshot<>(
+        statuses.values().stream()
+            .filter(each -> each.isCurrent(now))
+            .map(ReceivedStatus::new)
+            .toList(),
+        name -> !fenced.containsKey(name));
+  }
+
+  ReplicationWords words() {
+    return ReplicationWords.ofNode(anyNode.name());
   }
 
   Map<String, Fencing> fenced() {
@@ -102,7 +116,7 @@ final class Brokers {
         .isPresent();
   }
 
-  /** Whether something else is known to be wrong with a broker. */
+  /** Whether a broker is fenced, restarting or silent, or has a finding that explains its lag. */
   boolean hasOwnFault(String name, long now) {
     return fenced.containsKey(name)
         || node(name)
@@ -110,13 +124,13 @@ final class Brokers {
                 node ->
                     !node.isSettled(now)
                         || !node.isSending(now)
-                        || now - node.steadyAt() < AFTERMATH
+                        || now - node.steadyAt() < RECOVERY_TIME
                         || isReported(node))
             .isPresent();
   }
 
   private boolean isReported(Node node) {
-    return Stream.of("slow-disk", "partition", "lost-leader")
+    return Stream.of(KindNames.SLOW_DISK, KindNames.PARTITION, KindNames.LOST_LEADER)
         .map(node::topic)
         .anyMatch(reporter::isOpen);
   }

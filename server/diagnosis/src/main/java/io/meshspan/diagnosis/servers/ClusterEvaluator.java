@@ -1,5 +1,14 @@
 package io.meshspan.diagnosis.servers;
 
+import io.meshspan.model.names.KindNames;
+import static io.meshspan.model.replication.PartitionFault.BELOW_MINIMUM;
+import static io.meshspan.model.replication.PartitionFault.OFFLINE;
+import static io.meshspan.model.replication.PartitionFault.STALLED;
+import io.meshspan.diagnosis.node.Node;
+import java.util.Set;
+import io.meshspan.model.replication.PartitionFault;
+import io.meshspan.model.replication.ClusterSnapshot.Blame;
+import io.meshspan.model.replication.ClusterSnapshot;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Confidence;
@@ -10,7 +19,6 @@ import io.meshspan.diagnosis.verdict.Sentence;
 import io.meshspan.diagnosis.verdict.Statement;
 import io.meshspan.diagnosis.verdict.Verdict;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -19,40 +27,33 @@ import java.util.stream.Stream;
  * Finds {@code fenced-broker}, {@code stalled-partitions} and {@code offline-partitions} in one
  * cluster.
  */
-final class KafkaCluster {
-  private static final String STALLED = "replication.partitions.stalled";
-  private static final String WAITED = "replication.stalled.time";
-  private static final String BELOW_MINIMUM = "replication.partitions.below_minimum";
-  private static final String OFFLINE = "replication.partitions.offline";
-
+final class ClusterEvaluator {
   /** Long enough for a crash, a freeze or a cut link to be found first. */
   private static final long MIN_STALL = 5 * SECOND;
 
   final Brokers brokers;
   final InSyncSets inSync;
-  private final Quorums quorums;
-  private final Episodes fenced;
-  private final Episodes stalled;
-  private final Episodes offline;
+  private final SustainedFindings fenced;
+  private final SustainedFindings stalled;
+  private final SustainedFindings offline;
 
-  KafkaCluster(Brokers brokers, Quorums quorums, Reporter reporter) {
+  ClusterEvaluator(Brokers brokers, Reporter reporter) {
     this.brokers = brokers;
-    this.quorums = quorums;
     this.inSync = new InSyncSets(brokers, reporter);
     // A broker that leads nothing is fenced at once when it stops, before its announcement arrives.
-    this.fenced = new Episodes(reporter, 2 * SECOND);
-    this.stalled = new Episodes(reporter, 2 * SECOND);
-    this.offline = new Episodes(reporter, MIN_STALL);
+    this.fenced = new SustainedFindings(reporter, 2 * SECOND);
+    this.stalled = new SustainedFindings(reporter, 2 * SECOND);
+    this.offline = new SustainedFindings(reporter, MIN_STALL);
   }
 
   /** Returns false once the cluster is gone. */
-  boolean evaluate(long now) {
+  boolean evaluate(Set<Node> withoutLeader, long now) {
     boolean exists = brokers.update(now);
-    List<Latest> statuses = brokers.currentStatuses(now);
+    ClusterSnapshot<ReceivedStatus> cluster = brokers.snapshot(now);
     findFenced(now);
-    findStalled(statuses, now);
-    findOffline(statuses, now);
-    inSync.evaluate(statuses, now);
+    findStalled(cluster, now);
+    findOffline(cluster.filter(each -> !withoutLeader.contains(each.node())), now);
+    inSync.evaluate(cluster, now);
     Stream.of(fenced, stalled, offline).forEach(each -> each.endUnseen(now));
     return exists;
   }
@@ -62,22 +63,22 @@ final class KafkaCluster {
         .fenced()
         .forEach(
             (name, fencing) -> {
-              Topic topic = brokers.topic("fenced-broker", name);
+              Topic topic = brokers.topic(KindNames.FENCED_BROKER, name);
               if (fenced.isOpen(topic)
                   ? brokers.node(name).filter(node -> node.state() == NodeState.LEFT).isEmpty()
                   : !brokers.isRestarting(name, now)) {
-                // Without its agent, nobody knows whether it was stopped on purpose.
+                // A broker without the agent cannot announce a planned stop.
                 Confidence confidence =
                     brokers.node(name).isPresent() ? Confidence.CERTAIN : Confidence.LIKELY;
-                Latest first = fencing.first();
+                ReceivedSpan first = fencing.first();
                 long since = first.span().endEpochNanos();
-                fenced.see(
+                fenced.accept(
                     new Verdict(
                         topic,
                         confidence,
                         since,
                         since + now - first.at(),
-                        Sentence.FENCED.with(name),
+                        Sentence.FENCED.with(name, brokers.words().controller()),
                         List.of(first.ref())),
                     0,
                     now);
@@ -85,73 +86,70 @@ final class KafkaCluster {
             });
   }
 
-  private void findStalled(List<Latest> statuses, long now) {
+  private void findStalled(ClusterSnapshot<ReceivedStatus> cluster, long now) {
     Predicate<String> isSuspect =
         name ->
             inSync.isSuspect(name, now)
-                || stalled.isOpen(brokers.topic("stalled-partitions", name));
-    // A leader that wakes up has waited through its own pause.
-    List<Latest> waiting =
-        statuses.stream()
-            .filter(
-                each ->
-                    Math.min(each.nanos(WAITED), each.at() - each.node().steadyAt()) >= MIN_STALL)
-            .toList();
-    for (Harm harm :
-        Harm.byCause(waiting, each -> each.names("replication.stalled.brokers"), isSuspect)) {
+                || stalled.isOpen(brokers.topic(KindNames.STALLED_PARTITIONS, name));
+    // After a pause, the wait time includes the leader's own pause.
+    Predicate<ReceivedStatus> hasWaited =
+        each ->
+            Math.min(each.stalledNanos(), each.source().at() - each.node().steadyAt()) >= MIN_STALL;
+    for (Blame<ReceivedStatus> blame : cluster.filter(hasWaited).blame(STALLED, isSuspect)) {
       long waited =
-          harm.leaders().stream().mapToLong(each -> each.nanos(WAITED)).max().orElseThrow();
+          blame.leaders().stream().mapToLong(ReceivedStatus::stalledNanos).max().orElseThrow();
       Statement statement =
-          (harm.isOfLeader() ? Sentence.STALLED_AT_LEADER : Sentence.STALLED_BY_FOLLOWER)
+          (blame.isLeader() ? Sentence.STALLED_AT_LEADER : Sentence.STALLED_BY_FOLLOWER)
               .with(
-                  harm.cause(),
-                  harm.partitions(STALLED, "replication.stalled.names"),
+                  blame.broker(),
+                  ReceivedStatus.describe(blame.leaders(), STALLED),
                   Duration.ofNanos(waited),
-                  harm.followers());
-      seeStall(harm, harm.lastSeen() - waited, statement, harm.count(STALLED), now);
+                  blame.followers());
+      acceptStall(blame, STALLED, waited, statement, now);
     }
-    List<Latest> refusing =
-        statuses.stream()
-            .filter(each -> each.count(BELOW_MINIMUM) > 0 && each.node().isSettled(now))
-            .toList();
-    for (Harm harm : Harm.byCause(refusing, each -> each.names(InSyncSets.LACKING), isSuspect)) {
+    for (Blame<ReceivedStatus> blame :
+        cluster.filter(each -> each.node().isSettled(now)).blame(BELOW_MINIMUM, isSuspect)) {
       Statement statement =
           Sentence.BELOW_MINIMUM.with(
-              Harm.partitions(harm.count(BELOW_MINIMUM), List.of()), harm.followers());
-      seeStall(harm, harm.lastSeen(), statement, harm.count(BELOW_MINIMUM), now);
+              ReceivedStatus.describe(blame.leaders(), BELOW_MINIMUM),
+              blame.followers(),
+              brokers.words().replicatedWrites());
+      acceptStall(blame, BELOW_MINIMUM, 0, statement, now);
     }
   }
 
-  private void seeStall(Harm harm, long since, Statement statement, long partitions, long now) {
-    Topic topic = brokers.topic("stalled-partitions", harm.cause());
-    stalled.see(
-        new Verdict(topic, Confidence.CERTAIN, since, harm.lastSeen(), statement, harm.evidence()),
-        partitions,
+  private void acceptStall(
+      Blame<ReceivedStatus> blame, PartitionFault fault, long waited, Statement statement, long now) {
+    long end = ReceivedStatus.latestEnd(blame.leaders());
+    stalled.accept(
+        new Verdict(
+            brokers.topic(KindNames.STALLED_PARTITIONS, blame.broker()),
+            Confidence.CERTAIN,
+            end - waited,
+            end,
+            statement,
+            ReceivedStatus.evidence(blame.leaders())),
+        ReceivedStatus.sum(blame.leaders(), fault),
         now);
   }
 
-  private void findOffline(List<Latest> statuses, long now) {
-    statuses.stream()
-        .filter(each -> each.node().isSettled(now) && !quorums.isCutOff(each.node()))
-        .min(Comparator.comparingLong(each -> each.count(OFFLINE)))
-        .filter(each -> each.count(OFFLINE) > 0)
-        .ifPresent(
-            status -> {
-              long end = status.span().endEpochNanos();
-              Statement statement =
-                  Sentence.OFFLINE.with(
-                      Harm.partitions(
-                          status.count(OFFLINE), status.names("replication.offline.names")));
-              offline.see(
-                  new Verdict(
-                      brokers.topic("offline-partitions"),
-                      Confidence.CERTAIN,
-                      end,
-                      end,
-                      statement,
-                      List.of(status.ref())),
-                  status.count(OFFLINE),
-                  now);
-            });
+  private void findOffline(ClusterSnapshot<ReceivedStatus> cluster, long now) {
+    List<ReceivedStatus> statuses =
+        cluster.filter(each -> each.node().isSettled(now)).reporting(OFFLINE);
+    if (!statuses.isEmpty()) {
+      long end = ReceivedStatus.latestEnd(statuses);
+      Statement statement =
+          Sentence.OFFLINE.with(ReceivedStatus.describe(statuses, OFFLINE), brokers.words().node());
+      offline.accept(
+          new Verdict(
+              brokers.topic(KindNames.OFFLINE_PARTITIONS),
+              Confidence.CERTAIN,
+              end,
+              end,
+              statement,
+              ReceivedStatus.evidence(statuses)),
+          ReceivedStatus.sum(statuses, OFFLINE),
+          now);
+    }
   }
 }

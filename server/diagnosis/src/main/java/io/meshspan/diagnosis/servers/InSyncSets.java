@@ -1,5 +1,19 @@
 package io.meshspan.diagnosis.servers;
 
+import static io.meshspan.model.names.EnumValues.REPLICATION_IN_SYNC_CHANGE_REMOVED;
+import static io.meshspan.model.names.EnumValues.REPLICATION_IN_SYNC_CHANGE_ADDED;
+import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_UNREGISTERED;
+import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_STOPPED;
+import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_STARTING;
+import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_SHUTTING_DOWN;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_IN_SYNC_CHANGE;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_FOLLOWER_ID;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_BROKER_STATE;
+import io.meshspan.model.names.KindNames;
+import static io.meshspan.model.replication.PartitionFault.UNDER_REPLICATED;
+import io.meshspan.model.replication.ReplicaLag;
+import io.meshspan.model.replication.ClusterSnapshot.Blame;
+import io.meshspan.model.replication.ClusterSnapshot;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
@@ -34,119 +48,117 @@ import java.util.stream.Stream;
  * which is no fault.
  */
 final class InSyncSets {
-  static final String LACKING = "replication.out_of_sync.brokers";
-  private static final String COUNT = "replication.partitions.under_replicated";
-  private static final Set<String> ANNOUNCED =
-      Set.of("shutting_down", "stopped", "starting", "unregistered");
+  /** The states of a broker that leaves the in-sync sets on purpose. */
+  private static final Set<String> PLANNED_STATES =
+      Set.of(REPLICATION_BROKER_STATE_SHUTTING_DOWN, REPLICATION_BROKER_STATE_STOPPED, REPLICATION_BROKER_STATE_STARTING, REPLICATION_BROKER_STATE_UNREGISTERED);
 
-  /** The time in which the other leaders report, and a broker's announced stop arrives. */
-  private static final long SETTLING = 3 * SECOND;
+  /** Removals are collected this long, until the other leaders' spans and a planned stop arrive. */
+  private static final long REMOVAL_DELAY = 3 * SECOND;
 
-  private static final long CATCHING_UP = 30 * MINUTE;
+  /** After a restart, a broker may be out of sync this long without a finding. */
+  private static final long MAX_CATCH_UP = 30 * MINUTE;
   private static final int MIN_FLAPS = 3;
   private static final long FLAPS_WITHIN = 10 * MINUTE;
 
   private final Brokers brokers;
   private final Reporter reporter;
-  private final Episodes outOfSync;
-  private final Map<Lag, Latest> removals = new LinkedHashMap<>();
-  private final Map<String, Latest> dropped = new HashMap<>();
-  private final Map<String, Long> lackingSince = new HashMap<>();
-  private final Map<String, Deque<Latest>> flaps = new HashMap<>();
+  private final SustainedFindings outOfSync;
+  private final Map<ReplicaLag, ReceivedSpan> removals = new LinkedHashMap<>();
+  private final Map<String, ReceivedSpan> dropped = new HashMap<>();
+  private final Map<String, Long> outOfSyncSince = new HashMap<>();
+  private final Map<String, Deque<ReceivedSpan>> flaps = new HashMap<>();
   private final Set<String> returned = new HashSet<>();
 
   InSyncSets(Brokers brokers, Reporter reporter) {
     this.brokers = brokers;
     this.reporter = reporter;
-    this.outOfSync = new Episodes(reporter, 0);
+    this.outOfSync = new SustainedFindings(reporter, 0);
   }
 
   void onChange(Span span, Node node, long now) {
-    String follower = Brokers.nameIn(span, "replication.follower.id");
-    String change = Attributes.text(span, "replication.in_sync.change");
-    if (change.equals("added") && returned.size() < Brokers.MAX_BROKERS) {
+    String follower = Brokers.nameIn(span, REPLICATION_FOLLOWER_ID);
+    String change = Attributes.text(span, REPLICATION_IN_SYNC_CHANGE);
+    if (change.equals(REPLICATION_IN_SYNC_CHANGE_ADDED) && returned.size() < Brokers.MAX_BROKERS) {
       returned.add(follower);
       returned.add(node.name());
-    } else if (change.equals("removed")
+    } else if (change.equals(REPLICATION_IN_SYNC_CHANGE_REMOVED)
         && removals.size() < Brokers.MAX_BROKERS
-        && !ANNOUNCED.contains(Attributes.text(span, "replication.broker.state"))) {
-      removals.putIfAbsent(new Lag(node.name(), follower), new Latest(node, span, now));
+        && !PLANNED_STATES.contains(Attributes.text(span, REPLICATION_BROKER_STATE))) {
+      removals.putIfAbsent(new ReplicaLag(node.name(), follower), new ReceivedSpan(node, span, now));
     }
   }
 
-  void evaluate(List<Latest> statuses, long now) {
-    if (removals.values().stream().anyMatch(each -> now - each.at() >= SETTLING)) {
-      judgeRemovals(now);
+  void evaluate(ClusterSnapshot<ReceivedStatus> cluster, long now) {
+    if (removals.values().stream().anyMatch(each -> now - each.at() >= REMOVAL_DELAY)) {
+      evaluateRemovals(now);
     }
-    Set<String> lacking =
-        statuses.stream().flatMap(each -> each.names(LACKING).stream()).collect(Collectors.toSet());
-    dropped.keySet().retainAll(lacking);
-    lackingSince.keySet().retainAll(lacking);
-    for (String follower : lacking) {
-      lackingSince.putIfAbsent(follower, now);
+    Set<String> missing =
+        cluster.reporting(UNDER_REPLICATED).stream().flatMap(each -> each.outOfSync().stream()).collect(Collectors.toSet());
+    dropped.keySet().retainAll(missing);
+    outOfSyncSince.keySet().retainAll(missing);
+    for (String follower : missing) {
+      outOfSyncSince.putIfAbsent(follower, now);
       if (brokers.isRestarting(follower, now)) {
-        lackingSince.put(follower, now);
+        outOfSyncSince.put(follower, now);
       }
     }
     Predicate<String> isFault =
         follower ->
             dropped.containsKey(follower)
-                || now - lackingSince.get(follower) > CATCHING_UP
+                || now - outOfSyncSince.get(follower) > MAX_CATCH_UP
                 || reporter.isOpen(topic(follower));
-    for (Harm harm :
-        Harm.byCause(
-            statuses,
-            each -> each.names(LACKING).stream().filter(isFault).toList(),
-            name -> isSuspect(name, now))) {
-      report(harm, now);
-    }
+    cluster
+        .blame(UNDER_REPLICATED, isFault, name -> isSuspect(name, now))
+        .forEach(blame -> report(blame, now));
     outOfSync.endUnseen(now);
     flaps.values().forEach(recent -> recent.removeIf(each -> now - each.at() > FLAPS_WITHIN));
     flaps.values().removeIf(Deque::isEmpty);
   }
 
   private Topic topic(String broker) {
-    return brokers.topic("out-of-sync", broker);
+    return brokers.topic(KindNames.OUT_OF_SYNC, broker);
   }
 
-  /** A broker stays the cause while it catches up. */
+  /** Whether a broker has a fault of its own, or is still catching up after one. */
   boolean isSuspect(String broker, long now) {
     return brokers.hasOwnFault(broker, now) || outOfSync.isOpen(topic(broker));
   }
 
-  private void report(Harm harm, long now) {
-    List<Latest> removed =
-        harm.followers().stream().map(dropped::get).filter(Objects::nonNull).toList();
+  private void report(Blame<ReceivedStatus> blame, long now) {
+    long end = ReceivedStatus.latestEnd(blame.leaders());
+    List<ReceivedSpan> removed =
+        blame.followers().stream().map(dropped::get).filter(Objects::nonNull).toList();
     long since =
         removed.stream()
             .mapToLong(each -> each.span().endEpochNanos())
             .min()
             .orElseGet(
                 () ->
-                    harm.lastSeen()
+                    end
                         - (now
-                            - harm.followers().stream()
-                                .mapToLong(lackingSince::get)
+                            - blame.followers().stream()
+                                .mapToLong(outOfSyncSince::get)
                                 .min()
                                 .orElseThrow()));
-    Statement partitions = harm.partitions(COUNT, "replication.under_replicated.names");
+    Statement partitions = ReceivedStatus.describe(blame.leaders(), UNDER_REPLICATED);
+    String sets = brokers.words().inSyncSets();
     Statement statement =
-        harm.isOfLeader()
-            ? Sentence.LEADER_DROPS.with(harm.cause(), harm.followers(), partitions)
-            : Sentence.OUT_OF_SYNC.with(harm.cause(), partitions);
+        blame.isLeader()
+            ? Sentence.LEADER_DROPS.with(blame.broker(), blame.followers(), partitions, sets)
+            : Sentence.OUT_OF_SYNC.with(blame.broker(), partitions, sets);
     List<SpanRef> evidence =
-        Stream.concat(removed.stream().map(Latest::ref), harm.evidence().stream()).toList();
-    outOfSync.see(
+        Stream.concat(removed.stream().map(ReceivedSpan::ref), ReceivedStatus.evidence(blame.leaders()).stream()).toList();
+    outOfSync.accept(
         new Verdict(
-            topic(harm.cause()), Confidence.CERTAIN, since, harm.lastSeen(), statement, evidence),
-        harm.count(COUNT),
+            topic(blame.broker()), Confidence.CERTAIN, since, end, statement, evidence),
+        ReceivedStatus.sum(blame.leaders(), UNDER_REPLICATED),
         now);
   }
 
-  private void judgeRemovals(long now) {
+  private void evaluateRemovals(long now) {
     removals.keySet().removeIf(lag -> brokers.isRestarting(lag.follower(), now));
     removals.forEach((lag, removal) -> dropped.putIfAbsent(lag.follower(), removal));
-    Lag.byCause(removals.keySet(), name -> isSuspect(name, now))
+    ReplicaLag.byCause(removals.keySet(), name -> isSuspect(name, now))
         .forEach(
             (cause, lags) ->
                 countFlap(
@@ -157,11 +169,11 @@ final class InSyncSets {
     removals.clear();
   }
 
-  private void countFlap(String cause, Latest removal, boolean isLeader, long now) {
-    Deque<Latest> recent = flaps.computeIfAbsent(cause, any -> new ArrayDeque<>());
+  private void countFlap(String cause, ReceivedSpan removal, boolean isLeader, long now) {
+    Deque<ReceivedSpan> recent = flaps.computeIfAbsent(cause, any -> new ArrayDeque<>());
     long startedAt = brokers.node(cause).map(Node::startedAt).orElse(Times.NEVER);
     recent.removeIf(each -> each.at() < startedAt);
-    // Leaders drop a follower one after the other. That is one flap, until it was back.
+    // Leaders drop a follower one after the other. That is one flap until it rejoins.
     if (!returned.remove(cause) && !recent.isEmpty()) {
       return;
     }
@@ -171,16 +183,16 @@ final class InSyncSets {
       long until = removal.span().endEpochNanos();
       Statement statement =
           (isLeader ? Sentence.LEADER_FLAPS : Sentence.FLAPS)
-              .with(cause, recent.size(), Duration.ofNanos(until - since));
-      // It becomes a fault with this flap, and belongs to the incident that has caused it.
+              .with(cause, recent.size(), Duration.ofNanos(until - since), brokers.words().inSyncSets());
+      // The finding starts at this flap, so that it joins the incident that caused the flap.
       Verdict verdict =
           new Verdict(
-              brokers.topic("flapping-in-sync", cause),
+              brokers.topic(KindNames.FLAPPING_IN_SYNC, cause),
               Confidence.CERTAIN,
               until,
               until,
               statement,
-              recent.stream().map(Latest::ref).toList());
+              recent.stream().map(ReceivedSpan::ref).toList());
       reporter.report(
           verdict,
           Math.max(MINUTE, 2 * (removal.at() - recent.peekFirst().at()) / (recent.size() - 1)),

@@ -1,5 +1,10 @@
 package io.meshspan.diagnosis.servers;
 
+import static io.meshspan.model.names.AttributeNames.RAFT_VOTERS;
+import static io.meshspan.model.names.AttributeNames.RAFT_LEADER_ID;
+import static io.meshspan.model.names.AttributeNames.RAFT_COMMIT_WAIT_TIME;
+import io.meshspan.model.names.KindNames;
+import java.util.stream.Stream;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
@@ -26,13 +31,14 @@ import java.util.Optional;
 
 /** One consensus group, as its servers describe it in {@code raft.status}. */
 final class Quorum {
+  /** A new group has this long to elect its first leader. */
   private static final long FORMING = MINUTE;
 
   /** A server that starts may need long to load a snapshot. */
   private static final long JOINING = 5 * MINUTE;
 
   /** An election takes a few seconds, and a server then finds the winner. */
-  private static final long MEMBER_WAITS = 10 * SECOND;
+  private static final long MIN_TIME_WITHOUT_LEADER = 10 * SECOND;
 
   private final Nodes nodes;
   private final Reporter reporter;
@@ -45,14 +51,14 @@ final class Quorum {
   private boolean wasMajorityLost;
 
   private static final class Member {
-    Latest status;
+    ReceivedSpan status;
     long hadLeaderAt = NEVER;
 
     /** The first status without a leader; null while it has one. */
-    Latest lost;
+    ReceivedSpan firstWithoutLeader;
 
     boolean isVoter() {
-      return status.names("raft.voters").contains(status.node().name());
+      return status.names(RAFT_VOTERS).contains(status.node().name());
     }
   }
 
@@ -71,23 +77,23 @@ final class Quorum {
       return;
     }
     boolean isContinuous = member.status != null && member.status.at() >= node.steadyAt() - SECOND;
-    member.status = new Latest(node, span, now);
-    if (!Attributes.text(span, "raft.leader.id").isEmpty()) {
+    member.status = new ReceivedSpan(node, span, now);
+    if (!Attributes.text(span, RAFT_LEADER_ID).isEmpty()) {
       member.hadLeaderAt = now;
-      member.lost = null;
-    } else if (member.lost == null || !isContinuous) {
-      member.lost = member.status;
+      member.firstWithoutLeader = null;
+    } else if (member.firstWithoutLeader == null || !isContinuous) {
+      member.firstWithoutLeader = member.status;
     }
   }
 
-  /** Whether a node is known to have lost its leader, so that its view of the cluster is old. */
-  boolean isCutOff(Node node) {
-    Member member = members.get(node);
-    return member != null && member.lost != null;
+  Stream<Node> nodesWithoutLeader() {
+    return members.values().stream()
+        .filter(member -> member.firstWithoutLeader != null)
+        .map(member -> member.status.node());
   }
 
   /** Whether a server was missing, or the group had no leader, since a time. */
-  boolean wasTroubledSince(long time) {
+  boolean hadFaultSince(long time) {
     return leaderlessAt > time
         || members.keySet().stream().anyMatch(node -> node.missingAt() > time);
   }
@@ -103,8 +109,8 @@ final class Quorum {
     boolean isLeaderless = !isForming && findNoLeader(current, now);
     for (Member member : members.values()) {
       Node node = member.status.node();
-      if (member.lost == null || !node.isUp()) {
-        reporter.end(node.topic("lost-leader"), member.status.span().endEpochNanos());
+      if (member.firstWithoutLeader == null || !node.isUp()) {
+        reporter.end(node.topic(KindNames.LOST_LEADER), member.status.span().endEpochNanos());
       } else if (!isLeaderless && !isForming && current.contains(member)) {
         findLostLeader(member, now);
       }
@@ -113,16 +119,16 @@ final class Quorum {
     return !members.isEmpty();
   }
 
-  /** Returns whether the voters that have no leader or are gone leave no majority. */
+  /** Reports {@code no-leader}. Returns true if no majority of the voters can have a leader. */
   private boolean findNoLeader(List<Member> current, long now) {
-    Topic topic = Topic.of(mesh, "no-leader", Subject.Whole.MESH);
-    Optional<Member> led = current.stream().filter(each -> each.lost == null).findFirst();
+    Topic topic = Topic.of(mesh, KindNames.NO_LEADER, Subject.Whole.MESH);
+    Optional<Member> led = current.stream().filter(each -> each.firstWithoutLeader == null).findFirst();
     if (led.isPresent() || current.isEmpty()) {
       led.ifPresent(each -> reporter.end(topic, each.status.span().endEpochNanos()));
       return false;
     }
-    Member last = Collections.max(current, Comparator.comparingLong(each -> each.lost.at()));
-    List<String> voters = last.status.names("raft.voters");
+    Member last = Collections.max(current, Comparator.comparingLong(each -> each.firstWithoutLeader.at()));
+    List<String> voters = last.status.names(RAFT_VOTERS);
     List<Node> gone =
         voters.stream()
             .flatMap(id -> nodes.find(last.status.node(), id).stream())
@@ -133,7 +139,7 @@ final class Quorum {
     if (2 * (voters.size() - gone.size() - searching.size()) > voters.size()) {
       return false;
     }
-    // A server that has just started or woken up does not begin the count again.
+    // A server that has just started or woken up does not restart the timer.
     long hadLeaderAt =
         members.values().stream().mapToLong(each -> each.hadLeaderAt).max().orElse(NEVER);
     long nanos = now - Math.max(hadLeaderAt, firstSeenAt);
@@ -152,7 +158,7 @@ final class Quorum {
                 lacksMajority
                     ? Sentence.NO_MAJORITY.with(name, gone.size(), voters.size(), gone)
                     : Sentence.NO_LEADER_AMONG.with(name, length, searching),
-                current.stream().map(each -> each.lost.ref()).toList()),
+                current.stream().map(each -> each.firstWithoutLeader.ref()).toList()),
             now);
         wasMajorityLost = lacksMajority;
       } else {
@@ -165,37 +171,37 @@ final class Quorum {
   private void findLostLeader(Member member, long now) {
     Node node = member.status.node();
     long limit =
-        member.hadLeaderAt >= node.startedAt() ? Math.max(MEMBER_WAITS, noLeaderFor) : JOINING;
-    if (member.status.at() - Math.max(member.lost.at(), leaderlessAt) >= limit) {
-      long since = member.lost.span().endEpochNanos();
+        member.hadLeaderAt >= node.startedAt() ? Math.max(MIN_TIME_WITHOUT_LEADER, noLeaderFor) : JOINING;
+    if (member.status.at() - Math.max(member.firstWithoutLeader.at(), leaderlessAt) >= limit) {
+      long since = member.firstWithoutLeader.span().endEpochNanos();
       long until = member.status.span().endEpochNanos();
       reporter.report(
           new Verdict(
-              node.topic("lost-leader"),
+              node.topic(KindNames.LOST_LEADER),
               Confidence.CERTAIN,
               since,
               until,
               Sentence.LOST_LEADER.with(node, Duration.ofNanos(until - since)),
-              List.of(member.lost.ref())),
+              List.of(member.firstWithoutLeader.ref())),
           now);
     }
   }
 
   private void findStall(List<Member> current, long now) {
-    Topic topic = Topic.of(mesh, "stalled-log", Subject.Whole.MESH);
-    Optional<Latest> stalled =
+    Topic topic = Topic.of(mesh, KindNames.STALLED_LOG, Subject.Whole.MESH);
+    Optional<ReceivedSpan> stalled =
         current.stream()
             .map(each -> each.status)
-            .filter(status -> status.nanos("raft.commit.wait_time") >= noLeaderFor)
-            // A leader that wakes up has waited through its own pause.
+            .filter(status -> status.nanos(RAFT_COMMIT_WAIT_TIME) >= noLeaderFor)
+            // After a pause, the wait time includes the leader's own pause.
             .filter(status -> status.at() - status.node().steadyAt() >= noLeaderFor)
             .findFirst();
     if (stalled.isEmpty()) {
       reporter.expire(topic);
       return;
     }
-    Latest leader = stalled.get();
-    long waited = leader.nanos("raft.commit.wait_time");
+    ReceivedSpan leader = stalled.get();
+    long waited = leader.nanos(RAFT_COMMIT_WAIT_TIME);
     long end = leader.span().endEpochNanos();
     Statement statement = Sentence.STALLED_LOG.with(leader.node(), Duration.ofNanos(waited));
     reporter.report(

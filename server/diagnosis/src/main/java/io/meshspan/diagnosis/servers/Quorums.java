@@ -1,5 +1,11 @@
 package io.meshspan.diagnosis.servers;
 
+import static io.meshspan.model.names.AttributeNames.RAFT_SESSIONS_COUNT;
+import static io.meshspan.model.names.AttributeNames.RAFT_PROTOCOL;
+import io.meshspan.model.names.KindNames;
+import java.util.stream.Collectors;
+import java.util.Set;
+import io.meshspan.model.systems.TracedSystem.Consensus;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Confidence;
@@ -27,23 +33,23 @@ public final class Quorums {
   /** Clients crash, so a few sessions expire in any cluster. */
   private static final int MANY_SESSIONS = 10;
 
-  /** Sessions of one cause expire within their timeouts of each other. */
-  private static final long ONE_WAVE = 30 * SECOND;
+  /** Sessions that expire for the same reason do so within one session timeout. */
+  private static final long BURST_WINDOW = 30 * SECOND;
 
   private final Nodes nodes;
   private final Reporter reporter;
   private final long noLeaderFor;
   private final Map<Key, Quorum> groups = new LinkedHashMap<>();
-  private final Map<Key, Wave> waves = new HashMap<>();
+  private final Map<Key, Burst> bursts = new HashMap<>();
 
-  /** There are few protocols, and a server has one group of each. */
-  private record Key(MeshId mesh, boolean isZab) {
+  /** A mesh has one group for each protocol. Unknown protocols share one, which bounds the map. */
+  private record Key(MeshId mesh, Consensus protocol) {
     static Key of(Span span, Node node) {
-      return new Key(node.mesh(), Attributes.text(span, "raft.protocol").equals("zab"));
+      return new Key(node.mesh(), protocolOf(span));
     }
   }
 
-  private record Wave(Latest first, long sessions) {}
+  private record Burst(ReceivedSpan first, long sessions) {}
 
   public Quorums(Nodes nodes, Reporter reporter, long noLeaderFor) {
     this.nodes = nodes;
@@ -51,17 +57,18 @@ public final class Quorums {
     this.noLeaderFor = noLeaderFor;
   }
 
-  /** Whether a span is of a group that reports its status, and so is judged here. */
+  /** Whether a span belongs to a group that reports its status, and so is evaluated here. */
   public static boolean covers(Span span) {
-    return !Attributes.text(span, "raft.protocol").isEmpty();
+    return !Attributes.text(span, RAFT_PROTOCOL).isEmpty();
   }
 
-  /** What a sentence calls the group of a span that this class {@link #covers}. */
+  /** Returns the name, for sentences, of the group of a span that this class {@link #covers}. */
   public static Statement nameOf(Span span) {
-    return (Attributes.text(span, "raft.protocol").equals("zab")
-            ? Sentence.ENSEMBLE
-            : Sentence.METADATA_QUORUM)
-        .with();
+    return Sentence.NAMED_GROUP.with(protocolOf(span).group());
+  }
+
+  private static Consensus protocolOf(Span span) {
+    return Consensus.of(Attributes.text(span, RAFT_PROTOCOL));
   }
 
   public void onStatus(Span span, Node node, long now) {
@@ -76,24 +83,24 @@ public final class Quorums {
 
   public void onSessionExpiry(Span span, Node node, long now) {
     Key key = Key.of(span, node);
-    Latest expiry = new Latest(node, span, now);
-    Topic topic = Topic.of(node.mesh(), "expired-sessions", Subject.Whole.MESH);
-    Wave wave =
-        waves.merge(
+    ReceivedSpan expiry = new ReceivedSpan(node, span, now);
+    Topic topic = Topic.of(node.mesh(), KindNames.EXPIRED_SESSIONS, Subject.Whole.MESH);
+    Burst burst =
+        bursts.merge(
             key,
-            new Wave(expiry, expiry.count("raft.sessions.count")),
-            (old, one) -> new Wave(old.first(), old.sessions() + one.sessions()));
+            new Burst(expiry, expiry.count(RAFT_SESSIONS_COUNT)),
+            (old, one) -> new Burst(old.first(), old.sessions() + one.sessions()));
     boolean followsFault =
-        groups.containsKey(key) && groups.get(key).wasTroubledSince(now - ONE_WAVE);
-    if (wave.sessions() >= MANY_SESSIONS || followsFault) {
+        groups.containsKey(key) && groups.get(key).hadFaultSince(now - BURST_WINDOW);
+    if (burst.sessions() >= MANY_SESSIONS || followsFault) {
       Statement statement =
-          (wave.sessions() == 1 ? Sentence.EXPIRED_SESSION : Sentence.EXPIRED_SESSIONS)
-              .with(wave.sessions());
+          (burst.sessions() == 1 ? Sentence.EXPIRED_SESSION : Sentence.EXPIRED_SESSIONS)
+              .with(burst.sessions());
       reporter.report(
           new Verdict(
               topic,
               Confidence.CERTAIN,
-              wave.first().span().endEpochNanos(),
+              burst.first().span().endEpochNanos(),
               span.endEpochNanos(),
               statement,
               List.of(expiry.ref())),
@@ -101,14 +108,13 @@ public final class Quorums {
     }
   }
 
-  /** Whether a broker has lost KRaft's leader, so that its view of the cluster is old. */
-  boolean isCutOff(Node node) {
-    Quorum group = groups.get(new Key(node.mesh(), false));
-    return group != null && group.isCutOff(node);
+  /** Returns the nodes that have no leader, and whose copy of the metadata is therefore stale. */
+  Set<Node> nodesWithoutLeader() {
+    return groups.values().stream().flatMap(Quorum::nodesWithoutLeader).collect(Collectors.toSet());
   }
 
   public void evaluate(long now) {
     groups.values().removeIf(group -> !group.evaluate(now));
-    waves.values().removeIf(wave -> now - wave.first().at() > ONE_WAVE);
+    bursts.values().removeIf(burst -> now - burst.first().at() > BURST_WINDOW);
   }
 }

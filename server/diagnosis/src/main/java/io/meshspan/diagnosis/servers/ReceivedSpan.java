@@ -10,30 +10,30 @@ import io.meshspan.store.model.Span;
 import java.util.List;
 
 /**
- * A node's latest span of one kind.
+ * A span and the node that sent it.
  *
- * @param at when it arrived
+ * @param at when it arrived, by the backend's clock
  */
-record Latest(Node node, Span span, long at) {
+record ReceivedSpan(Node node, Span span, long at) {
   /** Allows for an exporter that sends every five seconds. */
   private static final long MAX_AGE = 8 * SECOND;
 
-  /** Whether it still describes the node. */
+  /** Whether it is recent, and from the node's running process. */
   boolean isCurrent(long now) {
     return now - at <= MAX_AGE && node.isSending(now) && at >= node.startedAt() - SECOND;
   }
 
-  /** Spans of one batch are in no order. */
+  /** Whether a span that arrives now is older than this one. Batches are not sorted. */
   boolean isNewerThan(Span other, long now) {
     return span.endEpochNanos() > other.endEpochNanos() && now - at <= MAX_AGE;
   }
 
-  /** Returns 0 if there is none. */
+  /** Returns 0 if the attribute is absent. */
   long count(String key) {
     return Math.max(0, (long) Attributes.number(span, key));
   }
 
-  /** An attribute in seconds, as nanoseconds; 0 if there is none. */
+  /** Converts an attribute from seconds to nanoseconds. Returns 0 if it is absent. */
   long nanos(String key) {
     return Times.bounded((long) (Attributes.number(span, key) * SECOND));
   }

@@ -1,68 +1,86 @@
 package io.meshspan.diagnosis.servers;
 
+import static io.meshspan.model.names.AttributeNames.REPLICATION_UNDER_REPLICATED_NAMES;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_STALLED_TIME;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_STALLED_NAMES;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_STALLED_BROKERS;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_PARTITIONS_UNDER_REPLICATED;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_PARTITIONS_STALLED;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_PARTITIONS_OFFLINE;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_PARTITIONS_BELOW_MINIMUM;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_OUT_OF_SYNC_BROKERS;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_OFFLINE_NAMES;
 import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.diagnosis.verdict.Sentence;
 import io.meshspan.diagnosis.verdict.Statement;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import io.meshspan.model.replication.BrokerStatus;
+import io.meshspan.model.replication.PartitionFault;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
-/**
- * The partitions that suffer from one broker.
- *
- * @param leaders the statuses of those partitions' leaders
- * @param followers the followers that lag
- */
-record Harm(String cause, List<Latest> leaders, Set<String> followers) {
-  /**
-   * Groups the followers that the leaders' statuses name by the broker at fault.
-   *
-   * @param lagsOf the followers that one status names
-   */
-  static List<Harm> byCause(
-      List<Latest> statuses, Function<Latest, List<String>> lagsOf, Predicate<String> hasOwnFault) {
-    Map<Lag, Latest> lags = new LinkedHashMap<>();
-    statuses.forEach(
-        status ->
-            lagsOf
-                .apply(status)
-                .forEach(follower -> lags.put(new Lag(status.node().name(), follower), status)));
-    List<Harm> harms = new ArrayList<>();
-    Lag.byCause(lags.keySet(), hasOwnFault)
-        .forEach(
-            (cause, own) ->
-                harms.add(
-                    new Harm(
-                        cause,
-                        own.stream().map(lags::get).distinct().toList(),
-                        own.stream().map(Lag::follower).collect(Collectors.toSet()))));
-    return harms;
+/** A {@code replication.status} as the diagnosis has received it. */
+record ReceivedStatus(ReceivedSpan source) implements BrokerStatus {
+  private static final int MAX_EXAMPLES = 3;
+
+  Node node() {
+    return source.node();
   }
 
-  /** Whether the broker harms only as a leader. */
-  boolean isOfLeader() {
-    return !followers.contains(cause);
+  @Override
+  public String broker() {
+    return node().name();
   }
 
-  long count(String key) {
-    return leaders.stream().mapToLong(each -> each.count(key)).sum();
+  @Override
+  public long partitions(PartitionFault fault) {
+    return source.count(
+        switch (fault) {
+          case OFFLINE -> REPLICATION_PARTITIONS_OFFLINE;
+          case BELOW_MINIMUM -> REPLICATION_PARTITIONS_BELOW_MINIMUM;
+          case STALLED -> REPLICATION_PARTITIONS_STALLED;
+          case UNDER_REPLICATED -> REPLICATION_PARTITIONS_UNDER_REPLICATED;
+        });
   }
 
-  /** For example {@code 334 partitions (orders-0, orders-3, …)}. */
-  Statement partitions(String countKey, String namesKey) {
-    return partitions(
-        count(countKey), leaders.stream().flatMap(each -> each.names(namesKey).stream()).toList());
+  private List<String> partitionNames(PartitionFault fault) {
+    return switch (fault) {
+      case OFFLINE -> source.names(REPLICATION_OFFLINE_NAMES);
+      case BELOW_MINIMUM -> List.of();
+      case STALLED -> source.names(REPLICATION_STALLED_NAMES);
+      case UNDER_REPLICATED -> source.names(REPLICATION_UNDER_REPLICATED_NAMES);
+    };
   }
 
-  static Statement partitions(long count, List<String> names) {
+  @Override
+  public List<String> waitingFor() {
+    return source.names(REPLICATION_STALLED_BROKERS);
+  }
+
+  @Override
+  public List<String> outOfSync() {
+    return source.names(REPLICATION_OUT_OF_SYNC_BROKERS);
+  }
+
+  long stalledNanos() {
+    return source.nanos(REPLICATION_STALLED_TIME);
+  }
+
+  static long sum(List<ReceivedStatus> statuses, PartitionFault fault) {
+    return statuses.stream().mapToLong(each -> each.partitions(fault)).sum();
+  }
+
+  /** Describes the partitions with a fault, such as {@code 334 partitions (orders-0, …)}. */
+  static Statement describe(List<ReceivedStatus> statuses, PartitionFault fault) {
+    long count = sum(statuses, fault);
     List<String> shown =
-        names.stream().distinct().sorted().limit(3).map(name -> Texts.shortened(name, 60)).toList();
+        statuses.stream()
+            .flatMap(each -> each.partitionNames(fault).stream())
+            .distinct()
+            .sorted()
+            .limit(MAX_EXAMPLES)
+            .map(name -> Texts.shortened(name, 60))
+            .toList();
     String examples =
         shown.isEmpty()
             ? ""
@@ -70,11 +88,14 @@ record Harm(String cause, List<Latest> leaders, Set<String> followers) {
     return (count == 1 ? Sentence.ONE_PARTITION : Sentence.PARTITIONS).with(count, examples);
   }
 
-  long lastSeen() {
-    return leaders.stream().mapToLong(each -> each.span().endEpochNanos()).max().orElseThrow();
+  static long latestEnd(List<ReceivedStatus> statuses) {
+    return statuses.stream()
+        .mapToLong(each -> each.source.span().endEpochNanos())
+        .max()
+        .orElseThrow();
   }
 
-  List<SpanRef> evidence() {
-    return leaders.stream().limit(3).map(Latest::ref).toList();
+  static List<SpanRef> evidence(List<ReceivedStatus> statuses) {
+    return statuses.stream().limit(MAX_EXAMPLES).map(each -> each.source.ref()).toList();
   }
 }

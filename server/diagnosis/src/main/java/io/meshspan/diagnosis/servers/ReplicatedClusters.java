@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.servers;
 
+import java.util.Set;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.verdict.Reporter;
@@ -9,22 +10,22 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** The clusters that send spans of the family {@code replication}, one for each mesh. */
-public final class KafkaClusters {
+public final class ReplicatedClusters {
   private final Nodes nodes;
   private final Quorums quorums;
   private final Reporter reporter;
-  private final Map<MeshId, KafkaCluster> byMesh = new LinkedHashMap<>();
+  private final Map<MeshId, ClusterEvaluator> byMesh = new LinkedHashMap<>();
 
-  public KafkaClusters(Nodes nodes, Quorums quorums, Reporter reporter) {
+  public ReplicatedClusters(Nodes nodes, Quorums quorums, Reporter reporter) {
     this.nodes = nodes;
     this.quorums = quorums;
     this.reporter = reporter;
   }
 
-  private KafkaCluster of(Node node) {
+  private ClusterEvaluator of(Node node) {
     return byMesh.computeIfAbsent(
         node.mesh(),
-        any -> new KafkaCluster(new Brokers(nodes, reporter, node), quorums, reporter));
+        any -> new ClusterEvaluator(new Brokers(nodes, reporter, node), reporter));
   }
 
   public void onStatus(Span span, Node node, long now) {
@@ -40,6 +41,7 @@ public final class KafkaClusters {
   }
 
   public void evaluate(long now) {
-    byMesh.values().removeIf(cluster -> !cluster.evaluate(now));
+    Set<Node> withoutLeader = quorums.nodesWithoutLeader();
+    byMesh.values().removeIf(cluster -> !cluster.evaluate(withoutLeader, now));
   }
 }

@@ -1,5 +1,9 @@
 package io.meshspan.diagnosis.servers;
 
+import static io.meshspan.model.names.EnumValues.REPLICATION_DISK_OPERATION_READ;
+import static io.meshspan.model.names.EnumValues.REPLICATION_DISK_OPERATION_APPEND;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_DISK_OPERATION;
+import io.meshspan.model.names.KindNames;
 import static io.meshspan.diagnosis.support.Times.MILLI;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
@@ -34,7 +38,6 @@ import java.util.stream.LongStream;
  * Finds {@code slow-disk}: a server whose flushes, appends or reads stay slow, or keep stalling.
  */
 public final class SlowDisks {
-  private static final String KIND = "slow-disk";
   private static final long SLOW = 100 * MILLI;
 
   /** A consumer that is behind reads what is not in the page cache. */
@@ -46,12 +49,12 @@ public final class SlowDisks {
   private static final long KEEP_OPEN = 10 * SECOND;
 
   /** A node records a pause within this time of its end. */
-  private static final long PAUSE_SHOWS = 1500 * MILLI;
+  private static final long PAUSE_REPORT_DELAY = 1500 * MILLI;
 
   /** A node records at most one pause a second. */
   private static final int PAUSES_KEPT = 16;
 
-  /** Peers' operations are accepted up to some seconds later. */
+  /** A peer counts as slow for this long, since its spans may arrive later. */
   private static final long RECENT = 6 * SECOND;
 
   private enum Operation {
@@ -67,7 +70,7 @@ public final class SlowDisks {
   }
 
   private static final class Server {
-    final Map<Operation, Disk> disks = new EnumMap<>(Operation.class);
+    final Map<Operation, SlowOperations> disks = new EnumMap<>(Operation.class);
     long usualFlush = -1;
     final Deque<Span> pauses = new ArrayDeque<>();
   }
@@ -75,10 +78,10 @@ public final class SlowDisks {
   private final Reporter reporter;
   private final long slow;
   private final Map<Node, Server> servers = new LinkedHashMap<>();
-  private final Deque<Waiting> waiting = new ArrayDeque<>();
+  private final Deque<Pending> pending = new ArrayDeque<>();
   private long cleanedAt;
 
-  private record Waiting(Operation operation, Latest slow) {}
+  private record Pending(Operation operation, ReceivedSpan slow) {}
 
   public SlowDisks(Reporter reporter, long minSlowdown) {
     this.reporter = reporter;
@@ -112,19 +115,19 @@ public final class SlowDisks {
         .min();
   }
 
-  /** Kafka flushes a full segment in the background, which may take seconds on any disk. */
+  /** Ignores flushes: a full segment is flushed in the background, and slowly on any disk. */
   public void onSlowIo(Span span, Node node, long now) {
-    String operation = Attributes.text(span, "replication.disk.operation");
-    if (operation.equals("append") && span.durationNanos() >= slow) {
+    String operation = Attributes.text(span, REPLICATION_DISK_OPERATION);
+    if (operation.equals(REPLICATION_DISK_OPERATION_APPEND) && span.durationNanos() >= slow) {
       add(Operation.APPEND, span, node, now);
-    } else if (operation.equals("read") && span.durationNanos() >= Math.max(slow, SLOW_READ)) {
+    } else if (operation.equals(REPLICATION_DISK_OPERATION_READ) && span.durationNanos() >= Math.max(slow, SLOW_READ)) {
       add(Operation.READ, span, node, now);
     }
   }
 
   private void add(Operation operation, Span span, Node node, long now) {
-    if (node.isSettled(now) && waiting.size() < Nodes.MAX_NODES) {
-      waiting.addLast(new Waiting(operation, new Latest(node, span, now)));
+    if (node.isSettled(now) && pending.size() < Nodes.MAX_NODES) {
+      pending.addLast(new Pending(operation, new ReceivedSpan(node, span, now)));
     }
   }
 
@@ -135,25 +138,25 @@ public final class SlowDisks {
       if (server.pauses.size() > PAUSES_KEPT) {
         server.pauses.removeFirst();
       }
-      server.disks.values().forEach(disk -> disk.forgetDuring(span));
+      server.disks.values().forEach(disk -> disk.removeOverlapping(span));
     }
   }
 
   public void evaluate(long now) {
     Set<Node> changed = new LinkedHashSet<>();
-    for (Iterator<Waiting> each = waiting.iterator(); each.hasNext(); ) {
-      Waiting next = each.next();
-      Latest slowOne = next.slow();
-      if (!mayBePause(slowOne, now)) {
+    for (Iterator<Pending> each = pending.iterator(); each.hasNext(); ) {
+      Pending next = each.next();
+      ReceivedSpan operation = next.slow();
+      if (!mayBePause(operation, now)) {
         each.remove();
-        // It may have been frozen without saying so.
-        if (slowOne.node().steadyAt() <= slowOne.at() - slowOne.span().durationNanos()) {
+        // Skips it if the node was frozen meanwhile without reporting a pause.
+        if (operation.node().steadyAt() <= operation.at() - operation.span().durationNanos()) {
           accept(next);
-          changed.add(slowOne.node());
+          changed.add(operation.node());
         }
       }
     }
-    changed.forEach(node -> judge(node, servers.get(node), now));
+    changed.forEach(node -> evaluate(node, servers.get(node), now));
     if (now - cleanedAt > MINUTE) {
       cleanedAt = now;
       servers.keySet().removeIf(Node::isRetired);
@@ -161,36 +164,36 @@ public final class SlowDisks {
   }
 
   /** Whether the span of a pause that has prolonged an operation may still be on its way. */
-  private static boolean mayBePause(Latest operation, long now) {
+  private static boolean mayBePause(ReceivedSpan operation, long now) {
     Activity activity = operation.node().activity();
     return operation.span().durationNanos() >= SECOND / 2
-        && activity.spanTime(activity.lastSeenAt()) - operation.span().endEpochNanos() < PAUSE_SHOWS
+        && activity.spanTime(activity.lastSeenAt()) - operation.span().endEpochNanos() < PAUSE_REPORT_DELAY
         && now - operation.at() < MINUTE;
   }
 
-  private void accept(Waiting next) {
+  private void accept(Pending next) {
     Server server = servers.computeIfAbsent(next.slow().node(), any -> new Server());
-    Disk disk = server.disks.computeIfAbsent(next.operation(), any -> new Disk());
-    disk.addSlow(next.slow());
-    server.pauses.forEach(disk::forgetDuring);
+    SlowOperations disk = server.disks.computeIfAbsent(next.operation(), any -> new SlowOperations());
+    disk.add(next.slow());
+    server.pauses.forEach(disk::removeOverlapping);
     if (reporter
-        .find(next.slow().node().topic(KIND))
+        .find(next.slow().node().topic(KindNames.SLOW_DISK))
         .filter(open -> open.confidence() == Confidence.VERY_LIKELY)
         .isPresent()) {
-      disk.forgetStalls();
+      disk.clearStalls();
     }
   }
 
-  private void judge(Node node, Server server, long now) {
+  private void evaluate(Node node, Server server, long now) {
     List<Statement> parts = new ArrayList<>();
-    List<Latest> evidence = new ArrayList<>();
+    List<ReceivedSpan> evidence = new ArrayList<>();
     server.disks.forEach(
         (operation, disk) -> {
-          List<Latest> series =
-              disk.lastingSeries(
-                  !reporter.isOpen(node.topic(KIND)) && arePeersSlow(node, operation, now));
+          List<ReceivedSpan> series =
+              disk.sustainedSeries(
+                  !reporter.isOpen(node.topic(KindNames.SLOW_DISK)) && arePeersSlow(node, operation, now));
           if (!series.isEmpty() && disk.wasSlowSince(now - KEEP_OPEN)) {
-            disk.forgetStalls();
+            disk.clearStalls();
             evidence.addAll(series);
             Statement takes = Sentence.TAKES.with(operation.words.with(), median(series));
             OptionalLong usual =
@@ -213,7 +216,7 @@ public final class SlowDisks {
     }
     server.disks.forEach(
         (operation, disk) -> {
-          List<Latest> stalls = disk.repeatedStalls();
+          List<ReceivedSpan> stalls = disk.repeatedStalls();
           if (!stalls.isEmpty() && disk.wasSlowSince(now - KEEP_OPEN)) {
             Duration within =
                 Duration.ofNanos(
@@ -238,7 +241,7 @@ public final class SlowDisks {
     return 2 * slowPeers > peers.size();
   }
 
-  private static Duration median(List<Latest> operations) {
+  private static Duration median(List<ReceivedSpan> operations) {
     long[] sorted =
         operations.stream().mapToLong(each -> each.span().durationNanos()).sorted().toArray();
     return Duration.ofNanos(sorted[sorted.length / 2]);
@@ -248,15 +251,15 @@ public final class SlowDisks {
       Node node,
       Confidence confidence,
       Statement statement,
-      List<Latest> evidence,
+      List<ReceivedSpan> evidence,
       long keepFor,
       long now) {
     long since =
         evidence.stream().mapToLong(each -> each.span().startEpochNanos()).min().orElseThrow();
     long until =
         evidence.stream().mapToLong(each -> each.span().endEpochNanos()).max().orElseThrow();
-    List<SpanRef> spans = evidence.stream().limit(3).map(Latest::ref).toList();
+    List<SpanRef> spans = evidence.stream().limit(3).map(ReceivedSpan::ref).toList();
     reporter.report(
-        new Verdict(node.topic(KIND), confidence, since, until, statement, spans), keepFor, now);
+        new Verdict(node.topic(KindNames.SLOW_DISK), confidence, since, until, statement, spans), keepFor, now);
   }
 }

@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /** The recent slow operations of one kind on one server's disk. */
-final class Disk {
-  /** Any disk hesitates now and then. */
+final class SlowOperations {
+  /** Healthy disks have shorter bursts of slow operations. */
   private static final int MIN_SLOW_SECONDS = 4;
 
   /** Disks that are all slow at once share a host or a storage system, where bursts are usual. */
@@ -26,11 +26,11 @@ final class Disk {
   private static final long STALLS_WITHIN = 5 * MINUTE;
   private static final int MAX_KEPT = 256;
 
-  private final Deque<Latest> series = new ArrayDeque<>();
-  private final Deque<Latest> stalls = new ArrayDeque<>();
+  private final Deque<ReceivedSpan> series = new ArrayDeque<>();
+  private final Deque<ReceivedSpan> stalls = new ArrayDeque<>();
 
-  void addSlow(Latest operation) {
-    Latest last = series.peekLast();
+  void add(ReceivedSpan operation) {
+    ReceivedSpan last = series.peekLast();
     if (last != null
         && operation.span().startEpochNanos() - last.span().endEpochNanos() > MAX_INTERRUPTION) {
       series.clear();
@@ -42,16 +42,16 @@ final class Disk {
     }
   }
 
-  private static void keep(Deque<Latest> recent, Latest operation) {
+  private static void keep(Deque<ReceivedSpan> recent, ReceivedSpan operation) {
     recent.addLast(operation);
     if (recent.size() > MAX_KEPT) {
       recent.removeFirst();
     }
   }
 
-  /** An operation that a pause of the whole process has prolonged says nothing of the disk. */
-  void forgetDuring(Span pause) {
-    Predicate<Latest> overlaps =
+  /** Removes the operations that were slow because the whole process was paused. */
+  void removeOverlapping(Span pause) {
+    Predicate<ReceivedSpan> overlaps =
         each ->
             2
                     * (Math.min(each.span().endEpochNanos(), pause.endEpochNanos())
@@ -65,8 +65,8 @@ final class Disk {
     return !series.isEmpty() && series.peekLast().at() > time;
   }
 
-  /** The slow operations that have followed each other, if that has lasted. Else empty. */
-  List<Latest> lastingSeries(boolean arePeersSlow) {
+  /** Returns the consecutive slow operations if they cover enough seconds, or an empty list. */
+  List<ReceivedSpan> sustainedSeries(boolean arePeersSlow) {
     if (series.isEmpty() || (series.size() == 1 && series.peek().span().durationNanos() < HANG)) {
       return List.of();
     }
@@ -85,8 +85,8 @@ final class Disk {
         : List.of();
   }
 
-  /** The operations of a second or more, if there were several of late. Else empty. */
-  List<Latest> repeatedStalls() {
+  /** Returns the recent operations of a second or more if there are several, or an empty list. */
+  List<ReceivedSpan> repeatedStalls() {
     boolean isRepeated =
         stalls.size() >= MIN_STALLS
             && stalls.peekLast().span().startEpochNanos()
@@ -97,8 +97,8 @@ final class Disk {
         : List.of();
   }
 
-  /** They belong to a finding, so they begin no second one. */
-  void forgetStalls() {
+  /** Called when the stalls are part of a finding, so that they do not open a second one. */
+  void clearStalls() {
     stalls.clear();
   }
 }

@@ -8,12 +8,12 @@ import java.util.Iterator;
 import java.util.Map;
 
 /**
- * The findings of one kind that last as long as a state does. A state is reported once it has
- * lasted, and with the sentence of its worst moment.
+ * The findings of one kind that stay open while a condition holds. A finding is reported once the
+ * condition has held for a minimum duration, and keeps the sentence of its worst evaluation.
  */
-final class Episodes {
+final class SustainedFindings {
   private final Reporter reporter;
-  private final long minLength;
+  private final long minDuration;
   private final Map<Topic, Episode> open = new HashMap<>();
 
   private static final class Episode {
@@ -23,17 +23,17 @@ final class Episodes {
     Verdict worst;
   }
 
-  Episodes(Reporter reporter, long minLength) {
+  SustainedFindings(Reporter reporter, long minDuration) {
     this.reporter = reporter;
-    this.minLength = minLength;
+    this.minDuration = minDuration;
   }
 
   /**
-   * Takes the state of this evaluation.
+   * Records that the condition holds in this evaluation.
    *
-   * @param size how bad it is, such as the number of partitions
+   * @param size the severity, such as the number of partitions
    */
-  void see(Verdict verdict, long size, long now) {
+  void accept(Verdict verdict, long size, long now) {
     Episode episode = open.computeIfAbsent(verdict.topic(), any -> new Episode());
     Verdict first = episode.worst == null ? verdict : episode.worst;
     Verdict worst = size >= episode.size ? verdict : episode.worst;
@@ -48,7 +48,7 @@ final class Episodes {
             verdict.lastSeen(),
             worst.statement(),
             first.evidence());
-    if (now - episode.beganAt >= minLength) {
+    if (now - episode.beganAt >= minDuration) {
       reporter.report(episode.worst, now);
     }
   }
@@ -57,7 +57,7 @@ final class Episodes {
     return open.containsKey(topic);
   }
 
-  /** Ends the findings whose state this evaluation has not seen. */
+  /** Ends the findings that were not passed to {@link #accept} in this evaluation. */
   void endUnseen(long now) {
     for (Iterator<Map.Entry<Topic, Episode>> each = open.entrySet().iterator(); each.hasNext(); ) {
       Map.Entry<Topic, Episode> entry = each.next();

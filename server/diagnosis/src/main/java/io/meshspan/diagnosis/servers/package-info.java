@@ -1,5 +1,4 @@
 /**
- * Faults of servers that report their own state once a second, as Kafka and ZooKeeper do with the
- * agent. The rules read that state, so they need no history and survive a restart of the backend.
+ * Faults of servers that report their own state once a second. The rules read that state, so they need no history and survive a restart of the backend.
  */
 package io.meshspan.diagnosis.servers;

@@ -1,4 +1,4 @@
-package io.meshspan.diagnosis.servers;
+package io.meshspan.model.replication;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,17 +10,17 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A follower that does not keep up with a leader, by their names. */
-record Lag(String leader, String follower) {
+/** A follower that does not keep up with a leader. Both are node IDs. */
+public record ReplicaLag(String leader, String follower) {
   /**
    * Finds the few brokers that explain all lags. A broker with a fault of its own explains its
    * lags. Otherwise a follower that lags behind several leaders is slow, and so is a leader behind
    * which several followers lag. Between one leader and one follower, it is the follower.
    */
-  static Map<String, List<Lag>> byCause(Collection<Lag> lags, Predicate<String> hasOwnFault) {
-    Map<String, List<Lag>> byCause = new TreeMap<>();
-    List<Lag> rest = new ArrayList<>();
-    for (Lag lag : lags) {
+  public static Map<String, List<ReplicaLag>> byCause(Collection<ReplicaLag> lags, Predicate<String> hasOwnFault) {
+    Map<String, List<ReplicaLag>> byCause = new TreeMap<>();
+    List<ReplicaLag> rest = new ArrayList<>();
+    for (ReplicaLag lag : lags) {
       Stream.of(lag.follower, lag.leader)
           .filter(hasOwnFault)
           .findFirst()
@@ -39,7 +39,7 @@ record Lag(String leader, String follower) {
     return byCause;
   }
 
-  boolean involves(String broker) {
+  private boolean involves(String broker) {
     return leader.equals(broker) || follower.equals(broker);
   }
 }

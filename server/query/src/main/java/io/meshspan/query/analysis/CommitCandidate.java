@@ -4,16 +4,16 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** A commit of a send's topic, and how well it stands for the commit of the send's record. */
-public record CommitCandidate(KafkaSend send, PartitionCommit commit) {
-  /** The best of one cluster first. */
+/** A commit of a send's topic, and how well it matches the send's record. */
+public record CommitCandidate(ProducerSend send, PartitionCommit commit) {
+  /** Orders the candidates of one cluster, the best first. */
   static final Comparator<CommitCandidate> IN_CLUSTER =
       Comparator.comparing(CommitCandidate::match)
           .thenComparingLong(each -> -each.overlap())
           .thenComparing(each -> each.commit.traceId().hex());
 
   /**
-   * The best of each cluster, the most likely first. Their offsets differ more than their times.
+   * Orders the best candidates of several clusters. Offsets tell clusters apart better than times.
    */
   static final Comparator<CommitCandidate> AMONG_CLUSTERS =
       Comparator.comparing(CommitCandidate::match)

@@ -1,5 +1,8 @@
 package io.meshspan.query.analysis;
 
+import static io.meshspan.model.names.EnumValues.RAFT_REPLICATION_OUTCOME_MATCHED;
+import static io.meshspan.model.names.AttributeNames.RAFT_REPLICATION_OUTCOME;
+import static io.meshspan.model.names.AttributeNames.RAFT_FOLLOWER_ID;
 import io.meshspan.query.traceql.evaluate.TraceTree;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
@@ -124,7 +127,7 @@ public record CriticalPath(List<Section> sections, List<Span> beyondQuorum, List
       return new CriticalPath(sections, beyondQuorum, outOfSync);
     }
 
-    /** Work that answers no request is done when the messages that it has sent are. */
+    /** Extends work that is not a request to the end of the last message that it sent. */
     private void followLastMessage(int root) {
       int last = root;
       Deque<Integer> open = new ArrayDeque<>(List.of(root));
@@ -205,7 +208,7 @@ public record CriticalPath(List<Section> sections, List<Span> beyondQuorum, List
       Map<String, List<Integer>> rounds =
           all.stream()
               .filter(i -> Followers.isRaftReplication(tree.span(i)))
-              .collect(Collectors.groupingBy(i -> text(i, "raft.follower.id")));
+              .collect(Collectors.groupingBy(i -> text(i, RAFT_FOLLOWER_ID)));
       // A span that writes several times waits for each write: it needs the followers' last
       // answers.
       long[] acknowledged =
@@ -233,8 +236,8 @@ public record CriticalPath(List<Section> sections, List<Span> beyondQuorum, List
     }
 
     private boolean isAcknowledged(int i) {
-      String outcome = text(i, "raft.replication.outcome");
-      return outcome.equals("matched") || (outcome.isEmpty() && !tree.span(i).failed());
+      String outcome = text(i, RAFT_REPLICATION_OUTCOME);
+      return outcome.equals(RAFT_REPLICATION_OUTCOME_MATCHED) || (outcome.isEmpty() && !tree.span(i).failed());
     }
 
     private String text(int i, String key) {

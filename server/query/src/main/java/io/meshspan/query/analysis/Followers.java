@@ -1,34 +1,37 @@
 package io.meshspan.query.analysis;
 
+import static io.meshspan.model.names.SpanNames.REPLICATION_FETCH;
+import static io.meshspan.model.names.SpanNames.RAFT_LOG_REPLICATE;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_FOLLOWER_IN_SYNC;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_FOLLOWER_ID;
+import static io.meshspan.model.names.AttributeNames.RAFT_FOLLOWER_ID;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import java.util.Optional;
 
-/** The spans in which a leader waits for one follower. Their time is the follower's. */
+/** Recognizes the spans in which a leader waits for one follower. */
 public final class Followers {
-  private static final String FETCH = "replication.fetch";
-
   private Followers() {}
 
   /** The follower's ID; empty for other spans. */
   public static Optional<String> awaitedIn(Span span) {
     if (isFetch(span)) {
-      return SpanValues.text(span, "replication.follower.id");
+      return SpanValues.text(span, REPLICATION_FOLLOWER_ID);
     }
-    return isRaftReplication(span) ? SpanValues.text(span, "raft.follower.id") : Optional.empty();
+    return isRaftReplication(span) ? SpanValues.text(span, RAFT_FOLLOWER_ID) : Optional.empty();
   }
 
   static boolean isFetch(Span span) {
-    return span.name().equals(FETCH);
+    return span.name().equals(REPLICATION_FETCH);
   }
 
   static boolean isRaftReplication(Span span) {
-    return span.kind() == SpanKind.CLIENT && span.name().equals("raft.log_replicate");
+    return span.kind() == SpanKind.CLIENT && span.name().equals(RAFT_LOG_REPLICATE);
   }
 
   /** Whether this is the fetch of a follower that a partition's commit does not wait for. */
   static boolean isOutOfSync(Span span) {
     return isFetch(span)
-        && SpanValues.text(span, "replication.follower.in_sync").orElse("").equals("false");
+        && SpanValues.text(span, REPLICATION_FOLLOWER_IN_SYNC).orElse("").equals("false");
   }
 }

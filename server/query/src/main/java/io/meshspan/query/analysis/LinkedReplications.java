@@ -1,5 +1,7 @@
 package io.meshspan.query.analysis;
 
+import static io.meshspan.model.names.SpanNames.REPLICATION_APPEND;
+import static io.meshspan.model.names.SpanNames.RAFT_LOG_REPLICATE;
 import io.meshspan.query.QueryService;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.model.Aliases;
@@ -28,7 +30,7 @@ public final class LinkedReplications {
   /** On an added span, the id of the trace that it is stored in. */
   private static final String ORIGIN = "meshspan.linked_trace";
 
-  private static final Set<String> NAMES = Set.of("raft.log_replicate", "replication.append");
+  private static final Set<String> NAMES = Set.of(RAFT_LOG_REPLICATE, REPLICATION_APPEND);
   private static final int MAX_SPANS = 64;
 
   private LinkedReplications() {}
@@ -40,7 +42,7 @@ public final class LinkedReplications {
             .filter(link -> NAMES.contains(link.name()) && !link.traceId().equals(trace.id()))
             .toList();
     if (links.isEmpty() || links.size() > MAX_SPANS) {
-      return trace; // a part would give a wrong majority
+      return trace; // with only some followers, the majority would be wrong
     }
     Set<SpanId> own = trace.spans().stream().map(Span::spanId).collect(Collectors.toSet());
     Map<SpanId, Span> added = new LinkedHashMap<>();
@@ -72,14 +74,14 @@ public final class LinkedReplications {
     return new Trace(trace.id(), spans);
   }
 
-  private static boolean isSender(Span leaders, Span followers) {
-    Optional<TraceId> alias = Aliases.declaredBy(leaders);
-    return leaders.kind() == SpanKind.CLIENT
-        && (followers.parent().equals(Optional.of(leaders.spanId()))
-            || followers.links().stream()
+  private static boolean isSender(Span leaderSpan, Span followerSpan) {
+    Optional<TraceId> alias = Aliases.declaredBy(leaderSpan);
+    return leaderSpan.kind() == SpanKind.CLIENT
+        && (followerSpan.parent().equals(Optional.of(leaderSpan.spanId()))
+            || followerSpan.links().stream()
                 .anyMatch(
                     link ->
-                        link.spanId().equals(leaders.spanId())
+                        link.spanId().equals(leaderSpan.spanId())
                             || alias.equals(Optional.of(link.traceId()))));
   }
 

@@ -1,5 +1,12 @@
 package io.meshspan.query.analysis;
 
+import static io.meshspan.model.names.SpanNames.REPLICATION_COMMIT;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_TRIGGER;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_OUTCOME;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_OFFSET_LAST;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_OFFSET_FIRST;
+import static io.meshspan.model.names.AttributeNames.MESSAGING_DESTINATION_PARTITION_ID;
+import static io.meshspan.model.names.AttributeNames.MESSAGING_DESTINATION_NAME;
 import static io.meshspan.query.analysis.SpanValues.text;
 
 import io.meshspan.store.SpanCursor;
@@ -20,23 +27,23 @@ public record PartitionCommit(
     Optional<Long> lastOffset,
     Optional<String> trigger,
     Optional<String> outcome) {
-  static final String NAME = "replication.commit";
-  static final String TOPIC = "messaging.destination.name";
+  static final String NAME = REPLICATION_COMMIT;
+  static final String TOPIC = MESSAGING_DESTINATION_NAME;
 
   /** The attributes that {@link #of} reads. */
   static final List<String> KEYS =
       List.of(
           TOPIC,
-          "messaging.destination.partition.id",
-          "replication.offset.first",
-          "replication.offset.last",
-          "replication.trigger",
-          "replication.outcome");
+          MESSAGING_DESTINATION_PARTITION_ID,
+          REPLICATION_OFFSET_FIRST,
+          REPLICATION_OFFSET_LAST,
+          REPLICATION_TRIGGER,
+          REPLICATION_OUTCOME);
 
   /** Empty without a partition. */
   static Optional<PartitionCommit> of(SpanCursor span, MeshId mesh) {
     return text(span, 1)
-        .flatMap(SpanValues::natural)
+        .flatMap(SpanValues::nonNegative)
         .map(
             partition ->
                 new PartitionCommit(
@@ -46,8 +53,8 @@ public record PartitionCommit(
                     span.durationNanos(),
                     text(span, 0).orElse(""),
                     partition,
-                    text(span, 2).flatMap(SpanValues::natural),
-                    text(span, 3).flatMap(SpanValues::natural),
+                    text(span, 2).flatMap(SpanValues::nonNegative),
+                    text(span, 3).flatMap(SpanValues::nonNegative),
                     text(span, 4),
                     text(span, 5)));
   }

@@ -1,5 +1,11 @@
 package io.meshspan.query.analysis;
 
+import static io.meshspan.model.names.SpanNames.MESH_NODE_PAUSE;
+import static io.meshspan.model.names.AttributeNames.MESH_PAUSE_TIME;
+import static io.meshspan.model.names.AttributeNames.MESH_PAUSE_THROTTLED_TIME;
+import static io.meshspan.model.names.AttributeNames.MESH_PAUSE_GC_TIME;
+import static io.meshspan.model.names.AttributeNames.JVM_GC_NAME;
+import static io.meshspan.model.names.AttributeNames.JVM_GC_CAUSE;
 import static io.meshspan.query.analysis.SpanValues.text;
 
 import io.meshspan.store.SpanCursor;
@@ -26,17 +32,17 @@ public record Pause(
     Optional<Long> throttledTime,
     Optional<String> collector,
     Optional<String> gcCause) {
-  static final String NAME = "mesh.node_pause";
+  static final String NAME = MESH_NODE_PAUSE;
 
   /** The attributes that {@link #of} reads. */
   static final List<String> KEYS =
       List.of(
           ProcessIdentity.NODE_ID,
-          "mesh.pause.time",
-          "mesh.pause.gc_time",
-          "mesh.pause.throttled_time",
-          "jvm.gc.name",
-          "jvm.gc.cause");
+          MESH_PAUSE_TIME,
+          MESH_PAUSE_GC_TIME,
+          MESH_PAUSE_THROTTLED_TIME,
+          JVM_GC_NAME,
+          JVM_GC_CAUSE);
 
   static Pause of(SpanCursor span) {
     long stoodStill = time(span, 1, span.durationNanos()).orElse(span.durationNanos());

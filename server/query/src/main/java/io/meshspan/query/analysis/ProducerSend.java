@@ -1,5 +1,10 @@
 package io.meshspan.query.analysis;
 
+import static io.meshspan.model.names.AttributeNames.MESSAGING_DESTINATION_PARTITION_ID;
+import static io.meshspan.model.names.AttributeNames.MESSAGING_DESTINATION_NAME;
+import io.meshspan.model.systems.TracedSystem.Messaging;
+import io.meshspan.model.systems.TracedSystem;
+import java.util.List;
 import static io.meshspan.query.analysis.SpanValues.text;
 
 import io.meshspan.store.model.Span;
@@ -9,41 +14,46 @@ import java.util.Optional;
 
 /**
  * A producer's span of one record. Spring's spans have neither partition nor offset, nor has a send
- * that failed; one with {@code acks=0} has no offset.
+ * that failed; one that waits for no acknowledgement has no offset.
  */
-public record KafkaSend(Span span, String topic, Optional<Long> partition, Optional<Long> offset) {
+public record ProducerSend(
+    Span span,
+    String topic,
+    Optional<Long> partition,
+    Optional<Long> offset,
+    Optional<String> defaultMeshName) {
+  /** The agent names a mesh after its system and this many characters of the cluster's ID. */
   private static final int CLUSTER_ID_PREFIX = 8;
 
-  /** Knows the keys of each version of OpenTelemetry's conventions, newest first. */
-  static Optional<KafkaSend> of(Span span) {
-    if (span.kind() != SpanKind.PRODUCER
-        || !text(span, "messaging.system.name", "messaging.system")
-            .orElse("")
-            .equalsIgnoreCase("kafka")) {
+  /** Returns empty unless the span is a send to a system with a {@code messaging} section. */
+  static Optional<ProducerSend> of(Span span) {
+    if (span.kind() != SpanKind.PRODUCER) {
       return Optional.empty();
     }
+    return text(span, List.of("messaging.system.name", "messaging.system"))
+        .flatMap(TracedSystem::ofMessagingSystem)
+        .flatMap(system -> of(span, system.id(), system.messaging().orElseThrow()));
+  }
+
+  private static Optional<ProducerSend> of(Span span, String system, Messaging keys) {
     Optional<Long> partition =
-        text(
-                span,
-                "messaging.destination.partition.id",
-                "messaging.kafka.destination.partition",
-                "messaging.kafka.partition")
-            .flatMap(SpanValues::natural);
+        text(span, MESSAGING_DESTINATION_PARTITION_ID)
+            .or(() -> text(span, keys.partitionAttributes()))
+            .flatMap(SpanValues::nonNegative);
     Optional<Long> offset =
-        text(span, "kafka.offset", "messaging.kafka.offset", "messaging.kafka.message.offset")
-            .flatMap(SpanValues::natural);
-    return text(span, "messaging.destination.name", "messaging.destination")
-        .map(topic -> new KafkaSend(span, topic, partition, partition.flatMap(any -> offset)));
+        partition.flatMap(any -> text(span, keys.offsetAttributes())).flatMap(SpanValues::nonNegative);
+    Optional<String> mesh =
+        text(span, keys.clusterIdAttributes())
+            .map(id -> system + "-" + id.substring(0, Math.min(id.length(), CLUSTER_ID_PREFIX)));
+    return text(span, List.of(MESSAGING_DESTINATION_NAME, "messaging.destination"))
+        .map(topic -> new ProducerSend(span, topic, partition, offset, mesh));
   }
 
   /**
-   * Whether the send names its cluster, and this mesh is named after that, as Meshspan's agent does
-   * by default. A mesh with a name of the user's choice may still be the cluster.
+   * Whether the mesh has the default name of the send's cluster. A mesh that the user has named may
+   * still be that cluster.
    */
   boolean isKnownToGoTo(MeshId mesh) {
-    return text(span, "kafka.cluster.id", "messaging.kafka.cluster.id")
-        .map(id -> "/kafka-" + id.substring(0, Math.min(id.length(), CLUSTER_ID_PREFIX)))
-        .filter(("/" + mesh.name())::endsWith)
-        .isPresent();
+    return defaultMeshName.filter(name -> ("/" + mesh.name()).endsWith("/" + name)).isPresent();
   }
 }

@@ -1,5 +1,6 @@
 package io.meshspan.query.analysis;
 
+import static io.meshspan.model.names.SpanNames.REPLICATION_APPEND;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.SharedSpanIds;
 import io.meshspan.query.analysis.CommitCandidate.Match;
@@ -26,9 +27,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Finds for a Kafka producer's sends the replication of their partitions at that time. Nothing is
- * added to records and brokers trace few batches, so it is the commit that fits best by topic,
- * partition, offset and time, in any mesh.
+ * Finds the commit that replicated a producer's record. Records carry no trace context and brokers
+ * trace few batches, so the result is the best match by topic, partition, offset and time.
  */
 public final class SendReplications {
   private static final long MAX_GAP = Duration.ofMinutes(1).toNanos();
@@ -61,7 +61,7 @@ public final class SendReplications {
         Span span = section.span();
         if (Followers.isFetch(span)) {
           fetch = Optional.of(span);
-        } else if (span.name().equals("replication.append")) {
+        } else if (span.name().equals(REPLICATION_APPEND)) {
           append = span.durationNanos();
         }
       }
@@ -78,13 +78,13 @@ public final class SendReplications {
     return of(trace, span -> true, queries);
   }
 
-  /** Looks only at some spans. */
+  /** Finds the commits for the sends that a predicate selects. */
   public static List<Found> of(Trace trace, Predicate<Span> spans, QueryService queries)
       throws IOException {
     List<Search> searches =
         trace.spans().stream()
             .filter(spans)
-            .flatMap(span -> KafkaSend.of(span).stream())
+            .flatMap(span -> ProducerSend.of(span).stream())
             .sorted(Comparator.comparingLong(send -> -send.span().durationNanos()))
             .limit(MAX_SENDS)
             .map(Search::new)
@@ -149,11 +149,11 @@ public final class SendReplications {
 
   /** The best commits for one send so far. */
   private static final class Search {
-    private final KafkaSend send;
+    private final ProducerSend send;
     private final Map<MeshId, CommitCandidate> best = new HashMap<>();
     private final Set<MeshId> contradicting = new HashSet<>();
 
-    Search(KafkaSend send) {
+    Search(ProducerSend send) {
       this.send = send;
     }
 

@@ -1,5 +1,6 @@
 package io.meshspan.query.analysis;
 
+import java.util.List;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
@@ -10,13 +11,15 @@ import java.util.Optional;
 final class SpanValues {
   private SpanValues() {}
 
-  /** The value of the first of these keys that has one. */
-  static Optional<String> text(Span span, String... keys) {
-    for (String key : keys) {
-      for (Attribute attribute : span.attributes()) {
-        if (attribute.key().equals(key) && !attribute.value().text().isEmpty()) {
-          return Optional.of(attribute.value().text());
-        }
+  /** Returns the value of the first of these keys that has one. */
+  static Optional<String> text(Span span, List<String> keys) {
+    return keys.stream().flatMap(key -> text(span, key).stream()).findFirst();
+  }
+
+  static Optional<String> text(Span span, String key) {
+    for (Attribute attribute : span.attributes()) {
+      if (attribute.key().equals(key) && !attribute.value().text().isEmpty()) {
+        return Optional.of(attribute.value().text());
       }
     }
     return Optional.empty();
@@ -26,8 +29,8 @@ final class SpanValues {
     return span.attribute(key).map(AttributeValue::text).filter(text -> !text.isEmpty());
   }
 
-  /** Empty unless it is a whole number of zero or more. Kafka's clients write -1 for unknown. */
-  static Optional<Long> natural(String text) {
+  /** Parses a non-negative integer, or returns empty. Producers write -1 for unknown. */
+  static Optional<Long> nonNegative(String text) {
     try {
       return Optional.of(Long.parseLong(text)).filter(number -> number >= 0);
     } catch (NumberFormatException e) {

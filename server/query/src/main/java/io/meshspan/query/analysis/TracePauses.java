@@ -31,10 +31,10 @@ import java.util.Set;
  * leader waited for them. A pause is a trace of its own, so only its process and time connect it.
  */
 public final class TracePauses {
-  /** A pause that began longer before the trace is not found. Searching costs time for each. */
+  /** Limits the scan: a pause that began earlier than this before the trace is not found. */
   private static final long LOOK_BACK = Duration.ofMinutes(2).toNanos();
 
-  /** Less may be an error of the clocks, and explains nothing. Short traces need no search. */
+  /** A shorter overlap may be clock skew, so shorter traces are skipped. */
   private static final long MIN_OVERLAP = Duration.ofMillis(10).toNanos();
 
   private static final int MAX_PAUSES = 50;

@@ -1,2 +1,2 @@
-/** What single traces say: their critical path, and how two differ. */
+/** Analyses of single traces: critical path, comparison, links, pauses and replication. */
 package io.meshspan.query.analysis;

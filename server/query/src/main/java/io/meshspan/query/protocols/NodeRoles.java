@@ -1,5 +1,14 @@
 package io.meshspan.query.protocols;
 
+import static io.meshspan.model.names.SpanNames.REPLICATION_STATUS;
+import static io.meshspan.model.names.SpanNames.LEDGER_BLOCK_CREATE;
+import static io.meshspan.model.names.SpanNames.FL_LOCAL_TRAINING;
+import static io.meshspan.model.names.SpanNames.FL_AGGREGATION;
+import static io.meshspan.model.names.SpanNames.DAO_VOTE_CAST;
+import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_ACTIVE;
+import io.meshspan.store.node.NodeIds;
+import io.meshspan.model.systems.TracedSystem.Consensus;
+import io.meshspan.model.systems.TracedSystem.ReplicationWords;
 import static java.util.stream.Collectors.collectingAndThen;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
@@ -39,13 +48,11 @@ public record NodeRoles(
     boolean isLeader,
     List<String> roles,
     Set<String> families) {
-  static final String AGGREGATION = "fl.aggregation";
-  static final String TRAINING = "fl.local_training";
-  static final String BLOCK = "ledger.block_create";
-  static final String VOTE = "dao.vote_cast";
-  static final String BROKER = "replication.status";
-
-  private static final Map<String, String> PROTOCOLS = Map.of("kraft", "KRaft", "zab", "Zab");
+  static final String AGGREGATION = FL_AGGREGATION;
+  static final String TRAINING = FL_LOCAL_TRAINING;
+  static final String BLOCK = LEDGER_BLOCK_CREATE;
+  static final String VOTE = DAO_VOTE_CAST;
+  static final String BROKER = REPLICATION_STATUS;
 
   /**
    * The nodes that have spans in a time range.
@@ -88,11 +95,11 @@ public record NodeRoles(
                   roles,
                   families(history)));
         });
-    nodes.sort(Comparator.comparing(NodeRoles::name));
+    nodes.sort(Comparator.comparing(NodeRoles::name, NodeIds.NATURAL_ORDER));
     return new Result(nodes, scan.readFrom(), scan.readFrom() > range.startEpochNanos());
   }
 
-  /** What has ended a claim from before {@code readFrom} may not have been read. */
+  /** Ignores leadership from before {@code readFrom}: the span that ended it may be unread. */
   private static Map<NodeKey, List<String>> leaders(List<RaftGroup> groups, long readFrom) {
     Map<MeshId, Long> counts =
         groups.stream()
@@ -119,7 +126,7 @@ public record NodeRoles(
     return roles;
   }
 
-  /** Of a node that leads no group. After a claim has ended, its role is unknown. */
+  /** Returns the role of a node that leads no group. A former leader is only a "server". */
   private static List<String> raftRole(NodeHistory history) {
     Optional<Activity> status = history.newest(Activity.STATUS);
     if (status.isPresent()) {
@@ -140,21 +147,22 @@ public record NodeRoles(
   }
 
   private static String protocol(Activity activity) {
-    return PROTOCOLS.getOrDefault(activity.type().protocol(), "Raft");
+    return Consensus.of(activity.type().protocol()).displayName();
   }
 
   private static String termName(Activity activity) {
-    return activity.type().protocol().equals("zab") ? "epoch" : "term";
+    return Consensus.of(activity.type().protocol()).term();
   }
 
-  /** As the broker itself reports it. */
+  /** Returns the role that a broker reports for itself. */
   private static String brokerRole(Activity status) {
+    String node = ReplicationWords.ofNode(status.node().id()).node();
     String state = status.type().state();
-    if (!state.isEmpty() && !state.equals("active")) {
-      return "broker, " + state.replace('_', ' ');
+    if (!state.isEmpty() && !state.equals(REPLICATION_BROKER_STATE_ACTIVE)) {
+      return node + ", " + state.replace('_', ' ');
     }
     long leading = status.number().orElse(0);
-    return "broker, leads " + leading + (leading == 1 ? " partition" : " partitions");
+    return node + ", leads " + leading + (leading == 1 ? " partition" : " partitions");
   }
 
   private static List<String> otherRoles(NodeHistory history) {

@@ -11,16 +11,16 @@ import java.util.Optional;
  * @param state the last one: a value of {@code replication.broker.state}, {@code silent} if it is
  *     active but has stopped reporting, or "" if it is unknown
  * @param report its newest status, unless it is silent or out of service
- * @param commits of the probes that it led
- * @param commitsByStep the same over time
- * @param slowCommits how many were slow, probes or not
+ * @param commits the durations of the probes that it led
+ * @param commitsByStep the same, by time step
+ * @param slowCommits the number of slow commits, including slow probes
  * @param periods its states, and the times in which it caused problems
  * @param events oldest first
  */
 public record Broker(
     String name,
     String state,
-    Optional<Report> report,
+    Optional<StatusReport> report,
     Optional<Timing> commits,
     Map<Integer, Timing> commitsByStep,
     long slowCommits,

@@ -1,15 +1,10 @@
 package io.meshspan.query.replication;
 
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 
-/** How brokers are sorted and listed. */
+/** Lists brokers in a sentence. */
 final class BrokerNames {
-  /** {@code kafka-2} before {@code kafka-10}. */
-  static final Comparator<String> ORDER =
-      Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
-
   private static final int MAX_LISTED = 3;
 
   private BrokerNames() {}

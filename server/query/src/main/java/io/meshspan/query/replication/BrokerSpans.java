@@ -1,5 +1,6 @@
 package io.meshspan.query.replication;
 
+import io.meshspan.store.node.NodeIds;
 import io.meshspan.query.replication.Broker.Event;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,23 +10,23 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** What a scan has found about one broker. Not thread-safe. */
+/** Accumulates one broker's spans during a scan. Not thread-safe. */
 final class BrokerSpans {
-  final List<Report> reports = new ArrayList<>();
-  final List<BrokerStates.Claim> changes = new ArrayList<>();
+  final List<StatusReport> reports = new ArrayList<>();
+  final List<BrokerStates.Observation> changes = new ArrayList<>();
   final Timing.Collector commits = new Timing.Collector();
   final Map<Integer, Timing.Collector> commitsByStep = new HashMap<>();
-  final Map<String, Timing.Collector> fetchesByFollower = new TreeMap<>(BrokerNames.ORDER);
+  final Map<String, Timing.Collector> fetchesByFollower = new TreeMap<>(NodeIds.NATURAL_ORDER);
 
-  /** From the times of its starts and announced stops. */
+  /** True at the time of each start, and false at each announced stop. */
   final NavigableMap<Long, Boolean> isRunning = new TreeMap<>();
 
   long slowCommits;
 
-  /** The partitions that the newest report in trouble names, and its time. */
-  Map<Problem.Kind, List<String>> troubled = Map.of();
+  /** The partitions that the newest report with a fault names. */
+  Map<Problem.Kind, List<String>> faultyPartitions = Map.of();
 
-  long troubledAt = Long.MIN_VALUE;
+  long faultyAt = Long.MIN_VALUE;
 
   private final Map<EventKey, Event> events = new HashMap<>();
 

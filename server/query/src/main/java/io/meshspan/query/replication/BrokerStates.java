@@ -1,5 +1,9 @@
 package io.meshspan.query.replication;
 
+import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_STOPPED;
+import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_SHUTTING_DOWN;
+import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_FENCED;
+import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_ACTIVE;
 import io.meshspan.store.model.TraceId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,39 +19,39 @@ import java.util.TreeMap;
 
 /**
  * The state of one broker over time. A broker that is frozen or cut off does not learn that it is
- * fenced, so committed changes overrule its own reports.
+ * fenced, so committed changes override its own reports.
  */
 final class BrokerStates {
-  static final String ACTIVE = "active";
+  static final String ACTIVE = REPLICATION_BROKER_STATE_ACTIVE;
   static final String SILENT = "silent";
   static final String UNKNOWN = "";
 
-  /** A report counts this long. It covers the time that exporters wait with a batch. */
-  static final long CURRENT = Duration.ofSeconds(10).toNanos();
+  /** Longer than the delay of an exporter's batch. */
+  static final long MAX_REPORT_AGE = Duration.ofSeconds(10).toNanos();
 
-  /** Between two reports. */
-  private static final long SILENCE = Duration.ofSeconds(4).toNanos();
+  /** A longer gap between two reports means that the broker was silent. */
+  private static final long MAX_GAP = Duration.ofSeconds(4).toNanos();
 
   private static final long INTERVAL = Duration.ofSeconds(1).toNanos();
 
   /** Nodes repeat that a broker is fenced every ten seconds. */
-  private static final long OVERRULING = Duration.ofSeconds(25).toNanos();
+  private static final long OVERRIDE_TIMEOUT = Duration.ofSeconds(25).toNanos();
 
-  private static final Set<String> MISSED = Set.of("fenced", SILENT);
-  private static final Set<String> IN_SERVICE = Set.of(ACTIVE, "shutting_down");
+  private static final Set<String> UNRESPONSIVE = Set.of(REPLICATION_BROKER_STATE_FENCED, SILENT);
+  private static final Set<String> IN_SERVICE = Set.of(ACTIVE, REPLICATION_BROKER_STATE_SHUTTING_DOWN);
 
   /**
-   * A statement about the broker.
+   * A state of the broker, as one span reports it.
    *
    * @param reporter the node that saw a committed change; "" for the broker's own status
    */
-  record Claim(long at, String state, String reporter, TraceId trace) {}
+  record Observation(long at, String state, String reporter, TraceId trace) {}
 
-  private final NavigableMap<Long, Claim> changes = new TreeMap<>();
+  private final NavigableMap<Long, Observation> changes = new TreeMap<>();
   private final Map<String, String> byReporter = new HashMap<>();
   private final NavigableMap<Long, Boolean> isRunning;
   private String state = UNKNOWN;
-  private long overruledUntil = Long.MIN_VALUE;
+  private long overriddenUntil = Long.MIN_VALUE;
 
   private BrokerStates(NavigableMap<Long, Boolean> isRunning) {
     this.isRunning = isRunning;
@@ -57,42 +61,42 @@ final class BrokerStates {
    * Merges a broker's reports with the committed changes.
    *
    * @param broker with its reports in order
-   * @param heard times at which any broker of the cluster reported, about one a second
+   * @param reportTimes times at which any broker of the cluster reported, about one a second
    */
-  static BrokerStates of(BrokerSpans broker, NavigableSet<Long> heard) {
-    List<Report> reports = broker.reports;
-    List<Claim> claims = new ArrayList<>(broker.changes);
+  static BrokerStates of(BrokerSpans broker, NavigableSet<Long> reportTimes) {
+    List<StatusReport> reports = broker.reports;
+    List<Observation> observations = new ArrayList<>(broker.changes);
     for (int i = 0; i < reports.size(); i++) {
-      Report report = reports.get(i);
-      claims.add(new Claim(report.at(), report.state(), "", report.trace()));
+      StatusReport report = reports.get(i);
+      observations.add(new Observation(report.at(), report.state(), "", report.trace()));
       boolean isLast = i == reports.size() - 1;
-      long next = isLast ? heard.last() : reports.get(i + 1).at();
-      if (next - report.at() > (isLast ? CURRENT : SILENCE)) {
-        // If no broker was heard, it is more likely that the backend was away.
-        boolean isAlone = !heard.subSet(report.at() + INTERVAL, next - INTERVAL).isEmpty();
-        claims.add(
-            new Claim(
-                report.at() + INTERVAL, isLast || isAlone ? SILENT : UNKNOWN, "", report.trace()));
+      long next = isLast ? reportTimes.last() : reports.get(i + 1).at();
+      if (next - report.at() > (isLast ? MAX_REPORT_AGE : MAX_GAP)) {
+        // If no broker reported, the backend was probably down.
+        boolean othersReported = !reportTimes.subSet(report.at() + INTERVAL, next - INTERVAL).isEmpty();
+        observations.add(
+            new Observation(
+                report.at() + INTERVAL, isLast || othersReported ? SILENT : UNKNOWN, "", report.trace()));
       }
     }
-    claims.sort(Comparator.comparingLong(Claim::at));
+    observations.sort(Comparator.comparingLong(Observation::at));
     BrokerStates states = new BrokerStates(broker.isRunning);
-    claims.forEach(states::add);
+    observations.forEach(states::add);
     return states;
   }
 
-  private void add(Claim claim) {
-    if (!claim.reporter().isEmpty()) {
-      // A node that is cut off repeats what it knew last.
-      boolean isRepeat = claim.state().equals(byReporter.put(claim.reporter(), claim.state()));
-      if (!isRepeat || shown(claim).equals(state)) {
-        overruledUntil = claim.at() + OVERRULING;
-        change(claim);
+  private void add(Observation observation) {
+    if (!observation.reporter().isEmpty()) {
+      // A node that is cut off keeps repeating a stale state.
+      boolean isRepeat = observation.state().equals(byReporter.put(observation.reporter(), observation.state()));
+      if (!isRepeat || effectiveState(observation).equals(state)) {
+        overriddenUntil = observation.at() + OVERRIDE_TIMEOUT;
+        change(observation);
       }
-    } else if (isGap(claim.state())
+    } else if (isGap(observation.state())
         ? state.equals(ACTIVE)
-        : isGap(state) || claim.at() > overruledUntil) {
-      change(claim);
+        : isGap(state) || observation.at() > overriddenUntil) {
+      change(observation);
     }
   }
 
@@ -100,50 +104,50 @@ final class BrokerStates {
     return state.equals(SILENT) || state.equals(UNKNOWN);
   }
 
-  private void change(Claim claim) {
-    if (!shown(claim).equals(state)) {
-      state = shown(claim);
-      changes.put(claim.at(), new Claim(claim.at(), state, claim.reporter(), claim.trace()));
+  private void change(Observation observation) {
+    if (!effectiveState(observation).equals(state)) {
+      state = effectiveState(observation);
+      changes.put(observation.at(), new Observation(observation.at(), state, observation.reporter(), observation.trace()));
     }
   }
 
   /** A broker that leads nothing is fenced at once when it stops, without shutting down first. */
-  private String shown(Claim claim) {
-    Map.Entry<Long, Boolean> process = isRunning.floorEntry(claim.at() + INTERVAL);
+  private String effectiveState(Observation observation) {
+    Map.Entry<Long, Boolean> process = isRunning.floorEntry(observation.at() + INTERVAL);
     boolean hasStopped = process != null && !process.getValue();
-    return hasStopped && MISSED.contains(claim.state()) ? "stopped" : claim.state();
+    return hasStopped && UNRESPONSIVE.contains(observation.state()) ? REPLICATION_BROKER_STATE_STOPPED : observation.state();
   }
 
-  /** The claim with which the last state began. */
-  Optional<Claim> last() {
+  /** The observation with which the last state began. */
+  Optional<Observation> last() {
     return Optional.ofNullable(changes.lastEntry()).map(Map.Entry::getValue);
   }
 
-  /** Whether no state before the last one is known. */
+  /** Whether the last state is the only known one. */
   boolean hasOneState() {
     return changes.size() == 1;
   }
 
   /** Whether it may lead partitions at a time. */
   boolean isInServiceAt(long time) {
-    Map.Entry<Long, Claim> change = changes.floorEntry(time);
+    Map.Entry<Long, Observation> change = changes.floorEntry(time);
     return change != null && IN_SERVICE.contains(change.getValue().state());
   }
 
   /** Whether its state has not changed shortly before a time. */
   boolean isSettledAt(long time) {
     Long since = changes.floorKey(time);
-    return since == null || since.equals(changes.firstKey()) || time - since > CURRENT;
+    return since == null || since.equals(changes.firstKey()) || time - since > MAX_REPORT_AGE;
   }
 
   /** Adds the known states. The last one lasts until the given time. */
   void addTo(Periods periods, long end) {
     changes.forEach(
-        (from, claim) -> {
+        (from, observation) -> {
           Long next = changes.higherKey(from);
-          if (!claim.state().equals(UNKNOWN)) {
+          if (!observation.state().equals(UNKNOWN)) {
             periods.add(
-                claim.state(), from, next == null ? Math.max(from, end) : next, claim.trace());
+                observation.state(), from, next == null ? Math.max(from, end) : next, observation.trace());
           }
         });
   }

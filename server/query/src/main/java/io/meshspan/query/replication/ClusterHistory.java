@@ -1,10 +1,16 @@
 package io.meshspan.query.replication;
 
-import io.meshspan.query.replication.BrokerStates.Claim;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Set;
+import io.meshspan.model.replication.PartitionFault;
+import io.meshspan.model.replication.ClusterSnapshot.Blame;
+import io.meshspan.model.replication.ClusterSnapshot;
+import io.meshspan.store.node.NodeIds;
+import io.meshspan.query.replication.BrokerStates.Observation;
 import io.meshspan.query.replication.Problem.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -18,25 +24,30 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Goes through the reports of a cluster second by second, and finds what was and is wrong. */
+/** Replays a cluster's reports second by second, to find its past and current problems. */
 final class ClusterHistory {
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
-  /** The states of a broker that causes a problem. */
-  private static final Map<Kind, String> BLAME =
-      Map.of(Kind.STALLED, "stalling", Kind.UNDER_REPLICATED, "out_of_sync");
+  /** The state in which a broker is shown while it causes a fault. */
+  private static final Map<PartitionFault, String> BLAMED_STATES =
+      Map.of(PartitionFault.STALLED, "stalling", PartitionFault.UNDER_REPLICATED, "out_of_sync");
 
   private final TimeSteps steps;
-  private final NavigableSet<Long> heard = new TreeSet<>();
-  private final Map<String, BrokerStates> states = new TreeMap<>(BrokerNames.ORDER);
+  private final NavigableSet<Long> reportTimes = new TreeSet<>();
+  private final Map<String, BrokerStates> states = new TreeMap<>(NodeIds.NATURAL_ORDER);
   private final Map<String, Periods> periods = new HashMap<>();
   private final Map<Integer, Map<Kind, Long>> counts = new TreeMap<>();
 
   /** The newest report of each broker that is in service. */
-  private final Map<String, Report> current = new HashMap<>();
+  private final Map<String, StatusReport> current = new TreeMap<>(NodeIds.NATURAL_ORDER);
 
-  /** For each problem that lasts, the report with which it began. */
-  private final Map<Kind, Report> beginnings = new EnumMap<>(Kind.class);
+  /** For each ongoing fault, the report with which it began. */
+  private final Map<PartitionFault, StatusReport> beginnings = new EnumMap<>(PartitionFault.class);
+
+  /** Followers that were away, and that leaders have named ever since. */
+  private final Set<String> catchingUp = new HashSet<>();
+
+  private ClusterSnapshot<StatusReport> snapshot = new ClusterSnapshot<>(List.of(), any -> false);
 
   private ClusterHistory(TimeSteps steps) {
     this.steps = steps;
@@ -44,103 +55,108 @@ final class ClusterHistory {
 
   static ClusterHistory of(Map<String, BrokerSpans> brokers, TimeSteps steps) {
     ClusterHistory history = new ClusterHistory(steps);
-    NavigableMap<Long, List<Report>> bySecond = new TreeMap<>();
+    NavigableMap<Long, List<StatusReport>> bySecond = new TreeMap<>();
     for (BrokerSpans broker : brokers.values()) {
-      broker.reports.sort(Comparator.comparingLong(Report::at));
-      for (Report report : broker.reports) {
+      broker.reports.sort(Comparator.comparingLong(StatusReport::at));
+      for (StatusReport report : broker.reports) {
         bySecond.computeIfAbsent(report.at() / SECOND, any -> new ArrayList<>()).add(report);
       }
     }
-    bySecond.values().forEach(reports -> history.heard.add(newest(reports)));
+    bySecond.values().forEach(reports -> history.reportTimes.add(newest(reports)));
     brokers.forEach(history::addBroker);
     bySecond.values().forEach(history::addSecond);
     return history;
   }
 
-  private static long newest(List<Report> reports) {
-    return reports.stream().mapToLong(Report::at).max().orElseThrow();
+  private static long newest(List<StatusReport> reports) {
+    return reports.stream().mapToLong(StatusReport::at).max().orElseThrow();
   }
 
   private void addBroker(String name, BrokerSpans spans) {
-    states.put(name, BrokerStates.of(spans, heard));
+    states.put(name, BrokerStates.of(spans, reportTimes));
     periods.put(name, new Periods(steps));
     states.get(name).addTo(periods.get(name), lastReport().orElse(Long.MIN_VALUE));
   }
 
-  private void addSecond(List<Report> reports) {
+  private void addSecond(List<StatusReport> reports) {
     long now = newest(reports);
     reports.forEach(report -> current.put(report.broker(), report));
-    current
-        .values()
-        .removeIf(
-            report ->
-                now - report.at() > BrokerStates.CURRENT
-                    || !states.get(report.broker()).isInServiceAt(now));
-    for (Kind kind : Kind.OF_PARTITIONS) {
-      long partitions = partitions(kind);
+    current.values().removeIf(report -> now - report.at() > BrokerStates.MAX_REPORT_AGE);
+    Predicate<String> isInService = broker -> states.get(broker).isInServiceAt(now);
+    snapshot = new ClusterSnapshot<>(List.copyOf(current.values()), isInService);
+    current.keySet().removeIf(isInService.negate());
+    updateCatchingUp(now);
+    for (PartitionFault fault : PartitionFault.values()) {
+      long partitions = snapshot.partitions(fault);
       counts
           .computeIfAbsent(steps.indexOf(now), any -> new EnumMap<>(Kind.class))
-          .merge(kind, partitions, Math::max);
+          .merge(Kind.of(fault), partitions, Math::max);
       if (partitions == 0) {
-        beginnings.remove(kind);
+        beginnings.remove(fault);
         continue;
       }
-      Report evidence = evidence(kind);
-      beginnings.putIfAbsent(kind, evidence);
-      if (BLAME.containsKey(kind)) {
-        for (String suspect : complaints(kind, now).suspects()) {
-          if (periods.containsKey(suspect)) {
-            periods.get(suspect).add(BLAME.get(kind), now, now + SECOND, evidence.trace());
-          }
+      StatusReport evidence = evidence(fault);
+      beginnings.putIfAbsent(fault, evidence);
+      if (BLAMED_STATES.containsKey(fault)) {
+        for (String suspect : suspects(fault, now)) {
+          periods.get(suspect).add(BLAMED_STATES.get(fault), now, now + SECOND, evidence.trace());
         }
       }
     }
   }
 
-  /** Every broker counts the offline partitions of the whole cluster. */
-  private long partitions(Kind kind) {
-    long total = 0;
-    for (Report report : current.values()) {
-      long partitions = kind.partitionsIn(report);
-      total = kind == Kind.OFFLINE ? Math.max(total, partitions) : total + partitions;
+  private void updateCatchingUp(long now) {
+    Set<String> named = new HashSet<>();
+    for (StatusReport report : current.values()) {
+      named.addAll(report.waitingFor());
+      named.addAll(report.outOfSync());
     }
-    return total;
+    catchingUp.retainAll(named);
+    named.stream().filter(broker -> hasOwnFault(broker, now)).forEach(catchingUp::add);
   }
 
-  private Complaints complaints(Kind kind, long time) {
-    return Complaints.of(kind, current.values(), broker -> states.get(broker).isSettledAt(time));
+  private boolean hasOwnFault(String broker, long time) {
+    return !current.containsKey(broker)
+        || !states.get(broker).isSettledAt(time)
+        || catchingUp.contains(broker);
   }
 
-  private Report evidence(Kind kind) {
-    return current.values().stream()
-        .max(Comparator.comparingLong(kind::partitionsIn))
-        .orElseThrow();
+  private List<String> suspects(PartitionFault fault, long time) {
+    return snapshot.blame(fault, broker -> hasOwnFault(broker, time)).stream()
+        .map(Blame::broker)
+        .sorted(NodeIds.NATURAL_ORDER)
+        .toList();
+  }
+
+  private StatusReport evidence(PartitionFault fault) {
+    return Collections.max(
+        snapshot.reporting(fault), Comparator.comparingLong(each -> each.partitions(fault)));
   }
 
   OptionalLong lastReport() {
-    return heard.isEmpty() ? OptionalLong.empty() : OptionalLong.of(heard.last());
+    return reportTimes.isEmpty() ? OptionalLong.empty() : OptionalLong.of(reportTimes.last());
   }
 
   Map<Integer, Map<Kind, Long>> counts() {
     return counts;
   }
 
-  Optional<Report> report(String broker) {
+  Optional<StatusReport> report(String broker) {
     return Optional.ofNullable(current.get(broker));
   }
 
   String state(String broker) {
-    return states.get(broker).last().map(Claim::state).orElse(BrokerStates.UNKNOWN);
+    return states.get(broker).last().map(Observation::state).orElse(BrokerStates.UNKNOWN);
   }
 
   List<Broker.Period> periods(String broker) {
     return periods.get(broker).toList();
   }
 
-  /** Those at the time of the last report, the worst first. */
+  /** Returns the problems at the time of the last report, the worst first. */
   List<Problem> problems() {
     List<Problem> problems = new ArrayList<>();
-    beginnings.forEach((kind, first) -> problems.add(ofPartitions(kind, first)));
+    beginnings.forEach((fault, first) -> problems.add(ofPartitions(fault, first)));
     ofBrokers(Kind.FENCED, "is fenced", "are fenced").ifPresent(problems::add);
     ofBrokers(Kind.SILENT, "has stopped reporting", "have stopped reporting")
         .ifPresent(problems::add);
@@ -148,53 +164,21 @@ final class ClusterHistory {
     return problems;
   }
 
-  private Problem ofPartitions(Kind kind, Report first) {
-    long count = partitions(kind);
-    Complaints complaints = complaints(kind, heard.last());
-    // A stalled partition says how long it has waited.
-    long waited = kind == Kind.STALLED ? first.trouble().stalledNanos() : 0;
+  private Problem ofPartitions(PartitionFault fault, StatusReport first) {
+    long count = snapshot.partitions(fault);
+    // A stall began when its oldest record was appended, before the first report of it.
+    long waited = fault == PartitionFault.STALLED ? first.faults().stalledNanos() : 0;
     return new Problem(
-        kind,
+        Kind.of(fault),
         count,
-        sentence(kind, count, complaints),
-        kind == Kind.OFFLINE ? away() : List.copyOf(complaints.suspects()),
+        ProblemSentence.ofPartitions(fault, count, snapshot.reporting(fault)),
+        fault == PartitionFault.OFFLINE ? inactiveBrokers() : suspects(fault, reportTimes.last()),
         first.at() - waited,
-        waited == 0 && first.at() - heard.first() < SECOND,
-        evidence(kind).trace());
+        waited == 0 && first.at() - reportTimes.first() < SECOND,
+        evidence(fault).trace());
   }
 
-  private static String sentence(Kind kind, long count, Complaints complaints) {
-    String what =
-        switch (kind) {
-          case OFFLINE -> count == 1 ? "has no leader" : "have no leader";
-          case BELOW_MINIMUM ->
-              (count == 1 ? "has" : "have") + " too few in-sync replicas to commit";
-          case STALLED -> count == 1 ? "is stalled" : "are stalled";
-          default -> count == 1 ? "is under-replicated" : "are under-replicated";
-        };
-    String sentence = count + (count == 1 ? " partition " : " partitions ") + what;
-    if (complaints.followers().isEmpty() || !BLAME.containsKey(kind)) {
-      String where = kind == Kind.OFFLINE ? "" : ", on " + BrokerNames.list(complaints.leaders());
-      return sentence + where + ".";
-    }
-    List<String> clauses = new ArrayList<>();
-    complaints
-        .grouped()
-        .forEach(
-            (followers, leaders) ->
-                clauses.add(
-                    kind == Kind.STALLED
-                        ? subject(leaders, "waits", "wait") + " for " + BrokerNames.list(followers)
-                        : "the in-sync sets of %s lack %s"
-                            .formatted(BrokerNames.list(leaders), BrokerNames.list(followers))));
-    return sentence + ": " + String.join("; ", clauses) + ".";
-  }
-
-  private static String subject(Collection<String> brokers, String singular, String plural) {
-    return BrokerNames.list(brokers) + " " + (brokers.size() == 1 ? singular : plural);
-  }
-
-  private List<String> away() {
+  private List<String> inactiveBrokers() {
     return brokersIn(state -> !state.equals(BrokerStates.ACTIVE) && !state.isEmpty());
   }
 
@@ -212,7 +196,7 @@ final class ClusterHistory {
                 new Problem(
                     kind,
                     brokers.size(),
-                    subject(brokers, singular, plural) + ".",
+                    ProblemSentence.subject(brokers, singular, plural) + ".",
                     brokers,
                     longest.last().orElseThrow().at(),
                     longest.hasOneState(),

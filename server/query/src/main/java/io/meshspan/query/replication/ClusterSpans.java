@@ -1,9 +1,11 @@
 package io.meshspan.query.replication;
 
+import static io.meshspan.model.names.EnumValues.REPLICATION_TRIGGER_SLOW;
+import io.meshspan.store.node.NodeIds;
 import io.meshspan.query.replication.Broker.Event;
 import io.meshspan.query.replication.Partitions.Commit;
 import io.meshspan.query.replication.Problem.Kind;
-import io.meshspan.query.replication.Report.Trouble;
+import io.meshspan.query.replication.StatusReport.Faults;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.node.MeshId;
@@ -16,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Sums the spans of one mesh. Fetches must come after all commits. Not thread-safe. */
+/** Accumulates the spans of one mesh. Fetches must come after all commits. Not thread-safe. */
 final class ClusterSpans {
   private static final int MAX_BROKERS = 100;
   private static final int MAX_EVENTS = 10_000;
@@ -26,7 +28,7 @@ final class ClusterSpans {
   private final Map<String, BrokerSpans> brokers = new HashMap<>();
   private final PartitionSpans partitions = new PartitionSpans();
 
-  /** Only a commit says whether it is a probe. */
+  /** The traces of probes. A fetch does not have its commit's trigger. */
   private final Set<TraceId> probes = new HashSet<>();
 
   private int events;
@@ -54,19 +56,19 @@ final class ClusterSpans {
       return;
     }
     String state = Field.STATE.text(span);
-    Report report =
-        new Report(
+    StatusReport report =
+        new StatusReport(
             node,
             span.startEpochNanos(),
             span.traceId(),
             state.isEmpty() || state.equals(BrokerStates.ACTIVE) ? BrokerStates.ACTIVE : state,
             Field.LEADING.count(span),
             Field.FOLLOWING.count(span),
-            trouble(span));
+            faults(span));
     broker.reports.add(report);
-    if (!report.trouble().equals(Trouble.NONE) && report.at() > broker.troubledAt) {
-      broker.troubledAt = report.at();
-      broker.troubled =
+    if (!report.faults().equals(Faults.NONE) && report.at() > broker.faultyAt) {
+      broker.faultyAt = report.at();
+      broker.faultyPartitions =
           Map.of(
               Kind.OFFLINE, Field.OFFLINE_NAMES.texts(span),
               Kind.STALLED, Field.STALLED_NAMES.texts(span),
@@ -74,15 +76,15 @@ final class ClusterSpans {
     }
   }
 
-  private Trouble trouble(SpanCursor span) {
+  private Faults faults(SpanCursor span) {
     long offline = Field.OFFLINE.count(span);
     long belowMinimum = Field.BELOW_MINIMUM.count(span);
     long stalled = Field.STALLED.count(span);
     long underReplicated = Field.UNDER_REPLICATED.count(span);
     if (offline + belowMinimum + stalled + underReplicated == 0) {
-      return Trouble.NONE;
+      return Faults.NONE;
     }
-    return new Trouble(
+    return new Faults(
         offline,
         belowMinimum,
         stalled,
@@ -92,7 +94,7 @@ final class ClusterSpans {
         followers(Field.OUT_OF_SYNC, span));
   }
 
-  /** A follower that was away all the time gets a lane, too. */
+  /** Also registers the followers, so that one without any span in the range is listed. */
   private List<String> followers(Field field, SpanCursor span) {
     return field.texts(span).stream().filter(name -> broker(name).isPresent()).toList();
   }
@@ -100,13 +102,13 @@ final class ClusterSpans {
   void addBrokerChange(String node, SpanCursor span) {
     String state = Field.STATE.text(span);
     if (!state.isEmpty()) {
-      BrokerStates.Claim claim =
-          new BrokerStates.Claim(span.startEpochNanos(), state, node, span.traceId());
-      broker(Field.BROKER.text(span)).ifPresent(broker -> broker.changes.add(claim));
+      BrokerStates.Observation observation =
+          new BrokerStates.Observation(span.startEpochNanos(), state, node, span.traceId());
+      broker(Field.BROKER.text(span)).ifPresent(broker -> broker.changes.add(observation));
     }
   }
 
-  /** Other nodes than brokers are ignored. */
+  /** Ignores nodes that are not brokers. */
   void addProcessChange(String node, long at, boolean isStart) {
     if (brokers.containsKey(node)) {
       brokers.get(node).isRunning.put(at, isStart);
@@ -153,7 +155,7 @@ final class ClusterSpans {
     long at = span.startEpochNanos();
     long nanos = span.durationNanos();
     TraceId trace = span.traceId();
-    boolean isProbe = !Field.TRIGGER.text(span).equals("slow");
+    boolean isProbe = !Field.TRIGGER.text(span).equals(REPLICATION_TRIGGER_SLOW);
     boolean isSlow = !isProbe || nanos >= Timing.SLOW_NANOS;
     if (isProbe) {
       probes.add(trace);
@@ -192,15 +194,15 @@ final class ClusterSpans {
   }
 
   Cluster toCluster(MeshId mesh) {
-    Map<String, BrokerSpans> byName = new TreeMap<>(BrokerNames.ORDER);
+    Map<String, BrokerSpans> byName = new TreeMap<>(NodeIds.NATURAL_ORDER);
     byName.putAll(brokers);
     ClusterHistory history = ClusterHistory.of(byName, steps);
     List<Broker> sorted = new ArrayList<>();
     byName.forEach(
         (name, spans) -> {
           sorted.add(spans.toBroker(name, history));
-          if (history.report(name).filter(report -> report.at() == spans.troubledAt).isPresent()) {
-            spans.troubled.forEach(this::addProblem);
+          if (history.report(name).filter(report -> report.at() == spans.faultyAt).isPresent()) {
+            spans.faultyPartitions.forEach(this::addProblem);
           }
         });
     return new Cluster(

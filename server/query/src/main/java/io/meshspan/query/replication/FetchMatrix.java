@@ -1,5 +1,7 @@
 package io.meshspan.query.replication;
 
+import io.meshspan.model.systems.TracedSystem.ReplicationWords;
+import io.meshspan.store.node.NodeIds;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
@@ -15,7 +17,7 @@ import java.util.function.Function;
  */
 public record FetchMatrix(List<Pair> pairs, List<String> slowFollowers, List<String> slowLeaders) {
 
-  /** One cell. */
+  /** A leader's waits for one follower. */
   public record Pair(String leader, String follower, Timing timing) {}
 
   static FetchMatrix of(Map<String, BrokerSpans> brokers) {
@@ -39,7 +41,7 @@ public record FetchMatrix(List<Pair> pairs, List<String> slowFollowers, List<Str
 
   private static List<String> slow(List<Pair> pairs, Function<Pair, String> brokerOf) {
     return pairs.stream()
-        .collect(groupingBy(brokerOf, () -> new TreeMap<>(BrokerNames.ORDER), toList()))
+        .collect(groupingBy(brokerOf, () -> new TreeMap<>(NodeIds.NATURAL_ORDER), toList()))
         .entrySet()
         .stream()
         .filter(each -> each.getValue().size() > 1 && areMostlySlow(each.getValue()))
@@ -51,7 +53,7 @@ public record FetchMatrix(List<Pair> pairs, List<String> slowFollowers, List<Str
     return 2 * pairs.stream().filter(pair -> pair.timing().isSlow()).count() > pairs.size();
   }
 
-  /** What the matrix shows, in words; "" if it has no pairs. */
+  /** Summarizes the matrix in words. Returns "" if it has no pairs. */
   public String verdict() {
     List<String> sentences = new ArrayList<>();
     if (!slowFollowers.isEmpty()) {
@@ -66,7 +68,7 @@ public record FetchMatrix(List<Pair> pairs, List<String> slowFollowers, List<Str
       sentences.add(
           slow == 0
               ? "No pair is slow."
-              : "Slow pairs: %s of %s. No single broker stands out.".formatted(slow, pairs.size()));
+              : "Slow pairs: %s of %s. No single %s stands out.".formatted(slow, pairs.size(), ReplicationWords.ofNode(pairs.get(0).leader()).node()));
     }
     return String.join(" ", sentences);
   }

@@ -1,5 +1,30 @@
 package io.meshspan.query.replication;
 
+import static io.meshspan.model.names.AttributeNames.REPLICATION_UNDER_REPLICATED_NAMES;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_TRIGGER;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_STALLED_TIME;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_STALLED_NAMES;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_STALLED_BROKERS;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_PARTITIONS_UNDER_REPLICATED;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_PARTITIONS_STALLED;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_PARTITIONS_OFFLINE;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_PARTITIONS_NAMES;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_PARTITIONS_LEADING;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_PARTITIONS_FOLLOWING;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_PARTITIONS_COUNT;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_PARTITIONS_BELOW_MINIMUM;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_OUT_OF_SYNC_BROKERS;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_OUTCOME;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_OFFLINE_NAMES;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_LEADER_ID;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_IN_SYNC_CHANGE;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_FOLLOWER_IN_SYNC;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_FOLLOWER_ID;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_DISK_OPERATION;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_BROKER_STATE;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_BROKER_ID;
+import static io.meshspan.model.names.AttributeNames.MESSAGING_DESTINATION_PARTITION_ID;
+import static io.meshspan.model.names.AttributeNames.MESSAGING_DESTINATION_NAME;
 import io.meshspan.query.protocols.Cell;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.model.AttributeValue;
@@ -10,36 +35,36 @@ import java.util.stream.Stream;
 /** The attributes that a scan reads. A missing or malformed value is "", 0 or an empty list. */
 enum Field {
   NODE(ProcessIdentity.NODE_ID),
-  TOPIC("messaging.destination.name"),
-  PARTITION("messaging.destination.partition.id"),
-  TRIGGER("replication.trigger"),
-  OUTCOME("replication.outcome"),
-  FOLLOWER("replication.follower.id"),
-  IS_IN_SYNC("replication.follower.in_sync"),
-  LEADER("replication.leader.id"),
-  CHANGE("replication.in_sync.change"),
-  BROKER("replication.broker.id"),
-  STATE("replication.broker.state"),
-  OPERATION("replication.disk.operation"),
-  COUNT("replication.partitions.count"),
-  NAMES("replication.partitions.names"),
-  LEADING("replication.partitions.leading"),
-  FOLLOWING("replication.partitions.following"),
-  OFFLINE("replication.partitions.offline"),
-  BELOW_MINIMUM("replication.partitions.below_minimum"),
-  STALLED("replication.partitions.stalled"),
-  UNDER_REPLICATED("replication.partitions.under_replicated"),
-  OFFLINE_NAMES("replication.offline.names"),
-  STALLED_NAMES("replication.stalled.names"),
-  UNDER_REPLICATED_NAMES("replication.under_replicated.names"),
-  STALLED_TIME("replication.stalled.time"),
-  WAITING_FOR("replication.stalled.brokers"),
-  OUT_OF_SYNC("replication.out_of_sync.brokers");
+  TOPIC(MESSAGING_DESTINATION_NAME),
+  PARTITION(MESSAGING_DESTINATION_PARTITION_ID),
+  TRIGGER(REPLICATION_TRIGGER),
+  OUTCOME(REPLICATION_OUTCOME),
+  FOLLOWER(REPLICATION_FOLLOWER_ID),
+  IS_IN_SYNC(REPLICATION_FOLLOWER_IN_SYNC),
+  LEADER(REPLICATION_LEADER_ID),
+  CHANGE(REPLICATION_IN_SYNC_CHANGE),
+  BROKER(REPLICATION_BROKER_ID),
+  STATE(REPLICATION_BROKER_STATE),
+  OPERATION(REPLICATION_DISK_OPERATION),
+  COUNT(REPLICATION_PARTITIONS_COUNT),
+  NAMES(REPLICATION_PARTITIONS_NAMES),
+  LEADING(REPLICATION_PARTITIONS_LEADING),
+  FOLLOWING(REPLICATION_PARTITIONS_FOLLOWING),
+  OFFLINE(REPLICATION_PARTITIONS_OFFLINE),
+  BELOW_MINIMUM(REPLICATION_PARTITIONS_BELOW_MINIMUM),
+  STALLED(REPLICATION_PARTITIONS_STALLED),
+  UNDER_REPLICATED(REPLICATION_PARTITIONS_UNDER_REPLICATED),
+  OFFLINE_NAMES(REPLICATION_OFFLINE_NAMES),
+  STALLED_NAMES(REPLICATION_STALLED_NAMES),
+  UNDER_REPLICATED_NAMES(REPLICATION_UNDER_REPLICATED_NAMES),
+  STALLED_TIME(REPLICATION_STALLED_TIME),
+  WAITING_FOR(REPLICATION_STALLED_BROKERS),
+  OUT_OF_SYNC(REPLICATION_OUT_OF_SYNC_BROKERS);
 
   /** In the order of the constants. */
   static final List<String> KEYS = Stream.of(values()).map(field -> field.key).toList();
 
-  /** Longer than the name of any Kafka topic. */
+  /** Longer than the name of any topic. */
   private static final int MAX_TEXT = 300;
 
   private static final int MAX_ITEMS = 128;

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 
-/** What a scan has found about the partitions of one cluster. Not thread-safe. */
+/** Accumulates the commits and problems of a cluster's partitions. Not thread-safe. */
 final class PartitionSpans {
   private static final int MAX_KNOWN = 50_000;
   private static final int MAX_LISTED = 20;

@@ -32,7 +32,7 @@ public record Partitions(
    * A partition.
    *
    * @param leader of its newest commit; "" if it has none
-   * @param problem the worst that a current report names it for
+   * @param problem the worst problem for which a current report names it
    * @param longest of its commits, probes or not
    */
   public record Partition(

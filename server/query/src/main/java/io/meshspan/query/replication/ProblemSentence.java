@@ -1,68 +1,73 @@
 package io.meshspan.query.replication;
 
+import io.meshspan.model.replication.PartitionFault;
+import io.meshspan.model.systems.TracedSystem.ReplicationWords;
+import io.meshspan.store.node.NodeIds;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
-/**
- * The leaders that report one kind of problem at one time, and the followers that they name.
- *
- * @param named the followers that each leader names
- * @param suspects the brokers that most likely cause it
- */
-record Complaints(Map<String, Set<String>> named, Set<String> followers, Set<String> suspects) {
-  private static final int MAX_GROUPS = 2;
+/** Writes the sentence of a {@link Problem}. */
+final class ProblemSentence {
+  private static final int MAX_CLAUSES = 2;
 
-  /**
-   * A slow or cut-off leader names its healthy followers. So if one broker has a part in every
-   * complaint, as leader or as follower, that one is the suspect.
-   *
-   * @param current the newest report of each broker that is in service
-   * @param isSettled whether a broker has had its state for a while
-   */
-  static Complaints of(Problem.Kind kind, Collection<Report> current, Predicate<String> isSettled) {
-    Map<String, Set<String>> named = new TreeMap<>(BrokerNames.ORDER);
-    Set<String> followers = new TreeSet<>(BrokerNames.ORDER);
-    Set<String> common = new TreeSet<>(BrokerNames.ORDER);
-    Set<String> reporting = new HashSet<>();
-    int pairs = 0;
-    for (Report report : current) {
-      reporting.add(report.broker());
-      if (kind.partitionsIn(report) > 0) {
-        named.put(report.broker(), new TreeSet<>(BrokerNames.ORDER));
-        for (String follower : kind.followersIn(report)) {
-          named.get(report.broker()).add(follower);
-          followers.add(follower);
-          if (pairs++ == 0) {
-            common.addAll(List.of(report.broker(), follower));
-          }
-          common.retainAll(List.of(report.broker(), follower));
-        }
+  private ProblemSentence() {}
+
+  /** Describes the partitions with a fault. There is at least one report, sorted by broker. */
+  static String ofPartitions(PartitionFault fault, long count, List<StatusReport> reports) {
+    String what =
+        switch (fault) {
+          case OFFLINE -> count == 1 ? "has no leader" : "have no leader";
+          case BELOW_MINIMUM ->
+              (count == 1 ? "has" : "have") + " too few in-sync replicas to commit";
+          case STALLED -> count == 1 ? "is stalled" : "are stalled";
+          case UNDER_REPLICATED -> count == 1 ? "is under-replicated" : "are under-replicated";
+        };
+    String sentence = count + (count == 1 ? " partition " : " partitions ") + what;
+    if (fault == PartitionFault.OFFLINE) {
+      return sentence + ".";
+    }
+    Map<Set<String>, List<String>> groups = leadersByFollowers(fault, reports);
+    if (groups.isEmpty() || fault == PartitionFault.BELOW_MINIMUM) {
+      return sentence + ", on " + BrokerNames.list(brokers(reports)) + ".";
+    }
+    String sets = ReplicationWords.ofNode(reports.get(0).broker()).inSyncSets();
+    List<String> clauses = new ArrayList<>();
+    groups.forEach(
+        (followers, leaders) ->
+            clauses.add(
+                fault == PartitionFault.STALLED
+                    ? subject(leaders, "waits", "wait") + " for " + BrokerNames.list(followers)
+                    : "the %s of %s lack %s"
+                        .formatted(sets, BrokerNames.list(leaders), BrokerNames.list(followers))));
+    return sentence + ": " + String.join("; ", clauses) + ".";
+  }
+
+  /** Lists brokers, followed by the verb that agrees with their number. */
+  static String subject(Collection<String> brokers, String singular, String plural) {
+    return BrokerNames.list(brokers) + " " + (brokers.size() == 1 ? singular : plural);
+  }
+
+  /** Groups the leaders that name the same followers. Too many groups are merged into one. */
+  private static Map<Set<String>, List<String>> leadersByFollowers(
+      PartitionFault fault, List<StatusReport> reports) {
+    Map<Set<String>, List<String>> groups = new LinkedHashMap<>();
+    Set<String> all = new TreeSet<>(NodeIds.NATURAL_ORDER);
+    for (StatusReport report : reports) {
+      Set<String> followers = new TreeSet<>(NodeIds.NATURAL_ORDER);
+      if (followers.addAll(report.followers(fault))) {
+        groups.computeIfAbsent(followers, any -> new ArrayList<>()).add(report.broker());
+        all.addAll(followers);
       }
     }
-    // A follower that is away, or has just come back, needs no other explanation.
-    reporting.removeIf(isSettled.negate());
-    boolean hasCommonCause = pairs > 1 && !common.isEmpty() && reporting.containsAll(followers);
-    return new Complaints(named, followers, hasCommonCause ? common : followers);
+    return groups.size() > MAX_CLAUSES ? Map.of(all, brokers(reports)) : groups;
   }
 
-  Set<String> leaders() {
-    return named.keySet();
-  }
-
-  /** The leaders that name the same followers. All are one group if there would be many. */
-  Map<Set<String>, List<String>> grouped() {
-    Map<Set<String>, List<String>> groups = new LinkedHashMap<>();
-    named.forEach(
-        (leader, own) -> groups.computeIfAbsent(own, any -> new ArrayList<>()).add(leader));
-    groups.remove(Set.<String>of());
-    return groups.size() > MAX_GROUPS ? Map.of(followers, List.copyOf(leaders())) : groups;
+  private static List<String> brokers(List<StatusReport> reports) {
+    return reports.stream().map(StatusReport::broker).toList();
   }
 }

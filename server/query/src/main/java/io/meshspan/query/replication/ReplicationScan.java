@@ -1,5 +1,14 @@
 package io.meshspan.query.replication;
 
+import static io.meshspan.model.names.SpanNames.REPLICATION_STATUS;
+import static io.meshspan.model.names.SpanNames.REPLICATION_SLOW_IO;
+import static io.meshspan.model.names.SpanNames.REPLICATION_LEADER_CHANGE;
+import static io.meshspan.model.names.SpanNames.REPLICATION_IN_SYNC_CHANGE;
+import static io.meshspan.model.names.SpanNames.REPLICATION_FETCH;
+import static io.meshspan.model.names.SpanNames.REPLICATION_COMMIT;
+import static io.meshspan.model.names.SpanNames.REPLICATION_BROKER_CHANGE;
+import static io.meshspan.model.names.SpanNames.MESH_NODE_STOP;
+import static io.meshspan.model.names.SpanNames.MESH_NODE_START;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.protocols.NodeNames;
 import io.meshspan.query.protocols.ScanBudget;
@@ -21,18 +30,8 @@ import java.util.TreeMap;
 
 /** Reads the spans of the family from columns, and passes each to its cluster. Used once. */
 final class ReplicationScan {
-  private static final String STATUS = "replication.status";
-  private static final String BROKER_CHANGE = "replication.broker_change";
-  private static final String IN_SYNC_CHANGE = "replication.in_sync_change";
-  private static final String LEADER_CHANGE = "replication.leader_change";
-  private static final String SLOW_IO = "replication.slow_io";
-  private static final String COMMIT = "replication.commit";
-  private static final String FETCH = "replication.fetch";
-  private static final String START = "mesh.node_start";
-  private static final String STOP = "mesh.node_stop";
-
   private static final Set<String> STATES =
-      Set.of(STATUS, BROKER_CHANGE, IN_SYNC_CHANGE, LEADER_CHANGE, SLOW_IO, START, STOP);
+      Set.of(REPLICATION_STATUS, REPLICATION_BROKER_CHANGE, REPLICATION_IN_SYNC_CHANGE, REPLICATION_LEADER_CHANGE, REPLICATION_SLOW_IO, MESH_NODE_START, MESH_NODE_STOP);
 
   private static final long MAX_STATES = 250_000;
   private static final long MAX_PASSED_FOR_STATES = 15_000_000;
@@ -41,7 +40,7 @@ final class ReplicationScan {
 
   private record Sender(ProcessIdentity process, String name) {}
 
-  /** Of any node, so it makes its mesh no cluster. */
+  /** A start or stop. Any node sends these, so they do not create a cluster. */
   private record ProcessChange(MeshId mesh, String node, long at, boolean isStart) {}
 
   private final QueryService queries;
@@ -65,10 +64,10 @@ final class ReplicationScan {
     long readFrom =
         ScanBudget.readFrom(queries, range, STATES::contains, MAX_STATES, MAX_PASSED_FOR_STATES);
     long commitsFrom =
-        ScanBudget.readFrom(queries, range, COMMIT::equals, MAX_COMMITS, ScanBudget.MAX_PASSED);
+        ScanBudget.readFrom(queries, range, REPLICATION_COMMIT::equals, MAX_COMMITS, ScanBudget.MAX_PASSED);
     read(STATES, readFrom);
-    read(Set.of(COMMIT), commitsFrom);
-    read(Set.of(FETCH), commitsFrom);
+    read(Set.of(REPLICATION_COMMIT), commitsFrom);
+    read(Set.of(REPLICATION_FETCH), commitsFrom);
     for (ProcessChange each : processChanges) {
       if (clusters.containsKey(each.mesh())) {
         clusters.get(each.mesh()).addProcessChange(each.node(), each.at(), each.isStart());
@@ -95,8 +94,8 @@ final class ReplicationScan {
     String own = Field.NODE.text(span);
     String node = sender.process().namesOtherNode(own) ? own.strip() : sender.name();
     String name = span.series().name();
-    if (name.equals(START) || name.equals(STOP)) {
-      processChanges.add(new ProcessChange(mesh, node, span.startEpochNanos(), name.equals(START)));
+    if (name.equals(MESH_NODE_START) || name.equals(MESH_NODE_STOP)) {
+      processChanges.add(new ProcessChange(mesh, node, span.startEpochNanos(), name.equals(MESH_NODE_START)));
     } else if (clusters.size() < MAX_CLUSTERS || clusters.containsKey(mesh)) {
       add(clusters.computeIfAbsent(mesh, any -> new ClusterSpans(steps, filter)), node, span);
     } else {
@@ -107,17 +106,17 @@ final class ReplicationScan {
 
   private static void add(ClusterSpans cluster, String node, SpanCursor span) {
     switch (span.series().name()) {
-      case STATUS -> cluster.addStatus(node, span);
-      case BROKER_CHANGE -> cluster.addBrokerChange(node, span);
-      case IN_SYNC_CHANGE -> cluster.addInSyncChange(span);
-      case LEADER_CHANGE -> cluster.addLeaderChange(span);
-      case SLOW_IO -> cluster.addSlowIo(node, span);
-      case COMMIT -> cluster.addCommit(node, span);
+      case REPLICATION_STATUS -> cluster.addStatus(node, span);
+      case REPLICATION_BROKER_CHANGE -> cluster.addBrokerChange(node, span);
+      case REPLICATION_IN_SYNC_CHANGE -> cluster.addInSyncChange(span);
+      case REPLICATION_LEADER_CHANGE -> cluster.addLeaderChange(span);
+      case REPLICATION_SLOW_IO -> cluster.addSlowIo(node, span);
+      case REPLICATION_COMMIT -> cluster.addCommit(node, span);
       default -> cluster.addFetch(node, span);
     }
   }
 
-  /** Names are without their mesh, as brokers write them in attributes. */
+  /** The name has no mesh prefix, so that it matches the IDs in attributes. */
   private Sender senderOf(Resource resource) {
     ProcessIdentity process = queries.nodes().processOf(resource);
     MeshId mesh = process.mesh();

@@ -1,29 +1,26 @@
 package io.meshspan.query.replication;
 
+import io.meshspan.model.replication.BrokerStatus;
+import io.meshspan.model.replication.PartitionFault;
 import io.meshspan.store.model.TraceId;
 import java.util.List;
 
 /**
- * One {@code replication.status} of a broker.
+ * A stored {@code replication.status}.
  *
- * @param state as the broker itself believes it
+ * @param state according to the broker's own copy of the cluster's metadata
  * @param leading the number of partitions that it leads
  */
-public record Report(
-    String broker,
-    long at,
-    TraceId trace,
-    String state,
-    long leading,
-    long following,
-    Trouble trouble) {
+public record StatusReport(
+    String broker, long at, TraceId trace, String state, long leading, long following, Faults faults)
+    implements BrokerStatus {
 
   /**
-   * Numbers of partitions, and the followers that they lack.
+   * The numbers of partitions with each fault, and the followers involved.
    *
    * @param offline in the whole cluster; the others count those that the broker leads
    */
-  public record Trouble(
+  public record Faults(
       long offline,
       long belowMinimum,
       long stalled,
@@ -31,6 +28,26 @@ public record Report(
       long stalledNanos,
       List<String> waitingFor,
       List<String> outOfSync) {
-    static final Trouble NONE = new Trouble(0, 0, 0, 0, 0, List.of(), List.of());
+    static final Faults NONE = new Faults(0, 0, 0, 0, 0, List.of(), List.of());
+  }
+
+  @Override
+  public long partitions(PartitionFault fault) {
+    return switch (fault) {
+      case OFFLINE -> faults.offline;
+      case BELOW_MINIMUM -> faults.belowMinimum;
+      case STALLED -> faults.stalled;
+      case UNDER_REPLICATED -> faults.underReplicated;
+    };
+  }
+
+  @Override
+  public List<String> waitingFor() {
+    return faults.waitingFor;
+  }
+
+  @Override
+  public List<String> outOfSync() {
+    return faults.outOfSync;
   }
 }

@@ -13,7 +13,7 @@ record TopicFilter(String name) {
     return name.isEmpty() || name.equals(partition) || name.equals(topicOf(partition));
   }
 
-  /** How many partitions of a change are selected. Of a large one, only the named can be. */
+  /** Counts the selected partitions of a change. A large change names only some of them. */
   long countOf(long partitions, List<String> names) {
     return name.isEmpty() ? partitions : names.stream().filter(this::accepts).count();
   }

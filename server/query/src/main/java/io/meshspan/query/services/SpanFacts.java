@@ -39,7 +39,7 @@ final class SpanFacts {
 
   private SpanFacts() {}
 
-  /** Whether it is neither a request nor a call. Of KRaft and Zab, only commits are requests. */
+  /** Whether it is neither a request nor a call. With raft.protocol, only commits are requests. */
   static boolean isReport(Span span) {
     String name = span.name();
     return REPORTS.contains(name)

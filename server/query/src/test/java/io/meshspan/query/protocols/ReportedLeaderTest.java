@@ -26,7 +26,7 @@ final class ReportedLeaderTest {
   }
 
   private void add(int second, String node, String name, String attributes) {
-    stored.add(second, resource("service.name=kafka mesh.node.id=" + node), name, attributes);
+    stored.add(second, resource("service.name=kafka mesh.node.id=kafka-" + node), name, attributes);
   }
 
   private void statuses(int from, int to, String role, int term, String... nodes) {

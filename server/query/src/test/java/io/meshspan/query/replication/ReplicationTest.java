@@ -333,7 +333,7 @@ final class ReplicationTest {
     probes(3, (leader, follower) -> 300);
 
     assertThat(cluster().fetches().verdict())
-        .isEqualTo("Slow pairs: 6 of 6. No single broker stands out.");
+        .isEqualTo("Slow pairs: 6 of 6. No single server stands out.");
   }
 
   @Test

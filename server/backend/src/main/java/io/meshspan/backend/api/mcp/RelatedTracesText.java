@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes what other traces say about a trace: pauses, and the replication of Kafka's sends. */
+/** Writes what other traces say about a trace: pauses, and the replication of producers' sends. */
 final class RelatedTracesText {
   /** A cause with a smaller share of a pause is a coincidence. */
   private static final double MIN_SHARE = 0.1;

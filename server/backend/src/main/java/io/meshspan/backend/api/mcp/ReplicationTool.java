@@ -29,7 +29,7 @@ final class ReplicationTool {
     return List.of(
         new Tool(
             "replication",
-            "Brokers and partitions of Kafka clusters: which partitions are offline, stalled or under-replicated at the end of a time range, which broker causes it, and since when. Also each broker's states, commit times, slow disk and changes, and the worst topics and partitions.",
+            "Brokers and partitions of clusters that replicate partitioned logs: which partitions are offline, stalled or under-replicated at the end of a time range, which broker causes it, and since when. Also each broker's states, commit times, slow disk and changes, and the worst topics and partitions.",
             Tool.withRange(
                 MeshArgument.PARAMETER,
                 Tool.Parameter.optional(

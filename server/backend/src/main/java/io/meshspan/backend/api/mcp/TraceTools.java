@@ -42,7 +42,7 @@ final class TraceTools {
             (call, answer) -> call.trace(TRACE.name(), trace -> topology(trace, call, answer))),
         new Tool(
             "critical_path",
-            "What a trace waited for: the spans that determined its duration, longest first. A Raft write waits for its majority, a Kafka partition for its slowest in-sync follower. Also the pauses of its JVMs, and the replication of Kafka sends.",
+            "What a trace waited for: the spans that determined its duration, longest first. A Raft write waits for its majority, a partition for its slowest in-sync follower. Also the pauses of its JVMs, and the replication of producers' sends.",
             List.of(
                 TRACE,
                 Tool.Parameter.optional("limit", "integer", "The number of spans. Default: 20.")),

@@ -10,7 +10,7 @@ import io.meshspan.query.replication.FetchMatrix;
 import io.meshspan.query.replication.Partitions;
 import io.meshspan.query.replication.Problem;
 import io.meshspan.query.replication.Replication;
-import io.meshspan.query.replication.Report;
+import io.meshspan.query.replication.StatusReport;
 import io.meshspan.query.replication.Timing;
 import io.meshspan.store.TimeRange;
 import java.io.IOException;
@@ -100,11 +100,11 @@ final class ReplicationJson {
     list("events", broker.events(), this::event);
   }
 
-  private void report(Report report) throws IOException {
+  private void report(StatusReport report) throws IOException {
     json.writeNumberField("leading", report.leading());
     json.writeNumberField("following", report.following());
-    json.writeNumberField("stalled", report.trouble().stalled());
-    json.writeNumberField("underReplicated", report.trouble().underReplicated());
+    json.writeNumberField("stalled", report.faults().stalled());
+    json.writeNumberField("underReplicated", report.faults().underReplicated());
   }
 
   private void period(Broker.Period period) throws IOException {

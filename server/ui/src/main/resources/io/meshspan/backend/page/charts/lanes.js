@@ -23,7 +23,7 @@ const MOST_LANES = 40;
 /** @type {Readonly<Record<string, string>>} */
 export const GLYPHS = Object.freeze({warning: '!', failure: '×'});
 
-/** A long name of a link would be cut before its ends differ, so it becomes "zookeeper-1--2". @param {string} lane */
+/** A long name of a link would be cut before its ends differ, so it becomes "server-1--2". @param {string} lane */
 const labelOf = lane => (lane.length > 18 ? lane.replace(/^((.+-)[^-]+--)\2/, '$1') : lane);
 
 /** @param {Item} item */

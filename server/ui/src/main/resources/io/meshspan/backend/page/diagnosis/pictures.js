@@ -57,11 +57,14 @@ export async function picturesOf(finding, registry) {
     ];
   }
   if (ofRequests.length > 0) return [...ofRequests, activity];
-  return Object.hasOwn(PROTOCOLS, family) ? [await panelOf(family, finding), activity] : [activity];
+  return Object.hasOwn(PROTOCOLS, family) ? [await panelOf(family, finding, registry), activity] : [activity];
 }
 
-/** @param {string} family @param {Finding} finding @returns {Promise<Picture>} */
-async function panelOf(family, {kind, about}) {
+/**
+ * @param {string} family @param {Finding} finding @param {import('../model/registry.js').Registry} registry
+ * @returns {Promise<Picture>}
+ */
+async function panelOf(family, {kind, about}, registry) {
   const module = await moduleOf(family);
   const group = about.find(subject => subject.type === 'group')?.names[0];
   return {
@@ -69,7 +72,7 @@ async function panelOf(family, {kind, about}) {
     filter: family === 'raft' && group ? `{ span.raft.group.id = ${JSON.stringify(group)} }` : '',
     panel(data) {
       /** @type {Panel[]} */
-      const all = module.panels(data, {route: '', topic: '', pathWith: () => `/protocols/${family}`});
+      const all = module.panels(data, {route: '', topic: '', pathWith: () => `/protocols/${family}`, registry});
       return all.find(panel => panel.shows?.includes(kind)) ?? all.find(panel => !panel.isSummary) ?? all[0];
     },
   };

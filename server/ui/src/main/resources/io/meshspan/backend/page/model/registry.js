@@ -9,15 +9,19 @@
  * @property {string[]} [spans] the spans that had the older attribute
  * @property {Member[]} [members]
  * @typedef {Map<string, Described>} ByName
+ * @typedef {{protocol?: string, displayName: string, term: string, indexRestartsEachTerm?: boolean}} Dialect a consensus protocol
+ * @typedef {{id: string, demoFamilies: string[], raft?: Dialect}} System a system.yaml
  * @typedef {object} Registry
  * @property {ByName} spans @property {ByName} attributes @property {ByName} events @property {ByName} families
  * @property {Map<string, {title?: string, brief?: string, check?: string, family?: string, explains?: string[]}>} findings the kinds of findings
+ * @property {System[]} systems
  * @property {ByName} openTelemetry attributes of OpenTelemetry's own conventions
  */
 
 /** An empty registry. @type {Readonly<Registry>} */
 export const NO_REGISTRY = Object.freeze({
   spans: new Map(), attributes: new Map(), events: new Map(), families: new Map(), findings: new Map(), openTelemetry: new Map(),
+  systems: [],
 });
 
 /** @param {any} answer of /api/meshspan/registry @returns {Registry} */
@@ -28,6 +32,7 @@ export function readRegistry(answer) {
     events: byName(answer?.events),
     families: byName(answer?.families),
     findings: byName(answer?.findings),
+    systems: answer?.systems ?? [],
     openTelemetry: byName(answer?.openTelemetry?.attributes),
   };
 }

@@ -25,8 +25,13 @@ import {nodeTable, requestTable} from './tables.js';
 /** @param {URL} url */
 export const view = url => html`<overview-view .state=${readState(url, {})}></overview-view>`;
 
-/** As Kafka's and ZooKeeper's nodes do. @param {{roles: string[]}} node */
-const reportsStatus = ({roles}) => roles.some(role => /^(KRaft|Zab|broker)\b/.test(role));
+/**
+ * Whether a node reports its status once a second.
+ * @param {{roles: string[], families: string[]}} node @param {import('../model/registry.js').Registry} registry
+ */
+const reportsStatus = ({roles, families}, {systems}) =>
+  families.includes('replication') ||
+  systems.some(({raft}) => raft && roles.some(role => role.startsWith(`${raft.displayName} `)));
 
 /** What is going on, in one screen: incidents, nodes, families and the newest requests. */
 class OverviewView extends LitElement {
@@ -177,7 +182,7 @@ class OverviewView extends LitElement {
         [caller, callee].map(({node, mesh}) => nameOf(node, mesh)),
       );
     }
-    const servers = nodes.filter(reportsStatus);
+    const servers = nodes.filter((/** @type {any} */ node) => reportsStatus(node, registry));
     const clusters =
       servers.length > 0
         ? await (await import('./clusters.js')).clustersOf(nodes, servers, time, signal)

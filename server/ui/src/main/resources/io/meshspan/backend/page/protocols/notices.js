@@ -49,13 +49,14 @@ export function findingsAbove(findings, family, registry) {
  */
 export function firstSpan(family, registry) {
   const spans = [...registry.spans].filter(([name]) => name.startsWith(`${family}.`));
+  const system = registry.systems.find(each => each.demoFamilies.includes(family));
   return html`<section class="panel">
     <h2>No ${family} spans in this time range</h2>
     <p>
       ${registry.families.get(family)?.brief} Record these spans with
       <code>meshspan.${family.replace('_k', 'K')}()</code>, or with any OpenTelemetry SDK.
       <code>docs/guide/${family}.md</code> has an example, and
-      <code>./meshspan demo${family === 'replication' ? ' kafka' : ''}</code> sends them.
+      <code>./meshspan demo${system ? ` ${system.id}` : ''}</code> sends them.
     </p>
     <ul>
       ${spans.map(([name, {brief}]) => html`<li><code>${name}</code> <span class="muted">${brief}</span></li>`)}

@@ -230,6 +230,7 @@ class ProtocolView extends LitElement {
       route: this.state.route,
       topic: this.hasTopics ? filter : '',
       pathWith: this.pathWith.bind(this),
+      registry,
     };
     const meshes = meshesOf(Object.values(sources).flatMap(source => source.items));
     const drawn = meshes

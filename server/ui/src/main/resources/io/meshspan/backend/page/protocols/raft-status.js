@@ -1,5 +1,5 @@
 // @ts-check
-// What servers report about themselves once a second, as those of KRaft and Zab do, and their rarer events.
+// What servers report about themselves once a second, and their rarer events.
 import {table, when} from '../charts/tables.js';
 import {counted, figure, groups, last} from '../model/sums.js';
 import {duration} from '../model/time.js';
@@ -8,30 +8,33 @@ import {duration} from '../model/time.js';
  * @typedef {import('../model/sums.js').Cell} Cell
  * @typedef {import('../model/sums.js').Span} Span
  * @typedef {import('../charts/lanes.js').Item} Item
+ * @typedef {import('../model/registry.js').System} System
  */
 
 /** Exporters send in batches, so a server's newest reports may be on their way. */
 const BATCH_MILLIS = 6000;
 
-/** What a protocol is called, and what it calls a term. @type {ReadonlyMap<string, {name: string, term: string}>} */
-const DIALECTS = new Map([
-  ['kraft', {name: 'KRaft', term: 'term'}],
-  ['zab', {name: 'Zab', term: 'epoch'}],
-]);
-
-/** The one that all have; else Raft's, without a name. @param {unknown[]} protocols values of raft.protocol */
-export function dialectOf(protocols) {
+/**
+ * The protocol that all values name; else Raft's words, without a name.
+ * @param {unknown[]} protocols values of raft.protocol @param {System[]} systems
+ * @returns {import('../model/registry.js').Dialect}
+ */
+export function dialectOf(protocols, systems) {
   const [only, other] = new Set(protocols.filter(Boolean));
-  return (other === undefined && DIALECTS.get(String(only))) || {name: '', term: 'term'};
+  const known = other === undefined && systems.find(({raft}) => raft && raft.protocol === only)?.raft;
+  return known || {displayName: '', term: 'term'};
 }
 
-/** @param {Cell[]} statuses @param {(node: string, group: string | undefined) => string} server @returns {Item[]} */
-export function reportedRoles(statuses, server) {
+/**
+ * @param {Cell[]} statuses @param {(node: string, group: string | undefined) => string} server
+ * @param {System[]} systems @returns {Item[]}
+ */
+export function reportedRoles(statuses, server, systems) {
   const stepOf = (/** @type {Cell} */ cell) => `${cell.from} ${cell.by['raft.group.id']}`;
   const led = new Set(statuses.filter(cell => cell.by['raft.leader.id']).map(stepOf));
   return statuses.map(cell => {
     const {'raft.role': role, 'raft.leader.id': leader, 'raft.protocol': protocol} = cell.by;
-    const term = `${dialectOf([protocol]).term} ${figure(cell.values['raft.term']?.last)}`;
+    const term = `${dialectOf([protocol], systems).term} ${figure(cell.values['raft.term']?.last)}`;
     const item = {...cell, lane: server(cell.node, cell.by['raft.group.id'])};
     const waited = cell.values['raft.commit.wait_time']?.max;
     if (role === 'leader')
@@ -58,12 +61,14 @@ export function reportedRoles(statuses, server) {
 }
 
 /**
- * Zab's index starts again in each epoch. A server of an earlier epoch therefore lacks at least all of the newest.
+ * Where the index restarts in each term, a server of an earlier term lacks at least all entries of the newest.
  * @param {Array<Cell & {series: string, value: number | undefined}>} indexes of statuses
+ * @param {System[]} systems
  */
-export function reportedLag(indexes) {
+export function reportedLag(indexes, systems) {
+  const dialect = (/** @type {Cell} */ cell) => dialectOf([cell.by['raft.protocol']], systems);
   const epochOf = (/** @type {Cell} */ cell) =>
-    cell.by['raft.protocol'] === 'zab' ? (cell.values['raft.term']?.last ?? 0) : 0;
+    dialect(cell).indexRestartsEachTerm ? (cell.values['raft.term']?.last ?? 0) : 0;
   const known = indexes.filter(cell => cell.value !== undefined);
   return [...groups(known, cell => cell.by['raft.group.id']).values()].flatMap(ofGroup => {
     /** @type {Map<string, typeof indexes[number]>} */
@@ -80,7 +85,8 @@ export function reportedLag(indexes) {
         .filter(cell => cell.from === step[0].from || at - cell.at > BATCH_MILLIS)
         .map(cell => {
           const [newest, epochs] = before ? [before.value ?? 0, epochOf(before) - epochOf(cell)] : [0, 0];
-          if (epochs > 0) return {...cell, at, value: newest, detail: 'At least; it is in an earlier epoch'};
+          if (epochs > 0)
+            return {...cell, at, value: newest, detail: `At least; it is in an earlier ${dialect(cell).term}`};
           return {...cell, at, value: epochs < 0 ? 0 : Math.max(0, newest - (cell.value ?? 0))};
         });
     });

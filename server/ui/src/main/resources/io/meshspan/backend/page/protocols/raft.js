@@ -44,14 +44,16 @@ const TONES = {
 
 /**
  * @param {Record<'log' | 'preVotes' | 'statuses' | 'flushes', Cell[]> & Record<'elections' | 'recoveries', Span[]>} data
+ * @param {{registry: import('../model/registry.js').Registry}} context
  * @returns {Panel[]}
  */
-export function panels({log, preVotes, elections, statuses, flushes, recoveries}) {
+export function panels({log, preVotes, elections, statuses, flushes, recoveries}, {registry: {systems}}) {
   const commits = named(log, 'raft.commit');
-  const dialect = dialectOf([...statuses, ...log].map(cell => cell.by['raft.protocol']));
-  // A status says more than the spans of the log, which KRaft and Zab record only for probes.
+  const dialect = dialectOf([...statuses, ...log].map(cell => cell.by['raft.protocol']), systems);
+  // A status says more than the spans of the log, which such servers record only for probes.
   const reporting = new Set(statuses.map(cell => cell.by['raft.protocol']).filter(Boolean));
   const isUnreported = (/** @type {Cell} */ cell) => !reporting.has(cell.by['raft.protocol']);
+  const restarting = [...reporting].map(each => dialectOf([each], systems)).find(each => each.indexRestartsEachTerm);
   const source = reporting.size > 0 ? 'statuses' : 'log';
   const hasGroups =
     new Set(
@@ -76,13 +78,13 @@ export function panels({log, preVotes, elections, statuses, flushes, recoveries}
     }));
   return [
     {
-      title: `Roles and ${dialect.term}s${dialect.name && ` (${dialect.name})`}`,
+      title: `Roles and ${dialect.term}s${dialect.displayName && ` (${dialect.displayName})`}`,
       source,
       draw: (frame, title) =>
         lanes(
           title,
           [
-            ...reportedRoles(statuses, server),
+            ...reportedRoles(statuses, server, systems),
             ...log
               .filter(isUnreported)
               .filter(cell => !hasGroups || cell.name === 'raft.commit' || cell.by['raft.group.id'])
@@ -90,7 +92,7 @@ export function panels({log, preVotes, elections, statuses, flushes, recoveries}
             ...preVotes
               .filter(cell => cell.by['raft.pre_vote.outcome'] in TONES)
               .map(cell => preVote(cell, server(cell.node, cell.by['raft.group.id']))),
-            ...elections.map(span => candidacy(span, server(span.node, span.attributes['raft.group.id']))),
+            ...elections.map(span => candidacy(span, server(span.node, span.attributes['raft.group.id']), systems)),
             ...recoveries.map(span => recovery(span, server(span.node, span.attributes['raft.group.id']))),
           ],
           frame,
@@ -127,7 +129,7 @@ export function panels({log, preVotes, elections, statuses, flushes, recoveries}
           title,
           [
             'Time',
-            dialect.term === 'epoch' ? '#Epoch' : '#Term',
+            `#${dialect.term[0].toUpperCase()}${dialect.term.slice(1)}`,
             'Candidate',
             'Outcome',
             '#Votes',
@@ -149,14 +151,14 @@ export function panels({log, preVotes, elections, statuses, flushes, recoveries}
       draw: (frame, title) => lanes(title, named(log, 'raft.log_replicate', 'CLIENT').map(replication), frame),
     },
     {
-      title: `Commit index${reporting.has('zab') ? ', which starts again in each epoch' : ''}`,
+      title: `Commit index${restarting ? `, which starts again in each ${restarting.term}` : ''}`,
       source,
       draw: (frame, title) => curves(title, [...indexes, ...reported], frame, {fitsRange: true}),
     },
     {
       title: 'Entries behind the newest commit',
       source,
-      draw: (frame, title) => curves(title, [...lag(indexes), ...reportedLag(reported)], frame),
+      draw: (frame, title) => curves(title, [...lag(indexes), ...reportedLag(reported, systems)], frame),
     },
   ];
 }
@@ -193,8 +195,8 @@ function preVote(cell, lane) {
   return {...cell, lane, tone: TONES[outcome], state: `pre-vote ${outcome}`, detail: counted(cell.count, 'attempt')};
 }
 
-/** @param {Span} span @param {string} lane @returns {Item} */
-function candidacy({at, href, attributes}, lane) {
+/** @param {Span} span @param {string} lane @param {import('../model/registry.js').System[]} systems @returns {Item} */
+function candidacy({at, href, attributes}, lane, systems) {
   const outcome = String(attributes['raft.election.outcome'] ?? 'held');
   return {
     lane,
@@ -202,7 +204,7 @@ function candidacy({at, href, attributes}, lane) {
     href,
     tone: TONES[outcome] ?? 'usual',
     state: outcome === 'joined' ? 'joined a leader' : `election ${outcome.replace('_', ' ')}`,
-    detail: `${dialectOf([attributes['raft.protocol']]).term} ${figure(attributes['raft.term'])}`,
+    detail: `${dialectOf([attributes['raft.protocol']], systems).term} ${figure(attributes['raft.term'])}`,
   };
 }
 
