@@ -9,10 +9,7 @@ import io.meshspan.api.replication.WaitOutcome;
 import io.meshspan.instrumentation.common.server.NodeSpans;
 import java.util.List;
 
-/**
- * The result of a batch's wait for its in-sync set. Times are in nanoseconds of the reporter's
- * clock.
- */
+/** The result of a batch's wait for its in-sync set. Times are by the reporter's clock. */
 record BatchCommit(
     PartitionBatch batch,
     long leaderEpoch,

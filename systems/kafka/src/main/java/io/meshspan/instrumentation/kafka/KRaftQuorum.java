@@ -61,9 +61,7 @@ final class KRaftQuorum {
     return member.hasLeader();
   }
 
-  /**
-   * Refreshes the status once a second, because the voters can change without a state transition.
-   */
+  /** Refreshes the status once a second, since the voters can change without a transition. */
   void polled() {
     if (state == null || reporter.nanoTime() - refreshedAt > SpanReporter.SECOND) {
       refresh();

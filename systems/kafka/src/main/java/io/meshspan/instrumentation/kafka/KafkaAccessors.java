@@ -4,10 +4,7 @@ import io.meshspan.instrumentation.common.hooks.Accessor;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Everything that the hooks read from Kafka's objects. A version that lacks any of it is not
- * instrumented.
- */
+/** Everything that the hooks read from Kafka. A version that lacks any of it is not traced. */
 final class KafkaAccessors {
   private static final String KAFKA = "org.apache.kafka.";
   private static final String RAFT = KAFKA + "raft.";

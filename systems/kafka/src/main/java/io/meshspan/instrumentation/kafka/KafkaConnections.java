@@ -12,10 +12,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Derives the health of this node's connections from KRaft requests and replica fetches.
- * Thread-safe.
- */
+/** Derives the health of connections from KRaft requests and replica fetches. Thread-safe. */
 final class KafkaConnections {
   private static final String QUORUM = "quorum";
   private static final String INCOMING = "incoming";

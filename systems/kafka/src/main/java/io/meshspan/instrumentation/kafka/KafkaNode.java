@@ -38,9 +38,7 @@ record KafkaNode(
     return new KafkaNode(reporter, quorum, metadata, replicas, new SlowIo(reporter), connections);
   }
 
-  /**
-   * Stops tracing if a second server appears: hooks cannot tell which server an object belongs to.
-   */
+  /** Stops tracing if a second server appears, since hooks cannot tell their objects apart. */
   void polled(Object raftClient) {
     if (quorum.belongsTo(raftClient)) {
       quorum.polled();

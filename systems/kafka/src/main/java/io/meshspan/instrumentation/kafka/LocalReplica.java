@@ -160,10 +160,7 @@ final class LocalReplica {
     }
   }
 
-  /**
-   * Called in every round while a batch may be uncommitted, since a stalled partition calls no
-   * hook.
-   */
+  /** Called in every round while a batch may be uncommitted, since a stall calls no hook. */
   synchronized void checkOverdue(long now) {
     if (isWatching) {
       readProgress();

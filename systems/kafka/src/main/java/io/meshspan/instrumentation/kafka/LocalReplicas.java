@@ -9,10 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/**
- * The replicas that this broker has recently appended to. Limits their total span rate.
- * Thread-safe.
- */
+/** The replicas with recent appends on this broker. Limits their total span rate. Thread-safe. */
 final class LocalReplicas {
   /** The target rate for all replicas together. A probe creates about two spans per replica. */
   private static final int PROBES_PER_SECOND = 16;
@@ -85,9 +82,7 @@ final class LocalReplicas {
     return periodMillis;
   }
 
-  /**
-   * Returns a power of two of seconds, so that brokers with different periods still share probes.
-   */
+  /** Returns a power of two of seconds, so that brokers with different periods share probes. */
   static long periodMillisFor(int activeReplicas) {
     int seconds = (activeReplicas + PROBES_PER_SECOND - 1) / PROBES_PER_SECOND;
     return 1000L * (seconds <= 1 ? 1 : Integer.highestOneBit(seconds - 1) * 2L);

@@ -25,7 +25,7 @@ final class WatchedBatch {
   private final long start;
   private final long appendedAt;
   private final Object inSyncAtStart;
-  private final List<Object> pendingFollowers;
+  private final List<Object> pending; // Kafka's replicas of the followers that lack the batch
   private final Map<Long, Long> fetchedAt = new HashMap<>(4);
   private boolean isReported;
 
@@ -48,7 +48,7 @@ final class WatchedBatch {
     this.start = start;
     this.leaderEpoch = KafkaAccessors.LEADER_EPOCH.getLong(partition);
     this.inSyncAtStart = KafkaAccessors.IN_SYNC_IDS.get(partition);
-    this.pendingFollowers = KafkaAccessors.elementsOf(KafkaAccessors.FOLLOWERS.get(partition));
+    this.pending = KafkaAccessors.elementsOf(KafkaAccessors.FOLLOWERS.get(partition));
   }
 
   /**
@@ -75,11 +75,10 @@ final class WatchedBatch {
   }
 
   void readFollowers(long now) {
-    for (int i = pendingFollowers.size() - 1; i >= 0; i--) {
-      if (KafkaAccessors.FOLLOWER_END.getLong(
-              KafkaAccessors.FOLLOWER_STATE.get(pendingFollowers.get(i)))
+    for (int i = pending.size() - 1; i >= 0; i--) {
+      if (KafkaAccessors.FOLLOWER_END.getLong(KafkaAccessors.FOLLOWER_STATE.get(pending.get(i)))
           > lastOffset()) {
-        fetchedAt.put(KafkaAccessors.FOLLOWER_ID.getLong(pendingFollowers.remove(i)), now);
+        fetchedAt.put(KafkaAccessors.FOLLOWER_ID.getLong(pending.remove(i)), now);
       }
     }
   }
@@ -110,10 +109,7 @@ final class WatchedBatch {
   }
 
   private List<Long> pendingAmong(Set<Long> ids) {
-    return pendingFollowers.stream()
-        .map(KafkaAccessors.FOLLOWER_ID::getLong)
-        .filter(ids::contains)
-        .toList();
+    return pending.stream().map(KafkaAccessors.FOLLOWER_ID::getLong).filter(ids::contains).toList();
   }
 
   private static Set<Long> idsOf(Object scalaSet) {

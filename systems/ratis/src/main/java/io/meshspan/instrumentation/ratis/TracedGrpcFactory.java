@@ -10,9 +10,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
-/**
- * The factory for gRPC. Its appenders cast the server's RPC to its class, which fails for a proxy.
- */
+/** The factory for gRPC. Its appenders cast the server's RPC, which fails for a proxy. */
 final class TracedGrpcFactory extends TracedFactory {
   TracedGrpcFactory(RpcFactory transport, RatisTracing tracing) {
     super(transport, tracing);

@@ -11,9 +11,7 @@ import io.meshspan.instrumentation.common.server.SpanReporter;
  * the link is closed only when both connections are gone. Not thread-safe.
  */
 final class LinkStateMachine {
-  /**
-   * A longer gap between rounds is capped at this, because this server was paused, not its peer.
-   */
+  /** A longer gap between rounds is capped, because this server was paused, not its peer. */
   private static final long MAX_ROUND = 3 * SpanReporter.ROUND / 2;
 
   /**

@@ -25,10 +25,7 @@ final class QuorumLinks {
   /** How late the leader's ping may be. The leader sends two per tick. */
   private static final long PING_TOLERANCE = 3 * SpanReporter.SECOND / 2;
 
-  /**
-   * How long missing election connections are ignored after a reconfiguration, which closes them
-   * all.
-   */
+  /** How long after a reconfiguration, which closes all election connections, none is expected. */
   private static final long RECONFIGURATION_GRACE = 10 * SpanReporter.SECOND;
 
   private final QuorumPeerView peer;

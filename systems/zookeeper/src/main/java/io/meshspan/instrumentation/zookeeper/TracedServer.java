@@ -56,9 +56,7 @@ final class TracedServer {
     return role == RaftRole.FOLLOWER && phase == ZabPhase.BROADCAST;
   }
 
-  /**
-   * May be called again for the same phase. ELECTION repeats if the elected leader fails to start.
-   */
+  /** A phase may repeat: ELECTION does if the elected leader fails to start. */
   synchronized void onPhaseChange(ZabPhase next) {
     elections.onPhaseChange(next);
     if (next != phase) {

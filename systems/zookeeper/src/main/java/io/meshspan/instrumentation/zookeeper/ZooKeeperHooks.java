@@ -2,6 +2,7 @@ package io.meshspan.instrumentation.zookeeper;
 
 import io.meshspan.instrumentation.common.server.ServerHost;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 
 /**
  * Entry points for {@link ZooKeeperAdvice}, called on ZooKeeper's threads. A parameter named {@code
@@ -15,9 +16,7 @@ public final class ZooKeeperHooks {
 
   private ZooKeeperHooks() {}
 
-  /**
-   * Warns if a {@code ZooKeeperServer} is standalone. The servers of an ensemble are subclasses.
-   */
+  /** Warns if a {@code ZooKeeperServer} is standalone. An ensemble's servers are subclasses. */
   public static void onServer(Object server) {
     if (!hasWarned.get() && server.getClass().getName().equals(STANDALONE)) {
       warnOnce(
@@ -30,9 +29,7 @@ public final class ZooKeeperHooks {
     observe(peer, zabState, (server, state) -> server.onPhaseChange(ZabPhase.of(state)));
   }
 
-  /**
-   * Called when the server starts to give up its role. It serves no clients during the shutdown.
-   */
+  /** Called when the server starts to give up its role. It already serves no clients. */
   public static void onRoleEnding(Object peer) {
     observe(peer, ZabPhase.ELECTION, TracedServer::onPhaseChange);
   }
@@ -135,21 +132,17 @@ public final class ZooKeeperHooks {
     }
   }
 
-  private interface Action<T> {
-    void run(TracedServer server, T argument);
-  }
-
   /** The argument is passed through, so that the actions of hot hooks capture nothing. */
-  private static <T> void observe(Object peer, T argument, Action<T> action) {
+  private static <T> void observe(Object peer, T argument, BiConsumer<TracedServer, T> action) {
     TracedServer server = serverOf(peer);
     if (server != null) {
       run(server, argument, action);
     }
   }
 
-  private static <T> void run(TracedServer server, T argument, Action<T> action) {
+  private static <T> void run(TracedServer server, T argument, BiConsumer<TracedServer, T> action) {
     try {
-      action.run(server, argument);
+      action.accept(server, argument);
     } catch (RuntimeException | LinkageError e) {
       server.reporter.failed(e);
     }

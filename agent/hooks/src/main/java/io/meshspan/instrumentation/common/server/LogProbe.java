@@ -10,10 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * A probe: a log entry that the leader traces from its proposal until all voters have it. Not
- * thread-safe.
- */
+/** An entry that the leader traces from its proposal until all voters have it. Not thread-safe. */
 final class LogProbe {
   private final LogEntry entry;
   private final long start;

@@ -68,9 +68,7 @@ public final class PeerConnection {
     endedAt = clock.getAsLong();
   }
 
-  /**
-   * Called after a pause of this node, since timeouts during a pause say nothing about the peer.
-   */
+  /** Called after a pause of this node, whose timeouts then say nothing about the peer. */
   synchronized void discardTimeouts(long now) {
     deadline = now + TIMEOUT;
     failures = reason == LinkReason.TIMED_OUT ? 0 : failures;

@@ -28,9 +28,7 @@ public final class ProbeSchedule {
     this.phaseMillis = phaseMillis;
   }
 
-  /**
-   * Returns true if an entry may be a probe. Changes nothing, and is cheap enough for every entry.
-   */
+  /** Returns true if an entry may be a probe. Has no side effects, and is cheap. */
   public boolean isDue(long timestampMillis, long nowNanos) {
     return timestampMillis >= nextMillis
         || timestampMillis < lastMillis - CLOCK_CHANGE_MILLIS
