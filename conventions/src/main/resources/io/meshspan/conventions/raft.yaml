@@ -546,7 +546,7 @@ groups:
     stability: development
     title: Server without leader
     brief: >-
-      A Kafka or ZooKeeper server runs, but has had no leader for ten seconds, while the group may
+      A server runs, but has had no leader for ten seconds, while the group may
       well have one.
     check: >-
       Check its connection to the leader, and read its log. Its clients get old data or no answer.
@@ -584,7 +584,7 @@ groups:
     stability: development
     title: Slow disk
     brief: >-
-      A Kafka or ZooKeeper server's flushes, appends or reads have been slow for some seconds, or
+      A server's flushes, appends or reads have been slow for some seconds, or
       keep stalling.
     check: Check the latency of its disk, the file system's journal, and what else uses the disk.
     evidence:

@@ -1,5 +1,8 @@
 package io.meshspan.diagnosis;
 
+import java.nio.file.DirectoryStream;
+import java.nio.file.Path;
+import java.nio.file.Files;
 import static io.meshspan.diagnosis.support.Times.MILLI;
 
 import io.meshspan.store.model.Attribute;
@@ -25,7 +28,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Spans of {@code meshspan demo} with five nodes, or of three Kafka or ZooKeeper servers with the
+ * Spans of {@code meshspan demo} with five nodes, or of a system's servers with the
  * agent, reduced to what the rules read.
  *
  * <p>A line is a span, whose id is the line's number. Its words are: start and duration in
@@ -57,13 +60,38 @@ public final class Recording {
 
   /** In the order of their ends, in a mesh that has the recording's name. */
   public static List<Span> read(String name, long startEpochNanos) throws IOException {
-    try (InputStream file = Recording.class.getResourceAsStream(name + ".txt")) {
+    try (InputStream file = open(name + ".txt")) {
       List<String> lines = new String(file.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
       Recording recording = new Recording(name, startEpochNanos);
       return IntStream.range(0, lines.size())
           .mapToObj(i -> recording.span(i + 1, List.of(lines.get(i).split(" ", -1))))
           .toList();
     }
+  }
+
+  /** Lists the recordings in the systems' folders. Tests run in a module two levels deep. */
+  static List<Path> ofSystems() throws IOException {
+    List<Path> recordings = new ArrayList<>();
+    try (DirectoryStream<Path> systems = Files.newDirectoryStream(Path.of("../../systems"))) {
+      for (Path system : systems) {
+        Path folder = system.resolve("src/test/resources/recordings");
+        if (Files.isDirectory(folder)) {
+          try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.txt")) {
+            files.forEach(recordings::add);
+          }
+        }
+      }
+    }
+    return recordings.stream().sorted().toList();
+  }
+
+  private static InputStream open(String fileName) throws IOException {
+    for (Path recording : ofSystems()) {
+      if (recording.endsWith(fileName)) {
+        return Files.newInputStream(recording);
+      }
+    }
+    return Recording.class.getResourceAsStream(fileName);
   }
 
   private Span span(int number, List<String> words) {
