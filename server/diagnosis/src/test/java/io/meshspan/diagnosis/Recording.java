@@ -1,8 +1,5 @@
 package io.meshspan.diagnosis;
 
-import java.nio.file.DirectoryStream;
-import java.nio.file.Path;
-import java.nio.file.Files;
 import static io.meshspan.diagnosis.support.Times.MILLI;
 
 import io.meshspan.store.model.Attribute;
@@ -19,6 +16,9 @@ import io.meshspan.store.model.TraceId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,8 +28,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Spans of {@code meshspan demo} with five nodes, or of a system's servers with the
- * agent, reduced to what the rules read.
+ * Spans of {@code meshspan demo} with five nodes, or of a system's servers with the agent, reduced
+ * to what the rules read.
  *
  * <p>A line is a span, whose id is the line's number. Its words are: start and duration in
  * milliseconds; {@code node/process}; name; kind (Internal, Server, Client, Producer, consuMer);

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Replays each {@code systems/SYSTEM/src/test/resources/recordings/NAME.txt}, and compares its
- * findings with {@code NAME.expected} beside it. That file has comments ({@code #}) and these lines:
+ * findings with {@code NAME.expected} beside it. That file has comments ({@code #}) and these
+ * lines:
  *
  * <ul>
  *   <li>{@code cause SECOND KIND SUBJECT}: a fault that was injected in that second. These are all

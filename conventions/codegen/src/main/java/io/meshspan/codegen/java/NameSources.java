@@ -1,6 +1,5 @@
 package io.meshspan.codegen.java;
 
-import java.util.stream.Stream;
 import io.meshspan.codegen.GeneratedFile;
 import io.meshspan.codegen.registry.AttributeDefinition;
 import io.meshspan.codegen.registry.AttributeType.Enumeration;
@@ -9,6 +8,7 @@ import io.meshspan.codegen.registry.Location;
 import io.meshspan.codegen.registry.Registry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Generates the registry's names as {@code String} constants, for the server. */
 public final class NameSources {

@@ -20,7 +20,10 @@ final class SystemCatalogSource {
         .use("java.util.Optional")
         .line("final class SystemCatalog {")
         .line("  static final List<TracedSystem> ALL = List.of(")
-        .line(systems.stream().map(each -> "      " + system(each)).collect(Collectors.joining(",\n")))
+        .line(
+            systems.stream()
+                .map(each -> "      " + system(each))
+                .collect(Collectors.joining(",\n")))
         .line("  );")
         .blank()
         .line("  private SystemCatalog() {}")

@@ -1,15 +1,16 @@
 package io.meshspan.diagnosis.rules;
 
-import static io.meshspan.model.names.SpanNames.REPLICATION_STATUS;
-import static io.meshspan.model.names.SpanNames.REPLICATION_SLOW_IO;
-import static io.meshspan.model.names.SpanNames.REPLICATION_IN_SYNC_CHANGE;
-import static io.meshspan.model.names.SpanNames.REPLICATION_BROKER_CHANGE;
-import static io.meshspan.model.names.SpanNames.RAFT_STATUS;
-import static io.meshspan.model.names.SpanNames.RAFT_SESSION_EXPIRY;
 import static io.meshspan.model.names.SpanNames.RAFT_LOG_FLUSH;
+import static io.meshspan.model.names.SpanNames.RAFT_SESSION_EXPIRY;
+import static io.meshspan.model.names.SpanNames.RAFT_STATUS;
+import static io.meshspan.model.names.SpanNames.REPLICATION_BROKER_CHANGE;
+import static io.meshspan.model.names.SpanNames.REPLICATION_IN_SYNC_CHANGE;
+import static io.meshspan.model.names.SpanNames.REPLICATION_SLOW_IO;
+import static io.meshspan.model.names.SpanNames.REPLICATION_STATUS;
+
 import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.servers.ReplicatedClusters;
 import io.meshspan.diagnosis.servers.Quorums;
+import io.meshspan.diagnosis.servers.ReplicatedClusters;
 import io.meshspan.diagnosis.servers.SlowDisks;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.verdict.Reporter;

@@ -1,12 +1,9 @@
 package io.meshspan.diagnosis.servers;
 
-import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_FENCED;
-import static io.meshspan.model.names.AttributeNames.REPLICATION_BROKER_STATE;
-import static io.meshspan.model.names.AttributeNames.REPLICATION_BROKER_ID;
-import io.meshspan.model.names.KindNames;
-import io.meshspan.model.replication.ClusterSnapshot;
-import io.meshspan.model.systems.TracedSystem.ReplicationWords;
 import static io.meshspan.diagnosis.support.Times.SECOND;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_BROKER_ID;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_BROKER_STATE;
+import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_FENCED;
 
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.finding.Topic;
@@ -16,6 +13,9 @@ import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.model.names.KindNames;
+import io.meshspan.model.replication.ClusterSnapshot;
+import io.meshspan.model.systems.TracedSystem.ReplicationWords;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.LinkedHashMap;
@@ -58,7 +58,9 @@ final class Brokers {
   void onStatus(Span span, Node node, long now) {
     anyNode = node;
     statuses.merge(
-        node, new ReceivedSpan(node, span, now), (old, next) -> old.isNewerThan(span, now) ? old : next);
+        node,
+        new ReceivedSpan(node, span, now),
+        (old, next) -> old.isNewerThan(span, now) ? old : next);
   }
 
   void onBrokerChange(Span span, Node node, long now) {

@@ -1,25 +1,25 @@
 package io.meshspan.diagnosis.servers;
 
-import io.meshspan.model.names.KindNames;
+import static io.meshspan.diagnosis.support.Times.SECOND;
 import static io.meshspan.model.replication.PartitionFault.BELOW_MINIMUM;
 import static io.meshspan.model.replication.PartitionFault.OFFLINE;
 import static io.meshspan.model.replication.PartitionFault.STALLED;
-import io.meshspan.diagnosis.node.Node;
-import java.util.Set;
-import io.meshspan.model.replication.PartitionFault;
-import io.meshspan.model.replication.ClusterSnapshot.Blame;
-import io.meshspan.model.replication.ClusterSnapshot;
-import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.NodeState;
 import io.meshspan.diagnosis.verdict.Reporter;
 import io.meshspan.diagnosis.verdict.Sentence;
 import io.meshspan.diagnosis.verdict.Statement;
 import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.model.names.KindNames;
+import io.meshspan.model.replication.ClusterSnapshot;
+import io.meshspan.model.replication.ClusterSnapshot.Blame;
+import io.meshspan.model.replication.PartitionFault;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -119,7 +119,11 @@ final class ClusterEvaluator {
   }
 
   private void acceptStall(
-      Blame<ReceivedStatus> blame, PartitionFault fault, long waited, Statement statement, long now) {
+      Blame<ReceivedStatus> blame,
+      PartitionFault fault,
+      long waited,
+      Statement statement,
+      long now) {
     long end = ReceivedStatus.latestEnd(blame.leaders());
     stalled.accept(
         new Verdict(

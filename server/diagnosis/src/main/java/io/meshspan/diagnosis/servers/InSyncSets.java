@@ -1,21 +1,17 @@
 package io.meshspan.diagnosis.servers;
 
-import static io.meshspan.model.names.EnumValues.REPLICATION_IN_SYNC_CHANGE_REMOVED;
-import static io.meshspan.model.names.EnumValues.REPLICATION_IN_SYNC_CHANGE_ADDED;
-import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_UNREGISTERED;
-import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_STOPPED;
-import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_STARTING;
-import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_SHUTTING_DOWN;
-import static io.meshspan.model.names.AttributeNames.REPLICATION_IN_SYNC_CHANGE;
-import static io.meshspan.model.names.AttributeNames.REPLICATION_FOLLOWER_ID;
-import static io.meshspan.model.names.AttributeNames.REPLICATION_BROKER_STATE;
-import io.meshspan.model.names.KindNames;
-import static io.meshspan.model.replication.PartitionFault.UNDER_REPLICATED;
-import io.meshspan.model.replication.ReplicaLag;
-import io.meshspan.model.replication.ClusterSnapshot.Blame;
-import io.meshspan.model.replication.ClusterSnapshot;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_BROKER_STATE;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_FOLLOWER_ID;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_IN_SYNC_CHANGE;
+import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_SHUTTING_DOWN;
+import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_STARTING;
+import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_STOPPED;
+import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_UNREGISTERED;
+import static io.meshspan.model.names.EnumValues.REPLICATION_IN_SYNC_CHANGE_ADDED;
+import static io.meshspan.model.names.EnumValues.REPLICATION_IN_SYNC_CHANGE_REMOVED;
+import static io.meshspan.model.replication.PartitionFault.UNDER_REPLICATED;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.SpanRef;
@@ -27,6 +23,10 @@ import io.meshspan.diagnosis.verdict.Reporter;
 import io.meshspan.diagnosis.verdict.Sentence;
 import io.meshspan.diagnosis.verdict.Statement;
 import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.model.names.KindNames;
+import io.meshspan.model.replication.ClusterSnapshot;
+import io.meshspan.model.replication.ClusterSnapshot.Blame;
+import io.meshspan.model.replication.ReplicaLag;
 import io.meshspan.store.model.Span;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -50,13 +50,18 @@ import java.util.stream.Stream;
 final class InSyncSets {
   /** The states of a broker that leaves the in-sync sets on purpose. */
   private static final Set<String> PLANNED_STATES =
-      Set.of(REPLICATION_BROKER_STATE_SHUTTING_DOWN, REPLICATION_BROKER_STATE_STOPPED, REPLICATION_BROKER_STATE_STARTING, REPLICATION_BROKER_STATE_UNREGISTERED);
+      Set.of(
+          REPLICATION_BROKER_STATE_SHUTTING_DOWN,
+          REPLICATION_BROKER_STATE_STOPPED,
+          REPLICATION_BROKER_STATE_STARTING,
+          REPLICATION_BROKER_STATE_UNREGISTERED);
 
   /** Removals are collected this long, until the other leaders' spans and a planned stop arrive. */
   private static final long REMOVAL_DELAY = 3 * SECOND;
 
   /** After a restart, a broker may be out of sync this long without a finding. */
   private static final long MAX_CATCH_UP = 30 * MINUTE;
+
   private static final int MIN_FLAPS = 3;
   private static final long FLAPS_WITHIN = 10 * MINUTE;
 
@@ -84,7 +89,8 @@ final class InSyncSets {
     } else if (change.equals(REPLICATION_IN_SYNC_CHANGE_REMOVED)
         && removals.size() < Brokers.MAX_BROKERS
         && !PLANNED_STATES.contains(Attributes.text(span, REPLICATION_BROKER_STATE))) {
-      removals.putIfAbsent(new ReplicaLag(node.name(), follower), new ReceivedSpan(node, span, now));
+      removals.putIfAbsent(
+          new ReplicaLag(node.name(), follower), new ReceivedSpan(node, span, now));
     }
   }
 
@@ -93,7 +99,9 @@ final class InSyncSets {
       evaluateRemovals(now);
     }
     Set<String> missing =
-        cluster.reporting(UNDER_REPLICATED).stream().flatMap(each -> each.outOfSync().stream()).collect(Collectors.toSet());
+        cluster.reporting(UNDER_REPLICATED).stream()
+            .flatMap(each -> each.outOfSync().stream())
+            .collect(Collectors.toSet());
     dropped.keySet().retainAll(missing);
     outOfSyncSince.keySet().retainAll(missing);
     for (String follower : missing) {
@@ -147,10 +155,12 @@ final class InSyncSets {
             ? Sentence.LEADER_DROPS.with(blame.broker(), blame.followers(), partitions, sets)
             : Sentence.OUT_OF_SYNC.with(blame.broker(), partitions, sets);
     List<SpanRef> evidence =
-        Stream.concat(removed.stream().map(ReceivedSpan::ref), ReceivedStatus.evidence(blame.leaders()).stream()).toList();
+        Stream.concat(
+                removed.stream().map(ReceivedSpan::ref),
+                ReceivedStatus.evidence(blame.leaders()).stream())
+            .toList();
     outOfSync.accept(
-        new Verdict(
-            topic(blame.broker()), Confidence.CERTAIN, since, end, statement, evidence),
+        new Verdict(topic(blame.broker()), Confidence.CERTAIN, since, end, statement, evidence),
         ReceivedStatus.sum(blame.leaders(), UNDER_REPLICATED),
         now);
   }
@@ -183,7 +193,11 @@ final class InSyncSets {
       long until = removal.span().endEpochNanos();
       Statement statement =
           (isLeader ? Sentence.LEADER_FLAPS : Sentence.FLAPS)
-              .with(cause, recent.size(), Duration.ofNanos(until - since), brokers.words().inSyncSets());
+              .with(
+                  cause,
+                  recent.size(),
+                  Duration.ofNanos(until - since),
+                  brokers.words().inSyncSets());
       // The finding starts at this flap, so that it joins the incident that caused the flap.
       Verdict verdict =
           new Verdict(

@@ -1,13 +1,11 @@
 package io.meshspan.diagnosis.servers;
 
-import static io.meshspan.model.names.AttributeNames.RAFT_VOTERS;
-import static io.meshspan.model.names.AttributeNames.RAFT_LEADER_ID;
-import static io.meshspan.model.names.AttributeNames.RAFT_COMMIT_WAIT_TIME;
-import io.meshspan.model.names.KindNames;
-import java.util.stream.Stream;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
+import static io.meshspan.model.names.AttributeNames.RAFT_COMMIT_WAIT_TIME;
+import static io.meshspan.model.names.AttributeNames.RAFT_LEADER_ID;
+import static io.meshspan.model.names.AttributeNames.RAFT_VOTERS;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Subject;
@@ -19,6 +17,7 @@ import io.meshspan.diagnosis.verdict.Reporter;
 import io.meshspan.diagnosis.verdict.Sentence;
 import io.meshspan.diagnosis.verdict.Statement;
 import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.time.Duration;
@@ -28,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** One consensus group, as its servers describe it in {@code raft.status}. */
 final class Quorum {
@@ -122,12 +122,14 @@ final class Quorum {
   /** Reports {@code no-leader}. Returns true if no majority of the voters can have a leader. */
   private boolean findNoLeader(List<Member> current, long now) {
     Topic topic = Topic.of(mesh, KindNames.NO_LEADER, Subject.Whole.MESH);
-    Optional<Member> led = current.stream().filter(each -> each.firstWithoutLeader == null).findFirst();
+    Optional<Member> led =
+        current.stream().filter(each -> each.firstWithoutLeader == null).findFirst();
     if (led.isPresent() || current.isEmpty()) {
       led.ifPresent(each -> reporter.end(topic, each.status.span().endEpochNanos()));
       return false;
     }
-    Member last = Collections.max(current, Comparator.comparingLong(each -> each.firstWithoutLeader.at()));
+    Member last =
+        Collections.max(current, Comparator.comparingLong(each -> each.firstWithoutLeader.at()));
     List<String> voters = last.status.names(RAFT_VOTERS);
     List<Node> gone =
         voters.stream()
@@ -171,7 +173,9 @@ final class Quorum {
   private void findLostLeader(Member member, long now) {
     Node node = member.status.node();
     long limit =
-        member.hadLeaderAt >= node.startedAt() ? Math.max(MIN_TIME_WITHOUT_LEADER, noLeaderFor) : JOINING;
+        member.hadLeaderAt >= node.startedAt()
+            ? Math.max(MIN_TIME_WITHOUT_LEADER, noLeaderFor)
+            : JOINING;
     if (member.status.at() - Math.max(member.firstWithoutLeader.at(), leaderlessAt) >= limit) {
       long since = member.firstWithoutLeader.span().endEpochNanos();
       long until = member.status.span().endEpochNanos();

@@ -1,12 +1,8 @@
 package io.meshspan.diagnosis.servers;
 
-import static io.meshspan.model.names.AttributeNames.RAFT_SESSIONS_COUNT;
-import static io.meshspan.model.names.AttributeNames.RAFT_PROTOCOL;
-import io.meshspan.model.names.KindNames;
-import java.util.stream.Collectors;
-import java.util.Set;
-import io.meshspan.model.systems.TracedSystem.Consensus;
 import static io.meshspan.diagnosis.support.Times.SECOND;
+import static io.meshspan.model.names.AttributeNames.RAFT_PROTOCOL;
+import static io.meshspan.model.names.AttributeNames.RAFT_SESSIONS_COUNT;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Subject;
@@ -18,12 +14,16 @@ import io.meshspan.diagnosis.verdict.Reporter;
 import io.meshspan.diagnosis.verdict.Sentence;
 import io.meshspan.diagnosis.verdict.Statement;
 import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.model.names.KindNames;
+import io.meshspan.model.systems.TracedSystem.Consensus;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The consensus groups that report {@code raft.status}. Finds {@code no-leader}, {@code

@@ -1,15 +1,16 @@
 package io.meshspan.diagnosis.servers;
 
-import static io.meshspan.model.names.AttributeNames.REPLICATION_UNDER_REPLICATED_NAMES;
-import static io.meshspan.model.names.AttributeNames.REPLICATION_STALLED_TIME;
-import static io.meshspan.model.names.AttributeNames.REPLICATION_STALLED_NAMES;
-import static io.meshspan.model.names.AttributeNames.REPLICATION_STALLED_BROKERS;
-import static io.meshspan.model.names.AttributeNames.REPLICATION_PARTITIONS_UNDER_REPLICATED;
-import static io.meshspan.model.names.AttributeNames.REPLICATION_PARTITIONS_STALLED;
-import static io.meshspan.model.names.AttributeNames.REPLICATION_PARTITIONS_OFFLINE;
-import static io.meshspan.model.names.AttributeNames.REPLICATION_PARTITIONS_BELOW_MINIMUM;
-import static io.meshspan.model.names.AttributeNames.REPLICATION_OUT_OF_SYNC_BROKERS;
 import static io.meshspan.model.names.AttributeNames.REPLICATION_OFFLINE_NAMES;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_OUT_OF_SYNC_BROKERS;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_PARTITIONS_BELOW_MINIMUM;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_PARTITIONS_OFFLINE;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_PARTITIONS_STALLED;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_PARTITIONS_UNDER_REPLICATED;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_STALLED_BROKERS;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_STALLED_NAMES;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_STALLED_TIME;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_UNDER_REPLICATED_NAMES;
+
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.support.Texts;

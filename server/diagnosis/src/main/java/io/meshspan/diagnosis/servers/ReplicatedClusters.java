@@ -1,6 +1,5 @@
 package io.meshspan.diagnosis.servers;
 
-import java.util.Set;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.verdict.Reporter;
@@ -8,6 +7,7 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /** The clusters that send spans of the family {@code replication}, one for each mesh. */
 public final class ReplicatedClusters {
@@ -24,8 +24,7 @@ public final class ReplicatedClusters {
 
   private ClusterEvaluator of(Node node) {
     return byMesh.computeIfAbsent(
-        node.mesh(),
-        any -> new ClusterEvaluator(new Brokers(nodes, reporter, node), reporter));
+        node.mesh(), any -> new ClusterEvaluator(new Brokers(nodes, reporter, node), reporter));
   }
 
   public void onStatus(Span span, Node node, long now) {

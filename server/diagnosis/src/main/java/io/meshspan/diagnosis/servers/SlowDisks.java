@@ -1,12 +1,11 @@
 package io.meshspan.diagnosis.servers;
 
-import static io.meshspan.model.names.EnumValues.REPLICATION_DISK_OPERATION_READ;
-import static io.meshspan.model.names.EnumValues.REPLICATION_DISK_OPERATION_APPEND;
-import static io.meshspan.model.names.AttributeNames.REPLICATION_DISK_OPERATION;
-import io.meshspan.model.names.KindNames;
 import static io.meshspan.diagnosis.support.Times.MILLI;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_DISK_OPERATION;
+import static io.meshspan.model.names.EnumValues.REPLICATION_DISK_OPERATION_APPEND;
+import static io.meshspan.model.names.EnumValues.REPLICATION_DISK_OPERATION_READ;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.SpanRef;
@@ -18,6 +17,7 @@ import io.meshspan.diagnosis.verdict.Reporter;
 import io.meshspan.diagnosis.verdict.Sentence;
 import io.meshspan.diagnosis.verdict.Statement;
 import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -120,7 +120,8 @@ public final class SlowDisks {
     String operation = Attributes.text(span, REPLICATION_DISK_OPERATION);
     if (operation.equals(REPLICATION_DISK_OPERATION_APPEND) && span.durationNanos() >= slow) {
       add(Operation.APPEND, span, node, now);
-    } else if (operation.equals(REPLICATION_DISK_OPERATION_READ) && span.durationNanos() >= Math.max(slow, SLOW_READ)) {
+    } else if (operation.equals(REPLICATION_DISK_OPERATION_READ)
+        && span.durationNanos() >= Math.max(slow, SLOW_READ)) {
       add(Operation.READ, span, node, now);
     }
   }
@@ -167,13 +168,15 @@ public final class SlowDisks {
   private static boolean mayBePause(ReceivedSpan operation, long now) {
     Activity activity = operation.node().activity();
     return operation.span().durationNanos() >= SECOND / 2
-        && activity.spanTime(activity.lastSeenAt()) - operation.span().endEpochNanos() < PAUSE_REPORT_DELAY
+        && activity.spanTime(activity.lastSeenAt()) - operation.span().endEpochNanos()
+            < PAUSE_REPORT_DELAY
         && now - operation.at() < MINUTE;
   }
 
   private void accept(Pending next) {
     Server server = servers.computeIfAbsent(next.slow().node(), any -> new Server());
-    SlowOperations disk = server.disks.computeIfAbsent(next.operation(), any -> new SlowOperations());
+    SlowOperations disk =
+        server.disks.computeIfAbsent(next.operation(), any -> new SlowOperations());
     disk.add(next.slow());
     server.pauses.forEach(disk::removeOverlapping);
     if (reporter
@@ -191,7 +194,8 @@ public final class SlowDisks {
         (operation, disk) -> {
           List<ReceivedSpan> series =
               disk.sustainedSeries(
-                  !reporter.isOpen(node.topic(KindNames.SLOW_DISK)) && arePeersSlow(node, operation, now));
+                  !reporter.isOpen(node.topic(KindNames.SLOW_DISK))
+                      && arePeersSlow(node, operation, now));
           if (!series.isEmpty() && disk.wasSlowSince(now - KEEP_OPEN)) {
             disk.clearStalls();
             evidence.addAll(series);
@@ -260,6 +264,8 @@ public final class SlowDisks {
         evidence.stream().mapToLong(each -> each.span().endEpochNanos()).max().orElseThrow();
     List<SpanRef> spans = evidence.stream().limit(3).map(ReceivedSpan::ref).toList();
     reporter.report(
-        new Verdict(node.topic(KindNames.SLOW_DISK), confidence, since, until, statement, spans), keepFor, now);
+        new Verdict(node.topic(KindNames.SLOW_DISK), confidence, since, until, statement, spans),
+        keepFor,
+        now);
   }
 }

@@ -57,7 +57,8 @@ public record ClusterSnapshot<S extends BrokerStatus>(
   /** Returns the first status with the highest count that more than half of them reach. */
   private S withMedianOffline(List<S> candidates) {
     ToLongFunction<S> offline = each -> each.partitions(PartitionFault.OFFLINE);
-    long median = candidates.stream().mapToLong(offline).sorted().toArray()[(candidates.size() - 1) / 2];
+    long median =
+        candidates.stream().mapToLong(offline).sorted().toArray()[(candidates.size() - 1) / 2];
     return candidates.stream()
         .filter(each -> offline.applyAsLong(each) == median)
         .findFirst()

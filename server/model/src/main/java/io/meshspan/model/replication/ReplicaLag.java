@@ -17,7 +17,8 @@ public record ReplicaLag(String leader, String follower) {
    * lags. Otherwise a follower that lags behind several leaders is slow, and so is a leader behind
    * which several followers lag. Between one leader and one follower, it is the follower.
    */
-  public static Map<String, List<ReplicaLag>> byCause(Collection<ReplicaLag> lags, Predicate<String> hasOwnFault) {
+  public static Map<String, List<ReplicaLag>> byCause(
+      Collection<ReplicaLag> lags, Predicate<String> hasOwnFault) {
     Map<String, List<ReplicaLag>> byCause = new TreeMap<>();
     List<ReplicaLag> rest = new ArrayList<>();
     for (ReplicaLag lag : lags) {

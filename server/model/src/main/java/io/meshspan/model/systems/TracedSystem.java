@@ -18,7 +18,8 @@ public record TracedSystem(
   /** Returns the system with this value of {@code messaging.system}, ignoring case. */
   public static Optional<TracedSystem> ofMessagingSystem(String value) {
     return SystemCatalog.ALL.stream()
-        .filter(each -> each.messaging.filter(own -> own.system.equalsIgnoreCase(value)).isPresent())
+        .filter(
+            each -> each.messaging.filter(own -> own.system.equalsIgnoreCase(value)).isPresent())
         .findFirst();
   }
 

@@ -1,8 +1,9 @@
 package io.meshspan.query.analysis;
 
-import static io.meshspan.model.names.EnumValues.RAFT_REPLICATION_OUTCOME_MATCHED;
-import static io.meshspan.model.names.AttributeNames.RAFT_REPLICATION_OUTCOME;
 import static io.meshspan.model.names.AttributeNames.RAFT_FOLLOWER_ID;
+import static io.meshspan.model.names.AttributeNames.RAFT_REPLICATION_OUTCOME;
+import static io.meshspan.model.names.EnumValues.RAFT_REPLICATION_OUTCOME_MATCHED;
+
 import io.meshspan.query.traceql.evaluate.TraceTree;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
@@ -237,7 +238,8 @@ public record CriticalPath(List<Section> sections, List<Span> beyondQuorum, List
 
     private boolean isAcknowledged(int i) {
       String outcome = text(i, RAFT_REPLICATION_OUTCOME);
-      return outcome.equals(RAFT_REPLICATION_OUTCOME_MATCHED) || (outcome.isEmpty() && !tree.span(i).failed());
+      return outcome.equals(RAFT_REPLICATION_OUTCOME_MATCHED)
+          || (outcome.isEmpty() && !tree.span(i).failed());
     }
 
     private String text(int i, String key) {

@@ -1,10 +1,11 @@
 package io.meshspan.query.analysis;
 
-import static io.meshspan.model.names.SpanNames.REPLICATION_FETCH;
-import static io.meshspan.model.names.SpanNames.RAFT_LOG_REPLICATE;
-import static io.meshspan.model.names.AttributeNames.REPLICATION_FOLLOWER_IN_SYNC;
-import static io.meshspan.model.names.AttributeNames.REPLICATION_FOLLOWER_ID;
 import static io.meshspan.model.names.AttributeNames.RAFT_FOLLOWER_ID;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_FOLLOWER_ID;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_FOLLOWER_IN_SYNC;
+import static io.meshspan.model.names.SpanNames.RAFT_LOG_REPLICATE;
+import static io.meshspan.model.names.SpanNames.REPLICATION_FETCH;
+
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import java.util.Optional;

@@ -1,7 +1,8 @@
 package io.meshspan.query.analysis;
 
-import static io.meshspan.model.names.SpanNames.REPLICATION_APPEND;
 import static io.meshspan.model.names.SpanNames.RAFT_LOG_REPLICATE;
+import static io.meshspan.model.names.SpanNames.REPLICATION_APPEND;
+
 import io.meshspan.query.QueryService;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.model.Aliases;

@@ -1,12 +1,12 @@
 package io.meshspan.query.analysis;
 
-import static io.meshspan.model.names.SpanNames.REPLICATION_COMMIT;
-import static io.meshspan.model.names.AttributeNames.REPLICATION_TRIGGER;
-import static io.meshspan.model.names.AttributeNames.REPLICATION_OUTCOME;
-import static io.meshspan.model.names.AttributeNames.REPLICATION_OFFSET_LAST;
-import static io.meshspan.model.names.AttributeNames.REPLICATION_OFFSET_FIRST;
-import static io.meshspan.model.names.AttributeNames.MESSAGING_DESTINATION_PARTITION_ID;
 import static io.meshspan.model.names.AttributeNames.MESSAGING_DESTINATION_NAME;
+import static io.meshspan.model.names.AttributeNames.MESSAGING_DESTINATION_PARTITION_ID;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_OFFSET_FIRST;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_OFFSET_LAST;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_OUTCOME;
+import static io.meshspan.model.names.AttributeNames.REPLICATION_TRIGGER;
+import static io.meshspan.model.names.SpanNames.REPLICATION_COMMIT;
 import static io.meshspan.query.analysis.SpanValues.text;
 
 import io.meshspan.store.SpanCursor;

@@ -1,11 +1,11 @@
 package io.meshspan.query.analysis;
 
-import static io.meshspan.model.names.SpanNames.MESH_NODE_PAUSE;
-import static io.meshspan.model.names.AttributeNames.MESH_PAUSE_TIME;
-import static io.meshspan.model.names.AttributeNames.MESH_PAUSE_THROTTLED_TIME;
-import static io.meshspan.model.names.AttributeNames.MESH_PAUSE_GC_TIME;
-import static io.meshspan.model.names.AttributeNames.JVM_GC_NAME;
 import static io.meshspan.model.names.AttributeNames.JVM_GC_CAUSE;
+import static io.meshspan.model.names.AttributeNames.JVM_GC_NAME;
+import static io.meshspan.model.names.AttributeNames.MESH_PAUSE_GC_TIME;
+import static io.meshspan.model.names.AttributeNames.MESH_PAUSE_THROTTLED_TIME;
+import static io.meshspan.model.names.AttributeNames.MESH_PAUSE_TIME;
+import static io.meshspan.model.names.SpanNames.MESH_NODE_PAUSE;
 import static io.meshspan.query.analysis.SpanValues.text;
 
 import io.meshspan.store.SpanCursor;

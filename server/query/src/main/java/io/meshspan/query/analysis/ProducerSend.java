@@ -1,15 +1,15 @@
 package io.meshspan.query.analysis;
 
-import static io.meshspan.model.names.AttributeNames.MESSAGING_DESTINATION_PARTITION_ID;
 import static io.meshspan.model.names.AttributeNames.MESSAGING_DESTINATION_NAME;
-import io.meshspan.model.systems.TracedSystem.Messaging;
-import io.meshspan.model.systems.TracedSystem;
-import java.util.List;
+import static io.meshspan.model.names.AttributeNames.MESSAGING_DESTINATION_PARTITION_ID;
 import static io.meshspan.query.analysis.SpanValues.text;
 
+import io.meshspan.model.systems.TracedSystem;
+import io.meshspan.model.systems.TracedSystem.Messaging;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.MeshId;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -41,7 +41,9 @@ public record ProducerSend(
             .or(() -> text(span, keys.partitionAttributes()))
             .flatMap(SpanValues::nonNegative);
     Optional<Long> offset =
-        partition.flatMap(any -> text(span, keys.offsetAttributes())).flatMap(SpanValues::nonNegative);
+        partition
+            .flatMap(any -> text(span, keys.offsetAttributes()))
+            .flatMap(SpanValues::nonNegative);
     Optional<String> mesh =
         text(span, keys.clusterIdAttributes())
             .map(id -> system + "-" + id.substring(0, Math.min(id.length(), CLUSTER_ID_PREFIX)));

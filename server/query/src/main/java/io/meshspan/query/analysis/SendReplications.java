@@ -1,6 +1,7 @@
 package io.meshspan.query.analysis;
 
 import static io.meshspan.model.names.SpanNames.REPLICATION_APPEND;
+
 import io.meshspan.query.QueryService;
 import io.meshspan.query.SharedSpanIds;
 import io.meshspan.query.analysis.CommitCandidate.Match;

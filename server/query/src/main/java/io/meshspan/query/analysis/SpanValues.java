@@ -1,10 +1,10 @@
 package io.meshspan.query.analysis;
 
-import java.util.List;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.Span;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads attributes whatever their type, since Zipkin and Micrometer send numbers as strings. */

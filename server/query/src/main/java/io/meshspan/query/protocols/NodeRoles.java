@@ -1,14 +1,11 @@
 package io.meshspan.query.protocols;
 
-import static io.meshspan.model.names.SpanNames.REPLICATION_STATUS;
-import static io.meshspan.model.names.SpanNames.LEDGER_BLOCK_CREATE;
-import static io.meshspan.model.names.SpanNames.FL_LOCAL_TRAINING;
-import static io.meshspan.model.names.SpanNames.FL_AGGREGATION;
-import static io.meshspan.model.names.SpanNames.DAO_VOTE_CAST;
 import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_ACTIVE;
-import io.meshspan.store.node.NodeIds;
-import io.meshspan.model.systems.TracedSystem.Consensus;
-import io.meshspan.model.systems.TracedSystem.ReplicationWords;
+import static io.meshspan.model.names.SpanNames.DAO_VOTE_CAST;
+import static io.meshspan.model.names.SpanNames.FL_AGGREGATION;
+import static io.meshspan.model.names.SpanNames.FL_LOCAL_TRAINING;
+import static io.meshspan.model.names.SpanNames.LEDGER_BLOCK_CREATE;
+import static io.meshspan.model.names.SpanNames.REPLICATION_STATUS;
 import static java.util.stream.Collectors.collectingAndThen;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
@@ -16,10 +13,13 @@ import static java.util.stream.Collectors.toCollection;
 import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toMap;
 
+import io.meshspan.model.systems.TracedSystem.Consensus;
+import io.meshspan.model.systems.TracedSystem.ReplicationWords;
 import io.meshspan.query.FamilyClassifier;
 import io.meshspan.query.QueryService;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.node.MeshId;
+import io.meshspan.store.node.NodeIds;
 import io.meshspan.store.node.NodeKey;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.meshspan.query.replication;
 
-import io.meshspan.store.node.NodeIds;
 import io.meshspan.query.replication.Broker.Event;
+import io.meshspan.store.node.NodeIds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

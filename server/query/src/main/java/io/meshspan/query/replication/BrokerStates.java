@@ -1,9 +1,10 @@
 package io.meshspan.query.replication;
 
-import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_STOPPED;
-import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_SHUTTING_DOWN;
-import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_FENCED;
 import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_ACTIVE;
+import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_FENCED;
+import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_SHUTTING_DOWN;
+import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_STOPPED;
+
 import io.meshspan.store.model.TraceId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +39,8 @@ final class BrokerStates {
   private static final long OVERRIDE_TIMEOUT = Duration.ofSeconds(25).toNanos();
 
   private static final Set<String> UNRESPONSIVE = Set.of(REPLICATION_BROKER_STATE_FENCED, SILENT);
-  private static final Set<String> IN_SERVICE = Set.of(ACTIVE, REPLICATION_BROKER_STATE_SHUTTING_DOWN);
+  private static final Set<String> IN_SERVICE =
+      Set.of(ACTIVE, REPLICATION_BROKER_STATE_SHUTTING_DOWN);
 
   /**
    * A state of the broker, as one span reports it.
@@ -73,10 +75,14 @@ final class BrokerStates {
       long next = isLast ? reportTimes.last() : reports.get(i + 1).at();
       if (next - report.at() > (isLast ? MAX_REPORT_AGE : MAX_GAP)) {
         // If no broker reported, the backend was probably down.
-        boolean othersReported = !reportTimes.subSet(report.at() + INTERVAL, next - INTERVAL).isEmpty();
+        boolean othersReported =
+            !reportTimes.subSet(report.at() + INTERVAL, next - INTERVAL).isEmpty();
         observations.add(
             new Observation(
-                report.at() + INTERVAL, isLast || othersReported ? SILENT : UNKNOWN, "", report.trace()));
+                report.at() + INTERVAL,
+                isLast || othersReported ? SILENT : UNKNOWN,
+                "",
+                report.trace()));
       }
     }
     observations.sort(Comparator.comparingLong(Observation::at));
@@ -88,7 +94,8 @@ final class BrokerStates {
   private void add(Observation observation) {
     if (!observation.reporter().isEmpty()) {
       // A node that is cut off keeps repeating a stale state.
-      boolean isRepeat = observation.state().equals(byReporter.put(observation.reporter(), observation.state()));
+      boolean isRepeat =
+          observation.state().equals(byReporter.put(observation.reporter(), observation.state()));
       if (!isRepeat || effectiveState(observation).equals(state)) {
         overriddenUntil = observation.at() + OVERRIDE_TIMEOUT;
         change(observation);
@@ -107,7 +114,9 @@ final class BrokerStates {
   private void change(Observation observation) {
     if (!effectiveState(observation).equals(state)) {
       state = effectiveState(observation);
-      changes.put(observation.at(), new Observation(observation.at(), state, observation.reporter(), observation.trace()));
+      changes.put(
+          observation.at(),
+          new Observation(observation.at(), state, observation.reporter(), observation.trace()));
     }
   }
 
@@ -115,7 +124,9 @@ final class BrokerStates {
   private String effectiveState(Observation observation) {
     Map.Entry<Long, Boolean> process = isRunning.floorEntry(observation.at() + INTERVAL);
     boolean hasStopped = process != null && !process.getValue();
-    return hasStopped && UNRESPONSIVE.contains(observation.state()) ? REPLICATION_BROKER_STATE_STOPPED : observation.state();
+    return hasStopped && UNRESPONSIVE.contains(observation.state())
+        ? REPLICATION_BROKER_STATE_STOPPED
+        : observation.state();
   }
 
   /** The observation with which the last state began. */
@@ -147,7 +158,10 @@ final class BrokerStates {
           Long next = changes.higherKey(from);
           if (!observation.state().equals(UNKNOWN)) {
             periods.add(
-                observation.state(), from, next == null ? Math.max(from, end) : next, observation.trace());
+                observation.state(),
+                from,
+                next == null ? Math.max(from, end) : next,
+                observation.trace());
           }
         });
   }

@@ -1,7 +1,7 @@
 package io.meshspan.query.replication;
 
 import static io.meshspan.model.names.EnumValues.REPLICATION_TRIGGER_SLOW;
-import io.meshspan.store.node.NodeIds;
+
 import io.meshspan.query.replication.Broker.Event;
 import io.meshspan.query.replication.Partitions.Commit;
 import io.meshspan.query.replication.Problem.Kind;
@@ -9,6 +9,7 @@ import io.meshspan.query.replication.StatusReport.Faults;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.node.MeshId;
+import io.meshspan.store.node.NodeIds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

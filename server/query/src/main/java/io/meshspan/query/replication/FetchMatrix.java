@@ -1,10 +1,10 @@
 package io.meshspan.query.replication;
 
-import io.meshspan.model.systems.TracedSystem.ReplicationWords;
-import io.meshspan.store.node.NodeIds;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import io.meshspan.model.systems.TracedSystem.ReplicationWords;
+import io.meshspan.store.node.NodeIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +68,9 @@ public record FetchMatrix(List<Pair> pairs, List<String> slowFollowers, List<Str
       sentences.add(
           slow == 0
               ? "No pair is slow."
-              : "Slow pairs: %s of %s. No single %s stands out.".formatted(slow, pairs.size(), ReplicationWords.ofNode(pairs.get(0).leader()).node()));
+              : "Slow pairs: %s of %s. No single %s stands out."
+                  .formatted(
+                      slow, pairs.size(), ReplicationWords.ofNode(pairs.get(0).leader()).node()));
     }
     return String.join(" ", sentences);
   }

@@ -1,14 +1,15 @@
 package io.meshspan.query.replication;
 
-import static io.meshspan.model.names.SpanNames.REPLICATION_STATUS;
-import static io.meshspan.model.names.SpanNames.REPLICATION_SLOW_IO;
-import static io.meshspan.model.names.SpanNames.REPLICATION_LEADER_CHANGE;
-import static io.meshspan.model.names.SpanNames.REPLICATION_IN_SYNC_CHANGE;
-import static io.meshspan.model.names.SpanNames.REPLICATION_FETCH;
-import static io.meshspan.model.names.SpanNames.REPLICATION_COMMIT;
-import static io.meshspan.model.names.SpanNames.REPLICATION_BROKER_CHANGE;
-import static io.meshspan.model.names.SpanNames.MESH_NODE_STOP;
 import static io.meshspan.model.names.SpanNames.MESH_NODE_START;
+import static io.meshspan.model.names.SpanNames.MESH_NODE_STOP;
+import static io.meshspan.model.names.SpanNames.REPLICATION_BROKER_CHANGE;
+import static io.meshspan.model.names.SpanNames.REPLICATION_COMMIT;
+import static io.meshspan.model.names.SpanNames.REPLICATION_FETCH;
+import static io.meshspan.model.names.SpanNames.REPLICATION_IN_SYNC_CHANGE;
+import static io.meshspan.model.names.SpanNames.REPLICATION_LEADER_CHANGE;
+import static io.meshspan.model.names.SpanNames.REPLICATION_SLOW_IO;
+import static io.meshspan.model.names.SpanNames.REPLICATION_STATUS;
+
 import io.meshspan.query.QueryService;
 import io.meshspan.query.protocols.NodeNames;
 import io.meshspan.query.protocols.ScanBudget;
@@ -31,7 +32,14 @@ import java.util.TreeMap;
 /** Reads the spans of the family from columns, and passes each to its cluster. Used once. */
 final class ReplicationScan {
   private static final Set<String> STATES =
-      Set.of(REPLICATION_STATUS, REPLICATION_BROKER_CHANGE, REPLICATION_IN_SYNC_CHANGE, REPLICATION_LEADER_CHANGE, REPLICATION_SLOW_IO, MESH_NODE_START, MESH_NODE_STOP);
+      Set.of(
+          REPLICATION_STATUS,
+          REPLICATION_BROKER_CHANGE,
+          REPLICATION_IN_SYNC_CHANGE,
+          REPLICATION_LEADER_CHANGE,
+          REPLICATION_SLOW_IO,
+          MESH_NODE_START,
+          MESH_NODE_STOP);
 
   private static final long MAX_STATES = 250_000;
   private static final long MAX_PASSED_FOR_STATES = 15_000_000;
@@ -64,7 +72,8 @@ final class ReplicationScan {
     long readFrom =
         ScanBudget.readFrom(queries, range, STATES::contains, MAX_STATES, MAX_PASSED_FOR_STATES);
     long commitsFrom =
-        ScanBudget.readFrom(queries, range, REPLICATION_COMMIT::equals, MAX_COMMITS, ScanBudget.MAX_PASSED);
+        ScanBudget.readFrom(
+            queries, range, REPLICATION_COMMIT::equals, MAX_COMMITS, ScanBudget.MAX_PASSED);
     read(STATES, readFrom);
     read(Set.of(REPLICATION_COMMIT), commitsFrom);
     read(Set.of(REPLICATION_FETCH), commitsFrom);
@@ -95,7 +104,8 @@ final class ReplicationScan {
     String node = sender.process().namesOtherNode(own) ? own.strip() : sender.name();
     String name = span.series().name();
     if (name.equals(MESH_NODE_START) || name.equals(MESH_NODE_STOP)) {
-      processChanges.add(new ProcessChange(mesh, node, span.startEpochNanos(), name.equals(MESH_NODE_START)));
+      processChanges.add(
+          new ProcessChange(mesh, node, span.startEpochNanos(), name.equals(MESH_NODE_START)));
     } else if (clusters.size() < MAX_CLUSTERS || clusters.containsKey(mesh)) {
       add(clusters.computeIfAbsent(mesh, any -> new ClusterSpans(steps, filter)), node, span);
     } else {

@@ -12,7 +12,13 @@ import java.util.List;
  * @param leading the number of partitions that it leads
  */
 public record StatusReport(
-    String broker, long at, TraceId trace, String state, long leading, long following, Faults faults)
+    String broker,
+    long at,
+    TraceId trace,
+    String state,
+    long leading,
+    long following,
+    Faults faults)
     implements BrokerStatus {
 
   /**
