@@ -14,7 +14,7 @@ import com.tngtech.archunit.lang.ArchRule;
     importOptions = ImportOption.DoNotIncludeTests.class)
 final class ArchitectureTest {
   @ArchTest
-  static final ArchRule knowsNoSdkAndNoOtherModule =
+  static final ArchRule dependsOnNoSdkAndNoOtherModule =
       noClasses()
           .should()
           .dependOnClassesThat()
@@ -27,7 +27,7 @@ final class ArchitectureTest {
               "io.grpc..");
 
   @ArchTest
-  static final ArchRule onlyTheDoorsArePublic =
+  static final ArchRule onlyTheApiIsPublic =
       classes()
           .that()
           .arePublic()
@@ -45,7 +45,7 @@ final class ArchitectureTest {
   @ArchTest static final ArchRule noMutableStatics = fields().that().areStatic().should().beFinal();
 
   @ArchTest
-  static final ArchRule doesNotReachIntoJavaSpiffe =
+  static final ArchRule usesNoInternalsOfJavaSpiffe =
       noClasses()
           .should()
           .dependOnClassesThat()

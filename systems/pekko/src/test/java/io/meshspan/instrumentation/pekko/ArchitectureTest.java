@@ -14,7 +14,7 @@ import com.tngtech.archunit.lang.ArchRule;
     importOptions = ImportOption.DoNotIncludeTests.class)
 final class ArchitectureTest {
   @ArchTest
-  static final ArchRule knowsNoSdkAndNoOtherModule =
+  static final ArchRule dependsOnNoSdkAndNoOtherModule =
       noClasses()
           .should()
           .dependOnClassesThat()
@@ -25,7 +25,7 @@ final class ArchitectureTest {
               "org.slf4j..");
 
   @ArchTest
-  static final ArchRule onlyTheDoorIsPublic =
+  static final ArchRule onlyTheApiIsPublic =
       classes()
           .that()
           .arePublic()

@@ -28,7 +28,7 @@ final class DeltasAreTracedTest {
     cluster.nodes.forEach(node -> node.add(node.nodeId));
     Set<String> all = Set.of("node-1", "node-2", "node-3");
     for (PekkoCluster.Node node : cluster.nodes) {
-      await().atMost(PekkoCluster.PATIENCE).until(() -> node.presence().equals(all));
+      await().atMost(PekkoCluster.TIMEOUT).until(() -> node.presence().equals(all));
     }
     for (PekkoCluster.Node node : cluster.nodes) {
       DistributedData.get(node.system)
@@ -50,7 +50,7 @@ final class DeltasAreTracedTest {
     second.add("by the second");
     for (PekkoCluster.Node node : cluster.nodes) {
       await()
-          .atMost(PekkoCluster.PATIENCE)
+          .atMost(PekkoCluster.TIMEOUT)
           .until(() -> node.presence().containsAll(Set.of("by the first", "by the second")));
     }
     for (PekkoCluster.Node node : cluster.nodes) {
@@ -62,7 +62,7 @@ final class DeltasAreTracedTest {
         others.add(lastBroadcast(second).getSpanId());
       }
       await()
-          .atMost(PekkoCluster.PATIENCE)
+          .atMost(PekkoCluster.TIMEOUT)
           .untilAsserted(() -> assertThat(led(node)).containsAll(others));
     }
   }
@@ -76,7 +76,7 @@ final class DeltasAreTracedTest {
     long last = Recorded.number(lastBroadcast(first), "crdt.delta.size");
     assertThat(last).isBetween(40L, 400L);
     PekkoCluster.Node third = cluster.node(3);
-    await().atMost(PekkoCluster.PATIENCE).until(() -> third.presence().equals(first.presence()));
+    await().atMost(PekkoCluster.TIMEOUT).until(() -> third.presence().equals(first.presence()));
   }
 
   private static SpanData lastBroadcast(PekkoCluster.Node node) {

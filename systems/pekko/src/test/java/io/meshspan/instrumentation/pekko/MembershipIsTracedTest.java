@@ -77,7 +77,7 @@ final class MembershipIsTracedTest {
     try (PekkoCluster cluster = PekkoCluster.of(2)) {
       PekkoCluster.Node second = cluster.node(2);
       await()
-          .atMost(PekkoCluster.PATIENCE)
+          .atMost(PekkoCluster.TIMEOUT)
           .until(() -> !second.recorded.spans(DISCOVERY).isEmpty());
 
       SpanData joining = second.recorded.spans(DISCOVERY).get(0);
@@ -89,7 +89,7 @@ final class MembershipIsTracedTest {
 
   private static void awaitEvents(PekkoCluster.Node node, String... expected) {
     await()
-        .atMost(PekkoCluster.PATIENCE)
+        .atMost(PekkoCluster.TIMEOUT)
         .untilAsserted(() -> assertThat(events(node)).containsExactly(expected));
   }
 

@@ -40,7 +40,7 @@ final class MergesLinkToUpdatesTest {
     Set<String> all = new HashSet<>();
     cluster.nodes.forEach(node -> all.addAll(node.presence()));
     for (PekkoCluster.Node node : cluster.nodes) {
-      await().atMost(PekkoCluster.PATIENCE).until(() -> node.presence().equals(all));
+      await().atMost(PekkoCluster.TIMEOUT).until(() -> node.presence().equals(all));
     }
   }
 
@@ -68,7 +68,7 @@ final class MergesLinkToUpdatesTest {
 
     for (PekkoCluster.Node other : List.of(cluster.node(1), cluster.node(3))) {
       await()
-          .atMost(PekkoCluster.PATIENCE)
+          .atMost(PekkoCluster.TIMEOUT)
           .until(() -> other.recorded.spans(MERGE).stream().anyMatch(s -> isOf(broadcast, s)));
       SpanData merge =
           other.recorded.spans(MERGE).stream()

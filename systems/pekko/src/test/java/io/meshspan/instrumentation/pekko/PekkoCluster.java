@@ -24,7 +24,7 @@ import org.apache.pekko.pattern.Patterns;
 
 /** Actor systems in this process that form a cluster over Artery on loopback. */
 final class PekkoCluster implements AutoCloseable {
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration TIMEOUT = Duration.ofSeconds(60);
   static final Duration ASK = Duration.ofSeconds(10);
   static final Key<TracedData<ORSet<String>>> PRESENCE = TracedData.key("presence");
 
@@ -61,7 +61,7 @@ final class PekkoCluster implements AutoCloseable {
   void awaitWhole() {
     for (Node node : nodes) {
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(() -> node.tracing().reachablePeers().orElse(-1) == nodes.size() - 1);
     }
   }
@@ -108,7 +108,10 @@ final class PekkoCluster implements AutoCloseable {
                   "pekko.cluster.jmx.multi-mbeans-in-same-jvm", "on"))
           .withFallback(
               ConfigFactory.parseMap(
-                  Map.of("pekko.cluster.distributed-data.gossip-interval", "200ms")))
+                  Map.of(
+"pekko.cluster.periodic-tasks-initial-delay", "0s",
+"pekko.cluster.unreachable-nodes-reaper-interval", "200ms",
+"pekko.cluster.distributed-data.gossip-interval", "200ms")))
           .withFallback(ConfigFactory.load(loader));
     }
 

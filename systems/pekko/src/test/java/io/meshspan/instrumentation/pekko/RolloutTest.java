@@ -94,7 +94,7 @@ final class RolloutTest {
             PLAIN, GSet.create(), Replicator.writeLocal(), set -> set.add("a")));
 
     await()
-        .atMost(PekkoCluster.PATIENCE)
+        .atMost(PekkoCluster.TIMEOUT)
         .untilAsserted(
             () -> {
               assertThat(ask(withoutLibrary, new Replicator.Get<>(PLAIN, Replicator.readLocal())))

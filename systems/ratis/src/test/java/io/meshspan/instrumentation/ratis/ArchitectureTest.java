@@ -14,7 +14,7 @@ import com.tngtech.archunit.lang.ArchRule;
     importOptions = ImportOption.DoNotIncludeTests.class)
 final class ArchitectureTest {
   @ArchTest
-  static final ArchRule knowsNoSdkAndNoOtherModule =
+  static final ArchRule dependsOnNoSdkAndNoOtherModule =
       noClasses()
           .should()
           .dependOnClassesThat()
@@ -22,7 +22,7 @@ final class ArchitectureTest {
               "io.opentelemetry.sdk..", "io.meshspan.sdk..", "io.meshspan.backend..", "io.grpc..");
 
   @ArchTest
-  static final ArchRule onlyTheDoorIsPublic =
+  static final ArchRule onlyTheApiIsPublic =
       classes()
           .that()
           .arePublic()
@@ -41,7 +41,7 @@ final class ArchitectureTest {
   @ArchTest static final ArchRule noMutableStatics = fields().that().areStatic().should().beFinal();
 
   @ArchTest
-  static final ArchRule doesNotReachIntoRatis =
+  static final ArchRule usesNoInternalsOfRatis =
       noClasses()
           .should()
           .dependOnClassesThat()

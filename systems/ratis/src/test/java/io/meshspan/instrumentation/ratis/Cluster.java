@@ -5,12 +5,14 @@ import static org.awaitility.Awaitility.await;
 import io.meshspan.api.FreePorts;
 import io.meshspan.api.Meshspan;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.conf.Parameters;
@@ -28,7 +30,7 @@ import org.apache.ratis.util.TimeDuration;
 
 /** Ratis servers in this process, connected by gRPC on loopback. */
 final class Cluster implements AutoCloseable {
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   final RaftGroup group;
   final List<Member> members = new ArrayList<>();
@@ -70,8 +72,11 @@ final class Cluster implements AutoCloseable {
   }
 
   Member leader() {
-    await().atMost(PATIENCE).until(() -> leaderNow().isPresent());
-    return leaderNow().orElseThrow();
+    return await()
+        .atMost(TIMEOUT)
+        .pollDelay(Duration.ZERO)
+        .until(this::leaderNow, Optional::isPresent)
+        .orElseThrow();
   }
 
   List<Member> followers() {
@@ -94,11 +99,13 @@ final class Cluster implements AutoCloseable {
         .build();
   }
 
+  /** Stops all servers at once, since each one waits for its connections to close. */
   @Override
-  public void close() throws IOException {
-    for (Member member : members) {
-      member.stop();
-    }
+  public void close() {
+    members.stream()
+        .map(member -> CompletableFuture.runAsync(member::stop, task -> new Thread(task).start()))
+        .toList()
+        .forEach(CompletableFuture::join);
   }
 
   /** A server, which can be restarted with the same storage. */
@@ -162,9 +169,13 @@ final class Cluster implements AutoCloseable {
       }
     }
 
-    void stop() throws IOException {
+    void stop() {
       if (server != null) {
-        server.close();
+        try {
+          server.close();
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
         server = null;
       }
     }

@@ -85,7 +85,7 @@ final class CommitsLinkToRequestsTest {
     String alias = write.getLinks().get(0).getSpanContext().getTraceId();
     for (Cluster.Member member : cluster.members) {
       await()
-          .atMost(Cluster.PATIENCE)
+          .atMost(Cluster.TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(member.recorded.spans(COMMIT))
@@ -106,7 +106,7 @@ final class CommitsLinkToRequestsTest {
     String malformed = ByteString.copyFrom(halfAnEnvelope).toStringUtf8();
     for (Cluster.Member member : cluster.members) {
       await()
-          .atMost(Cluster.PATIENCE)
+          .atMost(Cluster.TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(member.ledger.texts()).containsExactly("with", "without", malformed));
@@ -126,7 +126,7 @@ final class CommitsLinkToRequestsTest {
 
     for (Cluster.Member member : cluster.members) {
       await()
-          .atMost(Cluster.PATIENCE)
+          .atMost(Cluster.TIMEOUT)
           .until(() -> member.recorded.requestsLinkedBy(COMMIT).containsAll(idsOf(requests)));
       List<SpanData> commits = member.recorded.spans(COMMIT);
       assertThat(commits).allMatch(commit -> commit.getLinks().size() <= 128);
@@ -167,7 +167,7 @@ final class CommitsLinkToRequestsTest {
     member.start();
 
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .until(() -> member.recorded.linkedTo(before, COMMIT).size() == 2);
     SpanData replay = member.recorded.linkedTo(before, COMMIT).get(1);
     assertThat(Recorded.number(replay, REPLAYED)).isEqualTo(1);
@@ -208,7 +208,7 @@ final class CommitsLinkToRequestsTest {
 
   private static void awaitLinked(Cluster.Member member, Span request) {
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .until(() -> !member.recorded.linkedTo(request, COMMIT).isEmpty());
   }
 }

@@ -32,7 +32,7 @@ final class ElectionsAreRecordedTest {
     try (Cluster cluster = new Cluster(directory, 3, Cluster.Tracing.WHOLE).started()) {
       Cluster.Member leader = cluster.leader();
 
-      await().atMost(Cluster.PATIENCE).until(() -> wonBy(leader).size() == 1);
+      await().atMost(Cluster.TIMEOUT).until(() -> wonBy(leader).size() == 1);
       SpanData won = wonBy(leader).get(0);
 
       assertThat(Recorded.number(won, "raft.term"))
@@ -69,7 +69,7 @@ final class ElectionsAreRecordedTest {
         Cluster.Member leader = cluster.leader();
         long term = leader.division().getInfo().getCurrentTerm();
         await()
-            .atMost(Cluster.PATIENCE)
+            .atMost(Cluster.TIMEOUT)
             .until(() -> wonBy(leader).stream().anyMatch(s -> termOf(s) == term));
         assertThat(terms.add(term)).isTrue();
         leader.stop();
@@ -89,7 +89,7 @@ final class ElectionsAreRecordedTest {
       Cluster.Member alone = cluster.members.get(0);
       alone.start();
 
-      await().atMost(Cluster.PATIENCE).until(() -> alone.recorded.spans(ELECTION).size() >= 2);
+      await().atMost(Cluster.TIMEOUT).until(() -> alone.recorded.spans(ELECTION).size() >= 2);
 
       List<SpanData> elections = alone.recorded.spans(ELECTION);
       assertThat(elections)
@@ -114,7 +114,7 @@ final class ElectionsAreRecordedTest {
       int before = behind.recorded.spans(ELECTION).size();
 
       behind.start();
-      await().atMost(Cluster.PATIENCE).until(() -> behind.recorded.spans(ELECTION).size() > before);
+      await().atMost(Cluster.TIMEOUT).until(() -> behind.recorded.spans(ELECTION).size() > before);
       for (Cluster.Member member : cluster.members) {
         if (member != behind) {
           member.start();
@@ -123,7 +123,7 @@ final class ElectionsAreRecordedTest {
       long term = cluster.leader().division().getInfo().getCurrentTerm();
 
       await()
-          .atMost(Cluster.PATIENCE)
+          .atMost(Cluster.TIMEOUT)
           .until(() -> "lost".equals(outcomeOf(lastOf(behind.recorded.spans(ELECTION)))));
       SpanData lost = lastOf(behind.recorded.spans(ELECTION));
       assertThat(termOf(lost)).isLessThanOrEqualTo(term); // there may be two candidates in a term
@@ -137,7 +137,7 @@ final class ElectionsAreRecordedTest {
       Cluster.Member alone = cluster.members.get(0);
       alone.start();
 
-      await().atMost(Cluster.PATIENCE).until(() -> alone.recorded.spans(PRE_VOTE).size() >= 2);
+      await().atMost(Cluster.TIMEOUT).until(() -> alone.recorded.spans(PRE_VOTE).size() >= 2);
 
       assertThat(alone.recorded.spans(ELECTION)).isEmpty();
       assertThat(alone.recorded.spans(PRE_VOTE))

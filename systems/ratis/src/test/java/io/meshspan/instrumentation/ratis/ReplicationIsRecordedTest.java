@@ -32,7 +32,7 @@ final class ReplicationIsRecordedTest {
       Cluster.Member leader = cluster.leader();
 
       await()
-          .atMost(Cluster.PATIENCE)
+          .atMost(Cluster.TIMEOUT)
           .until(() -> leader.recorded.linkedTo(request, REPLICATE).size() == 2);
       for (Cluster.Member follower : cluster.followers()) {
         SpanData sent =
@@ -47,7 +47,7 @@ final class ReplicationIsRecordedTest {
             .isEqualTo(leader.division().getInfo().getCurrentTerm());
 
         await()
-            .atMost(Cluster.PATIENCE)
+            .atMost(Cluster.TIMEOUT)
             .until(() -> follower.recorded.linkedTo(request, REPLICATE).size() == 1);
         SpanData taken = follower.recorded.linkedTo(request, REPLICATE).get(0);
         assertThat(taken.getKind()).isEqualTo(SpanKind.SERVER);
@@ -90,13 +90,13 @@ final class ReplicationIsRecordedTest {
       away.start();
 
       await()
-          .atMost(Cluster.PATIENCE)
+          .atMost(Cluster.TIMEOUT)
           .until(() -> outcomes(leader, missed, away).contains("matched"));
       await()
-          .atMost(Cluster.PATIENCE)
+          .atMost(Cluster.TIMEOUT)
           .until(() -> !away.recorded.linkedTo(missed, REPLICATE).isEmpty());
       await()
-          .atMost(Cluster.PATIENCE)
+          .atMost(Cluster.TIMEOUT)
           .until(() -> away.recorded.linkedTo(missed, "raft.commit").size() == 1);
     }
   }

@@ -37,7 +37,7 @@ final class ReplicationOutcomesTest {
     ReplicationRecorder replication = replication(Duration.ofMillis(20));
     replication.sending(request(1, 10));
 
-    await().atMost(Cluster.PATIENCE).until(() -> sweepsAway(replication));
+    await().atMost(Cluster.TIMEOUT).until(() -> sweepsAway(replication));
 
     assertThat(outcomes()).containsExactly("unreachable");
     replication.responseReceived(reply(1, AppendResult.SUCCESS)); // after the timeout
@@ -51,7 +51,7 @@ final class ReplicationOutcomesTest {
     replication.sending(request(2, 10));
     replication.responseReceived(reply(2, AppendResult.SUCCESS));
 
-    await().atMost(Cluster.PATIENCE).until(() -> sweepsAway(replication, 2));
+    await().atMost(Cluster.TIMEOUT).until(() -> sweepsAway(replication, 2));
 
     List<SpanData> spans = recorded.spans("raft.log_replicate");
     SpanData matched = spans.get(0);

@@ -27,7 +27,7 @@ import org.apache.ratis.util.TimeDuration;
  */
 final class Failover {
   private static final int BURST = 3;
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
 
   private final Path directory;
   private final Peers peers;
@@ -106,13 +106,13 @@ final class Failover {
       throws Exception {
     String leader = "";
     for (CompletableFuture<RaftClientReply> reply : replies) {
-      leader = reply.get(PATIENCE_SECONDS, TimeUnit.SECONDS).getServerId().toString();
+      leader = reply.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).getServerId().toString();
     }
     return leader;
   }
 
   private void awaitApplied() throws Exception {
-    long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     while (Comparison.read(directory).applies().size() < written * peers.ids().size()) {
       if (System.nanoTime() > until) {
         throw new IllegalStateException("not every server applied every write in time");
