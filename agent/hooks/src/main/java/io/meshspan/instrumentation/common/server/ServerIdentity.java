@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * The identity of a server, from its own configuration.
  *
- * @param system the service's name, such as {@code kafka}
+ * @param system the service's name, in lower case
  * @param nodeId the id within the cluster, such as a number or a UUID
  * @param clusterId empty if the system has none
  */
@@ -16,7 +16,7 @@ public record ServerIdentity(String system, String nodeId, String clusterId) {
   private static final Comparator<String> ID_ORDER =
       Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
 
-  /** This node's name, such as {@code kafka-1}. */
+  /** This node's name: the system, a hyphen and the node's id. */
   public String name() {
     return nameOf(nodeId);
   }
