@@ -13,6 +13,9 @@ import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.diagnosis.verdict.Reporter;
 import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.raft.RaftGroup;
+import io.meshspan.model.raft.RaftGroup.Claim;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.MeshId;
@@ -26,7 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Tracks the elections and commits of each Raft group, for the rules about its leader. */
-final class RaftGroups implements Rule {
+final class ElectionTracker implements Rule {
   /** Older failed candidacies are ignored. */
   private static final long STALE = MINUTE;
 
@@ -38,33 +41,33 @@ final class RaftGroups implements Rule {
 
   private final Nodes nodes;
   private final Reporter reporter;
-  private final BoundedMap<Key, RaftGroup> groups;
-  private final Set<RaftGroup> failing = new LinkedHashSet<>();
+  private final BoundedMap<Key, GroupElections> groups;
+  private final Set<GroupElections> failing = new LinkedHashSet<>();
   private final List<Listener> listeners = new ArrayList<>();
 
   /** The id of each mesh's only named group; empty if it has several. */
   private final Map<MeshId, Optional<String>> onlyGroup = new HashMap<>();
 
-  private RaftGroup last;
+  private GroupElections last;
 
   private record Key(MeshId mesh, String id) {}
 
   interface Listener {
-    /** Called before the group knows its new leader. */
-    default void onElected(RaftGroup group, Node leader, Span span, long now) {}
+    /** Called for each won election, unless the previous leader is unknown. */
+    default void onElected(GroupElections group, Node deposed, Node leader, Span span, long now) {}
 
     /** Called when a group with an open finding commits or elects a leader. */
-    default void onRecovered(RaftGroup group, Span span) {}
+    default void onRecovered(GroupElections group, Span span) {}
   }
 
-  RaftGroups(Nodes nodes, Reporter reporter, Runnable onActiveDropped) {
+  ElectionTracker(Nodes nodes, Reporter reporter, Runnable onActiveDropped) {
     this.nodes = nodes;
     this.reporter = reporter;
     this.groups =
         new BoundedMap<>(MAX_GROUPS, group -> group.usedAt, onActiveDropped, this::onEvicted);
   }
 
-  private void onEvicted(RaftGroup group) {
+  private void onEvicted(GroupElections group) {
     failing.remove(group);
     last = null;
   }
@@ -81,7 +84,7 @@ final class RaftGroups implements Rule {
     spans.add("raft.pre_vote", this::onPreVote);
   }
 
-  private RaftGroup groupOf(Span span, Node node, long now) {
+  private GroupElections groupOf(Span span, Node node, long now) {
     String id = Texts.shortened(Attributes.text(span, "raft.group.id"), MAX_NAME);
     if (last == null || !last.id.equals(id) || !last.mesh.equals(node.mesh())) {
       last = groups.getOrAdd(new Key(node.mesh(), id), key -> create(key, now), now);
@@ -91,7 +94,7 @@ final class RaftGroups implements Rule {
     return last;
   }
 
-  private RaftGroup create(Key key, long now) {
+  private GroupElections create(Key key, long now) {
     if (onlyGroup.size() > MAX_GROUPS) {
       onlyGroup.clear();
     }
@@ -99,11 +102,11 @@ final class RaftGroups implements Rule {
       onlyGroup.merge(
           key.mesh(), Optional.of(key.id()), (one, other) -> one.filter(key.id()::equals));
     }
-    return new RaftGroup(key.mesh(), key.id(), now);
+    return new GroupElections(key.mesh(), key.id(), now);
   }
 
   /** Chooses the subjects of a group's findings. They must not change while one is open. */
-  void name(RaftGroup group) {
+  void name(GroupElections group) {
     boolean isOneOfSeveral =
         !group.id.isEmpty() && onlyGroup.getOrDefault(group.mesh, Optional.empty()).isEmpty();
     group.subjects =
@@ -112,21 +115,32 @@ final class RaftGroups implements Rule {
             : List.of(Subject.Whole.MESH);
   }
 
-  private void onCommit(Span span, Node node, long now) {
-    RaftGroup group = groupOf(span, node, now);
-    if (group.leader == null && Attributes.text(span, "raft.role").equals("leader")) {
-      group.leader = node;
+  private static void addClaim(GroupElections group, Span span, Node node, String state) {
+    if (RaftGroup.claimsToLead(span.name(), span.kind(), state)) {
+      boolean isElection = span.name().equals("raft.leader_election");
+      group.leadership.add(new Claim<>(node, termOf(span), span.startEpochNanos(), isElection));
     }
+  }
+
+  private static long termOf(Span span) {
+    double term = Attributes.number(span, "raft.term");
+    return term >= 0 ? (long) term : RaftGroup.NO_TERM;
+  }
+
+  private void onCommit(Span span, Node node, long now) {
+    GroupElections group = groupOf(span, node, now);
+    addClaim(group, span, node, Attributes.text(span, "raft.role"));
     onCommit(group, span, now);
     if (!failing.isEmpty() && !group.id.isEmpty()) {
-      RaftGroup unnamed = groups.get(new Key(node.mesh(), "")); // its elections may lack the id
+      GroupElections unnamed =
+          groups.get(new Key(node.mesh(), "")); // its elections may lack the id
       if (unnamed != null) {
         onCommit(unnamed, span, now);
       }
     }
   }
 
-  private void onCommit(RaftGroup group, Span span, long now) {
+  private void onCommit(GroupElections group, Span span, long now) {
     group.hasCommitted = true;
     group.hasHadLeader = true;
     if (group.failing == null
@@ -136,7 +150,7 @@ final class RaftGroups implements Rule {
     }
   }
 
-  private void onProgress(RaftGroup group, Span span, long now) {
+  private void onProgress(GroupElections group, Span span, long now) {
     group.progressAt = now;
     if (group.isReported) {
       listeners.forEach(each -> each.onRecovered(group, span));
@@ -152,7 +166,8 @@ final class RaftGroups implements Rule {
     if (span.kind() == SpanKind.SERVER) {
       var unused = groupOf(span, node, now);
     } else if (span.kind() == SpanKind.CLIENT) {
-      RaftGroup group = groupOf(span, node, now);
+      GroupElections group = groupOf(span, node, now);
+      addClaim(group, span, node, "");
       if (group.servers.size() < 3 || span.failed()) {
         nodes.find(node, Attributes.text(span, "raft.follower.id")).ifPresent(group::addServer);
       }
@@ -160,7 +175,7 @@ final class RaftGroups implements Rule {
   }
 
   private void onPreVote(Span span, Node node, long now) {
-    RaftGroup group = groupOf(span, node, now);
+    GroupElections group = groupOf(span, node, now);
     String outcome = Attributes.text(span, "raft.pre_vote.outcome");
     if (outcome.isEmpty() || span.startEpochNanos() <= group.electedEnd || Quorums.covers(span)) {
       return;
@@ -173,11 +188,11 @@ final class RaftGroups implements Rule {
   }
 
   private void onElection(Span span, Node node, long now) {
-    RaftGroup group = groupOf(span, node, now);
+    GroupElections group = groupOf(span, node, now);
     double term = Attributes.number(span, "raft.term");
     String outcome = Attributes.text(span, "raft.election.outcome");
     boolean hasLostToLeader =
-        term <= group.leaderTerm && span.startEpochNanos() < group.electedEnd + OVERLAP;
+        term <= group.leadership.term() && span.startEpochNanos() < group.electedEnd + OVERLAP;
     if (outcome.equals("won")) {
       onElected(group, span, node, term, now);
     } else if (!outcome.isEmpty() && !hasLostToLeader && !Quorums.covers(span)) {
@@ -185,13 +200,16 @@ final class RaftGroups implements Rule {
     }
   }
 
-  private void onElected(RaftGroup group, Span span, Node node, double term, long now) {
-    listeners.forEach(each -> each.onElected(group, node, span, now));
+  private void onElected(GroupElections group, Span span, Node node, double term, long now) {
+    group
+        .leadership
+        .leaderBefore(termOf(span))
+        .ifPresent(
+            old -> listeners.forEach(each -> each.onElected(group, old.source(), node, span, now)));
+    addClaim(group, span, node, EnumValues.RAFT_ELECTION_OUTCOME_WON);
     group.hasHadLeader = true;
     group.ownName = Quorums.covers(span) ? Quorums.nameOf(span) : null;
     group.holdsElections = group.ownName == null;
-    group.leader = node;
-    group.leaderTerm = term;
     group.electedEnd = span.endEpochNanos();
     onProgress(group, span, now);
     reporter.changed(
@@ -202,13 +220,14 @@ final class RaftGroups implements Rule {
         span);
   }
 
-  private void onFailed(RaftGroup group, Span span, Node node, double term, long now) {
+  private void onFailed(GroupElections group, Span span, Node node, double term, long now) {
     if (group.failing == null) {
       long duration = Math.min(span.durationNanos(), STALE);
-      group.failing = new RaftGroup.Candidacies(now - duration, span.endEpochNanos() - duration);
+      group.failing =
+          new GroupElections.Candidacies(now - duration, span.endEpochNanos() - duration);
       failing.add(group);
     }
-    RaftGroup.Candidacies failed = group.failing;
+    GroupElections.Candidacies failed = group.failing;
     failed.count++;
     failed.lastAt = now;
     failed.lastEnd = span.endEpochNanos();
@@ -232,11 +251,11 @@ final class RaftGroups implements Rule {
   }
 
   /** The groups whose latest candidacies have failed. */
-  Set<RaftGroup> failing() {
+  Set<GroupElections> failing() {
     return failing;
   }
 
-  Collection<RaftGroup> all() {
+  Collection<GroupElections> all() {
     return groups.values();
   }
 

@@ -9,6 +9,7 @@ import io.meshspan.diagnosis.finding.Topic;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.verdict.Sentence;
 import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.model.raft.RaftGroup;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The rules' state for one Raft group: its servers, its failed elections and its findings. */
-final class RaftGroup {
+final class GroupElections {
   /** A new group may need this long to elect a stable leader. */
   static final long FORMING = MINUTE;
 
@@ -41,10 +42,7 @@ final class RaftGroup {
   /** The group's name if its servers report their status, else null. */
   Statement ownName;
 
-  /** Null if unknown. */
-  Node leader;
-
-  double leaderTerm = -1;
+  final RaftGroup<Node> leadership = new RaftGroup<>();
   long electedEnd = NEVER;
 
   /** Null while no candidacy has failed since the last progress. */
@@ -78,7 +76,7 @@ final class RaftGroup {
     }
   }
 
-  RaftGroup(MeshId mesh, String id, long now) {
+  GroupElections(MeshId mesh, String id, long now) {
     this.firstSeenAt = now;
     this.mesh = mesh;
     this.id = id;

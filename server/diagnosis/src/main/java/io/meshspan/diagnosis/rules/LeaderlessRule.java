@@ -13,6 +13,7 @@ import io.meshspan.diagnosis.verdict.Reporter;
 import io.meshspan.diagnosis.verdict.Sentence;
 import io.meshspan.diagnosis.verdict.Statement;
 import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.model.raft.RaftGroup.Claim;
 import io.meshspan.store.model.Span;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ import java.util.function.Predicate;
  * the candidates and the missing servers together must break the majority, unless a pre-vote has
  * passed.
  */
-final class LeaderlessRule implements Rule, RaftGroups.Listener {
+final class LeaderlessRule implements Rule, ElectionTracker.Listener {
   private static final String SPLIT_VOTE = "split-vote";
   private static final String NO_LEADER = "no-leader";
   private static final int MIN_FAILURES = 3;
@@ -37,11 +38,11 @@ final class LeaderlessRule implements Rule, RaftGroups.Listener {
   private static final long MIN_UNHEARD = 30 * SECOND;
 
   private final Nodes nodes;
-  private final RaftGroups groups;
+  private final ElectionTracker groups;
   private final Reporter reporter;
   private final long noLeaderFor;
 
-  LeaderlessRule(Nodes nodes, RaftGroups groups, Reporter reporter, long noLeaderFor) {
+  LeaderlessRule(Nodes nodes, ElectionTracker groups, Reporter reporter, long noLeaderFor) {
     this.nodes = nodes;
     this.groups = groups;
     this.reporter = reporter;
@@ -50,7 +51,7 @@ final class LeaderlessRule implements Rule, RaftGroups.Listener {
   }
 
   @Override
-  public void onRecovered(RaftGroup group, Span span) {
+  public void onRecovered(GroupElections group, Span span) {
     group.isReported = false;
     reporter.end(group.topic(SPLIT_VOTE), span.endEpochNanos());
     reporter.end(group.topic(NO_LEADER), span.endEpochNanos());
@@ -65,7 +66,7 @@ final class LeaderlessRule implements Rule, RaftGroups.Listener {
   public void evaluate(long now) {
     groups.failing().forEach(group -> onCandidaciesFail(group, now));
     if (nodes.downMembers() > 0) {
-      for (RaftGroup group : groups.all()) {
+      for (GroupElections group : groups.all()) {
         if (group.holdsElections && group.failing == null) {
           findLostMajority(group, now);
         }
@@ -73,8 +74,8 @@ final class LeaderlessRule implements Rule, RaftGroups.Listener {
     }
   }
 
-  private void onCandidaciesFail(RaftGroup group, long now) {
-    RaftGroup.Candidacies failed = group.failing;
+  private void onCandidaciesFail(GroupElections group, long now) {
+    GroupElections.Candidacies failed = group.failing;
     if (!group.isReported) {
       groups.name(group);
     }
@@ -119,8 +120,8 @@ final class LeaderlessRule implements Rule, RaftGroups.Listener {
   }
 
   private void report(
-      RaftGroup group, String kind, Confidence confidence, Statement statement, long now) {
-    RaftGroup.Candidacies failed = group.failing;
+      GroupElections group, String kind, Confidence confidence, Statement statement, long now) {
+    GroupElections.Candidacies failed = group.failing;
     group.isReported = true;
     reporter.report(
         new Verdict(
@@ -134,8 +135,8 @@ final class LeaderlessRule implements Rule, RaftGroups.Listener {
   }
 
   /** Returns empty if the other servers may have a leader. */
-  private static Optional<Confidence> confidence(RaftGroup group, long now) {
-    RaftGroup.Candidacies failed = group.failing;
+  private static Optional<Confidence> confidence(GroupElections group, long now) {
+    GroupElections.Candidacies failed = group.failing;
     Predicate<Node> saysSo =
         node ->
             failed.candidates.contains(node)
@@ -146,7 +147,7 @@ final class LeaderlessRule implements Rule, RaftGroups.Listener {
       return Optional.of(Confidence.CERTAIN);
     }
     if (breaksMajority(group, isMissing)
-        || (group.leader != null && isMissing.test(group.leader))) {
+        || group.leadership.leader().map(Claim::source).filter(isMissing).isPresent()) {
       return Optional.of(Confidence.VERY_LIKELY);
     }
     return breaksMajority(group, isMissing.or(node -> isUnheard(node, failed, now)))
@@ -154,13 +155,13 @@ final class LeaderlessRule implements Rule, RaftGroups.Listener {
         : Optional.empty();
   }
 
-  private static boolean isUnheard(Node node, RaftGroup.Candidacies failed, long now) {
+  private static boolean isUnheard(Node node, GroupElections.Candidacies failed, long now) {
     return node.activity().lastSeenAt() < failed.beganAt
         && now - failed.beganAt > Math.max(MIN_UNHEARD, 2 * node.activity().longestGap())
         && now - node.activity().lastSeenAt() > MINUTE;
   }
 
-  private static boolean breaksMajority(RaftGroup group, Predicate<Node> isOut) {
+  private static boolean breaksMajority(GroupElections group, Predicate<Node> isOut) {
     List<Node> servers = group.servers.stream().filter(node -> !node.isRetired()).toList();
     return 2 * servers.stream().filter(isOut.negate()).count() <= servers.size();
   }
@@ -169,7 +170,7 @@ final class LeaderlessRule implements Rule, RaftGroups.Listener {
    * Finds a lost majority without failed elections. A leader that has lost its followers may start
    * none.
    */
-  private void findLostMajority(RaftGroup group, long now) {
+  private void findLostMajority(GroupElections group, long now) {
     int size = 0;
     List<Node> down = new ArrayList<>();
     for (Node node : group.servers) {

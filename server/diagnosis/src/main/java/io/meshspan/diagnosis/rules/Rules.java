@@ -32,7 +32,7 @@ public final class Rules {
   private final Fence ofNodes;
   private final RecentSpans recent = new RecentSpans();
   private final ContactFinder contacts;
-  private final RaftGroups groups;
+  private final ElectionTracker groups;
   private final RequestRule requests;
   private final SpanReducer reducer = new SpanReducer();
   private final Set<String> events = new HashSet<>(PeerReports.EVENTS);
@@ -68,7 +68,8 @@ public final class Rules {
     groups =
         rules.add(
             "raft",
-            new RaftGroups(nodes, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_GROUPS)));
+            new ElectionTracker(
+                nodes, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_GROUPS)));
     rules.add(
         "raft", new LeaderlessRule(nodes, groups, reporter, settings.noLeaderFor().toNanos()));
     rules.add("raft", new UnstableLeaderRule(groups, partitions, reporter));

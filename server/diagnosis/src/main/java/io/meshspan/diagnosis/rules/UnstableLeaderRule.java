@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Finds a Raft group that keeps electing new leaders although the previous one was healthy. */
-final class UnstableLeaderRule implements Rule, RaftGroups.Listener {
+final class UnstableLeaderRule implements Rule, ElectionTracker.Listener {
   private static final String KIND = "unstable-leader";
   private static final int MIN_ELECTIONS = 4;
   private static final long WINDOW = 3 * MINUTE;
@@ -31,16 +31,16 @@ final class UnstableLeaderRule implements Rule, RaftGroups.Listener {
 
   private static final int MAX_ELECTIONS = 50_000;
 
-  private final RaftGroups groups;
+  private final ElectionTracker groups;
   private final PartitionRule partitions;
   private final Reporter reporter;
   private final Deque<Election> undecided = new ArrayDeque<>();
-  private final Map<RaftGroup, Deque<Election>> unexplained = new HashMap<>();
+  private final Map<GroupElections, Deque<Election>> unexplained = new HashMap<>();
 
   private record Election(
-      RaftGroup group, Node deposed, Node winner, long at, long end, SpanRef span) {}
+      GroupElections group, Node deposed, Node winner, long at, long end, SpanRef span) {}
 
-  UnstableLeaderRule(RaftGroups groups, PartitionRule partitions, Reporter reporter) {
+  UnstableLeaderRule(ElectionTracker groups, PartitionRule partitions, Reporter reporter) {
     this.partitions = partitions;
     this.groups = groups;
     this.reporter = reporter;
@@ -48,20 +48,12 @@ final class UnstableLeaderRule implements Rule, RaftGroups.Listener {
   }
 
   @Override
-  public void onElected(RaftGroup group, Node leader, Span span, long now) {
+  public void onElected(GroupElections group, Node deposed, Node leader, Span span, long now) {
     // An election that ends a leaderless period belongs to that period's finding.
-    if (group.leader != null
-        && !group.isForming(now)
-        && !group.isReported
-        && undecided.size() < MAX_ELECTIONS) {
+    if (!group.isForming(now) && !group.isReported && undecided.size() < MAX_ELECTIONS) {
       undecided.addLast(
           new Election(
-              group,
-              group.leader,
-              leader,
-              now,
-              span.endEpochNanos(),
-              SpanRef.of(span, leader.name())));
+              group, deposed, leader, now, span.endEpochNanos(), SpanRef.of(span, leader.name())));
     }
   }
 
@@ -87,7 +79,7 @@ final class UnstableLeaderRule implements Rule, RaftGroups.Listener {
   }
 
   private void add(Election election, long now) {
-    RaftGroup group = election.group();
+    GroupElections group = election.group();
     Deque<Election> recent = unexplained.computeIfAbsent(group, any -> new ArrayDeque<>());
     recent.addLast(election);
     while (recent.size() > 64 || election.at() - recent.peekFirst().at() > WINDOW) {

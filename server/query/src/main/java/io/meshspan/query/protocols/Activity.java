@@ -1,5 +1,6 @@
 package io.meshspan.query.protocols;
 
+import io.meshspan.model.raft.RaftGroup;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.NodeKey;
 import io.meshspan.store.node.ProcessIdentity;
@@ -32,7 +33,7 @@ record Activity(
   /** The state of commits that a restarted server repeats. They say nothing about the present. */
   static final String REPLAYED = "replayed";
 
-  static final long NO_TERM = -1;
+  static final long NO_TERM = RaftGroup.NO_TERM;
 
   private static final Set<String> FAILED = Set.of("timed_out", "unanswered");
 
@@ -62,9 +63,7 @@ record Activity(
   }
 
   boolean claimsToLead() {
-    return type.state().equals("leader")
-        || type.state().equals("won")
-        || (is(REPLICATION) && type.kind() == SpanKind.CLIENT);
+    return RaftGroup.claimsToLead(type.name(), type.kind(), type.state());
   }
 
   boolean follows() {

@@ -1,8 +1,11 @@
 package io.meshspan.query.protocols;
 
+import static io.meshspan.model.raft.RaftGroup.CONCURRENT;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
 
+import io.meshspan.model.raft.RaftGroup;
+import io.meshspan.model.raft.RaftGroup.Claim;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.NodeKey;
 import java.time.Duration;
@@ -17,14 +20,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The spans of one Raft group, and who leads it at their end. Heartbeats have no spans, so a claim
- * to lead lasts until other spans contradict it. Where servers report their status, {@link
- * ReportedLeader} decides instead.
+ * The stored spans of one Raft group. {@link RaftGroup} names its latest leader; this class decides
+ * whether that server still leads. Heartbeats have no spans, so it does until other spans
+ * contradict it. If the servers report their status, {@link ReportedLeader} decides instead.
  */
-final class RaftGroup {
-  /** Spans of different nodes that are closer than this have no certain order. */
-  private static final long CONCURRENT = Duration.ofSeconds(1).toNanos();
-
+final class GroupActivity {
   /** A deposed leader may still apply what it had committed, but not for this long. */
   private static final long APPLYING = Duration.ofSeconds(10).toNanos();
 
@@ -37,22 +37,22 @@ final class RaftGroup {
   private final List<Activity> activities;
   private final Map<NodeKey, NodeHistory> nodes;
 
-  private RaftGroup(Id id, List<Activity> activities, Map<NodeKey, NodeHistory> nodes) {
+  private GroupActivity(Id id, List<Activity> activities, Map<NodeKey, NodeHistory> nodes) {
     this.id = id;
     this.activities = activities;
     this.nodes = nodes;
   }
 
   /** The groups of these nodes, sorted by name. */
-  static List<RaftGroup> of(Map<NodeKey, NodeHistory> nodes) {
+  static List<GroupActivity> of(Map<NodeKey, NodeHistory> nodes) {
     Map<Id, List<Activity>> groups = new HashMap<>();
     nodes.forEach((key, node) -> add(key.mesh(), node, groups));
     return groups.entrySet().stream()
         .flatMap(
             group ->
                 clusters(group.getValue()).stream()
-                    .map(cluster -> new RaftGroup(group.getKey(), cluster, nodes)))
-        .sorted(Comparator.comparing(RaftGroup::name))
+                    .map(cluster -> new GroupActivity(group.getKey(), cluster, nodes)))
+        .sorted(Comparator.comparing(GroupActivity::name))
         .toList();
   }
 
@@ -95,23 +95,30 @@ final class RaftGroup {
     return id.name();
   }
 
-  /** The newest claim that nothing has ended. */
+  /** Returns the leader's latest claim, unless its leadership has ended. */
   Optional<Activity> leader() {
     List<Activity> statuses = activities.stream().filter(each -> each.is(Activity.STATUS)).toList();
     if (!statuses.isEmpty()) {
       return ReportedLeader.of(statuses, nodes);
     }
-    return activities.stream()
-        .filter(Activity::claimsToLead)
-        .sorted(Comparator.comparingLong(Activity::last).reversed())
-        .filter(claim -> !hasEnded(claim))
-        .findFirst();
+    RaftGroup<Activity> group = new RaftGroup<>();
+    for (Activity each :
+        activities.stream()
+            .filter(Activity::claimsToLead)
+            .sorted(Comparator.comparingLong(Activity::last))
+            .toList()) {
+      Activity latest = group.leader().map(Claim::source).orElse(each);
+      if (isOfEarlierTerm(each, latest) && isOfEarlierCluster(latest, each)) {
+        group = new RaftGroup<>();
+      }
+      group.add(new Claim<>(each, each.term(), each.last(), each.is(Activity.ELECTION)));
+    }
+    return group.leader().map(Claim::source).filter(claim -> !hasEnded(claim));
   }
 
   private boolean hasEnded(Activity claim) {
     return nodes.get(claim.node()).hasEndedAfter(claim)
         || hasSteppedDown(claim)
-        || hasSuccessor(claim)
         || hasHigherTerm(claim)
         || isMissedByCandidates(claim)
         || isSilent(claim);
@@ -136,17 +143,6 @@ final class RaftGroup {
   private boolean hasSteppedDown(Activity claim) {
     return own(claim)
         .anyMatch(each -> (each.follows() || each.isCandidacy()) && isLater(each, claim));
-  }
-
-  /** A later claim ends an earlier one for good, also if it has ended itself. */
-  private boolean hasSuccessor(Activity claim) {
-    return activities.stream()
-        .anyMatch(
-            each ->
-                each.claimsToLead()
-                    && (isLater(each, claim)
-                        || (each.is(Activity.ELECTION)
-                            && each.last() - claim.last() > CONCURRENT)));
   }
 
   private boolean hasHigherTerm(Activity claim) {

@@ -37,7 +37,7 @@ import java.util.function.BinaryOperator;
  * @param name see {@link NodeNames}
  * @param lastHeard the start of the node's newest span
  * @param hasStopped whether it announced a stop, and no later start
- * @param isLeader whether it leads a Raft group; see {@link RaftGroup}
+ * @param isLeader whether it leads a Raft group; see {@link GroupActivity}
  * @param roles such as {@code Raft leader, term 7}
  */
 public record NodeRoles(
@@ -68,7 +68,7 @@ public record NodeRoles(
     Map<NodeKey, NodeHistory> histories =
         scan.activities().stream()
             .collect(groupingBy(Activity::node, collectingAndThen(toList(), NodeHistory::new)));
-    Map<NodeKey, List<String>> leaders = leaders(RaftGroup.of(histories), scan.readFrom());
+    Map<NodeKey, List<String>> leaders = leaders(GroupActivity.of(histories), scan.readFrom());
     Map<MeshId, Activity> aggregations =
         scan.activities().stream()
             .filter(each -> each.is(AGGREGATION))
@@ -100,13 +100,13 @@ public record NodeRoles(
   }
 
   /** Ignores leadership from before {@code readFrom}: the span that ended it may be unread. */
-  private static Map<NodeKey, List<String>> leaders(List<RaftGroup> groups, long readFrom) {
+  private static Map<NodeKey, List<String>> leaders(List<GroupActivity> groups, long readFrom) {
     Map<MeshId, Long> counts =
         groups.stream()
             .filter(group -> !group.name().isEmpty())
-            .collect(groupingBy(RaftGroup::mesh, counting()));
+            .collect(groupingBy(GroupActivity::mesh, counting()));
     Map<NodeKey, List<String>> roles = new HashMap<>();
-    for (RaftGroup group : groups) {
+    for (GroupActivity group : groups) {
       boolean namesGroup = !group.name().isEmpty() && counts.get(group.mesh()) > 1;
       group
           .leader()
