@@ -139,7 +139,7 @@ final class ReplicationAgreementTest {
     List<String> expected = IntStream.of(brokers).mapToObj(ids::get).toList();
     assertThat(problems(Problem.Kind.STALLED)).flatMap(Problem::suspects).isEqualTo(expected);
     assertThat(openFindings("stalled-partitions"))
-        .map(each -> each.report().topic().subjects().get(0).text())
+        .map(each -> each.report().subjects().get(0).text())
         .containsExactlyInAnyOrderElementsOf(expected);
   }
 

@@ -62,8 +62,8 @@ final class ClockOffsets {
     long delay = Times.bounded(child.startEpochNanos()) - Times.bounded(parent.startEpochNanos());
     boolean isCall = parent.kind() == SpanKind.CLIENT && child.kind() == SpanKind.SERVER;
     // Other children may start long after their parents, and consumers long before.
-    boolean isTelling = isCall || (delay < MIN_OFFSET && child.durationNanos() < MIN_OFFSET);
-    if (parent.resource() != child.resource() && isTelling) {
+    boolean showsOffset = isCall || (delay < MIN_OFFSET && child.durationNanos() < MIN_OFFSET);
+    if (parent.resource() != child.resource() && showsOffset) {
       long ahead = delay < 0 ? delay : Math.max(0, delay - parent.durationNanos());
       add(parent.resource(), child.resource(), ahead);
       add(child.resource(), parent.resource(), -ahead);

@@ -105,11 +105,11 @@ public final class Diagnosis {
 
   /** Evaluates the rules, and returns the findings that have changed. */
   public List<Finding> evaluate(long now) {
-    if (nodes.awaited() > 0) {
+    if (nodes.nodesInGracePeriod() > 0) {
       log.suspendExpiry(now);
     }
     rules.evaluate(now);
-    return log.settle(now);
+    return log.flush(now);
   }
 
   /** Stops tracking a node and ends its findings. Returns false if the node is unknown. */
@@ -148,7 +148,7 @@ public final class Diagnosis {
       }
     }
     rules.countBlindSpots(now);
-    blindSpots.set(BlindSpot.Reason.INTERRUPTED, nodes.awaited());
+    blindSpots.set(BlindSpot.Reason.INTERRUPTED, nodes.nodesInGracePeriod());
     blindSpots.set(BlindSpot.Reason.STILL_LEARNING, learning);
     blindSpots.set(BlindSpot.Reason.WITHOUT_PEERS, withoutPeers);
     return new Coverage(nodesByMesh, rules.isForming(now), blindSpots.list(), rules.health(now));

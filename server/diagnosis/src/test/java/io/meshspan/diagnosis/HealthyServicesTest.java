@@ -78,7 +78,7 @@ final class HealthyServicesTest {
     shop.run(120, 160, 40);
     shop.run(160, 400, 0.5);
 
-    assertThat(scene.findings()).allMatch(each -> each.report().topic().isAbsence());
+    assertThat(scene.findings()).allMatch(each -> each.report().findingKey().isAbsence());
   }
 
   @Test
@@ -130,7 +130,7 @@ final class HealthyServicesTest {
           .add();
     }
 
-    assertThat(scene.findings()).allMatch(each -> each.report().topic().isAbsence());
+    assertThat(scene.findings()).allMatch(each -> each.report().findingKey().isAbsence());
   }
 
   /** By day an event comes at once; at night a poll waits for one, or until its timeout. */

@@ -3,7 +3,7 @@ package io.meshspan.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import java.io.IOException;
 import java.util.List;
@@ -22,7 +22,7 @@ final class RecordingsTest {
           "split-vote", Map.of("split-vote mesh", 13.8));
 
   private static void assertNamesItsFaults(String recording, List<Finding> findings, long start) {
-    List<Report> causes =
+    List<FindingReport> causes =
         findings.stream()
             .filter(each -> each.cause().isEmpty() && each.report().mesh().name().equals(recording))
             .map(Finding::report)
@@ -30,13 +30,13 @@ final class RecordingsTest {
     assertThat(causes)
         .map(RecordingsTest::name)
         .containsExactlyInAnyOrderElementsOf(FAULTS.get(recording).keySet());
-    for (Report each : causes) {
+    for (FindingReport each : causes) {
       double injected = FAULTS.get(recording).get(name(each));
       assertThat((each.since() - start) / 1e9).as(name(each)).isBetween(injected - 2, injected + 4);
     }
   }
 
-  private static String name(Report report) {
+  private static String name(FindingReport report) {
     return report.kind() + " " + report.subjects().get(0).text();
   }
 

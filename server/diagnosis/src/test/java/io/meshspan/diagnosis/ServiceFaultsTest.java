@@ -461,7 +461,7 @@ Caused by: java.net.ConnectException: Connection refused
     }
 
     assertThat(shop.scene.findings())
-        .filteredOn(each -> !each.report().topic().isAbsence())
+        .filteredOn(each -> !each.report().findingKey().isAbsence())
         .extracting(each -> each.report().confidence().text() + ": " + each.report().sentence())
         .containsExactly(
             "possible: 100 % of `POST /orders` on web end early, without their usual calls to Kafka orders, maps.example, payments and stock; before, 0 %.");

@@ -11,12 +11,10 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.Tag;
 
 @AnalyzeClasses(
     packages = "io.meshspan.query",
     importOptions = ImportOption.DoNotIncludeTests.class)
-@Tag("slow")
 final class ArchitectureTest {
   @ArchTest
   static final ArchRule queriesWorkOnAnyStore =

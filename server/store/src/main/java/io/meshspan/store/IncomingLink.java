@@ -2,6 +2,7 @@ package io.meshspan.store;
 
 import static java.util.Objects.requireNonNull;
 
+import io.meshspan.model.names.AttributeNames;
 import io.meshspan.store.model.Link;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
@@ -48,7 +49,7 @@ public record IncomingLink(
   public static IncomingLink of(Span span, Link link) {
     String nodeId =
         span.attributes().stream()
-            .filter(attribute -> attribute.key().equals("mesh.node.id"))
+            .filter(attribute -> attribute.key().equals(AttributeNames.MESH_NODE_ID))
             .map(attribute -> attribute.value().text())
             .findFirst()
             .orElse("");

@@ -7,13 +7,15 @@ import io.meshspan.codegen.TestRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RandomMutationTest {
-  private static final int ROUNDS = 3_000;
+  private static final int ROUNDS = Boolean.getBoolean("test.soak") ? 10_000 : 1_000;
   private static final String ODD = "{}[]:-#\"'&*!|>%@`\t\u0000\uD83D\uFFFE 0aZ\n";
 
   @Test
+  @Tag("rounds")
   void everyFileIsReadOrItsProblemsAreReported() {
     long seed = Long.getLong("test.seed", 20_261_127L);
     Random random = new Random(seed);

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingJson;
-import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.FindingReport;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -22,7 +22,7 @@ record Alert(Map<String, String> labels, String fingerprint, Finding finding) {
   static final String NAME = "MeshspanFinding";
 
   static Alert of(Finding finding) {
-    Report report = finding.report();
+    FindingReport report = finding.report();
     Map<String, String> labels = new LinkedHashMap<>();
     labels.put("alertname", NAME);
     labels.put("incident", Long.toString(finding.incident()));

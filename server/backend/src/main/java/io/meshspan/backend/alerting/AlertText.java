@@ -7,7 +7,7 @@ import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKind;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.Note;
-import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.store.node.MeshId;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -25,7 +25,7 @@ record AlertText(FindingKinds kinds, String page) {
 
   /** What is known now; the labels say what was known when the alert fired. */
   ObjectNode annotations(Finding finding) {
-    Report report = finding.report();
+    FindingReport report = finding.report();
     FindingKind kind = kinds.get(report.kind());
     ObjectNode json =
         JsonNodeFactory.instance
@@ -52,7 +52,7 @@ record AlertText(FindingKinds kinds, String page) {
   /** A message for a chat. */
   String message(Notification notification) {
     Finding finding = notification.group().headline();
-    Report report = finding.report();
+    FindingReport report = finding.report();
     String state =
         switch (notification.event()) {
           case BEGAN, CONTINUES -> "Firing";

@@ -3,9 +3,9 @@ package io.meshspan.backend.alerting;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.Note;
-import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.store.node.MeshId;
 import java.util.List;
 import java.util.OptionalLong;
@@ -22,19 +22,19 @@ public final class Findings {
   }
 
   static Finding silent(long id, String node, long since) {
-    Topic topic = Topic.of(MeshId.DEFAULT, "silent", new Subject.OfNode(node, true));
-    Report report =
-        new Report(topic, false, "Silent", since, Confidence.LIKELY, node + " is mute.", List.of());
+    FindingKey topic = FindingKey.of(MeshId.DEFAULT, "silent", new Subject.OfNode(node, true));
+    FindingReport report =
+        new FindingReport(topic, false, "Silent", since, Confidence.LIKELY, node + " is mute.", List.of());
     OptionalLong none = OptionalLong.empty();
     return new Finding(id, report, since + 1, none, id, none, List.of(), false);
   }
 
   /** An open finding about a database, with a note. */
   public static Finding slowDatabase(long id, Confidence confidence) {
-    Topic topic =
-        Topic.of(MeshId.DEFAULT, "slow-dependency", new Subject.OfDependency("MySQL " + id));
-    Report report =
-        new Report(
+    FindingKey topic =
+        FindingKey.of(MeshId.DEFAULT, "slow-dependency", new Subject.OfDependency("MySQL " + id));
+    FindingReport report =
+        new FindingReport(
             topic,
             false,
             "Slow dependency",
@@ -49,10 +49,10 @@ public final class Findings {
 
   /** The same finding, now known to be a crash. */
   public static Finding killed(Finding f) {
-    Report old = f.report();
-    Topic topic = new Topic(old.mesh(), "kill", old.subjects());
-    Report report =
-        new Report(topic, false, "Crashed", old.since(), Confidence.CERTAIN, "Dead.", List.of());
+    FindingReport old = f.report();
+    FindingKey topic = new FindingKey(old.mesh(), "kill", old.subjects());
+    FindingReport report =
+        new FindingReport(topic, false, "Crashed", old.since(), Confidence.CERTAIN, "Dead.", List.of());
     return new Finding(
         f.id(), report, f.foundAt(), f.until(), f.incident(), f.cause(), List.of(), false);
   }

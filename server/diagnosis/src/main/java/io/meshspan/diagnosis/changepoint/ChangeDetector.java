@@ -11,12 +11,12 @@ import java.util.List;
  * second as the onset, and compares the requests before and after it by a binomial likelihood
  * ratio.
  */
-public final class ChangeTest {
+public final class ChangeDetector {
   /**
    * The log-likelihood ratio that counts as a change. Chance exceeds it about once in a million
    * tests.
    */
-  public static final double ALARM = 12;
+  public static final double THRESHOLD = 12;
 
   private static final double SUSPICION = 2;
   private static final double NOTABLE = 4;
@@ -33,11 +33,11 @@ public final class ChangeTest {
   private static final double MOST = 0.9;
 
   /** Caps the sample size of the history, because normal behaviour drifts. */
-  private static final int MAX_PAST_VOTES = 1_000;
+  private static final int MAX_PAST_OBSERVATIONS = 1_000;
 
   private static final int RECOVERY_SECONDS = 15;
-  private static final int RECOVERY_VOTES = 6;
-  private static final long WITHOUT_VOTES = 5 * MINUTE;
+  private static final int RECOVERY_OBSERVATIONS = 6;
+  private static final long IDLE_TIMEOUT = 5 * MINUTE;
   private static final int MIN_EXTRA_REQUESTS = 20;
 
   /** The result of {@link #evaluate}. */
@@ -47,34 +47,34 @@ public final class ChangeTest {
     USUAL,
     CHANGED,
     /** The change has lasted so long that it becomes the baseline. Returned once. */
-    ADOPTED
+    NEW_NORMAL
   }
 
-  private final History history = new History();
-  private Window window; // null while idle
-  private Shift shift = Shift.NONE;
-  private long lastVoteAt = NEVER;
-  private int badVotesWhileChanged;
+  private final ObservationHistory history = new ObservationHistory();
+  private ObservationWindow window; // null while idle
+  private ChangePoint changePoint = ChangePoint.NONE;
+  private long lastObservedAt = NEVER;
+  private int badWhileChanged;
   private boolean isChanged;
   private boolean isOngoing;
   private boolean isNotable;
-  private boolean hasNewVotes;
+  private boolean hasNewObservations;
 
   /** Adds an observation directly to the history, even if it is bad. */
-  public void addToPast(Vote vote) {
-    lastVoteAt = Math.max(lastVoteAt, vote.end());
-    history.add(vote.end() / SECOND, 1, vote.weight(), vote.isBad() ? vote.weight() : 0);
+  public void addToHistory(Observation observation) {
+    lastObservedAt = Math.max(lastObservedAt, observation.end());
+    history.add(observation.end() / SECOND, 1, observation.weight(), observation.isBad() ? observation.weight() : 0);
   }
 
-  public void add(Vote vote) {
-    lastVoteAt = Math.max(lastVoteAt, vote.end());
-    hasNewVotes = true;
-    if (vote.isBad()) {
-      window = window == null ? new Window() : window;
-      badVotesWhileChanged++;
+  public void add(Observation observation) {
+    lastObservedAt = Math.max(lastObservedAt, observation.end());
+    hasNewObservations = true;
+    if (observation.isBad()) {
+      window = window == null ? new ObservationWindow() : window;
+      badWhileChanged++;
     }
-    if ((window == null || !window.add(vote)) && !isChanged) {
-      history.add(vote.end() / SECOND, 1, vote.weight(), 0);
+    if ((window == null || !window.add(observation)) && !isChanged) {
+      history.add(observation.end() / SECOND, 1, observation.weight(), 0);
     }
   }
 
@@ -87,7 +87,7 @@ public final class ChangeTest {
    * baselines.
    */
   public boolean isSuspicious() {
-    return isChanged || shift.evidence() >= SUSPICION;
+    return isChanged || changePoint.evidence() >= SUSPICION;
   }
 
   /**
@@ -107,8 +107,8 @@ public final class ChangeTest {
   }
 
   /** Returns the most likely change point, even if its evidence is weak. */
-  public Shift shift() {
-    return shift;
+  public ChangePoint changePoint() {
+    return changePoint;
   }
 
   /** Returns the share of bad requests in the history. */
@@ -120,23 +120,23 @@ public final class ChangeTest {
    * Counts the observations since a recent time. If none was bad, estimates them from the normal
    * rate.
    */
-  public Tally since(long time) {
-    Tally sum = window == null ? new Tally(0) : window.since(time);
-    if (window == null && lastVoteAt >= time) {
-      sum.votes = Math.max(1, history.rate * ((float) (lastVoteAt - time) / SECOND));
-      sum.weight = sum.votes;
+  public ObservationCounts since(long time) {
+    ObservationCounts sum = window == null ? new ObservationCounts(0) : window.since(time);
+    if (window == null && lastObservedAt >= time) {
+      sum.observations = Math.max(1, history.rate * ((float) (lastObservedAt - time) / SECOND));
+      sum.weight = sum.observations;
     }
     return sum;
   }
 
-  public State evaluate(Policy policy, long now) {
+  public State evaluate(ChangePolicy policy, long now) {
     if (window == null) {
       return State.IDLE;
     }
     window.slide(now, !isChanged, isChanged ? dropped -> {} : history::add);
-    boolean isDue = hasNewVotes;
-    hasNewVotes = false;
-    if (window.seconds.isEmpty() || (isChanged && now - lastVoteAt > WITHOUT_VOTES)) {
+    boolean isDue = hasNewObservations;
+    hasNewObservations = false;
+    if (window.seconds.isEmpty() || (isChanged && now - lastObservedAt > IDLE_TIMEOUT)) {
       return end(State.IDLE);
     }
     if (isDue && isChanged) {
@@ -150,60 +150,60 @@ public final class ChangeTest {
 
   private State end(State state) {
     window = null;
-    shift = Shift.NONE;
+    changePoint = ChangePoint.NONE;
     isChanged = false;
     isNotable = false;
     return state;
   }
 
-  private void findOnset(Policy policy) {
-    List<Tally> seconds = window.seconds;
-    double votesBefore = history.votes;
+  private void findOnset(ChangePolicy policy) {
+    List<ObservationCounts> seconds = window.seconds;
+    double observationsBefore = history.observations;
     double weightBefore = history.weight;
     double badBefore = history.badWeight;
     for (int i = 0; i < seconds.size(); i++) {
-      votesBefore += seconds.get(i).votes;
+      observationsBefore += seconds.get(i).observations;
       weightBefore += seconds.get(i).weight;
       badBefore += seconds.get(i).badWeight;
     }
     double allWeight = weightBefore;
     double allBad = badBefore;
-    shift = Shift.NONE;
+    changePoint = ChangePoint.NONE;
     isNotable = false;
     int onset = -1;
-    Tally after = new Tally(0);
+    ObservationCounts after = new ObservationCounts(0);
     for (int i = seconds.size() - 1; i >= 0; i--) {
-      Tally second = seconds.get(i);
+      ObservationCounts second = seconds.get(i);
       after.addSecond(second);
-      votesBefore -= second.votes;
+      observationsBefore -= second.observations;
       weightBefore -= second.weight;
       badBefore -= second.badWeight;
-      if (second.badVotes == 0 || votesBefore < 1) {
+      if (second.badObservations == 0 || observationsBefore < 1) {
         continue;
       }
       double usual =
           Math.max(Math.max(0, badBefore / weightBefore), after.expectedWeight / after.weight);
-      double ratio = ratio(policy, after, usual, votesBefore);
-      isNotable |= ratio >= NOTABLE && after.badVotes > 1;
+      double ratio = ratio(policy, after, usual, observationsBefore);
+      isNotable |= ratio >= NOTABLE && after.badObservations > 1;
       double evidence = ratio * weight(policy, after, usual);
-      if (evidence > shift.evidence()) {
+      if (evidence > changePoint.evidence()) {
         onset = i;
-        shift =
-            shiftOf(evidence, second, after, usual, allWeight - weightBefore, allBad - badBefore);
+        changePoint =
+            changePointOf(evidence, second, after, usual, allWeight - weightBefore, allBad - badBefore);
       }
     }
-    if (shift.evidence() >= ALARM && lasts(policy, onset)) {
+    if (changePoint.evidence() >= THRESHOLD && lasts(policy, onset)) {
       seconds.subList(0, onset).forEach(history::add);
       window.removeFirst(onset);
       isChanged = true;
       isOngoing = true;
-      badVotesWhileChanged = 0;
+      badWhileChanged = 0;
     }
   }
 
-  private Shift shiftOf(
-      double evidence, Tally onset, Tally after, double usual, double weight, double badWeight) {
-    double expected = history.rate * (double) Math.max(1, lastVoteAt / SECOND - onset.second + 1);
+  private ChangePoint changePointOf(
+      double evidence, ObservationCounts onset, ObservationCounts after, double usual, double weight, double badWeight) {
+    double expected = history.rate * (double) Math.max(1, lastObservedAt / SECOND - onset.second + 1);
     boolean hasGrown = history.rate > 0 && weight - expected >= MIN_EXTRA_REQUESTS;
     // Too few requests were expected to tell whether they are still good.
     boolean wasIdle = expected < 3;
@@ -212,23 +212,23 @@ public final class ChangeTest {
         hasGrown
             && weight >= 1.5 * expected
             && (wasIdle || (weight - badWeight) * weight >= expected * expected);
-    return new Shift(
+    return new ChangePoint(
         evidence,
         onset.firstBadStart,
         after.lastBadEnd,
         after.share(),
         usual,
-        after.badVotes,
+        after.badObservations,
         isMoreTraffic,
         hasGrown ? weight / expected : 1);
   }
 
-  private static double ratio(Policy policy, Tally after, double usualShare, double votesBefore) {
+  private static double ratio(ChangePolicy policy, ObservationCounts after, double usualShare, double observationsBefore) {
     double share = after.share();
-    double before = votesBefore + policy.priorVotes();
-    double usual = Math.max(usualShare * votesBefore / before, policy.minChance());
+    double before = observationsBefore + policy.priorObservations();
+    double usual = Math.max(usualShare * observationsBefore / before, policy.minChance());
     return share * (1 - usual) > policy.minOddsRatio() * usual * (1 - share)
-        ? Binomial.evidence(share, after.votes, usual, Math.min(before, MAX_PAST_VOTES))
+        ? Binomial.evidence(share, after.observations, usual, Math.min(before, MAX_PAST_OBSERVATIONS))
         : 0;
   }
 
@@ -236,7 +236,7 @@ public final class ChangeTest {
    * Returns the factor for the evidence. Bad requests are correlated, so a small share of them is
    * discounted.
    */
-  private static double weight(Policy policy, Tally after, double usualShare) {
+  private static double weight(ChangePolicy policy, ObservationCounts after, double usualShare) {
     if (after.share() < Math.max(policy.minShare(), usualShare + policy.minShare() / 2)) {
       return 0;
     }
@@ -248,11 +248,11 @@ public final class ChangeTest {
   }
 
   /** Returns true if the bad requests persist. One or two short stalls are not a change. */
-  private boolean lasts(Policy policy, int onset) {
-    List<Tally> seconds = window.seconds;
+  private boolean lasts(ChangePolicy policy, int onset) {
+    List<ObservationCounts> seconds = window.seconds;
     int badSeconds = 0;
     long lastBad = 0;
-    for (Tally second : seconds.subList(onset, seconds.size())) {
+    for (ObservationCounts second : seconds.subList(onset, seconds.size())) {
       if (second.share() >= lowShare(policy)) {
         badSeconds++;
         lastBad = second.second;
@@ -265,44 +265,44 @@ public final class ChangeTest {
    * Returns the share below which requests count as normal again. It lies between the normal share
    * and the changed one.
    */
-  private double lowShare(Policy policy) {
-    double usual = shift.usualShare();
+  private double lowShare(ChangePolicy policy) {
+    double usual = changePoint.usualShare();
     return usual
-        + Math.min(policy.minShare() / 2, (shift.share() - usual) / 2)
-        + usual * (shift.share() - usual);
+        + Math.min(policy.minShare() / 2, (changePoint.share() - usual) / 2)
+        + usual * (changePoint.share() - usual);
   }
 
-  private State follow(Policy policy, long now) {
-    double enough = Math.max(RECOVERY_VOTES, 5 / shift.share());
-    Tally latest = window.latest(RECOVERY_SECONDS, enough);
+  private State follow(ChangePolicy policy, long now) {
+    double enough = Math.max(RECOVERY_OBSERVATIONS, 5 / changePoint.share());
+    ObservationCounts latest = window.latest(RECOVERY_SECONDS, enough);
     if (latest.share() < lowShare(policy)) {
       return end(State.IDLE);
     }
-    if (now - shift.since() > policy.adoptAfter()) {
-      history.reset(latest.votes, latest.share());
-      return end(State.ADOPTED);
+    if (now - changePoint.since() > policy.newNormalAfter()) {
+      history.reset(latest.observations, latest.share());
+      return end(State.NEW_NORMAL);
     }
-    double halfway = (shift.usualShare() + shift.share()) / 2;
+    double halfway = (changePoint.usualShare() + changePoint.share()) / 2;
     isOngoing = window.latest(3, enough / 2).share() >= halfway;
-    Tally all = window.since(shift.since());
+    ObservationCounts all = window.since(changePoint.since());
     double evidence =
-        ratio(policy, all, shift.usualShare(), history.votes)
-            * weight(policy, all, shift.usualShare());
+        ratio(policy, all, changePoint.usualShare(), history.observations)
+            * weight(policy, all, changePoint.usualShare());
     // While the fault fades, keep reporting the figures of its peak.
     boolean isFading =
-        window.latest(3, enough / 2).share() < all.share() && all.share() < shift.share();
+        window.latest(3, enough / 2).share() < all.share() && all.share() < changePoint.share();
     boolean isStillBad = window.latest(3, 1).share() >= lowShare(policy);
-    shift =
-        new Shift(
-            Math.max(evidence, shift.evidence()),
-            shift.since(),
-            isStillBad ? all.lastBadEnd : shift.lastBad(),
-            isFading ? shift.share() : all.share(),
-            shift.usualShare(),
-            shift.badVotes() + (isStillBad ? badVotesWhileChanged : 0),
-            shift.isMoreTraffic() && !hasLostItsGoodRequests(),
-            shift.growth());
-    badVotesWhileChanged = 0;
+    changePoint =
+        new ChangePoint(
+            Math.max(evidence, changePoint.evidence()),
+            changePoint.since(),
+            isStillBad ? all.lastBadEnd : changePoint.lastBad(),
+            isFading ? changePoint.share() : all.share(),
+            changePoint.usualShare(),
+            changePoint.badObservations() + (isStillBad ? badWhileChanged : 0),
+            changePoint.isMoreTraffic() && !hasLostItsGoodRequests(),
+            changePoint.growth());
+    badWhileChanged = 0;
     return State.CHANGED;
   }
 
@@ -312,8 +312,8 @@ public final class ChangeTest {
   }
 
   /** Replaces the history with this many observations, of which {@code share} were bad. */
-  public void assumePast(float votes, double share) {
-    history.reset(votes, share);
+  public void resetHistory(float observations, double share) {
+    history.reset(observations, share);
   }
 
   /** Serializes the history. */

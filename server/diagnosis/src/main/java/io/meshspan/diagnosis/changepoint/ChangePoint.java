@@ -15,14 +15,14 @@ import static io.meshspan.diagnosis.support.Times.NEVER;
  *     still good
  * @param growth the request rate divided by the normal one; 1 if that is unknown
  */
-public record Shift(
+public record ChangePoint(
     double evidence,
     long since,
     long lastBad,
     double share,
     double usualShare,
-    long badVotes,
+    long badObservations,
     boolean isMoreTraffic,
     double growth) {
-  public static final Shift NONE = new Shift(0, NEVER, NEVER, 0, 0, 0, false, 1);
+  public static final ChangePoint NONE = new ChangePoint(0, NEVER, NEVER, 0, 0, 0, false, 1);
 }

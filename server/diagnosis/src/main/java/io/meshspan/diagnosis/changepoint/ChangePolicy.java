@@ -11,10 +11,10 @@ package io.meshspan.diagnosis.changepoint;
  *     their share
  * @param newNormalAfter nanoseconds after which a change becomes the baseline
  */
-public record Policy(
+public record ChangePolicy(
     double minShare,
     int minOddsRatio,
     double minChance,
-    int priorVotes,
+    int priorObservations,
     double minorityWeight,
-    long adoptAfter) {}
+    long newNormalAfter) {}

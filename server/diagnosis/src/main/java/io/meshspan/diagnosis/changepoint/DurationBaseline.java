@@ -10,7 +10,7 @@ import java.util.Arrays;
  * The normal durations of an operation: a decaying histogram with four buckets per power of two.
  * Durations are in nanoseconds.
  */
-public final class Baseline {
+public final class DurationBaseline {
   private static final int MIN_VALUES = 5;
 
   /** A baseline decays faster for this long, because its first values come from a cold process. */
@@ -124,8 +124,8 @@ public final class Baseline {
 
   private static int bucketOf(long duration) {
     long units = (Math.max(0, duration) >> UNIT_BITS) + 4;
-    int shift = Long.SIZE - Long.numberOfLeadingZeros(units) - 3;
-    return Math.min(MAX_BUCKET, 4 * shift + (int) (units >> shift) - 4);
+    int exponent = Long.SIZE - Long.numberOfLeadingZeros(units) - 3;
+    return Math.min(MAX_BUCKET, 4 * exponent + (int) (units >> exponent) - 4);
   }
 
   private static long lowerBound(int bucket) {

@@ -9,9 +9,9 @@ package io.meshspan.diagnosis.changepoint;
  * @param weight how many requests it represents; more than 1 if they are sampled
  * @param expected the normal share of bad requests of its operation; 0 if unknown
  */
-public record Vote(
+public record Observation(
     boolean isBad, boolean isExtreme, long start, long end, float weight, float expected) {
-  public Vote asExtreme() {
-    return new Vote(true, true, start, end, weight, expected);
+  public Observation asExtreme() {
+    return new Observation(true, true, start, end, weight, expected);
   }
 }

@@ -3,32 +3,32 @@ package io.meshspan.diagnosis.changepoint;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
 /** The counts and weights of the observations in an interval. Shares are computed from weights. */
-public final class Tally {
+public final class ObservationCounts {
   /**
    * A second counts as at most this many observations. Concurrent requests are not independent: one
    * garbage collection delays them all.
    */
-  private static final int MAX_VOTES_A_SECOND = 10;
+  private static final int MAX_PER_SECOND = 10;
 
   /** The epoch second; 0 if the counts cover several seconds. */
   final long second;
 
   long firstBadStart = Long.MAX_VALUE;
   long lastBadEnd = NEVER;
-  int badVotes;
-  float votes;
+  int badObservations;
+  float observations;
   float weight;
   float badWeight;
   float extremeWeight;
   float expectedWeight;
 
-  Tally(long second) {
+  ObservationCounts(long second) {
     this.second = second;
   }
 
   /** Returns the number of independent observations. */
-  public double votes() {
-    return votes;
+  public double observations() {
+    return observations;
   }
 
   /** Returns the share of bad requests; 0 if there are no requests. */
@@ -36,28 +36,28 @@ public final class Tally {
     return weight == 0 ? 0 : Math.min(1, badWeight / weight);
   }
 
-  void add(Vote vote) {
-    votes++;
-    weight += vote.weight();
-    expectedWeight += vote.weight() * vote.expected();
-    if (vote.isBad()) {
-      badVotes++;
-      badWeight += vote.weight();
-      extremeWeight += vote.isExtreme() ? vote.weight() : 0;
-      firstBadStart = Math.min(firstBadStart, vote.start());
-      lastBadEnd = Math.max(lastBadEnd, vote.end());
+  void add(Observation observation) {
+    observations++;
+    weight += observation.weight();
+    expectedWeight += observation.weight() * observation.expected();
+    if (observation.isBad()) {
+      badObservations++;
+      badWeight += observation.weight();
+      extremeWeight += observation.isExtreme() ? observation.weight() : 0;
+      firstBadStart = Math.min(firstBadStart, observation.start());
+      lastBadEnd = Math.max(lastBadEnd, observation.end());
     }
   }
 
   /** Adds the counts of one second, scaled down to the limit per second. */
-  void addSecond(Tally other) {
-    float scale = Math.min(1, MAX_VOTES_A_SECOND / other.votes);
-    votes += scale * other.votes;
+  void addSecond(ObservationCounts other) {
+    float scale = Math.min(1, MAX_PER_SECOND / other.observations);
+    observations += scale * other.observations;
     weight += scale * other.weight;
     badWeight += scale * other.badWeight;
     expectedWeight += scale * other.expectedWeight;
     extremeWeight += scale * other.extremeWeight;
-    badVotes += other.badVotes;
+    badObservations += other.badObservations;
     lastBadEnd = Math.max(lastBadEnd, other.lastBadEnd);
   }
 }

@@ -3,13 +3,13 @@ package io.meshspan.diagnosis.changepoint;
 import java.util.Arrays;
 
 /** The rate of requests and the share of bad ones before the current window. Old counts decay. */
-final class History {
+final class ObservationHistory {
   private static final double MILLION = 1e6;
   private static final int FADES_ABOVE = 2_000;
   private static final int FADES_EVERY_SECONDS = 600;
   private static final int RATE_OVER_SECONDS = 30;
 
-  float votes;
+  float observations;
   float weight;
   float badWeight;
 
@@ -20,8 +20,8 @@ final class History {
   private long periodStart;
   private long fadedAt;
 
-  void add(long second, float moreVotes, float moreWeight, float moreBadWeight) {
-    votes += moreVotes;
+  void add(long second, float moreObservations, float moreWeight, float moreBadWeight) {
+    observations += moreObservations;
     weight += moreWeight;
     badWeight += moreBadWeight;
     if (periodStart == 0) {
@@ -31,9 +31,9 @@ final class History {
       rate = weightOfPeriod / (second - periodStart);
       weightOfPeriod = 0;
       periodStart = second;
-      if (votes > FADES_ABOVE && second - fadedAt > FADES_EVERY_SECONDS) {
+      if (observations > FADES_ABOVE && second - fadedAt > FADES_EVERY_SECONDS) {
         fadedAt = second;
-        votes /= 2;
+        observations /= 2;
         weight /= 2;
         badWeight /= 2;
       }
@@ -41,14 +41,14 @@ final class History {
     weightOfPeriod += moreWeight;
   }
 
-  void add(Tally second) {
-    add(second.second, second.votes, second.weight, second.badWeight);
+  void add(ObservationCounts second) {
+    add(second.second, second.observations, second.weight, second.badWeight);
   }
 
-  void reset(float newVotes, double share) {
-    votes = newVotes;
-    weight = newVotes;
-    badWeight = (float) (share * newVotes);
+  void reset(float newObservations, double share) {
+    observations = newObservations;
+    weight = newObservations;
+    badWeight = (float) (share * newObservations);
   }
 
   double share() {
@@ -59,7 +59,7 @@ final class History {
    * Serializes the count, the share of bad requests and the rate. The last two are in millionths.
    */
   String save() {
-    return Math.round(votes)
+    return Math.round(observations)
         + " "
         + Math.round(MILLION * share())
         + " "
@@ -69,7 +69,7 @@ final class History {
   void restore(String text) {
     long[] numbers = Arrays.stream(text.split(" ", -1)).mapToLong(Long::parseLong).toArray();
     if (numbers.length != 3 || Arrays.stream(numbers).anyMatch(each -> each < 0)) {
-      throw new IllegalArgumentException("\"" + text + "\" is not votes, share and rate");
+      throw new IllegalArgumentException("\"" + text + "\" is not a count, a share and a rate");
     }
     reset((float) numbers[0], Math.min(1, (double) numbers[1] / MILLION));
     rate = (float) ((double) numbers[2] / MILLION);

@@ -7,35 +7,35 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** A sliding window of observations, by second. It opens with a bad observation. */
-final class Window {
+final class ObservationWindow {
   /** The length of the window. It is longer while it has too few observations. */
   private static final int SECONDS = 60;
 
-  private static final int MIN_VOTES = 20;
+  private static final int MIN_OBSERVATIONS = 20;
   private static final int MAX_SECONDS = 1_800;
 
   /** Oldest first. */
-  final List<Tally> seconds = new ArrayList<>();
+  final List<ObservationCounts> seconds = new ArrayList<>();
 
-  private float votes;
+  private float observations;
 
   /**
    * Adds an observation. Returns false, and ignores it, if it is good and older than the window.
    */
-  boolean add(Vote vote) {
-    long second = vote.end() / SECOND;
+  boolean add(Observation observation) {
+    long second = observation.end() / SECOND;
     int index = seconds.size();
     while (index > 0 && seconds.get(index - 1).second > second) {
       index--;
     }
-    if (index == 0 && !vote.isBad()) {
+    if (index == 0 && !observation.isBad()) {
       return false;
     }
     if (index == 0 || seconds.get(index - 1).second < second) {
-      seconds.add(index++, new Tally(second));
+      seconds.add(index++, new ObservationCounts(second));
     }
-    seconds.get(index - 1).add(vote);
-    votes++;
+    seconds.get(index - 1).add(observation);
+    observations++;
     return true;
   }
 
@@ -43,15 +43,15 @@ final class Window {
    * Removes expired seconds. If {@code trims} is set, also removes leading seconds without a bad
    * request.
    */
-  void slide(long now, boolean trims, Consumer<Tally> onRemoved) {
+  void slide(long now, boolean trims, Consumer<ObservationCounts> onRemoved) {
     int removed = 0;
-    for (Tally oldest : seconds) {
+    for (ObservationCounts oldest : seconds) {
       long age = now / SECOND - oldest.second;
-      boolean isOld = age > (votes - oldest.votes >= MIN_VOTES ? SECONDS : MAX_SECONDS);
-      if (!isOld && !(trims && oldest.badVotes == 0)) {
+      boolean isOld = age > (observations - oldest.observations >= MIN_OBSERVATIONS ? SECONDS : MAX_SECONDS);
+      if (!isOld && !(trims && oldest.badObservations == 0)) {
         break;
       }
-      votes -= oldest.votes;
+      observations -= oldest.observations;
       onRemoved.accept(oldest);
       removed++;
     }
@@ -59,12 +59,12 @@ final class Window {
   }
 
   void removeFirst(int count) {
-    seconds.subList(0, count).forEach(each -> votes -= each.votes);
+    seconds.subList(0, count).forEach(each -> observations -= each.observations);
     seconds.subList(0, count).clear();
   }
 
-  Tally since(long time) {
-    Tally sum = new Tally(0);
+  ObservationCounts since(long time) {
+    ObservationCounts sum = new ObservationCounts(0);
     for (int i = seconds.size() - 1; i >= 0 && seconds.get(i).second >= time / SECOND; i--) {
       sum.addSecond(seconds.get(i));
     }
@@ -72,10 +72,10 @@ final class Window {
   }
 
   /** Sums the latest seconds until both minimums are reached. */
-  Tally latest(int minSeconds, double minVotes) {
-    Tally sum = new Tally(0);
+  ObservationCounts latest(int minSeconds, double minObservations) {
+    ObservationCounts sum = new ObservationCounts(0);
     for (int i = seconds.size() - 1; i >= 0; i--) {
-      if (sum.votes >= minVotes && lastSecond() - seconds.get(i).second >= minSeconds) {
+      if (sum.observations >= minObservations && lastSecond() - seconds.get(i).second >= minSeconds) {
         break;
       }
       sum.addSecond(seconds.get(i));

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param isHop whether it is a message that crossed one link
  * @param isLinked whether the parent is in another trace
  */
-public record Child(
+public record ChildSpan(
     long parent,
     Node node,
     TraceId trace,

@@ -9,7 +9,7 @@ import io.meshspan.diagnosis.node.Node;
  * @param callerWaited the duration of the parent if it is a client span; else {@link #NO_CALL} or
  *     {@link #FAILED_CALL}
  */
-public record Contact(Node from, Child child, long offset, long callerWaited) {
+public record Contact(Node from, ChildSpan child, long offset, long callerWaited) {
   public static final long NO_CALL = -1;
   public static final long FAILED_CALL = -2;
 

@@ -22,11 +22,11 @@ public final class ContactFinder {
 
   private final RecentSpans recent;
   private final Consumer<Contact> listener;
-  private final Consumer<Child> onAnswer;
-  private final List<Child> arrived = new ArrayList<>();
+  private final Consumer<ChildSpan> onServerSpan;
+  private final List<ChildSpan> arrived = new ArrayList<>();
 
   /** Children whose parent has not arrived, grouped by evaluation, newest first. */
-  private final Deque<List<Child>> waiting = new ArrayDeque<>();
+  private final Deque<List<ChildSpan>> waiting = new ArrayDeque<>();
 
   private int tried;
   private int size;
@@ -38,8 +38,8 @@ public final class ContactFinder {
    * @param onServerSpan receives each server span whose parent is an untyped client span, also
    *     within one node
    */
-  public ContactFinder(RecentSpans recent, Consumer<Contact> listener, Consumer<Child> onAnswer) {
-    this.onAnswer = onAnswer;
+  public ContactFinder(RecentSpans recent, Consumer<Contact> listener, Consumer<ChildSpan> onServerSpan) {
+    this.onServerSpan = onServerSpan;
     this.recent = recent;
     this.listener = listener;
   }
@@ -60,7 +60,7 @@ public final class ContactFinder {
       return;
     }
     arrived.add(
-        new Child(
+        new ChildSpan(
             parent,
             node,
             span.traceId(),
@@ -92,7 +92,7 @@ public final class ContactFinder {
     tried = 0;
     int round = 0;
     size = 0;
-    for (List<Child> children : waiting) {
+    for (List<ChildSpan> children : waiting) {
       if (Integer.bitCount(round++) <= 1) {
         recent.prefetchParents(children);
         children.removeIf(this::join);
@@ -104,15 +104,15 @@ public final class ContactFinder {
     }
   }
 
-  private boolean join(Child child) {
+  private boolean join(ChildSpan child) {
     int slot = recent.find(child.parent());
     if (slot == RecentSpans.MISSING) {
       return false;
     }
-    boolean mayAnswer = child.kind() == SpanKind.SERVER && !child.isLinked();
-    long waited = mayAnswer ? recent.callerWaited(slot) : Contact.NO_CALL;
+    boolean isServerSpan = child.kind() == SpanKind.SERVER && !child.isLinked();
+    long waited = isServerSpan ? recent.callerWaited(slot) : Contact.NO_CALL;
     if (waited != Contact.NO_CALL) {
-      onAnswer.accept(child);
+      onServerSpan.accept(child);
     }
     Node from = recent.node(slot);
     if (!from.equals(child.node()) && !from.isRetired()) {

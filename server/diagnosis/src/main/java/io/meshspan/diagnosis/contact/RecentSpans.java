@@ -102,7 +102,7 @@ public final class RecentSpans {
   }
 
   /** Loads the slots of these children's parents, like {@link #prefetch}. */
-  void prefetchParents(List<Child> children) {
+  void prefetchParents(List<ChildSpan> children) {
     long sum = 0;
     for (int i = 0; i < children.size(); i++) {
       sum += fields[slotOf(children.get(i).parent()) * FIELDS + ID];

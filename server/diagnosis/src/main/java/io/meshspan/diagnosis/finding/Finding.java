@@ -16,7 +16,7 @@ import java.util.OptionalLong;
  */
 public record Finding(
     long id,
-    Report report,
+    FindingReport report,
     long foundAt,
     OptionalLong until,
     long incident,
@@ -31,7 +31,7 @@ public record Finding(
     return until.isEmpty();
   }
 
-  Finding reportedAs(Report newer) {
+  Finding reportedAs(FindingReport newer) {
     return new Finding(id, newer, foundAt, OptionalLong.empty(), incident, cause, changes, false);
   }
 

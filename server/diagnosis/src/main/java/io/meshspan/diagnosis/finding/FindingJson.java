@@ -25,7 +25,7 @@ public final class FindingJson {
   }
 
   public static ObjectNode write(Finding finding) {
-    Report report = finding.report();
+    FindingReport report = finding.report();
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("id", finding.id()).put("kind", report.kind());
     report.subjectTexts().forEach(json.putArray("subjects")::add);
@@ -92,15 +92,15 @@ public final class FindingJson {
   }
 
   /** Findings that older versions stored have no mesh, title or evidence. */
-  private static Report report(JsonNode json) {
+  private static FindingReport report(JsonNode json) {
     String kind = json.required("kind").asText();
     List<Subject> subjects = SubjectJson.ofFinding(json);
     if (subjects.isEmpty()) {
       throw new IllegalArgumentException("a finding needs a subject");
     }
     String confidence = json.required("confidence").asText();
-    return new Report(
-        new Topic(new MeshId(json.path("mesh").asText(MeshId.DEFAULT.name())), kind, subjects),
+    return new FindingReport(
+        new FindingKey(new MeshId(json.path("mesh").asText(MeshId.DEFAULT.name())), kind, subjects),
         !json.required("subjects").path(0).asText().equals(subjects.get(0).text()),
         json.path("title").asText(kind),
         nanos(json.required("since")),

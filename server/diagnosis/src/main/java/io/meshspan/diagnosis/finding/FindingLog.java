@@ -4,6 +4,7 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.model.names.KindNames;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,8 +40,8 @@ public final class FindingLog {
   private final Runnable onDropped;
   private final RecentChanges changes = new RecentChanges();
   private final Map<Long, Finding> all = new LinkedHashMap<>();
-  private final Map<Topic, Open> open = new HashMap<>();
-  private final Map<Topic, Long> latestIds = new HashMap<>();
+  private final Map<FindingKey, Open> open = new HashMap<>();
+  private final Map<FindingKey, Long> latestIds = new HashMap<>();
   private final Set<Long> updated = new LinkedHashSet<>();
   private final List<Finding> withdrawn = new ArrayList<>();
 
@@ -78,13 +79,13 @@ public final class FindingLog {
   }
 
   /**
-   * Merges in the findings of another backend; see {@link Adoption}.
+   * Merges in the findings of another backend; see {@link FindingMerger}.
    *
    * @param evaluatedAt when that backend last evaluated its rules
    */
   public void adopt(List<Finding> published, long evaluatedAt, long now) {
-    Adoption adoption = new Adoption(published, findings(), evaluatedAt);
-    Map<Topic, Open> confirmed = Map.copyOf(open);
+    FindingMerger merger = new FindingMerger(published, findings(), evaluatedAt);
+    Map<FindingKey, Open> confirmed = Map.copyOf(open);
     all.clear();
     open.clear();
     latestIds.clear();
@@ -92,14 +93,14 @@ public final class FindingLog {
     withdrawn.clear();
     ownSince.clear();
     lastId = 0;
-    restore(adoption.findings(), Math.min(evaluatedAt, now), now);
+    restore(merger.findings(), Math.min(evaluatedAt, now), now);
     open.replaceAll(
         (key, restored) -> {
           Open own = confirmed.get(key);
           return own == null ? restored : new Open(restored.id(), own.lastSeen(), own.expiresAt());
         });
-    ownSince.putAll(adoption.ownSince());
-    updated.addAll(adoption.addedIds());
+    ownSince.putAll(merger.ownSince());
+    updated.addAll(merger.addedIds());
   }
 
   private boolean beganAt(Finding finding, long since) {
@@ -111,8 +112,8 @@ public final class FindingLog {
     suspendedAt = now;
   }
 
-  private static Topic keyOf(Finding finding) {
-    return finding.report().topic().stable();
+  private static FindingKey keyOf(Finding finding) {
+    return finding.report().findingKey().stable();
   }
 
   /**
@@ -121,8 +122,8 @@ public final class FindingLog {
    * @param lastSeen when the fault was last seen; the finding's end if it expires
    * @param keepFor how long it stays open without another report
    */
-  public void report(Report report, long lastSeen, long keepFor, long now) {
-    Topic key = report.topic().stable();
+  public void report(FindingReport report, long lastSeen, long keepFor, long now) {
+    FindingKey key = report.findingKey().stable();
     Open known = open.get(key);
     if (known == null && open.size() >= MAX_OPEN) {
       onDropped.run();
@@ -139,27 +140,27 @@ public final class FindingLog {
    * after this fault began. An absence is reopened only by a report with the same start, because
    * the node did come back.
    */
-  private Optional<Finding> continued(Report report, long lastSeen) {
-    return latest(report.topic())
+  private Optional<Finding> continued(FindingReport report, long lastSeen) {
+    return latest(report.findingKey())
         .filter(
             each ->
-                report.topic().isAbsence()
+                report.findingKey().isAbsence()
                     ? beganAt(each, report.since())
                     : each.until().orElse(0) > Math.max(report.since(), lastSeen - EXPIRY));
   }
 
-  private Optional<Finding> latest(Topic topic) {
-    return Optional.ofNullable(latestIds.get(topic.stable())).map(all::get);
+  private Optional<Finding> latest(FindingKey findingKey) {
+    return Optional.ofNullable(latestIds.get(findingKey.stable())).map(all::get);
   }
 
-  private long add(Report report, long now) {
+  private long add(FindingReport report, long now) {
     long id = ++lastId;
     long incident =
-        latest(report.topic())
+        latest(report.findingKey())
             .filter(earlier -> isSameFault(earlier, report))
             .map(Finding::incident)
             .orElse(id);
-    latestIds.put(report.topic().stable(), id);
+    latestIds.put(report.findingKey().stable(), id);
     OptionalLong none = OptionalLong.empty();
     put(new Finding(id, report, now, none, incident, none, changes.before(report), false));
     if (all.size() > MAX_FINDINGS) {
@@ -168,15 +169,15 @@ public final class FindingLog {
     return id;
   }
 
-  private static boolean isSameFault(Finding earlier, Report report) {
-    boolean isCrashLoop = earlier.report().kind().equals("kill") && !report.kind().equals("pause");
+  private static boolean isSameFault(Finding earlier, FindingReport report) {
+    boolean isCrashLoop = earlier.report().kind().equals(KindNames.KILL) && !report.kind().equals(KindNames.PAUSE);
     return earlier.cause().isEmpty()
         && earlier.until().orElse(0) > report.since() - (isCrashLoop ? CRASH_LOOP : MINUTE);
   }
 
-  private long update(Finding finding, Report report) {
-    Report old = finding.report();
-    Report merged = report.after(old);
+  private long update(Finding finding, FindingReport report) {
+    FindingReport old = finding.report();
+    FindingReport merged = report.after(old);
     all.put(finding.id(), finding.reportedAs(merged));
     if (!finding.isOpen()
         || !old.kind().equals(merged.kind())
@@ -198,8 +199,8 @@ public final class FindingLog {
   }
 
   /** Ends a finding, if it is open. */
-  public void end(Topic topic, long at) {
-    Open ended = open.remove(topic.stable());
+  public void end(FindingKey findingKey, long at) {
+    Open ended = open.remove(findingKey.stable());
     if (ended != null) {
       put(all.get(ended.id()).endedAt(at));
     }
@@ -209,35 +210,35 @@ public final class FindingLog {
    * Ends a finding, if it is open, at the time at which its fault was last seen. While expiry is
    * suspended, that happens later, unless it is reported again.
    */
-  public void expire(Topic topic) {
-    Open known = open.get(topic.stable());
+  public void expire(FindingKey findingKey) {
+    Open known = open.get(findingKey.stable());
     if (known == null) {
       return;
     }
     // An absence expires because spans arrive. Other findings expire because none do.
-    if (suspendedAt == NEVER || topic.isAbsence()) {
-      end(topic, known.lastSeen());
+    if (suspendedAt == NEVER || findingKey.isAbsence()) {
+      end(findingKey, known.lastSeen());
     } else {
-      open.put(topic.stable(), new Open(known.id(), known.lastSeen(), NEVER));
+      open.put(findingKey.stable(), new Open(known.id(), known.lastSeen(), NEVER));
     }
   }
 
   /** Extends a finding's expiry, if it is open. */
-  public void keep(Topic topic, long now) {
-    open.computeIfPresent(topic.stable(), (key, old) -> new Open(old.id(), now, now + EXPIRY));
+  public void keep(FindingKey findingKey, long now) {
+    open.computeIfPresent(findingKey.stable(), (key, old) -> new Open(old.id(), now, now + EXPIRY));
   }
 
   /**
    * Removes the finding that began at this time, if any. Its consequences become incidents of their
    * own.
    */
-  public void withdraw(Topic topic, long since) {
-    Optional<Finding> found = latest(topic).filter(each -> beganAt(each, since));
+  public void withdraw(FindingKey findingKey, long since) {
+    Optional<Finding> found = latest(findingKey).filter(each -> beganAt(each, since));
     if (found.isEmpty()) {
       return;
     }
     long id = found.get().id();
-    open.remove(topic.stable());
+    open.remove(findingKey.stable());
     remove(found.get());
     withdrawn.add(found.get().withdrawn());
     for (Finding each : consequencesOf(id)) {
@@ -245,32 +246,32 @@ public final class FindingLog {
     }
   }
 
-  public boolean isOpen(Topic topic) {
-    return open.containsKey(topic.stable());
+  public boolean isOpen(FindingKey findingKey) {
+    return open.containsKey(findingKey.stable());
   }
 
   /** The open findings. */
-  public Stream<Report> open() {
+  public Stream<FindingReport> open() {
     return open.values().stream().map(each -> all.get(each.id()).report());
   }
 
   /** Returns the open finding with this key. */
-  public Optional<Report> find(Topic topic) {
-    return findOpen(topic).map(Finding::report);
+  public Optional<FindingReport> find(FindingKey findingKey) {
+    return findOpen(findingKey).map(Finding::report);
   }
 
   /** Returns the latest finding with this key, open or ended. */
-  public Optional<Report> findLatest(Topic topic) {
-    return latest(topic).map(Finding::report);
+  public Optional<FindingReport> findLatest(FindingKey findingKey) {
+    return latest(findingKey).map(Finding::report);
   }
 
-  private Optional<Finding> findOpen(Topic topic) {
-    return Optional.ofNullable(open.get(topic.stable())).map(each -> all.get(each.id()));
+  private Optional<Finding> findOpen(FindingKey findingKey) {
+    return Optional.ofNullable(open.get(findingKey.stable())).map(each -> all.get(each.id()));
   }
 
   /** Replaces the notes of a finding, if it is open. */
-  public void annotate(Topic topic, List<Note> notes) {
-    findOpen(topic)
+  public void annotate(FindingKey findingKey, List<Note> notes) {
+    findOpen(findingKey)
         .ifPresent(each -> all.put(each.id(), each.reportedAs(each.report().with(notes))));
   }
 
@@ -278,13 +279,13 @@ public final class FindingLog {
    * Makes an open finding a consequence of the latest finding with another key. If it was that
    * finding's cause, the link is reversed.
    */
-  public void explain(Topic effectTopic, Topic causeTopic) {
-    Finding effect = findOpen(effectTopic).orElse(null);
-    Finding cause = latest(causeTopic).orElse(null);
+  public void explain(FindingKey effectKey, FindingKey causeKey) {
+    Finding effect = findOpen(effectKey).orElse(null);
+    Finding cause = latest(causeKey).orElse(null);
     if (effect == null
         || cause == null
         || effect.id() == cause.id()
-        || !effectTopic.mesh().equals(causeTopic.mesh())
+        || !effectKey.mesh().equals(causeKey.mesh())
         || effect.cause().equals(OptionalLong.of(cause.id()))) {
       return;
     }
@@ -305,7 +306,7 @@ public final class FindingLog {
    *
    * @param reach how long after the change such findings may begin
    */
-  public void changed(Change change, long reach, Predicate<Topic> mayCause) {
+  public void changed(Change change, long reach, Predicate<FindingKey> mayCause) {
     changes.add(change, reach, mayCause);
   }
 
@@ -315,11 +316,11 @@ public final class FindingLog {
    * @return the findings that began, ended or were withdrawn, or got another kind, confidence or
    *     incident
    */
-  public List<Finding> settle(long now) {
+  public List<Finding> flush(long now) {
     if (suspendedAt != NEVER && Math.abs(now - suspendedAt) > EXPIRY) {
       suspendedAt = NEVER; // the rules have had time to report again
     }
-    for (Map.Entry<Topic, Open> each : List.copyOf(open.entrySet())) {
+    for (Map.Entry<FindingKey, Open> each : List.copyOf(open.entrySet())) {
       if (suspendedAt == NEVER && each.getValue().expiresAt() < now) {
         expire(each.getKey());
       }

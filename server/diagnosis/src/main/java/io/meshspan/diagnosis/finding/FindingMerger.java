@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * may end one. Other local findings get new ids. They are dropped if they have ended and the other
  * backend had time to find them.
  */
-final class Adoption {
+final class FindingMerger {
   /** Two backends see a fault begin and end within this time of each other. */
   private static final long TOLERANCE = 2 * SECOND;
 
@@ -35,14 +35,14 @@ final class Adoption {
   /**
    * @param evaluatedAt when the other backend last evaluated its rules
    */
-  Adoption(List<Finding> published, List<Finding> own, long evaluatedAt) {
+  FindingMerger(List<Finding> published, List<Finding> own, long evaluatedAt) {
     published.forEach(each -> merged.put(each.id(), each));
-    Map<Topic, List<Finding>> byTopic =
-        published.stream().collect(Collectors.groupingBy(Adoption::topicOf));
+    Map<FindingKey, List<Finding>> byKey =
+        published.stream().collect(Collectors.groupingBy(FindingMerger::keyOf));
     long lastId = published.stream().mapToLong(Finding::id).max().orElse(0);
     List<Finding> added = new ArrayList<>();
     for (Finding each : own) {
-      Optional<Finding> same = sameFault(each, byTopic.getOrDefault(topicOf(each), List.of()));
+      Optional<Finding> same = sameFault(each, byKey.getOrDefault(keyOf(each), List.of()));
       if (same.isPresent()) {
         match(each, same.get());
       } else if (each.isOpen() || each.foundAt() > evaluatedAt - TOLERANCE) {
@@ -59,12 +59,12 @@ final class Adoption {
     added.forEach(each -> add(each, incidents));
   }
 
-  private static Topic topicOf(Finding finding) {
-    return finding.report().topic().stable();
+  private static FindingKey keyOf(Finding finding) {
+    return finding.report().findingKey().stable();
   }
 
-  private static Optional<Finding> sameFault(Finding own, List<Finding> ofItsTopic) {
-    return ofItsTopic.stream()
+  private static Optional<Finding> sameFault(Finding own, List<Finding> withSameKey) {
+    return withSameKey.stream()
         .filter(each -> !endsBefore(each, own) && !endsBefore(own, each))
         .max(Comparator.comparingLong(Finding::id));
   }

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  * @param title the title of its kind
  * @param sentence contains no time of day, which would depend on the reader's time zone
  */
-public record Report(
-    Topic topic,
+public record FindingReport(
+    FindingKey findingKey,
     boolean namesMesh,
     String title,
     long since,
@@ -28,7 +28,7 @@ public record Report(
   private static final int MAX_SENTENCE = 500;
   private static final int MAX_EVIDENCE = 5;
 
-  public Report {
+  public FindingReport {
     sentence = Texts.shortened(sentence, MAX_SENTENCE);
     Map<TraceId, SpanRef> byTrace = new LinkedHashMap<>();
     evidence.forEach(each -> byTrace.putIfAbsent(each.trace(), each));
@@ -37,31 +37,31 @@ public record Report(
   }
 
   /** Creates a report without notes. */
-  public Report(
-      Topic topic,
+  public FindingReport(
+      FindingKey findingKey,
       boolean namesMesh,
       String title,
       long since,
       Confidence confidence,
       String sentence,
       List<SpanRef> evidence) {
-    this(topic, namesMesh, title, since, confidence, sentence, evidence, List.of());
+    this(findingKey, namesMesh, title, since, confidence, sentence, evidence, List.of());
   }
 
-  Report with(List<Note> otherNotes) {
-    return new Report(topic, namesMesh, title, since, confidence, sentence, evidence, otherNotes);
+  FindingReport with(List<Note> otherNotes) {
+    return new FindingReport(findingKey, namesMesh, title, since, confidence, sentence, evidence, otherNotes);
   }
 
   public String kind() {
-    return topic.kind();
+    return findingKey.kind();
   }
 
   public MeshId mesh() {
-    return topic.mesh();
+    return findingKey.mesh();
   }
 
   public List<Subject> subjects() {
-    return topic.subjects();
+    return findingKey.subjects();
   }
 
   /** For example {@code node-2}, or {@code node-2@eu} if there are several meshes. */
@@ -77,9 +77,9 @@ public record Report(
   }
 
   /** Merges this report with the previous one of the same finding. */
-  Report after(Report old) {
-    return new Report(
-        topic,
+  FindingReport after(FindingReport old) {
+    return new FindingReport(
+        findingKey,
         old.namesMesh,
         title,
         old.since,

@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.finding;
 
+import io.meshspan.model.names.KindNames;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
@@ -28,22 +29,22 @@ final class Incidents {
   }
 
   private boolean explains(Finding cause, Finding effect) {
-    Report first = cause.report();
-    Report second = effect.report();
+    FindingReport first = cause.report();
+    FindingReport second = effect.report();
     return second.since() >= first.since() - LEAD
         && kinds.get(first.kind()).explains().contains(second.kind())
         && second.since() - kinds.get(second.kind()).lagNanos() <= endOf.applyAsLong(cause)
         && (first.kind().equals(second.kind())
             ? isAboutFunction(first) && !isAboutFunction(second)
-            : first.topic().overlaps(second.topic()) || changesRoutes(first, second));
+            : first.findingKey().overlaps(second.findingKey()) || changesRoutes(first, second));
   }
 
   /** A partition also disturbs routing on its larger side, whose nodes are not its subjects. */
-  private static boolean changesRoutes(Report first, Report second) {
-    return first.kind().equals("partition") && second.kind().equals("routing-loop");
+  private static boolean changesRoutes(FindingReport first, FindingReport second) {
+    return first.kind().equals(KindNames.PARTITION) && second.kind().equals(KindNames.ROUTING_LOOP);
   }
 
-  private static boolean isAboutFunction(Report report) {
+  private static boolean isAboutFunction(FindingReport report) {
     return report.subjects().stream().anyMatch(Subject.OfFunction.class::isInstance);
   }
 

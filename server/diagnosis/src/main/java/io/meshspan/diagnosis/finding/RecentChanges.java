@@ -12,9 +12,9 @@ final class RecentChanges {
 
   private final Deque<Entry> entries = new ArrayDeque<>();
 
-  private record Entry(long at, long reach, Change change, Predicate<Topic> mayCause) {}
+  private record Entry(long at, long reach, Change change, Predicate<FindingKey> mayCause) {}
 
-  void add(Change change, long reach, Predicate<Topic> mayCause) {
+  void add(Change change, long reach, Predicate<FindingKey> mayCause) {
     entries.addLast(new Entry(change.at(), reach, change, mayCause));
     if (entries.size() > MAX_CHANGES) {
       entries.removeFirst();
@@ -22,11 +22,11 @@ final class RecentChanges {
   }
 
   /** Returns up to three changes that may have caused a finding, newest first. */
-  List<Change> before(Report report) {
+  List<Change> before(FindingReport report) {
     return entries.stream()
         .filter(each -> each.at() < report.since())
         .filter(each -> each.at() > report.since() - each.reach())
-        .filter(each -> each.mayCause().test(report.topic()))
+        .filter(each -> each.mayCause().test(report.findingKey()))
         .map(Entry::change)
         .sorted(Comparator.comparingLong(Change::at).reversed())
         .limit(3)

@@ -11,7 +11,7 @@ import java.util.Map;
  * Decides whether a node is overdue, unreachable or missing. {@link Lifecycle} turns that into
  * states.
  */
-final class AbsenceSigns {
+final class AbsenceDetector {
   /** A replica's share of the work varies more than a member's. */
   private static final long MIN_REPLICA_SILENCE = 15 * SECOND;
 
@@ -41,13 +41,13 @@ final class AbsenceSigns {
 
   /** Returns the earliest time at which a node is overdue, unless a peer fails to reach it. */
   static long overdueAt(Node node) {
-    Activity activity = node.activity();
+    NodeActivity activity = node.activity();
     return activity.lastSeenAt()
         + (activity.hasBaseline() ? activity.silenceLimit(true) : BATCH_DELAY);
   }
 
   boolean isOverdue(Node node, long now) {
-    if (node.activity().isAwaited(now)) {
+    if (node.activity().isInGracePeriod(now)) {
       return false;
     }
     return node.activity().lastSeenAt() + silence(node, now) > overdueAt(node)
@@ -56,12 +56,12 @@ final class AbsenceSigns {
 
   /** Whether others have tried to reach the node since its last span, and failed. */
   boolean isUnreachable(Node node, long now) {
-    if (!node.speaksProtocol()) {
+    if (!node.hasTypedSpans()) {
       return silence(node, now) > MIN_REPLICA_SILENCE
           && node.unansweredCall(now).isPresent()
           && wouldHaveServed(node);
     }
-    Collection<Failure> failures = failuresOf(node);
+    Collection<ContactFailure> failures = failuresOf(node);
     if (failures.isEmpty()) {
       return false;
     }
@@ -72,7 +72,7 @@ final class AbsenceSigns {
       return false;
     }
     return node.activity().hasBaseline()
-        ? countPeersGoingOn(node, node.activity().silenceLimit(true)).goingOn() > 0
+        ? countActivePeers(node, node.activity().silenceLimit(true)).active() > 0
         : failures.stream().anyMatch(each -> now - each.at() > BATCH_DELAY);
   }
 
@@ -81,11 +81,11 @@ final class AbsenceSigns {
    * lose each other each report it once. Such mutual reports are ignored, or the node that reported
    * first would look dead.
    */
-  private static Collection<Failure> failuresOf(Node node) {
+  private static Collection<ContactFailure> failuresOf(Node node) {
     return node.failuresSinceSeen().entrySet().stream()
         .filter(
             each -> {
-              Failure converse = each.getKey().failures().get(node);
+              ContactFailure converse = each.getKey().failures().get(node);
               return node.activity().hasBaseline()
                   || converse == null
                   || converse.at() < each.getValue().at() - MUTUAL;
@@ -103,25 +103,25 @@ final class AbsenceSigns {
     return failuresOf(node).stream()
         .anyMatch(
             each ->
-                each.isVerdict()
+                each.isFromFailureDetector()
                     && now - Math.max(each.at(), skippedAt)
                         > (node.activity().hasBaseline() ? wait : BATCH_DELAY));
   }
 
   /** Returns true if the node should have sent spans by now, going by its past and by its peers. */
-  boolean isMissed(Node node, long now) {
+  boolean isMissing(Node node, long now) {
     long limit = node.activity().silenceLimit(false);
     if (!node.activity().hasBaseline() || silence(node, now) <= limit || isStarting(node, now)) {
       return false;
     }
-    if (!node.isNamed() && !node.speaksProtocol()) {
+    if (!node.isNamed() && !node.hasTypedSpans()) {
       long least =
           node.isMember() && node.service().isInLargeCluster() ? POD_RESTART : MIN_REPLICA_SILENCE;
       return silence(node, now) > least && wouldHaveServed(node);
     }
     // If the peers are silent too, the cluster is idle or all spans are delayed.
-    Peers peers = countPeersGoingOn(node, limit);
-    return peers.goingOn() > 0 && 2 * peers.goingOn() >= peers.all();
+    Peers peers = countActivePeers(node, limit);
+    return peers.active() > 0 && 2 * peers.active() >= peers.all();
   }
 
   private static boolean wouldHaveServed(Node node) {
@@ -130,26 +130,26 @@ final class AbsenceSigns {
 
   private static boolean isStarting(Node node, long now) {
     long lastSeenAt = node.activity().lastSeenAt();
-    return lastSeenAt - node.startedAt() < Lifecycle.SETTLING
+    return lastSeenAt - node.startedAt() < Lifecycle.STARTUP
         && now - lastSeenAt < Lifecycle.START_OR_STOP;
   }
 
-  private record Peers(int all, int goingOn) {}
+  private record Peers(int all, int active) {}
 
-  private static Peers countPeersGoingOn(Node node, long limit) {
+  private static Peers countActivePeers(Node node, long limit) {
     long lastSeenAt = node.activity().lastSeenAt();
     int all = 0;
-    int goingOn = 0;
-    for (Node peer : node.somePeers()) {
-      Activity its = peer.activity();
+    int active = 0;
+    for (Node peer : node.sampleOfPeers()) {
+      NodeActivity its = peer.activity();
       if (peer.isUp()
           && its.firstSeenAt() <= lastSeenAt
           && its.lastSeenAt() > lastSeenAt - its.silenceLimit(false)) {
         all++;
         // Two thirds of the limit are enough, because the peer's spans arrive in batches.
-        goingOn += its.lastSeenAt() - Math.max(lastSeenAt, its.resumedAt()) > limit * 2 / 3 ? 1 : 0;
+        active += its.lastSeenAt() - Math.max(lastSeenAt, its.resumedAt()) > limit * 2 / 3 ? 1 : 0;
       }
     }
-    return new Peers(all, goingOn);
+    return new Peers(all, active);
   }
 }

@@ -7,7 +7,7 @@ import io.meshspan.diagnosis.finding.SpanRef;
  *
  * @param isFromFailureDetector whether a failure detector has declared the node lost
  */
-public record Failure(long at, Cause cause, boolean isVerdict, SpanRef span) {
+public record ContactFailure(long at, Cause cause, boolean isFromFailureDetector, SpanRef span) {
   /** How the attempt failed. */
   public enum Cause {
     /** The connection was closed or refused, as when a process has ended. */

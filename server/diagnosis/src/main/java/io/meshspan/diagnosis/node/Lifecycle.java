@@ -25,7 +25,7 @@ import java.util.Optional;
  */
 final class Lifecycle {
   /** A node needs this long to join after a start. */
-  static final long SETTLING = 15 * SECOND;
+  static final long STARTUP = 15 * SECOND;
 
   /** Starting or stopping a process may take this long. */
   static final long START_OR_STOP = 45 * SECOND;
@@ -34,12 +34,12 @@ final class Lifecycle {
    * A missing replica counts as scaled down after this time. Its work has moved, or an alert has
    * fired.
    */
-  private static final long REPLICA_IS_MISSED = 5 * MINUTE;
+  private static final long REPLICA_TIMEOUT = 5 * MINUTE;
 
   /** How long a node without spans is remembered. Replicas come and go; members are kept longer. */
-  private static final long REPLICA_IS_KEPT = 15 * MINUTE;
+  private static final long REPLICA_RETENTION = 15 * MINUTE;
 
-  private static final long MEMBER_IS_KEPT = 24 * 60 * MINUTE;
+  private static final long MEMBER_RETENTION = 24 * 60 * MINUTE;
 
   private final Node node;
   private NodeState state = NodeState.STARTING;
@@ -87,8 +87,8 @@ final class Lifecycle {
     enter(NodeState.SUSPECTED);
   }
 
-  void update(AbsenceSigns signs, long now) {
-    NodeState next = next(signs, now);
+  void update(AbsenceDetector absences, long now) {
+    NodeState next = next(absences, now);
     if (next != state) {
       stoppedAt = NEVER;
       enter(next);
@@ -104,14 +104,14 @@ final class Lifecycle {
     seenAtEntry = node.activity().lastSeenAt();
   }
 
-  private NodeState next(AbsenceSigns signs, long now) {
+  private NodeState next(AbsenceDetector absences, long now) {
     long lastSeenAt = node.activity().lastSeenAt();
     boolean isBack = lastSeenAt > seenAtEntry;
     return switch (state) {
-      case STARTING -> whileQuiet(signs, now).orElse(isYoung(now) ? state : NodeState.RUNNING);
-      case RUNNING -> whileQuiet(signs, now).orElse(state);
-      case IDLE -> isBack ? NodeState.RUNNING : whileQuiet(signs, now).orElse(state);
-      case SUSPECTED, DOWN -> isBack ? NodeState.RUNNING : whileMissing(signs, now);
+      case STARTING -> whileQuiet(absences, now).orElse(isYoung(now) ? state : NodeState.RUNNING);
+      case RUNNING -> whileQuiet(absences, now).orElse(state);
+      case IDLE -> isBack ? NodeState.RUNNING : whileQuiet(absences, now).orElse(state);
+      case SUSPECTED, DOWN -> isBack ? NodeState.RUNNING : whileMissing(absences, now);
       case LEFT ->
           isBack && (stoppedAt == NEVER || lastSeenAt > stoppedAt + START_OR_STOP)
               ? NodeState.RUNNING
@@ -120,37 +120,37 @@ final class Lifecycle {
   }
 
   private boolean isYoung(long now) {
-    return now - startedAt <= SETTLING;
+    return now - startedAt <= STARTUP;
   }
 
   /** Returns the next state of an overdue node; empty if its state does not change. */
-  private Optional<NodeState> whileQuiet(AbsenceSigns signs, long now) {
-    if (!signs.isOverdue(node, now)) {
+  private Optional<NodeState> whileQuiet(AbsenceDetector absences, long now) {
+    if (!absences.isOverdue(node, now)) {
       return Optional.empty();
     }
-    if (signs.isUnreachable(node, now)) {
+    if (absences.isUnreachable(node, now)) {
       return Optional.of(NodeState.DOWN);
     }
-    if (signs.isMissed(node, now)) {
+    if (absences.isMissing(node, now)) {
       return Optional.of(node.mayLeave(now) ? NodeState.LEFT : NodeState.SUSPECTED);
     }
     return isYoung(now) ? Optional.empty() : Optional.of(NodeState.IDLE);
   }
 
-  private NodeState whileMissing(AbsenceSigns signs, long now) {
-    if (state == NodeState.SUSPECTED && signs.isUnreachable(node, now)) {
+  private NodeState whileMissing(AbsenceDetector absences, long now) {
+    if (state == NodeState.SUSPECTED && absences.isUnreachable(node, now)) {
       return NodeState.DOWN;
     }
     long lastSeenAt = node.activity().lastSeenAt();
     boolean isGone =
         !node.isMember()
-            && (now - lastSeenAt > REPLICA_IS_MISSED || node.service().joinedAt() > lastSeenAt);
+            && (now - lastSeenAt > REPLICA_TIMEOUT || node.service().joinedAt() > lastSeenAt);
     return isGone ? NodeState.LEFT : state;
   }
 
   /** Returns true if the node has been gone long enough to be removed. */
   boolean hasExpired(long now) {
-    boolean isCountedOn = node.isMember() && state != NodeState.LEFT;
-    return now - node.activity().lastSeenAt() > (isCountedOn ? MEMBER_IS_KEPT : REPLICA_IS_KEPT);
+    boolean isExpected = node.isMember() && state != NodeState.LEFT;
+    return now - node.activity().lastSeenAt() > (isExpected ? MEMBER_RETENTION : REPLICA_RETENTION);
   }
 }

@@ -10,18 +10,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The names, services and members of one mesh. */
-final class Mesh {
+final class MeshIndex {
   private static final int MAX_ALIASES = 4;
 
   private final MeshId id;
   private final Map<String, Node> byName = new HashMap<>();
   private final Map<String, Node> byAlias = new HashMap<>();
   private final Map<Node, Deque<String>> aliasesOf = new HashMap<>();
-  private final Map<String, Service> services = new HashMap<>();
+  private final Map<String, ServiceNodes> services = new HashMap<>();
   private final Set<Node> members = new LinkedHashSet<>();
   private int pods;
 
-  Mesh(MeshId id) {
+  MeshIndex(MeshId id) {
     this.id = id;
   }
 
@@ -29,8 +29,8 @@ final class Mesh {
     return id;
   }
 
-  Service service(String name, long now) {
-    return services.computeIfAbsent(name, any -> new Service(this, name, now));
+  ServiceNodes service(String name, long now) {
+    return services.computeIfAbsent(name, any -> new ServiceNodes(this, name, now));
   }
 
   void add(Node node, long now) {

@@ -5,7 +5,7 @@ import static io.meshspan.diagnosis.support.Times.NEVER;
 
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.MeshId;
@@ -22,7 +22,7 @@ import java.util.Set;
 /** A cluster member or a service replica. It outlives its processes. */
 public final class Node {
   /** The most peers that a node is compared with, however large the mesh is. */
-  private static final int SOME_PEERS = 32;
+  private static final int MAX_PEERS = 32;
 
   private static final int MAX_FAILURES = 64;
 
@@ -30,20 +30,20 @@ public final class Node {
   private final NodeKey key;
   private final MeshId mesh;
   private final ProcessIdentity firstProcess; // null for a member that only others have named
-  private final Service service;
-  private final Activity activity;
+  private final ServiceNodes service;
+  private final NodeActivity activity;
   private final Lifecycle lifecycle;
   private final RequestShare share;
   private final Sampling sampling = new Sampling();
-  private final Runs runs = new Runs();
-  private final Map<Node, Failure> failures = new LinkedHashMap<>();
+  private final ProcessRuns runs = new ProcessRuns();
+  private final Map<Node, ContactFailure> failures = new LinkedHashMap<>();
   private String name;
 
   /** This member and its peers; empty for a replica. */
   private Set<Node> cluster = Set.of();
 
   private boolean isMember;
-  private boolean speaksProtocol;
+  private boolean hasTypedSpans;
   private boolean isRetired;
   private long dueAt = NEVER;
   private Span lastSpan; // null before the first
@@ -54,7 +54,7 @@ public final class Node {
       NodeKey key,
       String name,
       ProcessIdentity firstProcess,
-      Service service,
+      ServiceNodes service,
       long minSilence,
       long now) {
     this.number = number;
@@ -64,7 +64,7 @@ public final class Node {
     this.firstProcess = firstProcess;
     this.lastProcess = firstProcess;
     this.service = service;
-    this.activity = new Activity(minSilence, now);
+    this.activity = new NodeActivity(minSilence, now);
     this.lifecycle = new Lifecycle(this, now);
     this.share = new RequestShare(service, now);
   }
@@ -120,8 +120,8 @@ public final class Node {
   }
 
   /** Returns the key of a finding about this node. */
-  public Topic topic(String kind) {
-    return Topic.of(mesh(), kind, subject());
+  public FindingKey findingKey(String kind) {
+    return FindingKey.of(mesh(), kind, subject());
   }
 
   public Subject subject() {
@@ -143,7 +143,7 @@ public final class Node {
   }
 
   /** The service of its first process. */
-  public Service service() {
+  public ServiceNodes service() {
     return service;
   }
 
@@ -169,12 +169,12 @@ public final class Node {
   }
 
   /** Returns true if it has sent typed spans, or another node's typed spans name it. */
-  boolean speaksProtocol() {
-    return speaksProtocol;
+  boolean hasTypedSpans() {
+    return hasTypedSpans;
   }
 
   void becomeMember(boolean isTyped) {
-    speaksProtocol |= isTyped;
+    hasTypedSpans |= isTyped;
     if (!isMember()) {
       isMember = true;
       cluster = new LinkedHashSet<>(List.of(this));
@@ -182,13 +182,13 @@ public final class Node {
       service.nodes().stream()
           .filter(each -> each.isMember() && !each.equals(this) && firstProcess != null)
           .findFirst()
-          .ifPresent(this::worksWith);
+          .ifPresent(this::addPeer);
     }
   }
 
   /** Makes two members of one mesh peers, and merges their clusters. */
   @SuppressWarnings("ReferenceEquality")
-  public void worksWith(Node other) {
+  public void addPeer(Node other) {
     if (cluster != other.cluster && isMember() && other.isMember() && mesh().equals(other.mesh())) {
       Set<Node> larger = cluster.size() >= other.cluster.size() ? cluster : other.cluster;
       for (Node each : larger == cluster ? other.cluster : cluster) {
@@ -209,8 +209,8 @@ public final class Node {
     return cluster.size() > 1 ? cluster : service.directory().members();
   }
 
-  public List<Node> somePeers() {
-    return peersAndSelf().stream().filter(each -> !each.equals(this)).limit(SOME_PEERS).toList();
+  public List<Node> sampleOfPeers() {
+    return peersAndSelf().stream().filter(each -> !each.equals(this)).limit(MAX_PEERS).toList();
   }
 
   public boolean hasPeers() {
@@ -232,33 +232,33 @@ public final class Node {
    * Records a failed attempt to reach this node. Keeps each caller's first failure with a known
    * cause since the node's last span.
    */
-  public void missedBy(Node caller, Failure failure) {
+  public void onContactFailed(Node caller, ContactFailure failure) {
     if (isRetired) {
       return;
     }
     dueAt = NEVER;
     becomeMember(true);
-    worksWith(caller);
+    addPeer(caller);
     if (failures.size() >= MAX_FAILURES && !failures.containsKey(caller)) {
       failures.remove(failures.keySet().iterator().next());
     }
-    failures.merge(caller, failure, this::telling);
+    failures.merge(caller, failure, this::mostInformative);
   }
 
-  private Failure telling(Failure old, Failure newer) {
+  private ContactFailure mostInformative(ContactFailure old, ContactFailure newer) {
     if (old.at() <= activity.lastSeenAt()) {
       return newer;
     }
-    Failure kept = old.cause() == Failure.Cause.UNKNOWN && !old.isVerdict() ? newer : old;
-    Failure.Cause cause = old.cause() == Failure.Cause.UNKNOWN ? newer.cause() : old.cause();
-    return new Failure(kept.at(), cause, old.isVerdict() || newer.isVerdict(), kept.span());
+    ContactFailure kept = old.cause() == ContactFailure.Cause.UNKNOWN && !old.isFromFailureDetector() ? newer : old;
+    ContactFailure.Cause cause = old.cause() == ContactFailure.Cause.UNKNOWN ? newer.cause() : old.cause();
+    return new ContactFailure(kept.at(), cause, old.isFromFailureDetector() || newer.isFromFailureDetector(), kept.span());
   }
 
   /**
    * Records that a peer's failure detector sees this node. Returns true if that peer had failed to
    * reach it.
    */
-  public boolean reachedBy(Node caller, long now) {
+  public boolean onReached(Node caller, long now) {
     boolean wasMissed = failures.remove(caller) != null;
     if (wasMissed && state().isMissing() && !activity.hasBaseline()) {
       activity.onSignOfLife(now);
@@ -278,15 +278,15 @@ public final class Node {
   }
 
   /** The latest failed attempts to reach it, by caller. */
-  public Map<Node, Failure> failures() {
+  public Map<Node, ContactFailure> failures() {
     return failures;
   }
 
-  public Map<Node, Failure> failuresSinceSeen() {
+  public Map<Node, ContactFailure> failuresSinceSeen() {
     if (failures.isEmpty()) {
       return Map.of();
     }
-    Map<Node, Failure> since = new LinkedHashMap<>(failures);
+    Map<Node, ContactFailure> since = new LinkedHashMap<>(failures);
     since.values().removeIf(each -> each.at() <= activity.lastSeenAt());
     return since;
   }
@@ -311,8 +311,8 @@ public final class Node {
   }
 
   /** Returns true if the node is up and past its start-up phase. */
-  public boolean isSettled(long now) {
-    return isUp() && now - startedAt() > Lifecycle.SETTLING;
+  public boolean isPastStartup(long now) {
+    return isUp() && now - startedAt() > Lifecycle.STARTUP;
   }
 
   /** Whether its spans are arriving as usual. */
@@ -326,7 +326,7 @@ public final class Node {
 
   /** Returns the end of its start-up phase or of its last unusual gap, whichever is later. */
   public long steadySince() {
-    return Math.max(activity.resumedAt(), startedAt() + Lifecycle.SETTLING);
+    return Math.max(activity.resumedAt(), startedAt() + Lifecycle.STARTUP);
   }
 
   /** Returns when it last started, was missing, or resumed after an unusual gap. */
@@ -359,7 +359,7 @@ public final class Node {
     return Optional.ofNullable(lastSpan).map(span -> SpanRef.of(span, name));
   }
 
-  public Activity activity() {
+  public NodeActivity activity() {
     return activity;
   }
 
@@ -388,7 +388,7 @@ public final class Node {
     return share;
   }
 
-  Runs runs() {
+  ProcessRuns runs() {
     return runs;
   }
 }

@@ -7,7 +7,7 @@ import io.meshspan.store.model.Span;
 import java.util.Optional;
 
 /** Tracks when a node's spans arrive, and learns the normal gaps between them. */
-public final class Activity {
+public final class NodeActivity {
   private static final int MIN_GAPS = 6;
 
   /** With fewer gaps the longest one is unreliable, and the silence limit is higher. */
@@ -17,7 +17,7 @@ public final class Activity {
   private static final int WINDOW = 128;
 
   /** Spools and Collectors deliver late spans within this time. */
-  private static final long GAP_IS_KEPT = 2 * MINUTE;
+  private static final long GAP_RETENTION = 2 * MINUTE;
 
   private final long minSilence;
   private final long firstSeenAt;
@@ -33,7 +33,7 @@ public final class Activity {
   private GracePeriod grace; // null unless the backend was interrupted since the last span
   private boolean wasInterrupted; // during the gap that is yet to be measured
 
-  Activity(long minSilence, long now) {
+  NodeActivity(long minSilence, long now) {
     this.minSilence = minSilence;
     this.firstSeenAt = now;
     this.lastSeenAt = now;
@@ -85,7 +85,7 @@ public final class Activity {
    * Returns true during the grace period after an interruption of the backend, while the node may
    * still retry.
    */
-  boolean isAwaited(long now) {
+  boolean isInGracePeriod(long now) {
     return grace != null && now < grace.endsAt();
   }
 
@@ -110,12 +110,12 @@ public final class Activity {
       } else if (state == NodeState.SUSPECTED) {
         // Repeated silences without other evidence gradually become normal.
         count(Math.min(length, 2 * longestGap()));
-      } else if (state != NodeState.DOWN && countedAt > startedAt + Lifecycle.SETTLING / 2) {
+      } else if (state != NodeState.DOWN && countedAt > startedAt + Lifecycle.STARTUP / 2) {
         count(length);
       }
       countedAt = lastSeenAt;
     }
-    if (gap != null && now - gap.returnedAt() > GAP_IS_KEPT) {
+    if (gap != null && now - gap.returnedAt() > GAP_RETENTION) {
       gap = null;
     }
   }
@@ -151,9 +151,9 @@ public final class Activity {
    * Returns the time without spans after which the node is silent. It is shorter if a peer has
    * failed to reach the node.
    */
-  public long silenceLimit(boolean isWitnessed) {
+  public long silenceLimit(boolean isConfirmedByPeer) {
     long longest = longestGap();
-    return isWitnessed
+    return isConfirmedByPeer
         ? Math.max(minSilence / 2, longest * 5 / 4)
         : Math.max(minSilence, gaps < FEW_GAPS ? longest * 4 : longest * 5 / 2);
   }

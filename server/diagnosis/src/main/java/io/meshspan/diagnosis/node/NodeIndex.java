@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /** All nodes, by key and by name. When it is full it evicts the least recently seen. */
-final class Directory {
-  private final Map<MeshId, Mesh> meshes = new HashMap<>();
+final class NodeIndex {
+  private final Map<MeshId, MeshIndex> meshes = new HashMap<>();
   private final BoundedMap<NodeKey, Node> byKey;
   private final long minSilence;
   private int lastNumber;
 
-  Directory(long minSilence, Runnable onActiveDropped) {
+  NodeIndex(long minSilence, Runnable onActiveDropped) {
     this.minSilence = minSilence;
     this.byKey =
         new BoundedMap<>(
@@ -41,10 +41,10 @@ final class Directory {
 
   private Node create(NodeKey key, ProcessIdentity process, long now) {
     for (boolean isAlone : new boolean[] {true, false}) {
-      dropStandIn(key.mesh(), NodeLabels.name(key, process, isAlone, any -> false));
+      dropPlaceholder(key.mesh(), NodeLabels.name(key, process, isAlone, any -> false));
     }
-    Mesh mesh = meshes.computeIfAbsent(key.mesh(), Mesh::new);
-    Service service = mesh.service(process.service(), now);
+    MeshIndex mesh = meshes.computeIfAbsent(key.mesh(), MeshIndex::new);
+    ServiceNodes service = mesh.service(process.service(), now);
     Node first = mesh.named(process.service());
     if (first != null && !first.isNamed() && first.service().equals(service) && !key.isNamed()) {
       mesh.rename(first, name(mesh, first.key(), first.firstProcess().orElseThrow(), false, first));
@@ -64,7 +64,7 @@ final class Directory {
   }
 
   private static String name(
-      Mesh mesh, NodeKey key, ProcessIdentity process, boolean isAlone, Node self) {
+      MeshIndex mesh, NodeKey key, ProcessIdentity process, boolean isAlone, Node self) {
     return NodeLabels.name(
         key, process, isAlone, name -> mesh.named(name) != null && !mesh.named(name).equals(self));
   }
@@ -73,13 +73,13 @@ final class Directory {
    * Adds a placeholder for a member that has sent no span. A node with that name or alias replaces
    * it.
    */
-  Node addStandIn(MeshId id, String name, long now) {
+  Node addPlaceholder(MeshId id, String name, long now) {
     NodeKey key = new NodeKey(id, "", "\n" + name, true); // no process has an id with a line break
     Node node =
         byKey.getOrAdd(
             key,
             any -> {
-              Mesh mesh = meshes.computeIfAbsent(id, Mesh::new);
+              MeshIndex mesh = meshes.computeIfAbsent(id, MeshIndex::new);
               Node added =
                   new Node(++lastNumber, key, name, null, mesh.service("", now), minSilence, now);
               mesh.add(added, now);
@@ -90,7 +90,7 @@ final class Directory {
     return node;
   }
 
-  void dropStandIn(MeshId mesh, String name) {
+  void dropPlaceholder(MeshId mesh, String name) {
     named(mesh, name).filter(node -> node.firstProcess().isEmpty()).ifPresent(this::remove);
   }
 
@@ -104,7 +104,7 @@ final class Directory {
   }
 
   private void unlist(Node node) {
-    Mesh mesh = node.service().directory();
+    MeshIndex mesh = node.service().directory();
     mesh.remove(node);
     node.retire();
     if (mesh.isEmpty()) {

@@ -1,17 +1,17 @@
 package io.meshspan.diagnosis.node;
 
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.finding.FindingKey;
 import java.util.List;
 import java.util.Set;
 
 /** An unordered pair of nodes. */
-public record Pair(Node low, Node high) {
+public record NodePair(Node low, Node high) {
   /** The most pairs that a rule tracks. */
   public static final int MAX_PAIRS = 50_000;
 
-  public static Pair of(Node one, Node other) {
-    return one.number() < other.number() ? new Pair(one, other) : new Pair(other, one);
+  public static NodePair of(Node one, Node other) {
+    return one.number() < other.number() ? new NodePair(one, other) : new NodePair(other, one);
   }
 
   public boolean isRetired() {
@@ -29,7 +29,7 @@ public record Pair(Node low, Node high) {
   }
 
   /** Returns the key of a finding about their link. */
-  public Topic topic(String kind) {
-    return Topic.of(low.mesh(), kind, Subject.OfLink.between(low.name(), high.name()));
+  public FindingKey findingKey(String kind) {
+    return FindingKey.of(low.mesh(), kind, Subject.OfLink.between(low.name(), high.name()));
   }
 }

@@ -3,6 +3,7 @@ package io.meshspan.diagnosis.node;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.BlindSpots;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
@@ -31,32 +32,32 @@ public final class Nodes {
    * After an interruption, rules do not wait for nodes with longer gaps. A large cluster always has
    * one.
    */
-  private static final long MAX_AWAITED_GAP = 10 * SECOND;
+  private static final long MAX_GAP_TO_WAIT_FOR = 10 * SECOND;
 
-  private static final String START = "mesh.node_start";
-  private static final String STOP = "mesh.node_stop";
+  private static final String START = SpanNames.MESH_NODE_START;
+  private static final String STOP = SpanNames.MESH_NODE_STOP;
 
   /** Typed spans that do not make their sender a member of the mesh. */
   private static final Set<String> OF_ANY_SERVICE =
-      Set.of(START, STOP, "mesh.node_pause", "raft.write");
+      Set.of(START, STOP, SpanNames.MESH_NODE_PAUSE, SpanNames.RAFT_WRITE);
 
   private final BlindSpots blindSpots;
-  private final Directory directory;
-  private final Senders senders;
-  private final AbsenceSigns signs = new AbsenceSigns();
-  private final Map<Node, Long> shifts = new HashMap<>();
+  private final NodeIndex directory;
+  private final SendingProcesses senders;
+  private final AbsenceDetector absences = new AbsenceDetector();
+  private final Map<Node, Long> ageOffsets = new HashMap<>();
   private List<Restart> restarts = List.of();
-  private List<Node> noteworthy = List.of();
+  private List<Node> withAnomalies = List.of();
   private long announcedAt = NEVER;
   private int downMembers;
-  private int awaited;
+  private int nodesInGracePeriod;
 
   public Nodes(DiagnosisSettings settings, BlindSpots blindSpots) {
     this.blindSpots = blindSpots;
     this.directory =
-        new Directory(
+        new NodeIndex(
             settings.minSilence().toNanos(), blindSpots.counter(BlindSpot.Reason.TOO_MANY_NODES));
-    this.senders = new Senders(settings, directory);
+    this.senders = new SendingProcesses(settings, directory);
   }
 
   /**
@@ -66,14 +67,14 @@ public final class Nodes {
    * @param isRead whether a rule subscribes to spans of its name
    */
   public Node add(Span span, boolean isTyped, boolean isRead, long now) {
-    Sender sender = senders.of(span.resource(), now);
+    SendingProcess sender = senders.of(span.resource(), now);
     if (sender.isIgnored) {
       return skip(BlindSpot.Reason.IGNORED_SERVICES);
     }
     String id =
         isTyped && sender.mayNameNode(isRead) ? Attributes.text(span, ProcessIdentity.NODE_ID) : "";
     id = !id.isEmpty() && sender.identity.namesOtherNode(id) ? id.strip() : "";
-    Run run = Senders.knownRun(sender, id);
+    ProcessRun run = SendingProcesses.knownRun(sender, id);
     if (!sender.age.isCurrent(span.endEpochNanos(), now)) {
       if (run != null) {
         run.node.add(span, false, now);
@@ -90,8 +91,8 @@ public final class Nodes {
     run.add(span, now);
     node.sentBy(sender.identity);
     node.add(span, true, now);
-    if (sender.age.shift() != 0 || !shifts.isEmpty()) {
-      noteShift(node, sender.age.shift());
+    if (sender.age.offset() != 0 || !ageOffsets.isEmpty()) {
+      recordAgeOffset(node, sender.age.offset());
     }
     if (isTyped) {
       onTyped(span, run, now);
@@ -110,25 +111,25 @@ public final class Nodes {
         || key.id().length() > (key.isNamed() ? MAX_NAME : 2 * MAX_NAME);
   }
 
-  private void noteShift(Node node, long shift) {
-    if (shift == 0) {
-      shifts.remove(node);
+  private void recordAgeOffset(Node node, long offset) {
+    if (offset == 0) {
+      ageOffsets.remove(node);
     } else {
-      shifts.put(node, shift);
+      ageOffsets.put(node, offset);
     }
   }
 
-  private void onTyped(Span span, Run run, long now) {
+  private void onTyped(Span span, ProcessRun run, long now) {
     Node node = run.node;
     if (span.name().equals(START)) {
-      senders.successions().onAnnouncedStart(run, span, now);
+      senders.restartDetector().onAnnouncedStart(run, span, now);
       announcedAt = now;
     } else if (span.name().equals(STOP)) {
       run.hasStopped = true;
       if (!node.runs().hasSuccessor(run)) {
         node.lifecycle().onStop(now);
       }
-    } else if (!node.speaksProtocol() && !OF_ANY_SERVICE.contains(span.name())) {
+    } else if (!node.hasTypedSpans() && !OF_ANY_SERVICE.contains(span.name())) {
       node.becomeMember(true);
     }
   }
@@ -141,7 +142,7 @@ public final class Nodes {
 
   /** Records that spans were dropped. Silence is then counted from now. */
   public void onSpansSkipped(long now) {
-    signs.onSpansSkipped(now);
+    absences.onSpansSkipped(now);
   }
 
   /**
@@ -152,23 +153,23 @@ public final class Nodes {
       node.activity().onInterruption(from, until);
       node.dueAt(NEVER);
     }
-    senders.successions().onInterruption(from, until);
-    awaited = all().size();
+    senders.restartDetector().onInterruption(from, until);
+    nodesInGracePeriod = all().size();
   }
 
   /**
    * Returns the number of active nodes that have sent nothing since an interruption and are in
    * their grace period.
    */
-  public int awaited() {
-    return awaited;
+  public int nodesInGracePeriod() {
+    return nodesInGracePeriod;
   }
 
   /** Updates the states of all nodes. Called before the rules are evaluated. */
   public void update(long now) {
-    restarts = senders.successions().update(now);
-    if (awaited > 0) {
-      awaited = (int) all().stream().filter(node -> isAwaited(node, now)).count();
+    restarts = senders.restartDetector().update(now);
+    if (nodesInGracePeriod > 0) {
+      nodesInGracePeriod = (int) all().stream().filter(node -> isInGracePeriod(node, now)).count();
     }
     List<Node> quiet = new ArrayList<>();
     Set<Node> reduced = new HashSet<>();
@@ -181,10 +182,10 @@ public final class Nodes {
         reduced.addAll(node.peersAndSelf());
       }
       node.activity().update(node.state(), node.startedAt(), now);
-      if (node.state() != NodeState.RUNNING || isNoteworthy(node) || signs.isOverdue(node, now)) {
+      if (node.state() != NodeState.RUNNING || hasAnomaly(node) || absences.isOverdue(node, now)) {
         quiet.add(node);
       } else {
-        node.dueAt(AbsenceSigns.overdueAt(node));
+        node.dueAt(AbsenceDetector.overdueAt(node));
       }
     }
     reduced.forEach(node -> node.activity().onSamplingReduced(now));
@@ -196,8 +197,8 @@ public final class Nodes {
         directory.remove(node);
       }
     }
-    noteworthy = quiet.stream().filter(node -> !node.isRetired() && isNoteworthy(node)).toList();
-    shifts.keySet().removeIf(node -> !node.isUp());
+    withAnomalies = quiet.stream().filter(node -> !node.isRetired() && hasAnomaly(node)).toList();
+    ageOffsets.keySet().removeIf(node -> !node.isUp());
   }
 
   private void update(Node node, long now) {
@@ -205,30 +206,30 @@ public final class Nodes {
       node.dropOldFailures();
     }
     NodeState before = node.state();
-    node.lifecycle().update(signs, now);
+    node.lifecycle().update(absences, now);
     if (node.state() == NodeState.LEFT && before != NodeState.LEFT) {
       node.service().onReplicaLeft(now);
       blindSpots.add(BlindSpot.Reason.REPLICAS_LEFT, before.isMissing() ? 0 : 1);
     }
   }
 
-  private static boolean isAwaited(Node node, long now) {
-    Activity activity = node.activity();
+  private static boolean isInGracePeriod(Node node, long now) {
+    NodeActivity activity = node.activity();
     return node.isUp()
         && node.state() != NodeState.IDLE
-        && activity.isAwaited(now)
-        && (activity.hasBaseline() ? activity.longestGap() <= MAX_AWAITED_GAP : node.isMember());
+        && activity.isInGracePeriod(now)
+        && (activity.hasBaseline() ? activity.longestGap() <= MAX_GAP_TO_WAIT_FOR : node.isMember());
   }
 
-  private static boolean isNoteworthy(Node node) {
+  private static boolean hasAnomaly(Node node) {
     return node.state().isMissing()
         || node.activity().gap().isPresent()
         || !node.failures().isEmpty();
   }
 
   /** Returns the nodes that are missing, had a recent gap, or that others have failed to reach. */
-  public List<Node> noteworthy() {
-    return noteworthy;
+  public List<Node> withAnomalies() {
+    return withAnomalies;
   }
 
   /** The number of members that are {@link NodeState#DOWN}. */
@@ -245,8 +246,8 @@ public final class Nodes {
    * Returns the age of spans on arrival, for nodes where it is more than a minute in either
    * direction.
    */
-  public Map<Node, Long> shifts() {
-    return Collections.unmodifiableMap(shifts);
+  public Map<Node, Long> ageOffsets() {
+    return Collections.unmodifiableMap(ageOffsets);
   }
 
   /** Finds the node that a reporter names: by its id, an alias, or a URI that ends with its id. */
@@ -273,13 +274,13 @@ public final class Nodes {
                 id.isEmpty() || id.length() > MAX_NAME
                     ? Optional.empty()
                     // Its last sign of life must precede the report.
-                    : Optional.of(directory.addStandIn(reporter.mesh(), id, now - SECOND)));
+                    : Optional.of(directory.addPlaceholder(reporter.mesh(), id, now - SECOND)));
   }
 
   /** Remembers another name of a node, such as its SPIFFE ID or address. */
   public void alias(String name, Node node) {
     if (!name.isEmpty() && name.length() <= MAX_NAME && !node.isRetired()) {
-      directory.dropStandIn(node.mesh(), name);
+      directory.dropPlaceholder(node.mesh(), name);
       node.service().directory().alias(name, node);
     }
   }
@@ -291,8 +292,8 @@ public final class Nodes {
    */
   public Optional<Node> restoreMissing(MeshId mesh, String name, long since) {
     Node node =
-        directory.named(mesh, name).orElseGet(() -> directory.addStandIn(mesh, name, since));
-    Activity activity = node.activity();
+        directory.named(mesh, name).orElseGet(() -> directory.addPlaceholder(mesh, name, since));
+    NodeActivity activity = node.activity();
     if (node.state() == NodeState.LEFT
         || (node.lastSpan().isPresent()
             && !node.state().isMissing()
@@ -319,8 +320,8 @@ public final class Nodes {
 
   /** Returns true if a node has just announced its start, and most nodes are still starting. */
   public boolean isForming(long now) {
-    return now - announcedAt < Lifecycle.SETTLING
-        && 2 * all().stream().filter(node -> node.isSettled(now)).count()
+    return now - announcedAt < Lifecycle.STARTUP
+        && 2 * all().stream().filter(node -> node.isPastStartup(now)).count()
             < all().stream().filter(Node::isUp).count();
   }
 

@@ -9,7 +9,7 @@ import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.ProcessIdentity;
 
 /** The lifetime of one process as one node. */
-final class Run {
+final class ProcessRun {
   final ProcessIdentity process;
   final Node node;
   final long firstEnd;
@@ -31,7 +31,7 @@ final class Run {
 
   boolean hasStopped;
 
-  Run(ProcessIdentity process, Node node, Span first, long now) {
+  ProcessRun(ProcessIdentity process, Node node, Span first, long now) {
     this.process = process;
     this.node = node;
     this.firstEnd = first.endEpochNanos();
@@ -48,7 +48,7 @@ final class Run {
   }
 
   /** Returns true if both ran at the same time, allowing for small clock differences. */
-  boolean overlaps(Run other) {
+  boolean overlaps(ProcessRun other) {
     return Math.min(lastEnd, other.lastEnd) - Math.max(firstEnd, other.firstEnd) > SECOND
         || (firstEnd < other.firstEnd && lastEnd - other.firstEnd > 2 * SECOND);
   }

@@ -13,18 +13,18 @@ import java.util.stream.Stream;
 /**
  * The recent processes of one node. Several may run at once: forked workers, or different services.
  */
-final class Runs {
+final class ProcessRuns {
   private static final int MAX_RUNS = 32;
 
   /** An overlap is remembered this long, because an idle worker sends spans rarely. */
-  private static final long OVERLAP_IS_KEPT = 10 * MINUTE;
+  private static final long OVERLAP_RETENTION = 10 * MINUTE;
 
-  private final List<Run> runs = new ArrayList<>(2);
+  private final List<ProcessRun> runs = new ArrayList<>(2);
   private long overlappedAt = NEVER;
 
   /** Adds a run, and returns the run of the same service that it may replace. */
-  Optional<Run> add(Run run) {
-    Optional<Run> old = siblingsOf(run).max(Comparator.comparingLong(each -> each.lastEnd));
+  Optional<ProcessRun> add(ProcessRun run) {
+    Optional<ProcessRun> old = siblingsOf(run).max(Comparator.comparingLong(each -> each.lastEnd));
     if (runs.size() >= MAX_RUNS) {
       runs.remove(Collections.min(runs, Comparator.comparingLong(each -> each.lastSeenAt)));
     }
@@ -33,22 +33,22 @@ final class Runs {
     return old.filter(each -> each.firstEnd <= run.firstEnd);
   }
 
-  private Stream<Run> siblingsOf(Run run) {
+  private Stream<ProcessRun> siblingsOf(ProcessRun run) {
     return runs.stream()
         .filter(each -> !each.equals(run) && each.process.service().equals(run.process.service()));
   }
 
-  void remove(Run run) {
+  void remove(ProcessRun run) {
     runs.remove(run);
   }
 
   /** Whether a process of its service has started after it, and has not stopped. */
-  boolean hasSuccessor(Run run) {
+  boolean hasSuccessor(ProcessRun run) {
     return siblingsOf(run).anyMatch(each -> each.firstEnd > run.firstEnd && !each.hasStopped);
   }
 
   /** Whether another process of its service has worked at the same time. */
-  boolean overlapsAny(Run run) {
+  boolean overlapsAny(ProcessRun run) {
     return siblingsOf(run).anyMatch(each -> each.overlaps(run));
   }
 
@@ -64,6 +64,6 @@ final class Runs {
    * Returns true if processes have recently run concurrently. A new process is then not a restart.
    */
   boolean hasWorkers(long now) {
-    return overlappedAt != NEVER && now - overlappedAt < OVERLAP_IS_KEPT;
+    return overlappedAt != NEVER && now - overlappedAt < OVERLAP_RETENTION;
   }
 }

@@ -6,7 +6,7 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 final class RequestShare {
   private static final long WINDOW = MINUTE;
 
-  private final Service service;
+  private final ServiceNodes service;
   private long own;
   private Counts older;
   private Counts newer;
@@ -14,7 +14,7 @@ final class RequestShare {
 
   private record Counts(long own, long ofService, long at) {}
 
-  RequestShare(Service service, long now) {
+  RequestShare(ServiceNodes service, long now) {
     this.service = service;
     this.older = new Counts(0, service.requests(), now);
     this.newer = older;

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Detects that a node's new process has replaced its old one, and classifies the restart. */
-final class Successions {
+final class RestartDetector {
   /** A process with fewer batches counts as a short job. */
   private static final int MIN_ARRIVALS = 6;
 
@@ -21,24 +21,24 @@ final class Successions {
   private static final long MAX_DOWNTIME = 6 * MINUTE;
 
   /** Late spans of the old process may disprove a restart for this long. */
-  private static final long DOUBT = 2 * MINUTE;
+  private static final long DISPROVABLE_FOR = 2 * MINUTE;
 
-  private final List<Succession> pending = new ArrayList<>();
+  private final List<Replacement> pending = new ArrayList<>();
   private final List<Restart> restarts = new ArrayList<>();
-  private final Consumer<Run> onOverlap;
+  private final Consumer<ProcessRun> onOverlap;
 
   // The latest interruption of the backend.
   private long interruptedFrom = NEVER;
   private long interruptedUntil = NEVER;
 
-  private static final class Succession {
-    final Run old;
-    final Run next;
+  private static final class Replacement {
+    final ProcessRun old;
+    final ProcessRun next;
     final boolean wasMissing;
     long decidedAt = NEVER;
     long from;
 
-    Succession(Run old, Run next) {
+    Replacement(ProcessRun old, ProcessRun next) {
       this.old = old;
       this.next = next;
       this.wasMissing = old.node.state().isMissing();
@@ -51,7 +51,7 @@ final class Successions {
    * @param onOverlap receives a run that turns out to be concurrent with the one it seemed to
    *     replace
    */
-  Successions(Consumer<Run> onOverlap) {
+  RestartDetector(Consumer<ProcessRun> onOverlap) {
     this.onOverlap = onOverlap;
   }
 
@@ -66,14 +66,14 @@ final class Successions {
    * A stop span may be lost during an interruption, since a stopping process does not wait for the
    * backend.
    */
-  private boolean mayHaveLostStop(Run run) {
+  private boolean mayHaveLostStop(ProcessRun run) {
     return Math.min(run.lastSeenAt, run.lastEnd) <= interruptedUntil
         && run.lastSeenAt > interruptedFrom - run.node.activity().silenceLimit(false);
   }
 
-  void onNewRun(Run old, Run next, long now) {
+  void onNewRun(ProcessRun old, ProcessRun next, long now) {
     if (pending.size() < Nodes.MAX_NODES) {
-      pending.add(new Succession(old, next));
+      pending.add(new Replacement(old, next));
     }
     if (!next.node.runs().hasWorkers(now) || !next.node.isUp()) {
       next.node.lifecycle().onStart(now);
@@ -81,11 +81,11 @@ final class Successions {
   }
 
   /** Handles a {@code mesh.node_start}. A restarted container may have an identical resource. */
-  void onAnnouncedStart(Run run, Span span, long now) {
+  void onAnnouncedStart(ProcessRun run, Span span, long now) {
     long start = span.startEpochNanos();
     boolean isAgain =
         run.announcedEnd == NEVER
-            ? start > run.firstEnd + Lifecycle.SETTLING && !run.process.showsRestarts()
+            ? start > run.firstEnd + Lifecycle.STARTUP && !run.process.showsRestarts()
             : start > run.announcedEnd + SECOND;
     Node node = run.node;
     if (isAgain && !run.hasStopped && !node.runs().hasWorkers(now)) {
@@ -97,7 +97,7 @@ final class Successions {
       restarts.add(
           new Restart(
               node,
-              node.activity().wasInterrupted() ? doubted(kind, node.state().isMissing()) : kind,
+              node.activity().wasInterrupted() ? downgraded(kind, node.state().isMissing()) : kind,
               gap.map(Gap::from).orElse(start),
               gap.map(Gap::until).orElse(span.endEpochNanos()),
               SpanRef.of(span, node.name())));
@@ -112,7 +112,7 @@ final class Successions {
     if (pending.isEmpty() && restarts.isEmpty()) {
       return List.of();
     }
-    List<Run> overlapping = new ArrayList<>();
+    List<ProcessRun> overlapping = new ArrayList<>();
     pending.removeIf(each -> isOver(each, overlapping, now));
     overlapping.forEach(onOverlap);
     List<Restart> found = List.copyOf(restarts);
@@ -120,48 +120,48 @@ final class Successions {
     return found;
   }
 
-  private boolean isOver(Succession succession, List<Run> overlapping, long now) {
-    Run old = succession.old;
-    Run next = succession.next;
+  private boolean isOver(Replacement replacement, List<ProcessRun> overlapping, long now) {
+    ProcessRun old = replacement.old;
+    ProcessRun next = replacement.next;
     if (old.node.isRetired()) {
       return true;
     }
     if (old.node.runs().overlapsAny(next)) {
       overlapping.add(next);
-      if (succession.decidedAt != NEVER) {
-        add(succession, Restart.Kind.DISPROVED);
+      if (replacement.decidedAt != NEVER) {
+        add(replacement, Restart.Kind.DISPROVED);
       }
       return true;
     }
     // The old process's last spans, with its stop, may arrive after the new one's first.
-    if (succession.decidedAt == NEVER
-        && (succession.wasMissing
+    if (replacement.decidedAt == NEVER
+        && (replacement.wasMissing
             || now - old.lastSeenAt > old.node.activity().silenceLimit(false))) {
-      succession.decidedAt = now;
-      succession.from = old.lastEnd;
-      kindOf(succession, now)
-          .map(kind -> mayHaveLostStop(old) ? doubted(kind, succession.wasMissing) : kind)
-          .ifPresent(kind -> add(succession, kind));
+      replacement.decidedAt = now;
+      replacement.from = old.lastEnd;
+      kindOf(replacement, now)
+          .map(kind -> mayHaveLostStop(old) ? downgraded(kind, replacement.wasMissing) : kind)
+          .ifPresent(kind -> add(replacement, kind));
     }
-    return succession.decidedAt != NEVER && now - succession.decidedAt > DOUBT;
+    return replacement.decidedAt != NEVER && now - replacement.decidedAt > DISPROVABLE_FOR;
   }
 
   /** Weakens the kind of a restart whose stop span may have been lost. */
-  private static Restart.Kind doubted(Restart.Kind kind, boolean wasMissing) {
+  private static Restart.Kind downgraded(Restart.Kind kind, boolean wasMissing) {
     if (kind == Restart.Kind.ROLLOUT) {
       return kind;
     }
     return wasMissing ? Restart.Kind.UNEXPLAINED : Restart.Kind.PROBABLY_ROLLOUT;
   }
 
-  private void add(Succession succession, Restart.Kind kind) {
-    Run next = succession.next;
-    restarts.add(new Restart(next.node, kind, succession.from, next.firstEnd, next.firstSpan));
+  private void add(Replacement replacement, Restart.Kind kind) {
+    ProcessRun next = replacement.next;
+    restarts.add(new Restart(next.node, kind, replacement.from, next.firstEnd, next.firstSpan));
   }
 
   /** Classifies a restart; empty if the old process was expected to end. */
-  private static Optional<Restart.Kind> kindOf(Succession succession, long now) {
-    Run old = succession.old;
+  private static Optional<Restart.Kind> kindOf(Replacement replacement, long now) {
+    ProcessRun old = replacement.old;
     Node node = old.node;
     if (old.hasStopped || node.runs().hasWorkers(now) || old.process.workload() == Workload.JOB) {
       return Optional.empty();
@@ -169,14 +169,14 @@ final class Successions {
     if (old.announcedEnd != NEVER && node.sampling().keepsAll()) {
       return Optional.of(Restart.Kind.CRASH);
     }
-    if (!old.process.release().equals(succession.next.process.release())) {
+    if (!old.process.release().equals(replacement.next.process.release())) {
       return Optional.of(Restart.Kind.ROLLOUT);
     }
     boolean wasExpectedToRun =
-        (node.speaksProtocol() || old.hasServed)
+        (node.hasTypedSpans() || old.hasServed)
             && old.arrivals >= MIN_ARRIVALS
-            && succession.next.firstEnd - old.lastEnd < MAX_DOWNTIME;
-    if (!succession.wasMissing && !wasExpectedToRun) {
+            && replacement.next.firstEnd - old.lastEnd < MAX_DOWNTIME;
+    if (!replacement.wasMissing && !wasExpectedToRun) {
       return Optional.empty();
     }
     boolean mayBeNewPod =
@@ -184,7 +184,7 @@ final class Successions {
             && old.process.podUid().isEmpty()
             && node.service().isInLargeCluster();
     return Optional.of(
-        mayBeNewPod && !succession.wasMissing
+        mayBeNewPod && !replacement.wasMissing
             ? Restart.Kind.PROBABLY_ROLLOUT
             : Restart.Kind.UNEXPLAINED);
   }

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** A process that sends spans, and the nodes that it hosts. */
-final class Sender {
+final class SendingProcess {
   private static final int ENOUGH_SPANS = 100;
 
   final ProcessIdentity identity;
@@ -13,10 +13,10 @@ final class Sender {
   final SpanAge age = new SpanAge();
 
   /** The runs of the nodes that its spans name, by id, if that differs from the resource's. */
-  final Map<String, Run> named = new HashMap<>(2);
+  final Map<String, ProcessRun> named = new HashMap<>(2);
 
   /** The run for spans without a node id; null before the first. */
-  Run main;
+  ProcessRun main;
 
   long lastSeenAt;
 
@@ -25,7 +25,7 @@ final class Sender {
 
   private int typedSpans;
 
-  Sender(ProcessIdentity identity, boolean isIgnored, long now) {
+  SendingProcess(ProcessIdentity identity, boolean isIgnored, long now) {
     this.identity = identity;
     this.isIgnored = isIgnored;
     this.hostsOthers = identity.nodeId().isEmpty();

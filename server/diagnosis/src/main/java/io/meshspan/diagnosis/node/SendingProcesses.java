@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Assigns spans to the runs of nodes, by {@link ProcessIdentity}. */
-final class Senders {
+final class SendingProcesses {
   private static final int MAX_PROCESSES = 3 * Nodes.MAX_NODES;
 
   private final DiagnosisSettings settings;
-  private final Directory directory;
-  private final Successions successions;
-  private final BoundedMap<ProcessIdentity, Sender> byIdentity =
+  private final NodeIndex directory;
+  private final RestartDetector restartDetector;
+  private final BoundedMap<ProcessIdentity, SendingProcess> byIdentity =
       new BoundedMap<>(MAX_PROCESSES, sender -> sender.lastSeenAt, () -> {});
 
   /** A cache: computing an identity costs as much as diagnosing dozens of spans. */
@@ -25,20 +25,20 @@ final class Senders {
 
   // Consecutive spans nearly always have the same resource.
   private Resource lastResource;
-  private Sender lastSender;
+  private SendingProcess lastSender;
 
-  Senders(DiagnosisSettings settings, Directory directory) {
+  SendingProcesses(DiagnosisSettings settings, NodeIndex directory) {
     this.settings = settings;
     this.directory = directory;
-    this.successions = new Successions(this::onOverlap);
+    this.restartDetector = new RestartDetector(this::onOverlap);
   }
 
-  Successions successions() {
-    return successions;
+  RestartDetector restartDetector() {
+    return restartDetector;
   }
 
   @SuppressWarnings("ReferenceEquality")
-  Sender of(Resource resource, long now) {
+  SendingProcess of(Resource resource, long now) {
     if (resource != lastResource) {
       if (identities.size() > Nodes.MAX_NODES) {
         identities.clear();
@@ -47,7 +47,7 @@ final class Senders {
       lastSender =
           byIdentity.getOrAdd(
               identities.computeIfAbsent(resource, ProcessIdentity::of),
-              identity -> new Sender(identity, settings.ignoresService(identity.service()), now),
+              identity -> new SendingProcess(identity, settings.ignoresService(identity.service()), now),
               now);
     }
     lastSender.lastSeenAt = now;
@@ -59,21 +59,21 @@ final class Senders {
    *
    * @param id the span's own node id, or ""
    */
-  static Run knownRun(Sender sender, String id) {
-    Run run = id.isEmpty() ? sender.main : sender.named.get(id);
+  static ProcessRun knownRun(SendingProcess sender, String id) {
+    ProcessRun run = id.isEmpty() ? sender.main : sender.named.get(id);
     return run == null || run.node.isRetired() ? null : run;
   }
 
   /** Adds the run of a span that has none. */
-  Run addRun(Sender sender, String id, Span span, long now) {
+  ProcessRun addRun(SendingProcess sender, String id, Span span, long now) {
     ProcessIdentity process = sender.identity;
     NodeKey key = process.key(id);
     Node node = directory.get(key);
     if (node == null) {
       node = memberWithoutId(key).orElseGet(() -> directory.add(key, process, now));
     }
-    Run run = new Run(process, node, span, now);
-    node.runs().add(run).ifPresent(old -> successions.onNewRun(old, run, now));
+    ProcessRun run = new ProcessRun(process, node, span, now);
+    node.runs().add(run).ifPresent(old -> restartDetector.onNewRun(old, run, now));
     if (id.isEmpty()) {
       sender.main = run;
     } else {
@@ -89,12 +89,12 @@ final class Senders {
   private Optional<Node> memberWithoutId(NodeKey key) {
     return directory
         .named(key.mesh(), key.service())
-        .filter(node -> !key.isNamed() && !node.isNamed() && node.speaksProtocol())
+        .filter(node -> !key.isNamed() && !node.isNamed() && node.hasTypedSpans())
         .filter(node -> !node.isPod() && !node.service().hasReplicas());
   }
 
-  private void onOverlap(Run run) {
-    Sender sender = byIdentity.get(run.process);
+  private void onOverlap(ProcessRun run) {
+    SendingProcess sender = byIdentity.get(run.process);
     if (run.node.isNamed() || run.node.key().equals(run.process.key())) {
       run.node.runs().onOverlap(run.lastSeenAt);
     } else if (sender != null) {
@@ -108,14 +108,14 @@ final class Senders {
    * Adds a node that a span names. If the process hosts no other, its remaining spans belong to
    * that node too.
    */
-  private void host(Sender sender, String id, Run run) {
+  private void host(SendingProcess sender, String id, ProcessRun run) {
     sender.named.values().removeIf(each -> each.node.isRetired());
     sender.named.put(id, run);
     sender.hostsOthers = true;
     if (!sender.identity.nodeId().isEmpty()) {
       return;
     }
-    Run main = knownRun(sender, "");
+    ProcessRun main = knownRun(sender, "");
     if (sender.named.size() > 1) {
       sender.main = main != null && main.node.isNamed() ? null : main;
       return;

@@ -9,26 +9,26 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /** The nodes of one mesh that have one {@code service.name}. */
-public final class Service {
+public final class ServiceNodes {
   /** In a cluster with this many pods, some are always being replaced. */
   private static final int LARGE_CLUSTER = 100;
 
   /** A service counts as autoscaled for this long after a replica has joined or left. */
-  private static final long CHANGE_IS_KEPT = 24 * 60 * MINUTE;
+  private static final long CHANGE_RETENTION = 24 * 60 * MINUTE;
 
   private static final int MAX_CALLERS = 32;
 
-  private final Mesh mesh;
+  private final MeshIndex mesh;
   private final String name;
   private final long firstSeenAt;
   private final Set<Node> nodes = new LinkedHashSet<>();
-  private final Set<Service> callers = new LinkedHashSet<>();
+  private final Set<ServiceNodes> callers = new LinkedHashSet<>();
   private final UnansweredCalls unanswered = new UnansweredCalls();
   private long requests;
   private long joinedAt = NEVER;
   private long leftAt = NEVER;
 
-  Service(Mesh mesh, String name, long now) {
+  ServiceNodes(MeshIndex mesh, String name, long now) {
     this.mesh = mesh;
     this.name = name;
     this.firstSeenAt = now;
@@ -42,7 +42,7 @@ public final class Service {
     return mesh.id();
   }
 
-  Mesh directory() {
+  MeshIndex directory() {
     return mesh;
   }
 
@@ -52,7 +52,7 @@ public final class Service {
 
   void add(Node node, long now) {
     nodes.add(node);
-    if (now - firstSeenAt > Lifecycle.SETTLING) {
+    if (now - firstSeenAt > Lifecycle.STARTUP) {
       joinedAt = now;
     }
   }
@@ -69,7 +69,7 @@ public final class Service {
   /** Returns true if replicas have joined or left recently. */
   boolean scales(long now) {
     long changedAt = Math.max(joinedAt, leftAt);
-    return changedAt != NEVER && now - changedAt < CHANGE_IS_KEPT;
+    return changedAt != NEVER && now - changedAt < CHANGE_RETENTION;
   }
 
   boolean isInLargeCluster() {
@@ -94,16 +94,16 @@ public final class Service {
   }
 
   /** Records that another service calls this one. */
-  public void addCaller(Service caller) {
+  public void addCaller(ServiceNodes caller) {
     if (!callers.contains(caller)) {
-      callers.removeIf(Service::isGone);
+      callers.removeIf(ServiceNodes::isGone);
       if (callers.size() < MAX_CALLERS) {
         callers.add(caller);
       }
     }
   }
 
-  public Set<Service> callers() {
+  public Set<ServiceNodes> callers() {
     return Collections.unmodifiableSet(callers);
   }
 

@@ -20,10 +20,10 @@ final class SpanAge {
   private static final long JITTER = 6 * SECOND;
 
   /** A new age must stay constant for this long to become the normal one. */
-  private static final long PROOF = 15 * SECOND;
+  private static final long CONFIRMATION = 15 * SECOND;
 
   /** The normal age, or 0 if it is small. Negative for spans from the future. */
-  private long shift;
+  private long offset;
 
   // Arrival and end time of the first and of the latest batch with a new age.
   private long paceAt = NEVER;
@@ -33,10 +33,10 @@ final class SpanAge {
 
   boolean isCurrent(long end, long now) {
     long age = now - Times.bounded(end);
-    if (Math.abs(age) < USUAL && Math.abs(age - shift) >= USUAL) {
-      shift = 0;
+    if (Math.abs(age) < USUAL && Math.abs(age - offset) >= USUAL) {
+      offset = 0;
     }
-    if (Math.abs(age - shift) < USUAL) {
+    if (Math.abs(age - offset) < USUAL) {
       paceAt = NEVER;
       batchAt = NEVER;
       return true;
@@ -47,7 +47,7 @@ final class SpanAge {
       batchEnd = 0;
     }
     batchEnd = Math.max(batchEnd, now - age);
-    return Math.abs(age - shift) < MAX_AGE;
+    return Math.abs(age - offset) < MAX_AGE;
   }
 
   private void onBatchEnd() {
@@ -57,13 +57,13 @@ final class SpanAge {
     if (paceAt == NEVER || Math.abs((batchAt - batchEnd) - (paceAt - paceEnd)) > JITTER) {
       paceAt = batchAt;
       paceEnd = batchEnd;
-    } else if (batchAt - paceAt >= PROOF) {
-      shift = batchAt - batchEnd;
+    } else if (batchAt - paceAt >= CONFIRMATION) {
+      offset = batchAt - batchEnd;
     }
   }
 
   /** Returns the normal age if it exceeds {@link #MAX_AGE}, else 0. */
-  long shift() {
-    return Math.abs(shift) < MAX_AGE ? 0 : shift;
+  long offset() {
+    return Math.abs(offset) < MAX_AGE ? 0 : offset;
   }
 }

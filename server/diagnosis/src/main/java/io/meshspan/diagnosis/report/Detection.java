@@ -1,8 +1,8 @@
-package io.meshspan.diagnosis.verdict;
+package io.meshspan.diagnosis.report;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.finding.FindingKey;
 import java.util.List;
 
 /**
@@ -10,8 +10,8 @@ import java.util.List;
  *
  * @param lastSeen when the fault was last seen
  */
-public record Verdict(
-    Topic topic,
+public record Detection(
+    FindingKey findingKey,
     Confidence confidence,
     long since,
     long lastSeen,

@@ -1,14 +1,15 @@
-package io.meshspan.diagnosis.verdict;
+package io.meshspan.diagnosis.report;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
+import io.meshspan.model.names.KindNames;
 import io.meshspan.diagnosis.finding.Change;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.finding.Note;
-import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
@@ -38,89 +39,89 @@ public final class Reporter {
   }
 
   /** Opens or confirms a finding, which expires after {@link FindingLog#EXPIRY}. */
-  public void report(Verdict verdict, long now) {
-    report(verdict, FindingLog.EXPIRY, now);
+  public void report(Detection detection, long now) {
+    report(detection, FindingLog.EXPIRY, now);
   }
 
   /** Opens or confirms a finding, and keeps it open for this long without another report. */
-  public void report(Verdict verdict, long keepFor, long now) {
-    Topic topic = verdict.topic();
-    if (ignoredKinds.contains(topic.kind())) {
-      log.withdraw(topic, verdict.since()); // it may have been open with another kind
+  public void report(Detection detection, long keepFor, long now) {
+    FindingKey findingKey = detection.findingKey();
+    if (ignoredKinds.contains(findingKey.kind())) {
+      log.withdraw(findingKey, detection.since()); // it may have been open with another kind
       return;
     }
-    Report report =
-        new Report(
-            topic,
+    FindingReport report =
+        new FindingReport(
+            findingKey,
             hasSeveralMeshes.getAsBoolean(),
-            kinds.get(topic.kind()).title(),
-            verdict.since(),
-            verdict.confidence(),
-            verdict.statement().text(),
-            verdict.evidence());
-    log.report(report, verdict.lastSeen(), keepFor, now);
+            kinds.get(findingKey.kind()).title(),
+            detection.since(),
+            detection.confidence(),
+            detection.statement().text(),
+            detection.evidence());
+    log.report(report, detection.lastSeen(), keepFor, now);
   }
 
-  public void end(Topic topic, long at) {
-    log.end(topic, at);
+  public void end(FindingKey findingKey, long at) {
+    log.end(findingKey, at);
   }
 
   /** Ends a finding at the time at which its fault was last seen. */
-  public void expire(Topic topic) {
-    log.expire(topic);
+  public void expire(FindingKey findingKey) {
+    log.expire(findingKey);
   }
 
   /** Extends a finding's expiry, if it is open. */
-  public void keep(Topic topic, long now) {
-    log.keep(topic, now);
+  public void keep(FindingKey findingKey, long now) {
+    log.keep(findingKey, now);
   }
 
-  public void withdraw(Topic topic, long since) {
-    log.withdraw(topic, since);
+  public void withdraw(FindingKey findingKey, long since) {
+    log.withdraw(findingKey, since);
   }
 
-  public boolean isOpen(Topic topic) {
-    return log.isOpen(topic);
+  public boolean isOpen(FindingKey findingKey) {
+    return log.isOpen(findingKey);
   }
 
   /** Returns the open finding with this key. */
-  public Optional<Report> find(Topic topic) {
-    return log.find(topic);
+  public Optional<FindingReport> find(FindingKey findingKey) {
+    return log.find(findingKey);
   }
 
   /** Replaces the notes of a finding, if it is open. */
-  public void annotate(Topic topic, List<Note> notes) {
-    log.annotate(topic, notes);
+  public void annotate(FindingKey findingKey, List<Note> notes) {
+    log.annotate(findingKey, notes);
   }
 
   /** Makes an open finding the consequence of another. */
-  public void explain(Topic effect, Topic cause) {
+  public void explain(FindingKey effect, FindingKey cause) {
     log.explain(effect, cause);
   }
 
   /** Whether an open finding about this node alone may cause findings of this kind. */
   public boolean hasCauseOf(String kind, Node node) {
-    return topicsOfCauses(kind, node).anyMatch(this::isOpen);
+    return keysOfCauses(kind, node).anyMatch(this::isOpen);
   }
 
   /** The latest findings about this node alone that may cause this kind, also ended ones. */
-  public Stream<Report> latestCausesOf(String kind, Node node) {
-    return topicsOfCauses(kind, node)
+  public Stream<FindingReport> latestCausesOf(String kind, Node node) {
+    return keysOfCauses(kind, node)
         .flatMap(
-            topic -> log.findLatest(topic).filter(each -> each.topic().equals(topic)).stream());
+            findingKey -> log.findLatest(findingKey).filter(each -> each.findingKey().equals(findingKey)).stream());
   }
 
-  private Stream<Topic> topicsOfCauses(String kind, Node node) {
+  private Stream<FindingKey> keysOfCauses(String kind, Node node) {
     return kinds.byName().values().stream()
-        .filter(each -> each.explains().contains(kind) && !each.name().equals("partition"))
-        .map(each -> node.topic(each.name()));
+        .filter(each -> each.explains().contains(kind) && !each.name().equals(KindNames.PARTITION))
+        .map(each -> node.findingKey(each.name()));
   }
 
   /**
    * Records a change, to be shown with the findings that it may cause within {@code reach}
    * nanoseconds.
    */
-  public void changed(Change change, long reach, Predicate<Topic> mayCause) {
+  public void changed(Change change, long reach, Predicate<FindingKey> mayCause) {
     log.changed(change, reach, mayCause);
   }
 
@@ -131,9 +132,9 @@ public final class Reporter {
     log.changed(
         new Change(span.endEpochNanos(), name, statement.text(), span.traceId()),
         MINUTE,
-        topic ->
-            topic.mesh().equals(mesh)
-                && topic.subjects().stream().anyMatch(each -> each.nodes().contains(name)));
+        findingKey ->
+            findingKey.mesh().equals(mesh)
+                && findingKey.subjects().stream().anyMatch(each -> each.nodes().contains(name)));
   }
 
   /** Records a change of a mesh, to be shown with the findings of one kind that follow. */
@@ -142,6 +143,6 @@ public final class Reporter {
         new Change(
             span.endEpochNanos(), Subject.Whole.MESH.text(), statement.text(), span.traceId()),
         MINUTE,
-        topic -> topic.mesh().equals(mesh) && topic.kind().equals(kind));
+        findingKey -> findingKey.mesh().equals(mesh) && findingKey.kind().equals(kind));
   }
 }

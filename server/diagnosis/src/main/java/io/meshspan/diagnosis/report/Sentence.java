@@ -1,4 +1,4 @@
-package io.meshspan.diagnosis.verdict;
+package io.meshspan.diagnosis.report;
 
 import java.util.List;
 

@@ -1,7 +1,8 @@
 package io.meshspan.diagnosis.rules;
 
+import io.meshspan.model.names.KindNames;
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.node.Gap;
 import io.meshspan.diagnosis.node.Node;
 import java.util.ArrayList;
@@ -9,16 +10,16 @@ import java.util.List;
 
 /** The latest absence of a node. */
 final class Absence {
-  static final String SILENT = "silent";
-  static final String KILL = "kill";
-  static final String PAUSE = "pause";
+  static final String SILENT = KindNames.SILENT;
+  static final String KILL = KindNames.KILL;
+  static final String PAUSE = KindNames.PAUSE;
 
-  final Topic topic;
+  final FindingKey findingKey;
   final long since;
   final List<SpanRef> evidence = new ArrayList<>();
   String kind = SILENT;
   boolean isReported;
-  boolean isWitnessed;
+  boolean isConfirmedByPeer;
 
   /** Null while the node is missing. */
   Gap gap;
@@ -36,11 +37,11 @@ final class Absence {
   boolean isFinal;
 
   Absence(Node node, long since) {
-    this.topic = node.topic(SILENT);
+    this.findingKey = node.findingKey(SILENT);
     this.since = since;
   }
 
-  Topic as(String newKind) {
-    return new Topic(topic.mesh(), newKind, topic.subjects());
+  FindingKey as(String newKind) {
+    return new FindingKey(findingKey.mesh(), newKind, findingKey.subjects());
   }
 }

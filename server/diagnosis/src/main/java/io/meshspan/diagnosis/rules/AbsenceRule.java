@@ -6,22 +6,23 @@ import static io.meshspan.diagnosis.rules.Absence.SILENT;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.diagnosis.contact.Child;
+import io.meshspan.model.names.SpanNames;
+import io.meshspan.diagnosis.contact.ChildSpan;
 import io.meshspan.diagnosis.contact.Contact;
 import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.node.Failure;
+import io.meshspan.diagnosis.node.ContactFailure;
 import io.meshspan.diagnosis.node.Gap;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.NodeState;
 import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.node.Restart;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.report.Detection;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -38,25 +39,25 @@ import java.util.Set;
 final class AbsenceRule implements Rule {
   private final Nodes nodes;
   private final Reporter reporter;
-  private final Crashes crashes;
-  private final Returns returns;
-  private final Pauses pauses;
+  private final CrashReporter crashes;
+  private final GapClassifier returns;
+  private final PauseReporter pauses;
   private final Map<Node, Absence> absences = new LinkedHashMap<>();
 
   AbsenceRule(Nodes nodes, Reporter reporter, long minPause) {
     this.nodes = nodes;
     this.reporter = reporter;
-    this.crashes = new Crashes(reporter);
-    this.returns = new Returns(reporter);
-    this.pauses = new Pauses(reporter, minPause);
+    this.crashes = new CrashReporter(reporter);
+    this.returns = new GapClassifier(reporter);
+    this.pauses = new PauseReporter(reporter, minPause);
   }
 
   @Override
   public void subscribe(Subscriptions spans) {
     spans.add(
-        "mesh.node_start",
+        SpanNames.MESH_NODE_START,
         (span, node, now) -> reporter.changed(node, Sentence.STARTED.with(node), span));
-    spans.add(Pauses.SPAN, pauses::add);
+    spans.add(PauseReporter.SPAN, pauses::add);
     spans.addContacts(AbsenceRule::onContact);
   }
 
@@ -65,7 +66,7 @@ final class AbsenceRule implements Rule {
     boolean hasWaited =
         contact.callerWaited() == Contact.FAILED_CALL || contact.callerWaited() >= contact.offset();
     if (contact.offset() > SECOND && hasWaited) {
-      Child child = contact.child();
+      ChildSpan child = contact.child();
       contact
           .to()
           .activity()
@@ -75,8 +76,8 @@ final class AbsenceRule implements Rule {
   }
 
   @Override
-  public void restore(Report open, long now) {
-    if (open.topic().isAbsence()
+  public void restore(FindingReport open, long now) {
+    if (open.findingKey().isAbsence()
         && open.subjects().get(0) instanceof Subject.OfNode subject
         && subject.isMember()) {
       nodes
@@ -85,7 +86,7 @@ final class AbsenceRule implements Rule {
     }
   }
 
-  private void restore(Node node, Report open) {
+  private void restore(Node node, FindingReport open) {
     Absence absence = absences.get(node);
     if (absence == null || absence.gap != null) {
       absence = new Absence(node, open.since());
@@ -101,7 +102,7 @@ final class AbsenceRule implements Rule {
   public void evaluate(long now) {
     nodes.restarts().forEach(restart -> onRestart(restart, now));
     crashes.expire(now);
-    for (Node node : nodes.noteworthy()) {
+    for (Node node : nodes.withAnomalies()) {
       if (node.state().isMissing()) {
         whileMissing(node, now);
       } else if (node.activity().gap().isPresent()) {
@@ -121,7 +122,7 @@ final class AbsenceRule implements Rule {
       return !node.state().isMissing() && node.activity().gap().isEmpty();
     }
     if (absence.isReported && !absence.isConcluded) {
-      reporter.end(absence.topic, node.activity().spanTime(now));
+      reporter.end(absence.findingKey, node.activity().spanTime(now));
     }
     return true;
   }
@@ -134,12 +135,12 @@ final class AbsenceRule implements Rule {
             && (absence.gap == null || Math.abs(absence.since - restart.from()) < SECOND);
     boolean wasReported = isOfAbsence && absence.isReported;
     if (restart.kind() == Restart.Kind.ROLLOUT && wasReported) {
-      reporter.withdraw(absence.topic, absence.since);
+      reporter.withdraw(absence.findingKey, absence.since);
     } else {
       crashes.add(
           restart,
           wasReported ? absence.since : restart.from(),
-          isOfAbsence && absence.isWitnessed,
+          isOfAbsence && absence.isConfirmedByPeer,
           now);
     }
     // The new process explains the gap.
@@ -163,29 +164,29 @@ final class AbsenceRule implements Rule {
     if (absence == null || absence.gap != null) {
       absence = begin(node);
     }
-    Map<Node, Failure> failures = node.failuresSinceSeen();
+    Map<Node, ContactFailure> failures = node.failuresSinceSeen();
     if (absence.kind.equals(SILENT)) {
       absence.kind = kindBy(failures.values());
     }
     absence.isReported = true;
-    absence.isWitnessed = node.state() == NodeState.DOWN;
+    absence.isConfirmedByPeer = node.state() == NodeState.DOWN;
     List<SpanRef> evidence = new ArrayList<>();
     failures.values().forEach(each -> evidence.add(each.span()));
     node.unansweredCall(now).filter(any -> failures.isEmpty()).ifPresent(evidence::add);
     evidence.addAll(absence.evidence);
-    boolean hasTwoSigns =
-        absence.isWitnessed
+    boolean isCorroborated =
+        absence.isConfirmedByPeer
             && (node.activity().hasBaseline()
                 || failures.size() > 1
-                || failures.values().stream().anyMatch(Failure::isVerdict));
+                || failures.values().stream().anyMatch(ContactFailure::isFromFailureDetector));
     if (node.lastSpan().isEmpty() && failures.isEmpty()) {
-      reporter.keep(absence.topic, now); // restored from an earlier run, with no new evidence
+      reporter.keep(absence.findingKey, now); // restored from an earlier run, with no new evidence
       return;
     }
     reporter.report(
-        new Verdict(
+        new Detection(
             absence.as(absence.kind),
-            hasTwoSigns ? Confidence.VERY_LIKELY : Confidence.LIKELY,
+            isCorroborated ? Confidence.VERY_LIKELY : Confidence.LIKELY,
             absence.since,
             node.activity().spanTime(now),
             statement(node, absence, failures.keySet()),
@@ -195,12 +196,12 @@ final class AbsenceRule implements Rule {
 
   private Absence begin(Node node) {
     // The finding of an earlier crash or freeze may still be open for alerting.
-    reporter.expire(node.topic(SILENT));
+    reporter.expire(node.findingKey(SILENT));
     long lastSeenAt = node.activity().lastSeenAt();
     // A member of an idle cluster may have sent its last span hours before it was lost.
     long since =
         node.failuresSinceSeen().values().stream()
-            .mapToLong(Failure::at)
+            .mapToLong(ContactFailure::at)
             .filter(at -> !node.activity().hasBaseline() || at - lastSeenAt > MINUTE)
             .min()
             .orElse(lastSeenAt);
@@ -211,22 +212,22 @@ final class AbsenceRule implements Rule {
         && earlier.isOneOperation
         && Math.abs(absence.since - earlier.gap.until()) < SECOND) {
       absence.followsOperation = true;
-      reporter.withdraw(earlier.topic, earlier.since);
+      reporter.withdraw(earlier.findingKey, earlier.since);
     }
     return absence;
   }
 
-  private static String kindBy(Collection<Failure> failures) {
+  private static String kindBy(Collection<ContactFailure> failures) {
     return failures.stream()
-        .filter(each -> each.cause() != Failure.Cause.UNKNOWN)
-        .min(Comparator.comparingLong(Failure::at))
-        .map(first -> first.cause() == Failure.Cause.CLOSED ? KILL : PAUSE)
+        .filter(each -> each.cause() != ContactFailure.Cause.UNKNOWN)
+        .min(Comparator.comparingLong(ContactFailure::at))
+        .map(first -> first.cause() == ContactFailure.Cause.CLOSED ? KILL : PAUSE)
         .orElse(SILENT);
   }
 
-  private static Statement statement(Node node, Absence absence, Set<Node> witnesses) {
-    if (witnesses.isEmpty()) {
-      return (absence.isWitnessed ? Sentence.SILENT_AND_CALLS_FAIL : Sentence.SILENT).with(node);
+  private static Statement statement(Node node, Absence absence, Set<Node> observers) {
+    if (observers.isEmpty()) {
+      return (absence.isConfirmedByPeer ? Sentence.SILENT_AND_CALLS_FAIL : Sentence.SILENT).with(node);
     }
     Sentence sentence =
         switch (absence.kind) {
@@ -234,7 +235,7 @@ final class AbsenceRule implements Rule {
           case PAUSE -> Sentence.FROZEN;
           default -> Sentence.SILENT_AND_UNREACHABLE;
         };
-    return sentence.with(node, witnesses);
+    return sentence.with(node, observers);
   }
 
   private void afterGap(Node node, Gap gap, long now) {

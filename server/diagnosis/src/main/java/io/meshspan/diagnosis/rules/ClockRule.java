@@ -4,16 +4,17 @@ import static io.meshspan.diagnosis.support.Times.MILLI;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.diagnosis.contact.Child;
+import io.meshspan.model.names.KindNames;
+import io.meshspan.diagnosis.contact.ChildSpan;
 import io.meshspan.diagnosis.contact.Contact;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.store.model.SpanKind;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -31,7 +32,7 @@ import java.util.stream.Collectors;
 
 /** Detects clock skew from spans that are out of order with their parents on other nodes. */
 final class ClockRule implements Rule {
-  private static final String KIND = "clock-skew";
+  private static final String KIND = KindNames.CLOCK_SKEW;
 
   /** Long enough for a few calls of a quiet service. */
   private static final long WINDOW = MINUTE;
@@ -95,7 +96,7 @@ final class ClockRule implements Rule {
   }
 
   private void onContact(Contact contact) {
-    Child child = contact.child();
+    ChildSpan child = contact.child();
     // Only a server span must begin after its parent. A consumer span may begin with its poll.
     boolean beginsWithCause = child.kind() == SpanKind.SERVER && !child.isLinked();
     long early = -contact.offset() - (beginsWithCause ? 0 : child.duration());
@@ -141,7 +142,7 @@ final class ClockRule implements Rule {
     }
     fresh = 0;
     provenAt.values().removeIf(at -> now - at > WINDOW);
-    reportShifts(now);
+    reportAgeOffsets(now);
   }
 
   private void explainViolations(long now) {
@@ -175,7 +176,7 @@ final class ClockRule implements Rule {
     return Collections.max(
         explained.keySet(),
         Comparator.<Suspect, Boolean>comparing(
-                each -> reporter.isOpen(each.node().topic(KIND)) && scores.get(each) > 0)
+                each -> reporter.isOpen(each.node().findingKey(KIND)) && scores.get(each) > 0)
             .thenComparing(scores::get));
   }
 
@@ -196,8 +197,8 @@ final class ClockRule implements Rule {
 
   private void report(Suspect suspect, List<Violation> own, long now) {
     Set<Node> peers = own.stream().map(suspect::peerIn).collect(Collectors.toSet());
-    Child first = own.get(0).contact().child();
-    Child last = own.get(own.size() - 1).contact().child();
+    ChildSpan first = own.get(0).contact().child();
+    ChildSpan last = own.get(own.size() - 1).contact().child();
     boolean isProven = own.stream().filter(each -> !each.isLate()).count() >= MIN_VIOLATIONS;
     boolean isNew = now - last.arrivedAt() < FindingLog.EXPIRY / 2;
     if (isNew
@@ -208,8 +209,8 @@ final class ClockRule implements Rule {
       long interval = (last.arrivedAt() - first.arrivedAt()) / (own.size() - 1);
       provenAt.put(node, now);
       reporter.report(
-          new Verdict(
-              node.topic(KIND),
+          new Detection(
+              node.findingKey(KIND),
               isProven && peers.size() > 1 ? Confidence.VERY_LIKELY : Confidence.LIKELY,
               rightTime(first, own.get(0), suspect),
               rightTime(last, own.get(own.size() - 1), suspect),
@@ -222,7 +223,7 @@ final class ClockRule implements Rule {
   }
 
   /** Returns the time of a contact by the clock that is not suspected. */
-  private static long rightTime(Child child, Violation violation, Suspect suspect) {
+  private static long rightTime(ChildSpan child, Violation violation, Suspect suspect) {
     return child.start() - (child.node().equals(suspect.node()) ? violation.contact().offset() : 0);
   }
 
@@ -238,9 +239,9 @@ final class ClockRule implements Rule {
   private static List<SpanRef> evidence(List<Violation> own) {
     return own.stream()
         .map(each -> each.contact().child())
-        .sorted(Comparator.comparing(Child::isLinked))
+        .sorted(Comparator.comparing(ChildSpan::isLinked))
         .limit(8)
-        .map(Child::ref)
+        .map(ChildSpan::ref)
         .toList();
   }
 
@@ -248,22 +249,22 @@ final class ClockRule implements Rule {
    * Reports nodes whose spans arrive with a constant age. If most do, the backend's clock or a
    * Collector is the cause.
    */
-  private void reportShifts(long now) {
-    if (2 * nodes.shifts().size() >= nodes.all().size()) {
+  private void reportAgeOffsets(long now) {
+    if (2 * nodes.ageOffsets().size() >= nodes.all().size()) {
       return;
     }
     nodes
-        .shifts()
+        .ageOffsets()
         .forEach(
             (node, age) -> {
               // A Collector would delay the spans of all peers.
               boolean hasPunctualPeer =
-                  node.somePeers().stream().anyMatch(peer -> !nodes.shifts().containsKey(peer));
+                  node.sampleOfPeers().stream().anyMatch(peer -> !nodes.ageOffsets().containsKey(peer));
               if (!provenAt.containsKey(node) && (age < 0 || hasPunctualPeer)) {
                 Sentence sentence = age < 0 ? Sentence.SPANS_FROM_FUTURE : Sentence.SPANS_FROM_PAST;
                 reporter.report(
-                    new Verdict(
-                        node.topic(KIND),
+                    new Detection(
+                        node.findingKey(KIND),
                         Confidence.LIKELY,
                         now,
                         now,

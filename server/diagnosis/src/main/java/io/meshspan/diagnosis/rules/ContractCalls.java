@@ -2,6 +2,8 @@ package io.meshspan.diagnosis.rules;
 
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.model.names.SpanNames;
+import io.meshspan.model.names.AttributeNames;
 import io.meshspan.diagnosis.contact.RecentSpans;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
@@ -21,7 +23,7 @@ import java.util.Map;
  * again when it catches up.
  */
 final class ContractCalls implements Rule {
-  private static final String SPAN = "contract.call";
+  private static final String SPAN = SpanNames.CONTRACT_CALL;
   private static final int MAX_PENDING = 4_096;
   private static final int MAX_TEXT = 200;
   private static final int SEEN_BITS = 14;
@@ -71,7 +73,7 @@ final class ContractCalls implements Rule {
   @Override
   public void subscribe(Subscriptions spans) {
     spans.add(SPAN, this::onCall);
-    spans.add("ledger.transaction_commit", this::onCommit);
+    spans.add(SpanNames.LEDGER_TRANSACTION_COMMIT, this::onCommit);
   }
 
   static String shortened(String text) {
@@ -79,13 +81,13 @@ final class ContractCalls implements Rule {
   }
 
   private void onCommit(Span span, Node node, long now) {
-    boolean isReplayed = Attributes.text(span, "ledger.transaction.replayed").equals("true");
+    boolean isReplayed = Attributes.text(span, AttributeNames.LEDGER_TRANSACTION_REPLAYED).equals("true");
     if (isReplayed || span.parent().isEmpty()) {
       commits.put(
           span.spanId().bits(),
           new Commit(
-              Attributes.text(span, "ledger.transaction.id").hashCode(),
-              shortened(Attributes.text(span, "ledger.transaction.sender")),
+              Attributes.text(span, AttributeNames.LEDGER_TRANSACTION_ID).hashCode(),
+              shortened(Attributes.text(span, AttributeNames.LEDGER_TRANSACTION_SENDER)),
               isReplayed));
       if (commits.size() > MAX_PENDING) {
         commits.remove(commits.keySet().iterator().next());
@@ -106,7 +108,7 @@ final class ContractCalls implements Rule {
   }
 
   private void onCall(Span span, Node node, long now) {
-    String function = shortened(Attributes.text(span, "contract.function"));
+    String function = shortened(Attributes.text(span, AttributeNames.CONTRACT_FUNCTION));
     if (pending.size() < MAX_PENDING && isFirst(RecentSpans.rootOf(span.traceId()), function)) {
       pending.add(
           new Call(
@@ -116,9 +118,9 @@ final class ContractCalls implements Rule {
               function,
               span.parent().isPresent() ? span.parent().get().bits() : 0,
               now,
-              Attributes.text(span, "contract.call.outcome"),
-              Attributes.number(span, "contract.gas.used"),
-              Attributes.number(span, "contract.gas.limit"),
+              Attributes.text(span, AttributeNames.CONTRACT_CALL_OUTCOME),
+              Attributes.number(span, AttributeNames.CONTRACT_GAS_USED),
+              Attributes.number(span, AttributeNames.CONTRACT_GAS_LIMIT),
               shortened(span.status().message())));
     }
   }

@@ -2,15 +2,19 @@ package io.meshspan.diagnosis.rules;
 
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.names.SpanNames;
+import io.meshspan.model.names.AttributeNames;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
-import io.meshspan.diagnosis.support.Samples;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.support.RecentValues;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +26,7 @@ import java.util.Map;
  * reverts are usual.
  */
 final class ContractRule implements Rule {
-  private static final String REVERT = "revert";
+  private static final String REVERT = KindNames.REVERT;
   private static final int MAX_FUNCTIONS = 10_000;
   private static final int MAX_SENDERS = 1_000;
   private static final long WINDOW = 30 * SECOND;
@@ -38,10 +42,10 @@ final class ContractRule implements Rule {
   /** The calls of a function. */
   private static final class History {
     /** The error codes of past calls; 0 for a call that was not reverted. */
-    final Samples usualErrors = new Samples(256);
+    final RecentValues usualErrors = new RecentValues(256);
 
-    final Samples gasUsed = new Samples(64);
-    final Samples sufficientLimits = new Samples(64);
+    final RecentValues gasUsed = new RecentValues(64);
+    final RecentValues sufficientLimits = new RecentValues(64);
     final Map<Subject, Streak> senders = new HashMap<>();
     long usedAt;
   }
@@ -63,10 +67,10 @@ final class ContractRule implements Rule {
   @Override
   public void subscribe(Subscriptions spans) {
     spans.add(
-        "dao.proposal_execute",
+        SpanNames.DAO_PROPOSAL_EXECUTE,
         (span, node, now) -> {
-          if (Attributes.text(span, "dao.proposal.outcome").equals("executed")) {
-            String change = ContractCalls.shortened(Attributes.text(span, "dao.proposal.change"));
+          if (Attributes.text(span, AttributeNames.DAO_PROPOSAL_OUTCOME).equals(EnumValues.DAO_PROPOSAL_OUTCOME_EXECUTED)) {
+            String change = ContractCalls.shortened(Attributes.text(span, AttributeNames.DAO_PROPOSAL_CHANGE));
             Sentence sentence =
                 change.isEmpty() ? Sentence.PROPOSAL_EXECUTED : Sentence.PROPOSAL_EXECUTED_WITH;
             // A proposal may change what a contract accepts.
@@ -83,13 +87,13 @@ final class ContractRule implements Rule {
       history.senders.clear();
     }
     Streak streak = history.senders.computeIfAbsent(sender, any -> new Streak());
-    boolean isReverted = call.outcome().equals("reverted");
+    boolean isReverted = call.outcome().equals(EnumValues.CONTRACT_CALL_OUTCOME_REVERTED);
     if (!streak.reverts.isEmpty() && (!isReverted || now - streak.lastAt > 2 * WINDOW)) {
       // Reverts enter the baseline, unless they were reported as a fault.
-      if (!reporter.isOpen(Topic.of(call.mesh(), REVERT, sender))) {
+      if (!reporter.isOpen(FindingKey.of(call.mesh(), REVERT, sender))) {
         streak.reverts.stream().limit(8).forEach(each -> history.usualErrors.add(each.errorCode()));
       }
-      reporter.end(Topic.of(call.mesh(), REVERT, sender), call.end());
+      reporter.end(FindingKey.of(call.mesh(), REVERT, sender), call.end());
       streak.reverts.clear();
     }
     streak.lastAt = now;
@@ -98,12 +102,12 @@ final class ContractRule implements Rule {
       return;
     }
     history.usualErrors.add(0);
-    if (call.outcome().equals("success") && call.gasUsed() >= 0) {
+    if (call.outcome().equals(EnumValues.CONTRACT_CALL_OUTCOME_SUCCESS) && call.gasUsed() >= 0) {
       history.gasUsed.add((long) call.gasUsed());
       if (call.gasLimit() >= 0) {
         history.sufficientLimits.add((long) call.gasLimit());
       }
-    } else if (call.outcome().equals("out_of_gas")) {
+    } else if (call.outcome().equals(EnumValues.CONTRACT_CALL_OUTCOME_OUT_OF_GAS)) {
       outOfGas(call, sender, history, now);
     }
   }
@@ -130,21 +134,21 @@ final class ContractRule implements Rule {
             .toList();
     boolean isEveryone = rejected.size() > 2 && 2 * rejected.size() > history.senders.size();
     String function = nameOf(call);
-    Topic topic =
-        Topic.of(call.mesh(), REVERT, isEveryone ? new Subject.OfFunction(function) : sender);
+    FindingKey findingKey =
+        FindingKey.of(call.mesh(), REVERT, isEveryone ? new Subject.OfFunction(function) : sender);
     int inARow = isEveryone ? Math.min(2 * rejected.size(), 64) : reverts.size();
-    Samples usual = history.usualErrors;
+    RecentValues usual = history.usualErrors;
     boolean isUnusual =
         (streak.repeats > 1
                 && usual.chanceOf(
                         error -> error == call.errorCode(), streak.repeats, streak.repeats)
                     < 0.01)
             || (inARow > 3 && usual.chanceOf(error -> error != 0, inARow, inARow) < 1e-4);
-    if (isUnusual || reporter.isOpen(topic)) {
+    if (isUnusual || reporter.isOpen(findingKey)) {
       Sentence sentence = call.error().isEmpty() ? Sentence.REJECTED : Sentence.REJECTED_WITH_ERROR;
       reporter.report(
-          new Verdict(
-              topic,
+          new Detection(
+              findingKey,
               Confidence.VERY_LIKELY,
               reverts.get(0).end(),
               call.end(),
@@ -162,8 +166,8 @@ final class ContractRule implements Rule {
         && (history.sufficientLimits.size() == 0
             || call.gasLimit() < history.sufficientLimits.quantile(0))) {
       reporter.report(
-          new Verdict(
-              Topic.of(call.mesh(), "out-of-gas", sender),
+          new Detection(
+              FindingKey.of(call.mesh(), KindNames.OUT_OF_GAS, sender),
               Confidence.VERY_LIKELY,
               call.end(),
               call.end(),

@@ -2,21 +2,22 @@ package io.meshspan.diagnosis.rules;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
+import io.meshspan.model.names.KindNames;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Restart;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.report.Detection;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Reports processes that were replaced without announcing a stop. A crash loop is one incident. */
-final class Crashes {
-  private static final String KIND = "kill";
+final class CrashReporter {
+  private static final String KIND = KindNames.KILL;
 
   /** A crash has no duration, but its finding stays open this long so that alerting sees it. */
   private static final long KEEP_OPEN = MINUTE;
@@ -32,7 +33,7 @@ final class Crashes {
 
   private record Series(int count, long from, long lastAt) {}
 
-  Crashes(Reporter reporter) {
+  CrashReporter(Reporter reporter) {
     this.reporter = reporter;
   }
 
@@ -41,11 +42,11 @@ final class Crashes {
    *
    * @param isConfirmedByPeer whether others have failed to reach the node
    */
-  void add(Restart restart, long since, boolean isWitnessed, long now) {
+  void add(Restart restart, long since, boolean isConfirmedByPeer, long now) {
     Node node = restart.node();
     if (restart.kind() == Restart.Kind.DISPROVED) {
       byNode.remove(node);
-      reporter.withdraw(node.topic(KIND), since);
+      reporter.withdraw(node.findingKey(KIND), since);
     } else if (restart.kind() != Restart.Kind.ROLLOUT) {
       Series series =
           byNode.merge(
@@ -53,12 +54,12 @@ final class Crashes {
               new Series(1, since, now),
               (old, one) -> new Series(old.count() + 1, old.from(), now));
       if (restart.kind() != Restart.Kind.PROBABLY_ROLLOUT || series.count() >= MIN_LOOP) {
-        report(restart, series, since, isWitnessed, now);
+        report(restart, series, since, isConfirmedByPeer, now);
       }
     }
   }
 
-  private void report(Restart restart, Series series, long since, boolean isWitnessed, long now) {
+  private void report(Restart restart, Series series, long since, boolean isConfirmedByPeer, long now) {
     Node node = restart.node();
     boolean isLoop = series.count() >= MIN_LOOP;
     boolean isCrash = restart.kind() == Restart.Kind.CRASH;
@@ -69,10 +70,10 @@ final class Crashes {
                 node, series.count(), Duration.ofNanos(until - series.from()))
             : (isCrash ? Sentence.CRASHED : Sentence.RESTARTED)
                 .with(node, Duration.ofNanos(until - since));
-    Confidence inferred = isLoop || isWitnessed ? Confidence.VERY_LIKELY : Confidence.LIKELY;
+    Confidence inferred = isLoop || isConfirmedByPeer ? Confidence.VERY_LIKELY : Confidence.LIKELY;
     reporter.report(
-        new Verdict(
-            node.topic(KIND),
+        new Detection(
+            node.findingKey(KIND),
             isCrash ? Confidence.CERTAIN : inferred,
             since,
             until,

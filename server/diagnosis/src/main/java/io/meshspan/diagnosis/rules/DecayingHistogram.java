@@ -1,7 +1,7 @@
 package io.meshspan.diagnosis.rules;
 
 /** A decaying histogram of an operation's durations, with one bucket per power of two. */
-final class DurationHistogram {
+final class DecayingHistogram {
   /** The first bucket ends at about 1 ms, the last begins at over an hour. */
   private static final int FIRST_BIT = 20;
 

@@ -7,13 +7,13 @@ import io.meshspan.diagnosis.finding.Evidence;
 import io.meshspan.diagnosis.finding.FindingKind;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Event;
 import io.meshspan.store.model.Span;
@@ -35,7 +35,7 @@ final class DeclaredRule implements Rule {
   private final Evidence evidence;
 
   /** The findings reported since the last evaluation. One report of each is enough. */
-  private final Set<Topic> reported = new HashSet<>();
+  private final Set<FindingKey> reported = new HashSet<>();
 
   DeclaredRule(Nodes nodes, Reporter reporter, FindingKind kind, Evidence evidence) {
     this.nodes = nodes;
@@ -75,14 +75,14 @@ final class DeclaredRule implements Rule {
     if (subject.text().isEmpty() || subject.text().length() > MAX_SUBJECT) {
       return; // guessing the subject could blame a healthy node
     }
-    Topic topic = Topic.of(node.mesh(), kind.name(), subject);
-    if (reported.size() >= MAX_REPORTS || !reported.add(topic)) {
+    FindingKey findingKey = FindingKey.of(node.mesh(), kind.name(), subject);
+    if (reported.size() >= MAX_REPORTS || !reported.add(findingKey)) {
       return;
     }
     long end = span.endEpochNanos();
     reporter.report(
-        new Verdict(
-            topic,
+        new Detection(
+            findingKey,
             Confidence.CERTAIN,
             end - Math.min(span.durationNanos(), MINUTE),
             end,

@@ -3,6 +3,8 @@ package io.meshspan.diagnosis.rules;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.model.names.SpanNames;
+import io.meshspan.model.names.AttributeNames;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.node.Node;
@@ -11,8 +13,8 @@ import io.meshspan.diagnosis.servers.Quorums;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.support.Texts;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.raft.RaftGroup;
 import io.meshspan.model.raft.RaftGroup.Claim;
@@ -78,14 +80,14 @@ final class ElectionTracker implements Rule {
 
   @Override
   public void subscribe(Subscriptions spans) {
-    spans.add("raft.commit", this::onCommit);
-    spans.add("raft.log_replicate", this::onReplication);
-    spans.add("raft.leader_election", this::onElection);
-    spans.add("raft.pre_vote", this::onPreVote);
+    spans.add(SpanNames.RAFT_COMMIT, this::onCommit);
+    spans.add(SpanNames.RAFT_LOG_REPLICATE, this::onReplication);
+    spans.add(SpanNames.RAFT_LEADER_ELECTION, this::onElection);
+    spans.add(SpanNames.RAFT_PRE_VOTE, this::onPreVote);
   }
 
   private GroupElections groupOf(Span span, Node node, long now) {
-    String id = Texts.shortened(Attributes.text(span, "raft.group.id"), MAX_NAME);
+    String id = Texts.shortened(Attributes.text(span, AttributeNames.RAFT_GROUP_ID), MAX_NAME);
     if (last == null || !last.id.equals(id) || !last.mesh.equals(node.mesh())) {
       last = groups.getOrAdd(new Key(node.mesh(), id), key -> create(key, now), now);
     }
@@ -117,19 +119,19 @@ final class ElectionTracker implements Rule {
 
   private static void addClaim(GroupElections group, Span span, Node node, String state) {
     if (RaftGroup.claimsToLead(span.name(), span.kind(), state)) {
-      boolean isElection = span.name().equals("raft.leader_election");
+      boolean isElection = span.name().equals(SpanNames.RAFT_LEADER_ELECTION);
       group.leadership.add(new Claim<>(node, termOf(span), span.startEpochNanos(), isElection));
     }
   }
 
   private static long termOf(Span span) {
-    double term = Attributes.number(span, "raft.term");
+    double term = Attributes.number(span, AttributeNames.RAFT_TERM);
     return term >= 0 ? (long) term : RaftGroup.NO_TERM;
   }
 
   private void onCommit(Span span, Node node, long now) {
     GroupElections group = groupOf(span, node, now);
-    addClaim(group, span, node, Attributes.text(span, "raft.role"));
+    addClaim(group, span, node, Attributes.text(span, AttributeNames.RAFT_ROLE));
     onCommit(group, span, now);
     if (!failing.isEmpty() && !group.id.isEmpty()) {
       GroupElections unnamed =
@@ -145,7 +147,7 @@ final class ElectionTracker implements Rule {
     group.hasHadLeader = true;
     if (group.failing == null
         || (now - span.durationNanos() > group.failing.beganAt + OVERLAP
-            && !(Attributes.number(span, "raft.entries.replayed") > 0))) {
+            && !(Attributes.number(span, AttributeNames.RAFT_ENTRIES_REPLAYED) > 0))) {
       onProgress(group, span, now);
     }
   }
@@ -169,18 +171,18 @@ final class ElectionTracker implements Rule {
       GroupElections group = groupOf(span, node, now);
       addClaim(group, span, node, "");
       if (group.servers.size() < 3 || span.failed()) {
-        nodes.find(node, Attributes.text(span, "raft.follower.id")).ifPresent(group::addServer);
+        nodes.find(node, Attributes.text(span, AttributeNames.RAFT_FOLLOWER_ID)).ifPresent(group::addServer);
       }
     }
   }
 
   private void onPreVote(Span span, Node node, long now) {
     GroupElections group = groupOf(span, node, now);
-    String outcome = Attributes.text(span, "raft.pre_vote.outcome");
+    String outcome = Attributes.text(span, AttributeNames.RAFT_PRE_VOTE_OUTCOME);
     if (outcome.isEmpty() || span.startEpochNanos() <= group.electedEnd || Quorums.covers(span)) {
       return;
     }
-    if (outcome.equals("passed")) {
+    if (outcome.equals(EnumValues.RAFT_PRE_VOTE_OUTCOME_PASSED)) {
       Optional.ofNullable(group.failing).ifPresent(failed -> failed.isConfirmed = true);
     } else {
       onFailed(group, span, node, Double.NaN, now);
@@ -189,11 +191,11 @@ final class ElectionTracker implements Rule {
 
   private void onElection(Span span, Node node, long now) {
     GroupElections group = groupOf(span, node, now);
-    double term = Attributes.number(span, "raft.term");
-    String outcome = Attributes.text(span, "raft.election.outcome");
+    double term = Attributes.number(span, AttributeNames.RAFT_TERM);
+    String outcome = Attributes.text(span, AttributeNames.RAFT_ELECTION_OUTCOME);
     boolean hasLostToLeader =
         term <= group.leadership.term() && span.startEpochNanos() < group.electedEnd + OVERLAP;
-    if (outcome.equals("won")) {
+    if (outcome.equals(EnumValues.RAFT_ELECTION_OUTCOME_WON)) {
       onElected(group, span, node, term, now);
     } else if (!outcome.isEmpty() && !hasLostToLeader && !Quorums.covers(span)) {
       onFailed(group, span, node, term, now);

@@ -9,19 +9,19 @@ import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Gap;
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Detection;
 import java.time.Duration;
 
 /** Classifies a gap once the node's process is back: a freeze, a silence, or only late spans. */
-final class Returns {
+final class GapClassifier {
   /** The spans that reveal a gap's cause arrive within this time after it. */
   private static final long FIRST_BATCHES = SECOND;
 
   private final Reporter reporter;
 
-  Returns(Reporter reporter) {
+  GapClassifier(Reporter reporter) {
     this.reporter = reporter;
   }
 
@@ -34,40 +34,40 @@ final class Returns {
       absence.isFinal = true;
       onKeptWorking(node, absence, now);
     } else if (!absence.isConcluded) {
-      conclude(node, absence, now);
+      classify(node, absence, now);
     }
     absence.isConcluded = true;
   }
 
   private void onKeptWorking(Node node, Absence absence, long now) {
-    if (absence.isWitnessed) {
+    if (absence.isConfirmedByPeer) {
       reportOver(node, absence, SILENT, Sentence.WAS_CUT_OFF, Confidence.VERY_LIKELY, now);
     } else if (absence.isReported) {
-      reporter.withdraw(absence.topic, absence.since);
+      reporter.withdraw(absence.findingKey, absence.since);
     }
   }
 
   /** Classifies a gap after which the same process, or an indistinguishable one, is back. */
-  private void conclude(Node node, Absence absence, long now) {
+  private void classify(Node node, Absence absence, long now) {
     Gap gap = absence.gap;
     gap.coveringSpans().forEach(span -> absence.evidence.add(0, SpanRef.of(span, node.name())));
     gap.delayedCall().ifPresent(call -> absence.evidence.add(0, call));
     // A delayed or unanswered call counts twice: with the silence, it makes a freeze very likely.
-    int signs =
+    int indications =
         gap.coveringSpans().size()
             + (gap.delayedCall().isPresent() ? 2 : 0)
-            + (absence.kind.equals(PAUSE) || (absence.isWitnessed && node.showsRestarts()) ? 2 : 0);
-    Confidence confidence = signs > 1 ? Confidence.VERY_LIKELY : Confidence.LIKELY;
-    absence.isOneOperation = signs == 1;
+            + (absence.kind.equals(PAUSE) || (absence.isConfirmedByPeer && node.showsRestarts()) ? 2 : 0);
+    Confidence confidence = indications > 1 ? Confidence.VERY_LIKELY : Confidence.LIKELY;
+    absence.isOneOperation = indications == 1;
     if (absence.isOneOperation && absence.followsOperation) {
-      reporter.withdraw(absence.topic, absence.since); // one slow operation after another
+      reporter.withdraw(absence.findingKey, absence.since); // one slow operation after another
     } else if (!absence.isReported) {
       // It was not reported as missing: it is a replica, or its peers were silent too.
-      if (signs > 1 && gap.isLong()) {
+      if (indications > 1 && gap.isLong()) {
         absence.isReported = true;
-        reporter.report(verdict(node, absence, PAUSE, Sentence.WAS_FROZEN, confidence), now);
+        reporter.report(detection(node, absence, PAUSE, Sentence.WAS_FROZEN, confidence), now);
       }
-    } else if (signs > 0 && !(absence.kind.equals(KILL) && gap.coveringSpans().isEmpty())) {
+    } else if (indications > 0 && !(absence.kind.equals(KILL) && gap.coveringSpans().isEmpty())) {
       reportOver(node, absence, PAUSE, Sentence.WAS_FROZEN, confidence, now);
     } else {
       boolean isUnsampled = node.activity().samplingReducedAt() >= gap.returnedAt();
@@ -78,14 +78,14 @@ final class Returns {
 
   private void reportOver(
       Node node, Absence absence, String kind, Sentence sentence, Confidence confidence, long now) {
-    reporter.report(verdict(node, absence, kind, sentence, confidence), now);
-    reporter.expire(absence.topic);
+    reporter.report(detection(node, absence, kind, sentence, confidence), now);
+    reporter.expire(absence.findingKey);
   }
 
-  private static Verdict verdict(
+  private static Detection detection(
       Node node, Absence absence, String kind, Sentence sentence, Confidence confidence) {
     long until = Math.max(absence.since, absence.gap.until());
-    return new Verdict(
+    return new Detection(
         absence.as(kind),
         confidence,
         absence.since,

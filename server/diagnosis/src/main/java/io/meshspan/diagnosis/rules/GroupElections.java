@@ -5,10 +5,10 @@ import static io.meshspan.diagnosis.support.Times.NEVER;
 
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.model.raft.RaftGroup;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
@@ -86,7 +86,7 @@ final class GroupElections {
     if (!servers.contains(node)) {
       servers.removeIf(Node::isRetired);
       if (servers.size() < MAX_SERVERS) {
-        servers.stream().findFirst().ifPresent(node::worksWith);
+        servers.stream().findFirst().ifPresent(node::addPeer);
         servers.add(node);
       }
     }
@@ -98,8 +98,8 @@ final class GroupElections {
         || (!hasHadLeader && failing != null && now - failing.beganAt <= FORMING);
   }
 
-  Topic topic(String kind) {
-    return new Topic(mesh, kind, subjects);
+  FindingKey findingKey(String kind) {
+    return new FindingKey(mesh, kind, subjects);
   }
 
   /** Returns the group's name for sentences. */

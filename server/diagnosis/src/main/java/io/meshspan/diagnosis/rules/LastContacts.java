@@ -3,10 +3,10 @@ package io.meshspan.diagnosis.rules;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
-import io.meshspan.diagnosis.contact.Child;
+import io.meshspan.diagnosis.contact.ChildSpan;
 import io.meshspan.diagnosis.contact.Contact;
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.node.Pair;
+import io.meshspan.diagnosis.node.NodePair;
 import io.meshspan.diagnosis.support.BoundedMap;
 import java.util.Objects;
 import java.util.Set;
@@ -14,23 +14,23 @@ import java.util.stream.Stream;
 
 /** Tracks when each pair of members last had contact. */
 final class LastContacts implements Rule {
-  private final BoundedMap<Pair, Last> byPair;
+  private final BoundedMap<NodePair, Last> byPair;
   private long cleanedAt;
 
   /** The last contact of two members. */
   static final class Last {
-    final Pair pair;
+    final NodePair pair;
     long at = NEVER;
     long count;
-    Child child; // null if only a failure detector reported the contact
+    ChildSpan child; // null if only a failure detector reported the contact
 
-    Last(Pair pair) {
+    Last(NodePair pair) {
       this.pair = pair;
     }
   }
 
   LastContacts(Runnable onActiveDropped) {
-    byPair = new BoundedMap<>(Pair.MAX_PAIRS, last -> last.at, onActiveDropped);
+    byPair = new BoundedMap<>(NodePair.MAX_PAIRS, last -> last.at, onActiveDropped);
   }
 
   @Override
@@ -42,8 +42,8 @@ final class LastContacts implements Rule {
     Node from = contact.from();
     Node to = contact.to();
     if (from.isMember() && to.isMember() && from.mesh().equals(to.mesh())) {
-      from.worksWith(to);
-      Last last = byPair.getOrAdd(Pair.of(from, to), Last::new, contact.at());
+      from.addPeer(to);
+      Last last = byPair.getOrAdd(NodePair.of(from, to), Last::new, contact.at());
       last.count++;
       if (contact.earliest() > last.at) {
         last.at = contact.earliest();
@@ -52,11 +52,11 @@ final class LastContacts implements Rule {
     }
   }
 
-  void onReachedAgain(Pair pair, long now) {
+  void onReachedAgain(NodePair pair, long now) {
     byPair.getOrAdd(pair, Last::new, now).at = now;
   }
 
-  long lastAt(Pair pair) {
+  long lastAt(NodePair pair) {
     Last last = byPair.get(pair);
     return last == null ? NEVER : last.at;
   }
@@ -67,7 +67,7 @@ final class LastContacts implements Rule {
       return byPair.values().stream().filter(each -> each.pair.isBetween(one, other));
     }
     return one.stream()
-        .flatMap(first -> other.stream().map(second -> byPair.get(Pair.of(first, second))))
+        .flatMap(first -> other.stream().map(second -> byPair.get(NodePair.of(first, second))))
         .filter(Objects::nonNull)
         .distinct();
   }

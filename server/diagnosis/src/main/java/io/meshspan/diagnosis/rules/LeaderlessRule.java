@@ -3,16 +3,17 @@ package io.meshspan.diagnosis.rules;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.model.names.KindNames;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingLog;
-import io.meshspan.diagnosis.node.Failure;
+import io.meshspan.diagnosis.node.ContactFailure;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.NodeState;
 import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.model.raft.RaftGroup.Claim;
 import io.meshspan.store.model.Span;
 import java.time.Duration;
@@ -30,12 +31,12 @@ import java.util.function.Predicate;
  * passed.
  */
 final class LeaderlessRule implements Rule, ElectionTracker.Listener {
-  private static final String SPLIT_VOTE = "split-vote";
-  private static final String NO_LEADER = "no-leader";
+  private static final String SPLIT_VOTE = KindNames.SPLIT_VOTE;
+  private static final String NO_LEADER = KindNames.NO_LEADER;
   private static final int MIN_FAILURES = 3;
 
   /** In an idle group, servers without spans for this long may be gone. */
-  private static final long MIN_UNHEARD = 30 * SECOND;
+  private static final long MIN_SILENCE = 30 * SECOND;
 
   private final Nodes nodes;
   private final ElectionTracker groups;
@@ -53,8 +54,8 @@ final class LeaderlessRule implements Rule, ElectionTracker.Listener {
   @Override
   public void onRecovered(GroupElections group, Span span) {
     group.isReported = false;
-    reporter.end(group.topic(SPLIT_VOTE), span.endEpochNanos());
-    reporter.end(group.topic(NO_LEADER), span.endEpochNanos());
+    reporter.end(group.findingKey(SPLIT_VOTE), span.endEpochNanos());
+    reporter.end(group.findingKey(NO_LEADER), span.endEpochNanos());
   }
 
   @Override
@@ -81,8 +82,8 @@ final class LeaderlessRule implements Rule, ElectionTracker.Listener {
     }
     boolean isForming =
         group.isForming(now)
-            && !reporter.isOpen(group.topic(SPLIT_VOTE))
-            && !reporter.isOpen(group.topic(NO_LEADER));
+            && !reporter.isOpen(group.findingKey(SPLIT_VOTE))
+            && !reporter.isOpen(group.findingKey(NO_LEADER));
     if (isForming || failed.count < 2 || now - failed.lastAt > FindingLog.EXPIRY / 2) {
       return;
     }
@@ -100,21 +101,21 @@ final class LeaderlessRule implements Rule, ElectionTracker.Listener {
       report(group, SPLIT_VOTE, confidence.get(), statement, now);
     }
     boolean isSplitVote =
-        failed.highestTerm > failed.lowestTerm && reporter.isOpen(group.topic(SPLIT_VOTE));
+        failed.highestTerm > failed.lowestTerm && reporter.isOpen(group.findingKey(SPLIT_VOTE));
     if (failed.lastAt - failed.beganAt >= noLeaderFor && !isSplitVote) {
-      List<Node> unheard =
+      List<Node> silent =
           group.servers.stream()
               .filter(node -> !node.isRetired() && !failed.candidates.contains(node))
-              .filter(node -> !node.isUp() || isUnheard(node, failed, now))
+              .filter(node -> !node.isUp() || hasBeenSilent(node, failed, now))
               .toList();
       Statement statement =
-          (unheard.isEmpty() ? Sentence.NO_LEADER : Sentence.NO_LEADER_AND_MISSING)
+          (silent.isEmpty() ? Sentence.NO_LEADER : Sentence.NO_LEADER_AND_MISSING)
               .with(
                   group.name(),
                   Duration.ofNanos(failed.lastEnd - failed.since),
                   failed.candidates,
                   failed.count,
-                  unheard);
+                  silent);
       report(group, NO_LEADER, confidence.get(), statement, now);
     }
   }
@@ -124,8 +125,8 @@ final class LeaderlessRule implements Rule, ElectionTracker.Listener {
     GroupElections.Candidacies failed = group.failing;
     group.isReported = true;
     reporter.report(
-        new Verdict(
-            group.topic(kind),
+        new Detection(
+            group.findingKey(kind),
             confidence,
             failed.since,
             failed.lastEnd,
@@ -150,14 +151,14 @@ final class LeaderlessRule implements Rule, ElectionTracker.Listener {
         || group.leadership.leader().map(Claim::source).filter(isMissing).isPresent()) {
       return Optional.of(Confidence.VERY_LIKELY);
     }
-    return breaksMajority(group, isMissing.or(node -> isUnheard(node, failed, now)))
+    return breaksMajority(group, isMissing.or(node -> hasBeenSilent(node, failed, now)))
         ? Optional.of(Confidence.LIKELY)
         : Optional.empty();
   }
 
-  private static boolean isUnheard(Node node, GroupElections.Candidacies failed, long now) {
+  private static boolean hasBeenSilent(Node node, GroupElections.Candidacies failed, long now) {
     return node.activity().lastSeenAt() < failed.beganAt
-        && now - failed.beganAt > Math.max(MIN_UNHEARD, 2 * node.activity().longestGap())
+        && now - failed.beganAt > Math.max(MIN_SILENCE, 2 * node.activity().longestGap())
         && now - node.activity().lastSeenAt() > MINUTE;
   }
 
@@ -193,15 +194,15 @@ final class LeaderlessRule implements Rule, ElectionTracker.Listener {
       }
       group.isReported = true;
       reporter.report(
-          new Verdict(
-              group.topic(NO_LEADER),
+          new Detection(
+              group.findingKey(NO_LEADER),
               Confidence.VERY_LIKELY,
               last.activity().spanTime(lostAt),
               last.activity().spanTime(now),
               Sentence.NO_MAJORITY.with(group.name(), down.size(), size, down),
               down.stream()
                   .flatMap(node -> node.failures().values().stream())
-                  .map(Failure::span)
+                  .map(ContactFailure::span)
                   .toList()),
           now);
     }

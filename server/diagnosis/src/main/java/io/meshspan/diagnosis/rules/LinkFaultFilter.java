@@ -1,17 +1,18 @@
 package io.meshspan.diagnosis.rules;
 
+import io.meshspan.model.names.KindNames;
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.node.Pair;
-import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.node.NodePair;
+import io.meshspan.diagnosis.report.Reporter;
 
 /** Distinguishes faults of a link from the effects of a fault of its nodes. */
-record LinkSuspects(PartitionRule partitions, Reporter reporter) {
+record LinkFaultFilter(PartitionRule partitions, Reporter reporter) {
   /** Returns true if a partition or the state of one of its nodes explains the link's failure. */
-  boolean isExplained(Pair link, long now) {
-    return isUnfit(link.low(), now) || isUnfit(link.high(), now) || partitions.separates(link);
+  boolean isExplained(NodePair link, long now) {
+    return isImpaired(link.low(), now) || isImpaired(link.high(), now) || partitions.separates(link);
   }
 
-  private boolean isUnfit(Node node, long now) {
-    return !node.isSettled(now) || !node.isSending(now) || reporter.hasCauseOf("cut", node);
+  private boolean isImpaired(Node node, long now) {
+    return !node.isPastStartup(now) || !node.isSending(now) || reporter.hasCauseOf(KindNames.CUT, node);
   }
 }

@@ -4,19 +4,23 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.names.SpanNames;
+import io.meshspan.model.names.AttributeNames;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.node.Activity;
-import io.meshspan.diagnosis.node.Failure;
+import io.meshspan.diagnosis.node.NodeActivity;
+import io.meshspan.diagnosis.node.ContactFailure;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.node.Pair;
+import io.meshspan.diagnosis.node.NodePair;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.store.model.Span;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -29,7 +33,7 @@ import java.util.Map;
  */
 final class LinkStateRule implements Rule {
   private static final Map<String, String> KINDS =
-      Map.of("down", "cut", "lossy", "drop", "slow", "delay");
+      Map.of(EnumValues.MESH_LINK_STATE_DOWN, KindNames.CUT, EnumValues.MESH_LINK_STATE_LOSSY, KindNames.DROP, EnumValues.MESH_LINK_STATE_SLOW, KindNames.DELAY);
 
   /** How long to wait in case one of the two nodes has died. */
   private static final long CONFIRMATION = SECOND;
@@ -48,8 +52,8 @@ final class LinkStateRule implements Rule {
 
   private final Nodes nodes;
   private final Reporter reporter;
-  private final LinkSuspects suspects;
-  private final BoundedMap<Pair, LinkState> links;
+  private final LinkFaultFilter linkFaults;
+  private final BoundedMap<NodePair, LinkState> links;
 
   /** A fault, as one end reports it. */
   private record End(
@@ -62,39 +66,39 @@ final class LinkStateRule implements Rule {
       SpanRef span) {}
 
   private static final class LinkState {
-    final Pair pair;
+    final NodePair pair;
     final Map<Node, End> faults = new LinkedHashMap<>();
     long explainedAt = NEVER;
     long faultyAt = NEVER;
     String reported = "";
     boolean hadBothEnds;
 
-    LinkState(Pair pair) {
+    LinkState(NodePair pair) {
       this.pair = pair;
     }
   }
 
-  LinkStateRule(Nodes nodes, Reporter reporter, LinkSuspects suspects, Runnable onActiveDropped) {
+  LinkStateRule(Nodes nodes, Reporter reporter, LinkFaultFilter linkFaults, Runnable onActiveDropped) {
     this.nodes = nodes;
     this.reporter = reporter;
-    this.links = new BoundedMap<>(Pair.MAX_PAIRS, link -> link.faultyAt, onActiveDropped);
-    this.suspects = suspects;
+    this.links = new BoundedMap<>(NodePair.MAX_PAIRS, link -> link.faultyAt, onActiveDropped);
+    this.linkFaults = linkFaults;
   }
 
   @Override
   public void subscribe(Subscriptions spans) {
     spans.add(
-        "mesh.link_change",
+        SpanNames.MESH_LINK_CHANGE,
         (span, node, now) ->
             nodes
-                .find(node, Attributes.text(span, "mesh.peer.id"))
+                .find(node, Attributes.text(span, AttributeNames.MESH_PEER_ID))
                 .filter(peer -> !peer.equals(node))
                 .ifPresent(peer -> onChange(span, node, peer, now)));
   }
 
   private void onChange(Span span, Node node, Node peer, long now) {
-    LinkState link = links.getOrAdd(Pair.of(node, peer), LinkState::new, now);
-    String kind = KINDS.get(Attributes.text(span, "mesh.link.state"));
+    LinkState link = links.getOrAdd(NodePair.of(node, peer), LinkState::new, now);
+    String kind = KINDS.get(Attributes.text(span, AttributeNames.MESH_LINK_STATE));
     End old = link.faults.get(node);
     if (old != null && old.lastEnd() > span.endEpochNanos() + SECOND) {
       return; // out of order
@@ -103,32 +107,32 @@ final class LinkStateRule implements Rule {
       link.faults.remove(node);
       return;
     }
-    String reason = Attributes.text(span, "mesh.link.reason");
+    String reason = Attributes.text(span, AttributeNames.MESH_LINK_REASON);
     double value =
         Attributes.number(
-            span, kind.equals("drop") ? "mesh.link.loss" : "mesh.link.round_trip_time");
+            span, kind.equals(KindNames.DROP) ? AttributeNames.MESH_LINK_LOSS : AttributeNames.MESH_LINK_ROUND_TRIP_TIME);
     long since = old != null && old.kind().equals(kind) ? old.since() : now;
     SpanRef evidence = SpanRef.of(span, node.name());
     link.faults.put(
         node, new End(node, kind, reason, since, span.endEpochNanos(), value, evidence));
-    if (reason.equals("identity")) {
+    if (reason.equals(EnumValues.MESH_LINK_REASON_IDENTITY)) {
       link.explainedAt = now;
-    } else if (!kind.equals("delay") && !isOldNews(link, old, reason)) {
-      boolean isOpen = kind.equals("drop") || reason.equals("timed_out");
-      peer.missedBy(
+    } else if (!kind.equals(KindNames.DELAY) && !isRepeatedCut(link, old, reason)) {
+      boolean isOpen = kind.equals(KindNames.DROP) || reason.equals(EnumValues.MESH_LINK_REASON_TIMED_OUT);
+      peer.onContactFailed(
           node,
-          new Failure(
-              now, isOpen ? Failure.Cause.NO_ANSWER : Failure.Cause.CLOSED, false, evidence));
+          new ContactFailure(
+              now, isOpen ? ContactFailure.Cause.NO_ANSWER : ContactFailure.Cause.CLOSED, false, evidence));
     }
   }
 
   /**
    * A repeated report of a known cut is no evidence against a node whose spans are slightly late.
    */
-  private boolean isOldNews(LinkState link, End old, String reason) {
+  private boolean isRepeatedCut(LinkState link, End old, String reason) {
     return old != null
         && old.reason().equals(reason)
-        && (link.reported.equals("cut") || suspects.partitions().separates(link.pair));
+        && (link.reported.equals(KindNames.CUT) || linkFaults.partitions().separates(link.pair));
   }
 
   @Override
@@ -148,12 +152,12 @@ final class LinkStateRule implements Rule {
   }
 
   /** Whether an end has reported a fault of this link that lasted beyond this time. */
-  boolean wasFaultyAfter(Pair pair, long time) {
+  boolean wasFaultyAfter(NodePair pair, long time) {
     LinkState link = links.get(pair);
     return link != null && link.faultyAt > time;
   }
 
-  private void evaluate(Pair pair, LinkState link, long now) {
+  private void evaluate(NodePair pair, LinkState link, long now) {
     link.faults
         .values()
         .removeIf(
@@ -165,14 +169,14 @@ final class LinkStateRule implements Rule {
                             > SAMPLED_REPORT));
     if (!link.reported.isEmpty()
         && link.faults.values().stream().noneMatch(end -> end.kind().equals(link.reported))) {
-      reporter.end(pair.topic(link.reported), pair.low().activity().spanTime(now));
+      reporter.end(pair.findingKey(link.reported), pair.low().activity().spanTime(now));
       link.reported = "";
     }
     if (link.faults.isEmpty()) {
       return;
     }
     link.faultyAt = now;
-    if (link.reported.isEmpty() && suspects.isExplained(pair, now)) {
+    if (link.reported.isEmpty() && linkFaults.isExplained(pair, now)) {
       link.explainedAt = now;
     }
     String kind =
@@ -183,12 +187,12 @@ final class LinkStateRule implements Rule {
       link.hadBothEnds = ends.size() == 2 || (link.hadBothEnds && !link.reported.isEmpty());
       link.reported = kind;
       Confidence confidence = link.hadBothEnds ? Confidence.VERY_LIKELY : Confidence.LIKELY;
-      Activity clock = ends.get(0).node().activity();
+      NodeActivity clock = ends.get(0).node().activity();
       reporter.report(
-          new Verdict(
-              pair.topic(kind),
+          new Detection(
+              pair.findingKey(kind),
               confidence,
-              clock.spanTime(since) - (ends.get(0).reason().equals("timed_out") ? MIN_TIMEOUT : 0),
+              clock.spanTime(since) - (ends.get(0).reason().equals(EnumValues.MESH_LINK_REASON_TIMED_OUT) ? MIN_TIMEOUT : 0),
               clock.spanTime(now),
               statement(pair, ends.get(0), link.hadBothEnds),
               ends.stream().map(End::span).toList()),
@@ -196,7 +200,7 @@ final class LinkStateRule implements Rule {
     }
   }
 
-  private boolean isConfirmed(Pair pair, LinkState link, int witnesses, long since, long now) {
+  private boolean isConfirmed(NodePair pair, LinkState link, int observers, long since, long now) {
     if (now - link.explainedAt <= RECOVERY) {
       return false;
     }
@@ -208,22 +212,22 @@ final class LinkStateRule implements Rule {
                     !other.pair.equals(pair) && other.pair.low().mesh().equals(pair.low().mesh()))
             .flatMap(other -> other.faults.values().stream())
             .noneMatch(end -> Math.abs(end.since() - since) < 3 * SECOND);
-    long wait = isAlone && witnesses == 2 ? CONFIRMATION : HOLD_BACK;
+    long wait = isAlone && observers == 2 ? CONFIRMATION : HOLD_BACK;
     return pair.nodes().stream().allMatch(node -> node.activity().lastSeenAt() >= since + wait);
   }
 
-  private static Statement statement(Pair pair, End first, boolean hasBothEnds) {
+  private static Statement statement(NodePair pair, End first, boolean hasBothEnds) {
     boolean hasValue = first.value() >= 0 && first.value() < 1e6;
-    Statement witnesses =
+    Statement observers =
         hasBothEnds ? Sentence.BOTH_ENDS.with() : Sentence.ONE_END.with(first.node());
     return switch (first.kind()) {
-      case "cut" -> Sentence.LINK_DOWN.with(pair.nodes(), "", witnesses);
-      case "drop" ->
+      case KindNames.CUT -> Sentence.LINK_DOWN.with(pair.nodes(), "", observers);
+      case KindNames.DROP ->
           (hasValue ? Sentence.LINK_LOSES_PROBES : Sentence.LINK_LOSSY)
-              .with(pair.nodes(), Math.round(100 * first.value()), witnesses);
+              .with(pair.nodes(), Math.round(100 * first.value()), observers);
       default ->
           (hasValue ? Sentence.LINK_HAS_SLOW_PROBES : Sentence.LINK_SLOW)
-              .with(pair.nodes(), Duration.ofNanos((long) (first.value() * SECOND)), witnesses);
+              .with(pair.nodes(), Duration.ofNanos((long) (first.value() * SECOND)), observers);
     };
   }
 }

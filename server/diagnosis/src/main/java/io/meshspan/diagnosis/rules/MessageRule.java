@@ -3,21 +3,24 @@ package io.meshspan.diagnosis.rules;
 import static io.meshspan.diagnosis.support.Times.MILLI;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.SpanNames;
+import io.meshspan.model.names.AttributeNames;
 import io.meshspan.diagnosis.contact.Contact;
 import io.meshspan.diagnosis.contact.ContactFinder;
 import io.meshspan.diagnosis.contact.RecentSpans;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.node.Activity;
+import io.meshspan.diagnosis.node.NodeActivity;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.node.Pair;
+import io.meshspan.diagnosis.node.NodePair;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
-import io.meshspan.diagnosis.support.Samples;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.support.RecentValues;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.SpanKind;
@@ -37,7 +40,7 @@ import java.util.Set;
  * delay}) or sent back ({@code routing-loop}). Needs no reports about links.
  */
 final class MessageRule implements Rule {
-  static final String SPAN = "mesh.message_forward";
+  static final String SPAN = SpanNames.MESH_MESSAGE_FORWARD;
 
   private static final int MAX_PENDING = 20_000;
 
@@ -55,10 +58,10 @@ final class MessageRule implements Rule {
   private final Reporter reporter;
   private final RecentSpans recent;
   private final ContactFinder contacts;
-  private final LinkSuspects suspects;
+  private final LinkFaultFilter linkFaults;
   private final LinkStateRule reported;
   private final Deque<Sent> pending = new ArrayDeque<>();
-  private final BoundedMap<Pair, Traffic> links;
+  private final BoundedMap<NodePair, Traffic> links;
 
   /** The links with a slow or lost message that has not been evaluated. */
   private final Set<Traffic> suspicious = new LinkedHashSet<>();
@@ -70,9 +73,9 @@ final class MessageRule implements Rule {
 
   /** The messages of a link. */
   private static final class Traffic {
-    final Pair pair;
-    final Samples usualLosses = new Samples(256);
-    final Samples usualNanos = new Samples(128);
+    final NodePair pair;
+    final RecentValues usualLosses = new RecentValues(256);
+    final RecentValues usualNanos = new RecentValues(128);
     final Deque<Outcome> outcomes = new ArrayDeque<>();
 
     /** Slow messages since the last usual one. */
@@ -83,7 +86,7 @@ final class MessageRule implements Rule {
     long usedAt;
     int hops;
 
-    Traffic(Pair pair) {
+    Traffic(NodePair pair) {
       this.pair = pair;
     }
   }
@@ -95,15 +98,15 @@ final class MessageRule implements Rule {
       Reporter reporter,
       RecentSpans recent,
       ContactFinder contacts,
-      LinkSuspects suspects,
+      LinkFaultFilter linkFaults,
       LinkStateRule reported,
       Runnable onActiveDropped) {
     this.nodes = nodes;
     this.reporter = reporter;
-    this.links = new BoundedMap<>(Pair.MAX_PAIRS, link -> link.usedAt, onActiveDropped);
+    this.links = new BoundedMap<>(NodePair.MAX_PAIRS, link -> link.usedAt, onActiveDropped);
     this.recent = recent;
     this.contacts = contacts;
-    this.suspects = suspects;
+    this.linkFaults = linkFaults;
     this.reported = reported;
   }
 
@@ -113,9 +116,9 @@ final class MessageRule implements Rule {
    */
   static int tag(Span span) {
     String neighbour =
-        span.kind() == SpanKind.CONSUMER ? "mesh.previous_hop.id" : "mesh.next_hop.id";
+        span.kind() == SpanKind.CONSUMER ? AttributeNames.MESH_PREVIOUS_HOP_ID : AttributeNames.MESH_NEXT_HOP_ID;
     return 31 * Attributes.text(span, neighbour).hashCode()
-        + Attributes.text(span, "messaging.message.id").hashCode();
+        + Attributes.text(span, AttributeNames.MESSAGING_MESSAGE_ID).hashCode();
   }
 
   @Override
@@ -128,7 +131,7 @@ final class MessageRule implements Rule {
     if (span.kind() != SpanKind.PRODUCER || span.failed() || pending.size() >= MAX_PENDING) {
       return;
     }
-    Node next = nodes.find(node, Attributes.text(span, "mesh.next_hop.id")).orElse(null);
+    Node next = nodes.find(node, Attributes.text(span, AttributeNames.MESH_NEXT_HOP_ID)).orElse(null);
     if (next != null && !next.equals(node) && next.sampling().keeps(span.traceId())) {
       long parent = span.parent().map(SpanId::bits).orElse(0L);
       Sent sent =
@@ -147,7 +150,7 @@ final class MessageRule implements Rule {
     }
   }
 
-  private Traffic traffic(Pair pair, long now) {
+  private Traffic traffic(NodePair pair, long now) {
     Traffic link = links.getOrAdd(pair, Traffic::new, now);
     link.usedAt = now;
     return link;
@@ -155,7 +158,7 @@ final class MessageRule implements Rule {
 
   private void onContact(Contact contact) {
     if (contact.child().isHop() && contact.from().mesh().equals(contact.to().mesh())) {
-      measure(traffic(Pair.of(contact.from(), contact.to()), contact.child().arrivedAt()), contact);
+      measure(traffic(NodePair.of(contact.from(), contact.to()), contact.child().arrivedAt()), contact);
     }
   }
 
@@ -194,7 +197,7 @@ final class MessageRule implements Rule {
       findLoss(link.pair, link, now);
       if (isSlow(link, now)
           && isSteady(link.pair, link.slow.get(0).at())
-          && !suspects.isExplained(link.pair, now)) {
+          && !linkFaults.isExplained(link.pair, now)) {
         slow.computeIfAbsent(link.pair.low().mesh(), any -> new ArrayList<>()).add(link);
       }
     }
@@ -214,13 +217,13 @@ final class MessageRule implements Rule {
 
   private void checkArrival(Sent sent, long now) {
     int slot = recent.find(sent.id());
-    Pair pair = Pair.of(sent.from(), sent.to());
+    NodePair pair = NodePair.of(sent.from(), sent.to());
     if (slot == RecentSpans.MISSING || !contacts.isCompleteSince(sent.at() - WINDOW)) {
       return;
     }
     boolean isLost = !recent.hasRemoteChild(slot);
     // Skip delivered messages in that time too, or the baseline would be biased.
-    if (!isSteady(pair, sent.at()) || (isLost && suspects.isExplained(pair, now))) {
+    if (!isSteady(pair, sent.at()) || (isLost && linkFaults.isExplained(pair, now))) {
       return;
     }
     Traffic link = traffic(pair, now);
@@ -235,7 +238,7 @@ final class MessageRule implements Rule {
   }
 
   /** Returns true if no known fault can have affected a message since this time. */
-  private boolean isSteady(Pair pair, long since) {
+  private boolean isSteady(NodePair pair, long since) {
     long from = since - TRANSIT;
     return pair.low().steadySince() < from
         && pair.high().steadySince() < from
@@ -247,14 +250,14 @@ final class MessageRule implements Rule {
   }
 
   /** Moves the oldest outcome to the baseline, unless it is part of a fault. */
-  private void age(Pair pair, Traffic link) {
+  private void age(NodePair pair, Traffic link) {
     boolean isLost = link.outcomes.removeFirst().isLost();
-    if (!isLost || !reporter.isOpen(pair.topic("drop"))) {
+    if (!isLost || !reporter.isOpen(pair.findingKey(KindNames.DROP))) {
       link.usualLosses.add(isLost ? 1 : 0);
     }
   }
 
-  private void findLoss(Pair pair, Traffic link, long now) {
+  private void findLoss(NodePair pair, Traffic link, long now) {
     if (!link.hasNewLoss) {
       return;
     }
@@ -263,10 +266,10 @@ final class MessageRule implements Rule {
     if (lost.size() >= MIN_EVENTS
         && lost.size() * 5 >= link.outcomes.size()
         && link.usualLosses.chanceOf(each -> each == 1, lost.size(), link.outcomes.size()) < 1e-4) {
-      Activity clock = pair.low().activity();
+      NodeActivity clock = pair.low().activity();
       reporter.report(
-          new Verdict(
-              pair.topic("drop"),
+          new Detection(
+              pair.findingKey(KindNames.DROP),
               Confidence.LIKELY,
               clock.spanTime(lost.get(0).at() - TRANSIT),
               clock.spanTime(now - TRANSIT),
@@ -291,8 +294,8 @@ final class MessageRule implements Rule {
   private void reportDelay(Traffic link, long now) {
     long fastest = link.slow.stream().mapToLong(Contact::offset).min().orElseThrow();
     reporter.report(
-        new Verdict(
-            link.pair.topic("delay"),
+        new Detection(
+            link.pair.findingKey(KindNames.DELAY),
             Confidence.LIKELY,
             link.slow.get(0).child().start(),
             link.slow.get(link.slow.size() - 1).child().start(),
@@ -329,11 +332,11 @@ final class MessageRule implements Rule {
             >= 0.7
                 * returned.stream().filter(each -> each.from().mesh().equals(node.mesh())).count()
         && own.get(own.size() - 1).at() - own.get(0).at() > SECOND
-        && node.isSettled(now)
+        && node.isPastStartup(now)
         && !reported.hasRecoveredSince(own.get(0).at() - TRANSIT)) {
       reporter.report(
-          new Verdict(
-              node.topic("routing-loop"),
+          new Detection(
+              node.findingKey(KindNames.ROUTING_LOOP),
               Confidence.VERY_LIKELY,
               node.activity().spanTime(own.get(0).at()),
               node.activity().spanTime(now),

@@ -11,12 +11,12 @@ import java.util.Optional;
 /**
  * The durations of one operation on one node: its baseline, and its current streak of slow ones.
  */
-final class Timings {
+final class OperationTimings {
   private static final int USUAL = 32;
   private static final int MAX_EVIDENCE = 4;
 
   final Node node;
-  final SlowOperation operation;
+  final PeerComparison operation;
 
   /** Floats save memory: there may be 100,000 instances. */
   private final float[] usual = new float[USUAL];
@@ -52,7 +52,7 @@ final class Timings {
 
   private long lastSlow;
 
-  Timings(Node node, SlowOperation operation, long now) {
+  OperationTimings(Node node, PeerComparison operation, long now) {
     this.node = node;
     this.operation = operation;
     this.lastAt = now;
@@ -100,7 +100,7 @@ final class Timings {
    * Returns true if several of its latest operations were about as slow as those in another node's
    * streak.
    */
-  boolean wasAsSlowAs(Timings other) {
+  boolean wasAsSlowAs(OperationTimings other) {
     return Integer.bitCount(slowBits) >= 3 && lastSlow >= other.fastestSlow / 2;
   }
 

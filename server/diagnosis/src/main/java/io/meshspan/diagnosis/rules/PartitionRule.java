@@ -4,20 +4,24 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.names.SpanNames;
+import io.meshspan.model.names.AttributeNames;
 import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.finding.Topic;
-import io.meshspan.diagnosis.node.Activity;
-import io.meshspan.diagnosis.node.Failure;
+import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.node.NodeActivity;
+import io.meshspan.diagnosis.node.ContactFailure;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.NodeState;
 import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.node.Pair;
+import io.meshspan.diagnosis.node.NodePair;
 import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Detection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,7 +39,7 @@ import java.util.stream.Collectors;
  * are healthy.
  */
 final class PartitionRule implements Rule {
-  private static final String KIND = "partition";
+  private static final String KIND = KindNames.PARTITION;
 
   /** How long to wait without contact, to rule out a frozen node. */
   private static final long CONFIRMATION = 3 * SECOND;
@@ -50,7 +54,7 @@ final class PartitionRule implements Rule {
   private final LastContacts contacts;
   private final Reporter reporter;
   private final List<Split> splits = new ArrayList<>();
-  private final List<Report> restored = new ArrayList<>();
+  private final List<FindingReport> restored = new ArrayList<>();
 
   /** When each member last asked all others for votes, and got no answer. */
   private final Map<Node, Long> unansweredAt = new HashMap<>();
@@ -63,11 +67,11 @@ final class PartitionRule implements Rule {
   private record Split(
       Set<Node> group,
       Set<Node> others,
-      Topic topic,
+      FindingKey findingKey,
       long beganAt,
       long since,
       List<SpanRef> evidence) {
-    boolean separates(Pair pair) {
+    boolean separates(NodePair pair) {
       return pair.isBetween(group, others);
     }
   }
@@ -81,25 +85,25 @@ final class PartitionRule implements Rule {
   @Override
   public void subscribe(Subscriptions spans) {
     spans.add(
-        "raft.pre_vote",
+        SpanNames.RAFT_PRE_VOTE,
         (span, node, now) -> {
-          if (Attributes.text(span, "raft.pre_vote.outcome").equals("unanswered")
-              && !(Attributes.number(span, "raft.votes.received") > 1)) {
+          if (Attributes.text(span, AttributeNames.RAFT_PRE_VOTE_OUTCOME).equals(EnumValues.RAFT_PRE_VOTE_OUTCOME_UNANSWERED)
+              && !(Attributes.number(span, AttributeNames.RAFT_VOTES_RECEIVED) > 1)) {
             unansweredAt.put(node, now);
           }
         });
   }
 
   @Override
-  public void restore(Report open, long now) {
+  public void restore(FindingReport open, long now) {
     if (open.kind().equals(KIND)
-        && splits.stream().noneMatch(split -> split.topic().equals(open.topic()))) {
+        && splits.stream().noneMatch(split -> split.findingKey().equals(open.findingKey()))) {
       restored.add(open);
     }
   }
 
   /** Whether a known partition is between these nodes. */
-  boolean separates(Pair pair) {
+  boolean separates(NodePair pair) {
     return splits.stream().anyMatch(split -> split.separates(pair));
   }
 
@@ -111,33 +115,33 @@ final class PartitionRule implements Rule {
   @Override
   public void evaluate(long now) {
     unansweredAt.values().removeIf(at -> now - at > RECENT);
-    restored.removeIf(open -> resume(open, now) || !reporter.isOpen(open.topic()));
-    Map<Pair, Failure> failures = failingPairs(now);
+    restored.removeIf(open -> resume(open, now) || !reporter.isOpen(open.findingKey()));
+    Map<NodePair, ContactFailure> failures = failingPairs(now);
     Set<Node> done = new HashSet<>();
-    for (Pair pair : failures.keySet()) {
+    for (NodePair pair : failures.keySet()) {
       if (!done.contains(pair.low())) {
         Set<Node> members = pair.low().peersAndSelf();
         done.addAll(members);
-        Map<Pair, Failure> own = new LinkedHashMap<>(failures);
+        Map<NodePair, ContactFailure> own = new LinkedHashMap<>(failures);
         own.keySet().removeIf(each -> !members.contains(each.low()));
         if (own.size() > 1 || !unansweredAt.isEmpty()) {
           findSplits(members, own, now);
         }
       }
     }
-    splits.removeIf(split -> !goesOn(split, now));
+    splits.removeIf(split -> !persists(split, now));
   }
 
   /** Pairs of running members that have had no contact since one failed to reach the other. */
-  private Map<Pair, Failure> failingPairs(long now) {
-    Map<Pair, Failure> failing = new LinkedHashMap<>();
-    for (Node node : nodes.noteworthy()) {
+  private Map<NodePair, ContactFailure> failingPairs(long now) {
+    Map<NodePair, ContactFailure> failing = new LinkedHashMap<>();
+    for (Node node : nodes.withAnomalies()) {
       if (!node.failures().isEmpty()) {
 
         node.failures()
             .forEach(
                 (caller, failure) -> {
-                  Pair pair = Pair.of(node, caller);
+                  NodePair pair = NodePair.of(node, caller);
                   if (now - failure.at() <= RECENT
                       && pair.nodes().stream().allMatch(end -> wasRunning(end, failure.at()))
                       && contacts.lastAt(pair) < failure.at() - SECOND / 2
@@ -160,14 +164,14 @@ final class PartitionRule implements Rule {
         && at > Math.max(resumedAt, node.missingAt()) + SECOND;
   }
 
-  private void findSplits(Set<Node> members, Map<Pair, Failure> failures, long now) {
+  private void findSplits(Set<Node> members, Map<NodePair, ContactFailure> failures, long now) {
     List<Node> running =
         members.stream()
             .filter(
                 node ->
                     node.isUp() && splits.stream().noneMatch(each -> each.group().contains(node)))
             .toList();
-    List<Set<Node>> sides = Sides.of(running, failures.keySet(), contacts);
+    List<Set<Node>> sides = PartitionSides.of(running, failures.keySet(), contacts);
     for (Set<Node> group : sides.subList(0, Math.max(0, sides.size() - 1))) {
       Set<Node> others = new HashSet<>(running);
       others.removeAll(group);
@@ -176,9 +180,9 @@ final class PartitionRule implements Rule {
   }
 
   private Optional<Split> asSplit(
-      Set<Node> group, Set<Node> others, Map<Pair, Failure> failures, long now) {
-    Split sides = new Split(group, others, topic(group), NEVER, NEVER, List.of());
-    List<Pair> failing = failures.keySet().stream().filter(sides::separates).toList();
+      Set<Node> group, Set<Node> others, Map<NodePair, ContactFailure> failures, long now) {
+    Split sides = new Split(group, others, findingKey(group), NEVER, NEVER, List.of());
+    List<NodePair> failing = failures.keySet().stream().filter(sides::separates).toList();
     // A single failing link is a cut, not a partition.
     boolean isAlone = others.size() > 1 && unansweredAt.keySet().containsAll(group);
     if (failing.size() < (isAlone ? 1 : 2)) {
@@ -192,7 +196,7 @@ final class PartitionRule implements Rule {
             && now - failedAt > SECOND
             && failing.stream()
                 .flatMap(pair -> pair.nodes().stream())
-                .allMatch(node -> hasGoneOn(node, beganAt, failedAt));
+                .allMatch(node -> hasSentSince(node, beganAt, failedAt));
     if (!isConfirmed || !wereConnected(sides, failedAt)) {
       return Optional.empty();
     }
@@ -200,7 +204,7 @@ final class PartitionRule implements Rule {
         new ArrayList<>(failing.stream().map(pair -> failures.get(pair).span()).limit(4).toList());
     last.map(each -> each.child).ifPresent(child -> evidence.add(child.ref()));
     long since = others.iterator().next().activity().spanTime(beganAt);
-    return Optional.of(new Split(group, others, sides.topic(), beganAt, since, evidence));
+    return Optional.of(new Split(group, others, sides.findingKey(), beganAt, since, evidence));
   }
 
   /** Members that start together fail to reach each other for a while. */
@@ -215,14 +219,14 @@ final class PartitionRule implements Rule {
    * Returns true if the node has sent spans since the failure. In an idle cluster, its failure
    * report is its only span.
    */
-  private static boolean hasGoneOn(Node node, long beganAt, long failedAt) {
-    Activity activity = node.activity();
+  private static boolean hasSentSince(Node node, long beganAt, long failedAt) {
+    NodeActivity activity = node.activity();
     return activity.lastSeenAt()
         > (activity.hasBaseline() ? Math.max(failedAt, beganAt + CONFIRMATION / 2) : beganAt);
   }
 
-  private static Topic topic(Set<Node> group) {
-    return new Topic(
+  private static FindingKey findingKey(Set<Node> group) {
+    return new FindingKey(
         group.iterator().next().mesh(),
         KIND,
         group.stream().sorted(Comparator.comparing(Node::name)).map(Node::subject).toList());
@@ -234,22 +238,22 @@ final class PartitionRule implements Rule {
         .max(Comparator.comparingLong(each -> each.at));
   }
 
-  private boolean goesOn(Split split, long now) {
-    Node witness = split.others().iterator().next();
+  private boolean persists(Split split, long now) {
+    Node observer = split.others().iterator().next();
     long lastAt = lastContact(split).map(each -> each.at).orElse(NEVER);
     if (lastAt > split.beganAt() + CONFIRMATION
         || hasLeft(split.group())
         || hasLeft(split.others())) {
-      reporter.end(split.topic(), witness.activity().spanTime(now));
+      reporter.end(split.findingKey(), observer.activity().spanTime(now));
       return false;
     }
     Sentence sentence = split.group().size() == 1 ? Sentence.PARTITION_OF_ONE : Sentence.PARTITION;
     reporter.report(
-        new Verdict(
-            split.topic(),
+        new Detection(
+            split.findingKey(),
             Confidence.VERY_LIKELY,
             split.since(),
-            witness.activity().spanTime(now),
+            observer.activity().spanTime(now),
             sentence.with(split.group(), split.others()),
             split.evidence()),
         now);
@@ -264,7 +268,7 @@ final class PartitionRule implements Rule {
    * Restores an open partition. Returns false until the nodes of its smaller side have been up for
    * a while.
    */
-  private boolean resume(Report open, long now) {
+  private boolean resume(FindingReport open, long now) {
     Map<Boolean, Set<Node>> sides =
         nodes.all().stream()
             .filter(node -> node.isMember() && node.isUp() && node.mesh().equals(open.mesh()))
@@ -273,13 +277,13 @@ final class PartitionRule implements Rule {
                     node -> open.subjects().contains(node.subject()), Collectors.toSet()));
     Set<Node> group = sides.get(true);
     return group.size() == open.subjects().size()
-        && group.stream().allMatch(node -> node.isSettled(now))
+        && group.stream().allMatch(node -> node.isPastStartup(now))
         && !sides.get(false).isEmpty()
         && splits.add(
             new Split(
                 group,
                 sides.get(false),
-                open.topic(),
+                open.findingKey(),
                 open.since(),
                 open.since(),
                 open.evidence()));

@@ -1,7 +1,7 @@
 package io.meshspan.diagnosis.rules;
 
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.node.Pair;
+import io.meshspan.diagnosis.node.NodePair;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.Set;
 
 /** Divides members into the sides of a partition, given the pairs that cannot reach each other. */
-final class Sides {
+final class PartitionSides {
   /** With more groups than this, nodes that have had no contact stay apart. */
   private static final int MAX_GROUPS = 64;
 
   private final Map<Node, Set<Node>> groupOf = new LinkedHashMap<>();
-  private final Set<Pair> failing;
+  private final Set<NodePair> failing;
 
-  private Sides(List<Node> members, Set<Pair> failing) {
+  private PartitionSides(List<Node> members, Set<NodePair> failing) {
     this.failing = failing;
     members.forEach(node -> groupOf.put(node, new LinkedHashSet<>(List.of(node))));
   }
@@ -27,8 +27,8 @@ final class Sides {
    *
    * @return the groups, the largest last
    */
-  static List<Set<Node>> of(List<Node> members, Set<Pair> failing, LastContacts contacts) {
-    Sides sides = new Sides(members, failing);
+  static List<Set<Node>> of(List<Node> members, Set<NodePair> failing, LastContacts contacts) {
+    PartitionSides sides = new PartitionSides(members, failing);
     contacts
         .between(sides.groupOf.keySet(), sides.groupOf.keySet())
         .sorted(Comparator.comparingLong(each -> -each.at))

@@ -4,6 +4,8 @@ import static io.meshspan.diagnosis.rules.Absence.PAUSE;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.model.names.SpanNames;
+import io.meshspan.model.names.AttributeNames;
 import io.meshspan.diagnosis.finding.Change;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.SpanRef;
@@ -11,10 +13,10 @@ import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.Texts;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.store.model.Span;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -33,10 +35,10 @@ import java.util.stream.Stream;
  * Reports the pauses that nodes measure themselves. A long pause, or many in a row, is a finding
  * with its cause. A shorter one is shown as a change with the findings that follow it.
  */
-final class Pauses {
-  static final String SPAN = "mesh.node_pause";
+final class PauseReporter {
+  static final String SPAN = SpanNames.MESH_NODE_PAUSE;
 
-  private static final String LENGTH = "mesh.pause.time";
+  private static final String LENGTH = AttributeNames.MESH_PAUSE_TIME;
 
   /** Pauses count together if they fill a third of this time. */
   private static final long WINDOW = 20 * SECOND;
@@ -47,9 +49,9 @@ final class Pauses {
   private final Reporter reporter;
   private final long minPause;
   private final Map<Node, Deque<Span>> recent = new HashMap<>();
-  private final Map<Node, Span> unjudged = new LinkedHashMap<>();
+  private final Map<Node, Span> pending = new LinkedHashMap<>();
 
-  Pauses(Reporter reporter, long minPause) {
+  PauseReporter(Reporter reporter, long minPause) {
     this.reporter = reporter;
     this.minPause = minPause;
   }
@@ -63,13 +65,13 @@ final class Pauses {
     if (own.size() > MAX_RECENT) {
       own.removeFirst();
     }
-    unjudged.merge(node, span, (old, next) -> lengthOf(old) > lengthOf(next) ? old : next);
+    pending.merge(node, span, (old, next) -> lengthOf(old) > lengthOf(next) ? old : next);
   }
 
   /** Called after the absences of this evaluation are known. */
   void evaluate(Map<Node, Absence> absences, long now) {
-    unjudged.forEach((node, span) -> judge(node, span, absences.get(node), now));
-    unjudged.clear();
+    pending.forEach((node, span) -> evaluate(node, span, absences.get(node), now));
+    pending.clear();
     recent
         .entrySet()
         .removeIf(
@@ -80,7 +82,7 @@ final class Pauses {
                         > MINUTE);
   }
 
-  private void judge(Node node, Span pause, Absence absence, long now) {
+  private void evaluate(Node node, Span pause, Absence absence, long now) {
     boolean explainsAbsence =
         absence != null
             && absence.gap != null
@@ -91,12 +93,12 @@ final class Pauses {
       absence.isConcluded = true;
       absence.isFinal = true;
     }
-    Statement stood =
+    Statement paused =
         Sentence.STOOD_STILL.with(node, Duration.ofNanos(lengthOf(pause)), causeOf(List.of(pause)));
     List<Span> series = List.copyOf(recent.get(node));
-    long total = series.stream().mapToLong(Pauses::lengthOf).sum();
+    long total = series.stream().mapToLong(PauseReporter::lengthOf).sum();
     if (wasMissed || lengthOf(pause) >= minPause) {
-      report(node, wasMissed ? absence.since : pause.startEpochNanos(), stood, List.of(pause), now);
+      report(node, wasMissed ? absence.since : pause.startEpochNanos(), paused, List.of(pause), now);
     } else if (series.size() > 1 && total >= Math.max(minPause, WINDOW / 3)) {
       long since = series.get(0).startEpochNanos();
       Duration within = Duration.ofNanos(series.get(series.size() - 1).endEpochNanos() - since);
@@ -108,18 +110,18 @@ final class Pauses {
           now);
     } else if (lengthOf(pause) >= NOTEWORTHY) {
       Change change =
-          new Change(pause.startEpochNanos(), node.name(), stood.text(), pause.traceId());
+          new Change(pause.startEpochNanos(), node.name(), paused.text(), pause.traceId());
       Set<Subject> affected =
           Set.of(node.subject(), new Subject.OfService(node.service().name()), Subject.Whole.MESH);
       reporter.changed(
           change,
           WINDOW,
-          topic ->
-              topic.mesh().equals(node.mesh())
-                  && !Collections.disjoint(topic.subjects(), affected));
+          findingKey ->
+              findingKey.mesh().equals(node.mesh())
+                  && !Collections.disjoint(findingKey.subjects(), affected));
     }
     if (wasMissed) {
-      reporter.expire(absence.topic);
+      reporter.expire(absence.findingKey);
     }
   }
 
@@ -128,17 +130,17 @@ final class Pauses {
         pauses.stream().limit(3).map(each -> SpanRef.of(each, node.name())).toList();
     long until = Math.max(since, pauses.get(pauses.size() - 1).endEpochNanos());
     reporter.report(
-        new Verdict(node.topic(PAUSE), Confidence.CERTAIN, since, until, statement, evidence), now);
+        new Detection(node.findingKey(PAUSE), Confidence.CERTAIN, since, until, statement, evidence), now);
   }
 
   /** Describes the causes that account for at least a tenth of the time. */
   private static Statement causeOf(List<Span> pauses) {
-    long total = pauses.stream().mapToLong(Pauses::lengthOf).sum();
-    long collecting = sum(pauses, "mesh.pause.gc_time");
-    long throttled = sum(pauses, "mesh.pause.throttled_time");
+    long total = pauses.stream().mapToLong(PauseReporter::lengthOf).sum();
+    long collecting = sum(pauses, AttributeNames.MESH_PAUSE_GC_TIME);
+    long throttled = sum(pauses, AttributeNames.MESH_PAUSE_THROTTLED_TIME);
     Span last = pauses.get(pauses.size() - 1);
     String collector =
-        Stream.of("jvm.gc.name", "jvm.gc.cause")
+        Stream.of(AttributeNames.JVM_GC_NAME, AttributeNames.JVM_GC_CAUSE)
             .map(key -> Texts.shortened(Attributes.text(last, key), 60))
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(", "));
@@ -154,7 +156,7 @@ final class Pauses {
     if (!causes.isEmpty()) {
       return Sentence.PAUSE_CAUSES.with(causes);
     }
-    boolean isKnown = !Double.isNaN(Attributes.number(last, "mesh.pause.gc_time"));
+    boolean isKnown = !Double.isNaN(Attributes.number(last, AttributeNames.MESH_PAUSE_GC_TIME));
     return (isKnown ? Sentence.NOT_COLLECTION : Sentence.NO_CAUSE).with();
   }
 

@@ -6,9 +6,9 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.report.Detection;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,16 +17,16 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /** Compares one node's durations of an operation with those of its peers. */
-final class SlowOperation {
+final class PeerComparison {
   /** A streak must last longer than this. Operations that one pause delays all begin within it. */
   private static final long MIN_STREAK = 1_500 * MILLI;
 
-  private static final int SOME_PEERS = 32;
+  private static final int MAX_PEERS = 32;
 
   final String name;
-  private final Set<Timings> all = new LinkedHashSet<>();
+  private final Set<OperationTimings> all = new LinkedHashSet<>();
 
-  SlowOperation(String name) {
+  PeerComparison(String name) {
     this.name = name;
   }
 
@@ -34,8 +34,8 @@ final class SlowOperation {
    * Adds a node. If it was slow in an earlier run of the backend, its baseline comes from its
    * peers.
    */
-  Timings add(Node node, boolean wasSlow, long now) {
-    Timings timings = new Timings(node, this, now);
+  OperationTimings add(Node node, boolean wasSlow, long now) {
+    OperationTimings timings = new OperationTimings(node, this, now);
     timings.isReported = wasSlow;
     all.add(timings);
     return timings;
@@ -44,16 +44,16 @@ final class SlowOperation {
   /**
    * Gives a node that is already slow its peers' threshold. Returns false if they have none yet.
    */
-  boolean prepare(Timings own) {
+  boolean prepare(OperationTimings own) {
     if (own.isReported && own.slowAbove == Long.MAX_VALUE) {
       own.slowAbove =
-          all.stream().limit(SOME_PEERS).mapToLong(each -> each.slowAbove).min().orElseThrow();
+          all.stream().limit(MAX_PEERS).mapToLong(each -> each.slowAbove).min().orElseThrow();
       return own.slowAbove != Long.MAX_VALUE;
     }
     return true;
   }
 
-  void remove(Timings timings) {
+  void remove(OperationTimings timings) {
     all.remove(timings);
   }
 
@@ -66,30 +66,30 @@ final class SlowOperation {
    *
    * @param startedAfter counts only peers that began an operation after this span time
    */
-  OptionalLong ofPeers(Timings own, long startedAfter, long now) {
+  OptionalLong ofPeers(OperationTimings own, long startedAfter, long now) {
     long[] others =
         all.stream()
             .filter(each -> !each.equals(own) && own.node.peersAndSelf().contains(each.node))
             .filter(each -> now - each.lastAt < Math.max(MINUTE, 5 * each.interval))
             .filter(each -> each.lastStart > startedAfter)
-            .limit(SOME_PEERS)
-            .mapToLong(Timings::present)
+            .limit(MAX_PEERS)
+            .mapToLong(OperationTimings::present)
             .sorted()
             .toArray();
     return others.length == 0 ? OptionalLong.empty() : OptionalLong.of(others[others.length / 2]);
   }
 
   /** Whether most peers have slow operations too, though not in a row. */
-  boolean isSlowOnPeers(Timings own, long now) {
-    List<Timings> peers =
+  boolean isSlowOnPeers(OperationTimings own, long now) {
+    List<OperationTimings> peers =
         all.stream()
             .filter(each -> !each.equals(own) && now - each.lastAt < MINUTE)
-            .limit(SOME_PEERS)
+            .limit(MAX_PEERS)
             .toList();
     return 2 * peers.stream().filter(each -> each.wasAsSlowAs(own)).count() > peers.size();
   }
 
-  static boolean lasts(Timings own) {
+  static boolean lasts(OperationTimings own) {
     return own.lastStart - own.streakStart > MIN_STREAK;
   }
 
@@ -97,7 +97,7 @@ final class SlowOperation {
    * Reports a slow node. The finding stays open longer than the interval between its operations.
    */
   void report(
-      Timings own,
+      OperationTimings own,
       long peers,
       String kind,
       String template,
@@ -115,8 +115,8 @@ final class SlowOperation {
             "others",
             Duration.ofNanos(peers));
     reporter.report(
-        new Verdict(
-            own.node.topic(kind),
+        new Detection(
+            own.node.findingKey(kind),
             confidence,
             own.streakStart,
             own.lastEnd,

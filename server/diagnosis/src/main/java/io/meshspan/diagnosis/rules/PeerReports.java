@@ -1,10 +1,14 @@
 package io.meshspan.diagnosis.rules;
 
+import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.names.EventNames;
+import io.meshspan.model.names.SpanNames;
+import io.meshspan.model.names.AttributeNames;
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.node.Failure;
+import io.meshspan.diagnosis.node.ContactFailure;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.node.Pair;
+import io.meshspan.diagnosis.node.NodePair;
 import io.meshspan.diagnosis.servers.Quorums;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.store.model.Event;
@@ -16,9 +20,9 @@ import java.util.Set;
 
 /** Records what nodes report about their peers: failures to reach them, departures and aliases. */
 final class PeerReports implements Rule {
-  private static final String LOST = "mesh.node.lost";
-  private static final String LEFT = "mesh.node.left";
-  private static final String DISCOVERED = "mesh.node.discovered";
+  private static final String LOST = EventNames.MESH_NODE_LOST;
+  private static final String LEFT = EventNames.MESH_NODE_LEFT;
+  private static final String DISCOVERED = EventNames.MESH_NODE_DISCOVERED;
   static final Set<String> EVENTS = Set.of(LOST, LEFT, DISCOVERED);
 
   private final Nodes nodes;
@@ -31,11 +35,11 @@ final class PeerReports implements Rule {
 
   @Override
   public void subscribe(Subscriptions spans) {
-    spans.add("mesh.node_discovery", this::onDiscovery);
-    spans.add("raft.log_replicate", this::onReplication);
-    spans.add("mesh.link_change", this::onLinkChange);
-    for (String name : List.of("spiffe.svid_fetch", "spiffe.svid_renewal")) {
-      spans.add(name, (span, node, now) -> nodes.alias(Attributes.text(span, "spiffe.id"), node));
+    spans.add(SpanNames.MESH_NODE_DISCOVERY, this::onDiscovery);
+    spans.add(SpanNames.RAFT_LOG_REPLICATE, this::onReplication);
+    spans.add(SpanNames.MESH_LINK_CHANGE, this::onLinkChange);
+    for (String name : List.of(SpanNames.SPIFFE_SVID_FETCH, SpanNames.SPIFFE_SVID_RENEWAL)) {
+      spans.add(name, (span, node, now) -> nodes.alias(Attributes.text(span, AttributeNames.SPIFFE_ID), node));
     }
     spans.addContacts(
         contact -> {
@@ -47,30 +51,30 @@ final class PeerReports implements Rule {
 
   /** In an idle cluster, this is the only sign that a partition has healed. */
   private void onLinkChange(Span span, Node node, long now) {
-    if (Attributes.text(span, "mesh.link.state").equals("up")) {
+    if (Attributes.text(span, AttributeNames.MESH_LINK_STATE).equals(EnumValues.MESH_LINK_STATE_UP)) {
       nodes
-          .find(node, Attributes.text(span, "mesh.peer.id"))
+          .find(node, Attributes.text(span, AttributeNames.MESH_PEER_ID))
           .filter(peer -> !peer.equals(node))
-          .ifPresent(peer -> contacts.onReachedAgain(Pair.of(node, peer), now));
+          .ifPresent(peer -> contacts.onReachedAgain(NodePair.of(node, peer), now));
     }
   }
 
   private void onReplication(Span span, Node node, long now) {
     if (span.kind() == SpanKind.CLIENT
-        && Attributes.text(span, "raft.replication.outcome").equals("unreachable")
+        && Attributes.text(span, AttributeNames.RAFT_REPLICATION_OUTCOME).equals(EnumValues.RAFT_REPLICATION_OUTCOME_UNREACHABLE)
         && !Quorums.covers(span)) { // those servers report link changes, which arrive sooner
-      Failure failure =
-          new Failure(now, Failure.Cause.UNKNOWN, false, SpanRef.of(span, node.name()));
+      ContactFailure failure =
+          new ContactFailure(now, ContactFailure.Cause.UNKNOWN, false, SpanRef.of(span, node.name()));
       nodes
-          .find(node, Attributes.text(span, "raft.follower.id"))
-          .ifPresent(peer -> peer.missedBy(node, failure));
+          .find(node, Attributes.text(span, AttributeNames.RAFT_FOLLOWER_ID))
+          .ifPresent(peer -> peer.onContactFailed(node, failure));
     }
   }
 
   private void onDiscovery(Span span, Node node, long now) {
-    nodes.alias(Attributes.text(span, "mesh.source.address"), node);
+    nodes.alias(Attributes.text(span, AttributeNames.MESH_SOURCE_ADDRESS), node);
     for (Event event : span.events()) {
-      String id = Attributes.text(event.attributes(), "mesh.peer.id");
+      String id = Attributes.text(event.attributes(), AttributeNames.MESH_PEER_ID);
       Optional<Node> named =
           event.name().equals(LOST) ? nodes.findOrAdd(node, id, now) : nodes.find(node, id);
       named.filter(peer -> !peer.equals(node)).ifPresent(peer -> on(event, span, node, peer, now));
@@ -80,12 +84,12 @@ final class PeerReports implements Rule {
   private void on(Event event, Span span, Node node, Node peer, long now) {
     switch (event.name()) {
       case LOST ->
-          peer.missedBy(
-              node, new Failure(now, Failure.Cause.UNKNOWN, true, SpanRef.of(span, node.name())));
+          peer.onContactFailed(
+              node, new ContactFailure(now, ContactFailure.Cause.UNKNOWN, true, SpanRef.of(span, node.name())));
       case LEFT -> nodes.onLeft(peer, now);
       case DISCOVERED -> {
-        if (peer.reachedBy(node, now)) {
-          contacts.onReachedAgain(Pair.of(node, peer), now);
+        if (peer.onReached(node, now)) {
+          contacts.onReachedAgain(NodePair.of(node, peer), now);
         }
       }
       default -> {}

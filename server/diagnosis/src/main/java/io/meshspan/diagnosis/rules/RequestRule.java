@@ -7,12 +7,12 @@ import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.BlindSpots;
 import io.meshspan.diagnosis.requests.faults.Deployments;
 import io.meshspan.diagnosis.requests.faults.FaultReporter;
-import io.meshspan.diagnosis.requests.graph.ServiceGraph;
+import io.meshspan.diagnosis.requests.graph.RequestGraph;
 import io.meshspan.diagnosis.requests.graph.Signals;
 import io.meshspan.diagnosis.requests.graph.TracedService;
 import io.meshspan.diagnosis.requests.measure.RequestAssembler;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.report.Reporter;
 import java.util.Collection;
 
 /** Compares services, their calls and their queues with their own past. */
@@ -22,7 +22,7 @@ final class RequestRule implements Rule {
 
   private final BlindSpots blindSpots;
   private final FaultReporter faults;
-  private final ServiceGraph graph;
+  private final RequestGraph graph;
   private final RequestAssembler requests;
   private long evaluatedAt = NEVER;
 
@@ -34,7 +34,7 @@ final class RequestRule implements Rule {
     faults =
         new FaultReporter(
             signals, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_FINDINGS));
-    graph = new ServiceGraph(blindSpots, deployment -> Deployments.note(reporter, deployment));
+    graph = new RequestGraph(blindSpots, deployment -> Deployments.note(reporter, deployment));
     requests =
         new RequestAssembler(
             graph,
@@ -47,7 +47,7 @@ final class RequestRule implements Rule {
   public void subscribe(Subscriptions spans) {
     spans.addUntyped(requests::addUntyped);
     spans.addTyped(requests::addTyped);
-    spans.addAnswers(requests::addAnswer);
+    spans.addServerSpans(requests::addServerSpan);
   }
 
   void onSpansSkipped(long now) {
@@ -77,7 +77,7 @@ final class RequestRule implements Rule {
             .count());
   }
 
-  ServiceGraph graph() {
+  RequestGraph graph() {
     return graph;
   }
 }

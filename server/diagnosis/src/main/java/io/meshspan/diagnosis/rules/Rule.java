@@ -1,8 +1,8 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.diagnosis.contact.Child;
+import io.meshspan.diagnosis.contact.ChildSpan;
 import io.meshspan.diagnosis.contact.Contact;
-import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.store.model.Span;
 import java.util.function.Consumer;
@@ -31,13 +31,13 @@ interface Rule {
     void addContacts(Consumer<Contact> handler);
 
     /** Server spans whose client span has arrived. */
-    void addAnswers(Consumer<Child> handler);
+    void addServerSpans(Consumer<ChildSpan> handler);
   }
 
   default void subscribe(Subscriptions spans) {}
 
   /** Restores a finding that was open in an earlier run of the backend. */
-  default void restore(Report open, long now) {}
+  default void restore(FindingReport open, long now) {}
 
   /**
    * Returns true if the rule compares nodes with each other. Such a rule is not evaluated while

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Catches a rule's exceptions, so that other rules keep running, and tracks its health. */
-final class Fence {
-  private static final Logger LOG = LoggerFactory.getLogger(Fence.class);
+final class RuleGuard {
+  private static final Logger LOG = LoggerFactory.getLogger(RuleGuard.class);
   private static final int MAX_ERROR = 300;
 
   private final String name;
@@ -21,7 +21,7 @@ final class Fence {
   private long failedAt = NEVER;
   private String lastError = "";
 
-  Fence(String name, Runnable onFailure) {
+  RuleGuard(String name, Runnable onFailure) {
     this.name = name;
     this.onFailure = onFailure;
   }

@@ -9,13 +9,13 @@ import io.meshspan.diagnosis.finding.Evidence;
 import io.meshspan.diagnosis.finding.FindingKind;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingLog;
-import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.requests.graph.ServiceGraph;
+import io.meshspan.diagnosis.requests.graph.RequestGraph;
 import io.meshspan.diagnosis.requests.measure.SpanReducer;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 public final class Rules {
   private final Nodes nodes;
   private final RuleSet rules;
-  private final Fence ofNodes;
+  private final RuleGuard ofNodes;
   private final RecentSpans recent = new RecentSpans();
   private final ContactFinder contacts;
   private final ElectionTracker groups;
@@ -45,8 +45,8 @@ public final class Rules {
       BlindSpots blindSpots) {
     this.nodes = nodes;
     rules = new RuleSet(kinds.spans(), blindSpots.counter(BlindSpot.Reason.FAILURE));
-    ofNodes = rules.fence("nodes");
-    contacts = new ContactFinder(recent, rules::onContact, rules::onAnswer);
+    ofNodes = rules.guard("nodes");
+    contacts = new ContactFinder(recent, rules::onContact, rules::onServerSpan);
     Reporter reporter = new Reporter(log, kinds, settings.ignoredKinds(), nodes::hasSeveralMeshes);
     Runnable onLinkDropped = blindSpots.counter(BlindSpot.Reason.TOO_MANY_LINKS);
     Runnable onOperationDropped = blindSpots.counter(BlindSpot.Reason.TOO_MANY_OPERATIONS);
@@ -58,12 +58,12 @@ public final class Rules {
     rules.add("absence", new AbsenceRule(nodes, reporter, settings.minSilence().toNanos()));
     PartitionRule partitions =
         rules.add("partition", new PartitionRule(nodes, lastContacts, reporter));
-    LinkSuspects suspects = new LinkSuspects(partitions, reporter);
+    LinkFaultFilter linkFaults = new LinkFaultFilter(partitions, reporter);
     LinkStateRule linkStates =
-        rules.add("link-state", new LinkStateRule(nodes, reporter, suspects, onLinkDropped));
+        rules.add("link-state", new LinkStateRule(nodes, reporter, linkFaults, onLinkDropped));
     rules.add(
         "messages",
-        new MessageRule(nodes, reporter, recent, contacts, suspects, linkStates, onLinkDropped));
+        new MessageRule(nodes, reporter, recent, contacts, linkFaults, linkStates, onLinkDropped));
     rules.add("clock", new ClockRule(nodes, reporter, settings.clockTolerance().toNanos()));
     groups =
         rules.add(
@@ -91,7 +91,7 @@ public final class Rules {
   }
 
   /** Restores a finding that was open in an earlier run, or in another backend. */
-  public void restore(Report open, long now) {
+  public void restore(FindingReport open, long now) {
     rules.forEach(rule -> rule.restore(open, now), now);
   }
 
@@ -146,7 +146,7 @@ public final class Rules {
 
   public void evaluate(long now) {
     contacts.join();
-    boolean isWaiting = nodes.awaited() > 0;
+    boolean isWaiting = nodes.nodesInGracePeriod() > 0;
     if (isWaiting) {
       contacts.onSpansSkipped(now);
       requests.onSpansSkipped(now);
@@ -198,7 +198,7 @@ public final class Rules {
   }
 
   /** Returns the services with their baselines. */
-  public ServiceGraph services() {
+  public RequestGraph services() {
     return requests.graph();
   }
 

@@ -13,7 +13,7 @@ import io.meshspan.diagnosis.servers.Quorums;
 import io.meshspan.diagnosis.servers.ReplicatedClusters;
 import io.meshspan.diagnosis.servers.SlowDisks;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.report.Reporter;
 
 /** Finds the faults of servers that report their own state once a second. */
 final class ServerRule implements Rule {
@@ -31,7 +31,7 @@ final class ServerRule implements Rule {
   public void subscribe(Subscriptions spans) {
     spans.add(RAFT_LOG_FLUSH, disks::onFlush);
     spans.add(REPLICATION_SLOW_IO, disks::onSlowIo);
-    spans.add(Pauses.SPAN, disks::onPause);
+    spans.add(PauseReporter.SPAN, disks::onPause);
     spans.add(RAFT_STATUS, quorums::onStatus);
     spans.add(RAFT_SESSION_EXPIRY, quorums::onSessionExpiry);
     spans.add(REPLICATION_STATUS, clusters::onStatus);

@@ -9,7 +9,7 @@ import io.meshspan.diagnosis.finding.FindingKind;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.servers.Quorums;
 import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.HashMap;
@@ -36,9 +36,9 @@ final class SlowMemberRule implements Rule {
   private final Evidence evidence;
   private final long minSlowdown;
   private final boolean readsDuration;
-  private final Map<MeshId, SlowOperation> byMesh = new HashMap<>();
-  private final Map<Node, Timings> byNode = new HashMap<>();
-  private final Set<Timings> slow = new LinkedHashSet<>();
+  private final Map<MeshId, PeerComparison> byMesh = new HashMap<>();
+  private final Map<Node, OperationTimings> byNode = new HashMap<>();
+  private final Set<OperationTimings> slow = new LinkedHashSet<>();
   private long cleanedAt;
 
   SlowMemberRule(Reporter reporter, FindingKind kind, Evidence evidence, long minSlowdown) {
@@ -55,7 +55,7 @@ final class SlowMemberRule implements Rule {
   }
 
   private void onSpan(Span span, Node node, long now) {
-    if (!evidence.hasKindOf(span) || !node.isSettled(now) || Quorums.covers(span)) {
+    if (!evidence.hasKindOf(span) || !node.isPastStartup(now) || Quorums.covers(span)) {
       return;
     }
     double value =
@@ -65,12 +65,12 @@ final class SlowMemberRule implements Rule {
     if (!(value >= 0 && value < 3_600.0 * SECOND)) {
       return;
     }
-    Timings own = byNode.get(node);
+    OperationTimings own = byNode.get(node);
     if (own == null) {
       own =
           byMesh
-              .computeIfAbsent(node.mesh(), any -> new SlowOperation(evidence.span()))
-              .add(node, reporter.isOpen(node.topic(kind.name())), now);
+              .computeIfAbsent(node.mesh(), any -> new PeerComparison(evidence.span()))
+              .add(node, reporter.isOpen(node.findingKey(kind.name())), now);
       byNode.put(node, own);
     }
     if (own.operation.prepare(own) && own.add(span, (long) value, minSlowdown, now)) {
@@ -93,11 +93,11 @@ final class SlowMemberRule implements Rule {
           .filter(each -> each.node.isRetired())
           .forEach(each -> each.operation.remove(each));
       byNode.keySet().removeIf(Node::isRetired);
-      byMesh.values().removeIf(SlowOperation::isEmpty);
+      byMesh.values().removeIf(PeerComparison::isEmpty);
     }
   }
 
-  private void compare(Timings own, long now) {
+  private void compare(OperationTimings own, long now) {
     OptionalLong peers = own.operation.ofPeers(own, Long.MIN_VALUE, now);
     if (peers.isEmpty()) {
       return;
@@ -105,7 +105,7 @@ final class SlowMemberRule implements Rule {
     long excess = own.fastestSlow - 2 * peers.getAsLong();
     // The slower it is, the fewer operations it takes to be sure.
     int minStreak = excess > MIN_EXCESS_OF_ONE / 2 ? 2 : MIN_STREAK;
-    boolean isStreak = own.isReported || (own.streak >= minStreak && SlowOperation.lasts(own));
+    boolean isStreak = own.isReported || (own.streak >= minStreak && PeerComparison.lasts(own));
     boolean wasFrozen = own.node.missingAt() > now - own.fastestSlow - SECOND;
     if (isStreak
         ? excess > minSlowdown

@@ -3,11 +3,12 @@ package io.meshspan.diagnosis.rules;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.model.names.KindNames;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.support.BoundedMap;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.store.model.Span;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -21,7 +22,7 @@ import java.util.function.Predicate;
  * determine how many slow requests in a row are significant.
  */
 final class SlowReplicaRule implements Rule {
-  private static final String KIND = "slow-replica";
+  private static final String KIND = KindNames.SLOW_REPLICA;
 
   /** Pairs of a replica and an operation. */
   private static final int MAX_TIMINGS = 100_000;
@@ -47,9 +48,9 @@ final class SlowReplicaRule implements Rule {
   /** The owner is a node or a service. */
   private record Key(Object owner, String operation) {}
 
-  private record Operation(SlowOperation peers, DurationHistogram past) {}
+  private record Operation(PeerComparison peers, DecayingHistogram past) {}
 
-  private record Replica(Timings timings, Operation operation) {}
+  private record Replica(OperationTimings timings, Operation operation) {}
 
   SlowReplicaRule(Reporter reporter, long minSlowdown, Runnable onActiveDropped) {
     this.reporter = reporter;
@@ -68,7 +69,7 @@ final class SlowReplicaRule implements Rule {
     if (!node.service().hasReplicas()
         || span.failed()
         || span.name().length() > MAX_NAME
-        || !node.isSettled(now)) {
+        || !node.isPastStartup(now)) {
       return;
     }
     Key key = new Key(node, span.name());
@@ -76,7 +77,7 @@ final class SlowReplicaRule implements Rule {
     if (replica == null) {
       replica = replicas.getOrAdd(key, any -> add(node, span.name(), now), now);
     }
-    Timings own = replica.timings();
+    OperationTimings own = replica.timings();
     if (!own.operation.prepare(own)) {
       return;
     }
@@ -92,13 +93,13 @@ final class SlowReplicaRule implements Rule {
     Operation operation =
         operations.computeIfAbsent(
             new Key(node.service(), name),
-            any -> new Operation(new SlowOperation(name), new DurationHistogram()));
+            any -> new Operation(new PeerComparison(name), new DecayingHistogram()));
     return new Replica(
-        operation.peers().add(node, reporter.isOpen(node.topic(KIND)), now), operation);
+        operation.peers().add(node, reporter.isOpen(node.findingKey(KIND)), now), operation);
   }
 
   private void remove(Replica replica) {
-    SlowOperation peers = replica.operation().peers();
+    PeerComparison peers = replica.operation().peers();
     peers.remove(replica.timings());
     if (peers.isEmpty()) {
       operations.remove(new Key(replica.timings().node.service(), peers.name));
@@ -124,7 +125,7 @@ final class SlowReplicaRule implements Rule {
   }
 
   private void compare(Replica replica, long now) {
-    Timings own = replica.timings();
+    OperationTimings own = replica.timings();
     if (!own.isReported
         && (!isBeyondChance(own, replica.operation().past())
             || own.operation.isSlowOnPeers(own, now))) {
@@ -149,9 +150,9 @@ final class SlowReplicaRule implements Rule {
     }
   }
 
-  private static boolean isBeyondChance(Timings own, DurationHistogram past) {
+  private static boolean isBeyondChance(OperationTimings own, DecayingHistogram past) {
     return own.streak >= MIN_STREAK
-        && SlowOperation.lasts(own)
+        && PeerComparison.lasts(own)
         && Math.pow(past.chanceOf(own.fastestSlow, own.streak), own.streak) < MAX_CHANCE;
   }
 }

@@ -3,14 +3,15 @@ package io.meshspan.diagnosis.rules;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.model.names.KindNames;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.node.Pair;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.node.NodePair;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.store.model.Span;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -22,7 +23,7 @@ import java.util.stream.Collectors;
 
 /** Finds a Raft group that keeps electing new leaders although the previous one was healthy. */
 final class UnstableLeaderRule implements Rule, ElectionTracker.Listener {
-  private static final String KIND = "unstable-leader";
+  private static final String KIND = KindNames.UNSTABLE_LEADER;
   private static final int MIN_ELECTIONS = 4;
   private static final long WINDOW = 3 * MINUTE;
 
@@ -68,10 +69,10 @@ final class UnstableLeaderRule implements Rule, ElectionTracker.Listener {
       Election election = undecided.removeFirst();
       Node deposed = election.deposed();
       // After a start, leadership is often handed back to the preferred server.
-      if (deposed.isSettled(now)
+      if (deposed.isPastStartup(now)
           && deposed.missingAt() < election.at() - WAIT
-          && election.winner().isSettled(now)
-          && !partitions.separates(Pair.of(deposed, election.winner()))) {
+          && election.winner().isPastStartup(now)
+          && !partitions.separates(NodePair.of(deposed, election.winner()))) {
         add(election, now);
       }
     }
@@ -94,8 +95,8 @@ final class UnstableLeaderRule implements Rule, ElectionTracker.Listener {
     long since = recent.peekFirst().end();
     Set<Node> winners = recent.stream().map(Election::winner).collect(Collectors.toSet());
     reporter.report(
-        new Verdict(
-            group.topic(KIND),
+        new Detection(
+            group.findingKey(KIND),
             Confidence.CERTAIN,
             since,
             election.end(),

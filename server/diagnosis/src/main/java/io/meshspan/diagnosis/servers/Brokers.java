@@ -6,13 +6,13 @@ import static io.meshspan.model.names.AttributeNames.REPLICATION_BROKER_STATE;
 import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_FENCED;
 
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.NodeState;
 import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.Texts;
-import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.replication.ClusterSnapshot;
 import io.meshspan.model.systems.TracedSystem.ReplicationWords;
@@ -71,7 +71,7 @@ final class Brokers {
       Fencing ended = fenced.get(name);
       if (ended != null && !ended.first().isNewerThan(span, now)) {
         fenced.remove(name);
-        reporter.end(topic(KindNames.FENCED_BROKER, name), span.endEpochNanos());
+        reporter.end(findingKey(KindNames.FENCED_BROKER, name), span.endEpochNanos());
       }
     } else if (!name.isEmpty() && fenced.size() < MAX_BROKERS) {
       fenced.merge(
@@ -114,7 +114,7 @@ final class Brokers {
   /** Whether a broker has announced its stop, or has just started. */
   boolean isRestarting(String name, long now) {
     return node(name)
-        .filter(node -> node.state() == NodeState.LEFT || (node.isUp() && !node.isSettled(now)))
+        .filter(node -> node.state() == NodeState.LEFT || (node.isUp() && !node.isPastStartup(now)))
         .isPresent();
   }
 
@@ -124,7 +124,7 @@ final class Brokers {
         || node(name)
             .filter(
                 node ->
-                    !node.isSettled(now)
+                    !node.isPastStartup(now)
                         || !node.isSending(now)
                         || now - node.steadyAt() < RECOVERY_TIME
                         || isReported(node))
@@ -133,15 +133,15 @@ final class Brokers {
 
   private boolean isReported(Node node) {
     return Stream.of(KindNames.SLOW_DISK, KindNames.PARTITION, KindNames.LOST_LEADER)
-        .map(node::topic)
+        .map(node::findingKey)
         .anyMatch(reporter::isOpen);
   }
 
-  Topic topic(String kind, String broker) {
-    return Topic.of(mesh, kind, new Subject.OfNode(broker, true));
+  FindingKey findingKey(String kind, String broker) {
+    return FindingKey.of(mesh, kind, new Subject.OfNode(broker, true));
   }
 
-  Topic topic(String kind) {
-    return Topic.of(mesh, kind, Subject.Whole.MESH);
+  FindingKey findingKey(String kind) {
+    return FindingKey.of(mesh, kind, Subject.Whole.MESH);
   }
 }

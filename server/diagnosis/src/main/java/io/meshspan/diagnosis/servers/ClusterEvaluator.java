@@ -6,13 +6,13 @@ import static io.meshspan.model.replication.PartitionFault.OFFLINE;
 import static io.meshspan.model.replication.PartitionFault.STALLED;
 
 import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.NodeState;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.replication.ClusterSnapshot;
 import io.meshspan.model.replication.ClusterSnapshot.Blame;
@@ -63,8 +63,8 @@ final class ClusterEvaluator {
         .fenced()
         .forEach(
             (name, fencing) -> {
-              Topic topic = brokers.topic(KindNames.FENCED_BROKER, name);
-              if (fenced.isOpen(topic)
+              FindingKey findingKey = brokers.findingKey(KindNames.FENCED_BROKER, name);
+              if (fenced.isOpen(findingKey)
                   ? brokers.node(name).filter(node -> node.state() == NodeState.LEFT).isEmpty()
                   : !brokers.isRestarting(name, now)) {
                 // A broker without the agent cannot announce a planned stop.
@@ -73,8 +73,8 @@ final class ClusterEvaluator {
                 ReceivedSpan first = fencing.first();
                 long since = first.span().endEpochNanos();
                 fenced.accept(
-                    new Verdict(
-                        topic,
+                    new Detection(
+                        findingKey,
                         confidence,
                         since,
                         since + now - first.at(),
@@ -90,7 +90,7 @@ final class ClusterEvaluator {
     Predicate<String> isSuspect =
         name ->
             inSync.isSuspect(name, now)
-                || stalled.isOpen(brokers.topic(KindNames.STALLED_PARTITIONS, name));
+                || stalled.isOpen(brokers.findingKey(KindNames.STALLED_PARTITIONS, name));
     // After a pause, the wait time includes the leader's own pause.
     Predicate<ReceivedStatus> hasWaited =
         each ->
@@ -108,7 +108,7 @@ final class ClusterEvaluator {
       acceptStall(blame, STALLED, waited, statement, now);
     }
     for (Blame<ReceivedStatus> blame :
-        cluster.filter(each -> each.node().isSettled(now)).blame(BELOW_MINIMUM, isSuspect)) {
+        cluster.filter(each -> each.node().isPastStartup(now)).blame(BELOW_MINIMUM, isSuspect)) {
       Statement statement =
           Sentence.BELOW_MINIMUM.with(
               ReceivedStatus.describe(blame.leaders(), BELOW_MINIMUM),
@@ -126,8 +126,8 @@ final class ClusterEvaluator {
       long now) {
     long end = ReceivedStatus.latestEnd(blame.leaders());
     stalled.accept(
-        new Verdict(
-            brokers.topic(KindNames.STALLED_PARTITIONS, blame.broker()),
+        new Detection(
+            brokers.findingKey(KindNames.STALLED_PARTITIONS, blame.broker()),
             Confidence.CERTAIN,
             end - waited,
             end,
@@ -139,14 +139,14 @@ final class ClusterEvaluator {
 
   private void findOffline(ClusterSnapshot<ReceivedStatus> cluster, long now) {
     List<ReceivedStatus> statuses =
-        cluster.filter(each -> each.node().isSettled(now)).reporting(OFFLINE);
+        cluster.filter(each -> each.node().isPastStartup(now)).reporting(OFFLINE);
     if (!statuses.isEmpty()) {
       long end = ReceivedStatus.latestEnd(statuses);
       Statement statement =
           Sentence.OFFLINE.with(ReceivedStatus.describe(statuses, OFFLINE), brokers.words().node());
       offline.accept(
-          new Verdict(
-              brokers.topic(KindNames.OFFLINE_PARTITIONS),
+          new Detection(
+              brokers.findingKey(KindNames.OFFLINE_PARTITIONS),
               Confidence.CERTAIN,
               end,
               end,

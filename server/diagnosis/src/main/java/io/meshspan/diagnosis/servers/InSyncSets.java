@@ -15,14 +15,14 @@ import static io.meshspan.model.replication.PartitionFault.UNDER_REPLICATED;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.Times;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.replication.ClusterSnapshot;
 import io.meshspan.model.replication.ClusterSnapshot.Blame;
@@ -114,7 +114,7 @@ final class InSyncSets {
         follower ->
             dropped.containsKey(follower)
                 || now - outOfSyncSince.get(follower) > MAX_CATCH_UP
-                || reporter.isOpen(topic(follower));
+                || reporter.isOpen(findingKey(follower));
     cluster
         .blame(UNDER_REPLICATED, isFault, name -> isSuspect(name, now))
         .forEach(blame -> report(blame, now));
@@ -123,13 +123,13 @@ final class InSyncSets {
     flaps.values().removeIf(Deque::isEmpty);
   }
 
-  private Topic topic(String broker) {
-    return brokers.topic(KindNames.OUT_OF_SYNC, broker);
+  private FindingKey findingKey(String broker) {
+    return brokers.findingKey(KindNames.OUT_OF_SYNC, broker);
   }
 
   /** Whether a broker has a fault of its own, or is still catching up after one. */
   boolean isSuspect(String broker, long now) {
-    return brokers.hasOwnFault(broker, now) || outOfSync.isOpen(topic(broker));
+    return brokers.hasOwnFault(broker, now) || outOfSync.isOpen(findingKey(broker));
   }
 
   private void report(Blame<ReceivedStatus> blame, long now) {
@@ -160,7 +160,7 @@ final class InSyncSets {
                 ReceivedStatus.evidence(blame.leaders()).stream())
             .toList();
     outOfSync.accept(
-        new Verdict(topic(blame.broker()), Confidence.CERTAIN, since, end, statement, evidence),
+        new Detection(findingKey(blame.broker()), Confidence.CERTAIN, since, end, statement, evidence),
         ReceivedStatus.sum(blame.leaders(), UNDER_REPLICATED),
         now);
   }
@@ -199,16 +199,16 @@ final class InSyncSets {
                   Duration.ofNanos(until - since),
                   brokers.words().inSyncSets());
       // The finding starts at this flap, so that it joins the incident that caused the flap.
-      Verdict verdict =
-          new Verdict(
-              brokers.topic(KindNames.FLAPPING_IN_SYNC, cause),
+      Detection detection =
+          new Detection(
+              brokers.findingKey(KindNames.FLAPPING_IN_SYNC, cause),
               Confidence.CERTAIN,
               until,
               until,
               statement,
               recent.stream().map(ReceivedSpan::ref).toList());
       reporter.report(
-          verdict,
+          detection,
           Math.max(MINUTE, 2 * (removal.at() - recent.peekFirst().at()) / (recent.size() - 1)),
           now);
     }

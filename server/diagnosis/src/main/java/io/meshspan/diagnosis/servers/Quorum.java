@@ -9,14 +9,14 @@ import static io.meshspan.model.names.AttributeNames.RAFT_VOTERS;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
@@ -110,7 +110,7 @@ final class Quorum {
     for (Member member : members.values()) {
       Node node = member.status.node();
       if (member.firstWithoutLeader == null || !node.isUp()) {
-        reporter.end(node.topic(KindNames.LOST_LEADER), member.status.span().endEpochNanos());
+        reporter.end(node.findingKey(KindNames.LOST_LEADER), member.status.span().endEpochNanos());
       } else if (!isLeaderless && !isForming && current.contains(member)) {
         findLostLeader(member, now);
       }
@@ -121,11 +121,11 @@ final class Quorum {
 
   /** Reports {@code no-leader}. Returns true if no majority of the voters can have a leader. */
   private boolean findNoLeader(List<Member> current, long now) {
-    Topic topic = Topic.of(mesh, KindNames.NO_LEADER, Subject.Whole.MESH);
+    FindingKey findingKey = FindingKey.of(mesh, KindNames.NO_LEADER, Subject.Whole.MESH);
     Optional<Member> led =
         current.stream().filter(each -> each.firstWithoutLeader == null).findFirst();
     if (led.isPresent() || current.isEmpty()) {
-      led.ifPresent(each -> reporter.end(topic, each.status.span().endEpochNanos()));
+      led.ifPresent(each -> reporter.end(findingKey, each.status.span().endEpochNanos()));
       return false;
     }
     Member last =
@@ -150,10 +150,10 @@ final class Quorum {
       leaderlessAt = now;
       Duration length = Duration.ofNanos(nanos);
       boolean lacksMajority = 2 * (voters.size() - gone.size()) <= voters.size();
-      if (lacksMajority || !wasMajorityLost || !reporter.isOpen(topic)) {
+      if (lacksMajority || !wasMajorityLost || !reporter.isOpen(findingKey)) {
         reporter.report(
-            new Verdict(
-                topic,
+            new Detection(
+                findingKey,
                 Confidence.CERTAIN,
                 since,
                 since + nanos,
@@ -164,7 +164,7 @@ final class Quorum {
             now);
         wasMajorityLost = lacksMajority;
       } else {
-        reporter.keep(topic, now); // the servers are back, and elect a leader
+        reporter.keep(findingKey, now); // the servers are back, and elect a leader
       }
     }
     return true;
@@ -180,8 +180,8 @@ final class Quorum {
       long since = member.firstWithoutLeader.span().endEpochNanos();
       long until = member.status.span().endEpochNanos();
       reporter.report(
-          new Verdict(
-              node.topic(KindNames.LOST_LEADER),
+          new Detection(
+              node.findingKey(KindNames.LOST_LEADER),
               Confidence.CERTAIN,
               since,
               until,
@@ -192,7 +192,7 @@ final class Quorum {
   }
 
   private void findStall(List<Member> current, long now) {
-    Topic topic = Topic.of(mesh, KindNames.STALLED_LOG, Subject.Whole.MESH);
+    FindingKey findingKey = FindingKey.of(mesh, KindNames.STALLED_LOG, Subject.Whole.MESH);
     Optional<ReceivedSpan> stalled =
         current.stream()
             .map(each -> each.status)
@@ -201,7 +201,7 @@ final class Quorum {
             .filter(status -> status.at() - status.node().steadyAt() >= noLeaderFor)
             .findFirst();
     if (stalled.isEmpty()) {
-      reporter.expire(topic);
+      reporter.expire(findingKey);
       return;
     }
     ReceivedSpan leader = stalled.get();
@@ -209,7 +209,7 @@ final class Quorum {
     long end = leader.span().endEpochNanos();
     Statement statement = Sentence.STALLED_LOG.with(leader.node(), Duration.ofNanos(waited));
     reporter.report(
-        new Verdict(topic, Confidence.CERTAIN, end - waited, end, statement, List.of(leader.ref())),
+        new Detection(findingKey, Confidence.CERTAIN, end - waited, end, statement, List.of(leader.ref())),
         now);
   }
 }

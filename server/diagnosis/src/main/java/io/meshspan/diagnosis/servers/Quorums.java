@@ -6,14 +6,14 @@ import static io.meshspan.model.names.AttributeNames.RAFT_SESSIONS_COUNT;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.systems.TracedSystem.Consensus;
 import io.meshspan.store.model.Span;
@@ -84,7 +84,7 @@ public final class Quorums {
   public void onSessionExpiry(Span span, Node node, long now) {
     Key key = Key.of(span, node);
     ReceivedSpan expiry = new ReceivedSpan(node, span, now);
-    Topic topic = Topic.of(node.mesh(), KindNames.EXPIRED_SESSIONS, Subject.Whole.MESH);
+    FindingKey findingKey = FindingKey.of(node.mesh(), KindNames.EXPIRED_SESSIONS, Subject.Whole.MESH);
     Burst burst =
         bursts.merge(
             key,
@@ -97,8 +97,8 @@ public final class Quorums {
           (burst.sessions() == 1 ? Sentence.EXPIRED_SESSION : Sentence.EXPIRED_SESSIONS)
               .with(burst.sessions());
       reporter.report(
-          new Verdict(
-              topic,
+          new Detection(
+              findingKey,
               Confidence.CERTAIN,
               burst.first().span().endEpochNanos(),
               span.endEpochNanos(),

@@ -2,7 +2,7 @@ package io.meshspan.diagnosis.servers;
 
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.LinkedHashMap;

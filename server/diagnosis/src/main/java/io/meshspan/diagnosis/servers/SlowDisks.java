@@ -9,14 +9,14 @@ import static io.meshspan.model.names.EnumValues.REPLICATION_DISK_OPERATION_READ
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.node.Activity;
+import io.meshspan.diagnosis.node.NodeActivity;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Statement;
-import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
 import java.time.Duration;
@@ -102,7 +102,7 @@ public final class SlowDisks {
   /** The lower of its own and its peers' median, so that a disk that was always slow is found. */
   private OptionalLong usualFlush(Node node) {
     long[] peers =
-        node.somePeers().stream()
+        node.sampleOfPeers().stream()
             .map(servers::get)
             .filter(Objects::nonNull)
             .mapToLong(each -> each.usualFlush)
@@ -127,7 +127,7 @@ public final class SlowDisks {
   }
 
   private void add(Operation operation, Span span, Node node, long now) {
-    if (node.isSettled(now) && pending.size() < Nodes.MAX_NODES) {
+    if (node.isPastStartup(now) && pending.size() < Nodes.MAX_NODES) {
       pending.addLast(new Pending(operation, new ReceivedSpan(node, span, now)));
     }
   }
@@ -166,7 +166,7 @@ public final class SlowDisks {
 
   /** Whether the span of a pause that has prolonged an operation may still be on its way. */
   private static boolean mayBePause(ReceivedSpan operation, long now) {
-    Activity activity = operation.node().activity();
+    NodeActivity activity = operation.node().activity();
     return operation.span().durationNanos() >= SECOND / 2
         && activity.spanTime(activity.lastSeenAt()) - operation.span().endEpochNanos()
             < PAUSE_REPORT_DELAY
@@ -180,7 +180,7 @@ public final class SlowDisks {
     disk.add(next.slow());
     server.pauses.forEach(disk::removeOverlapping);
     if (reporter
-        .find(next.slow().node().topic(KindNames.SLOW_DISK))
+        .find(next.slow().node().findingKey(KindNames.SLOW_DISK))
         .filter(open -> open.confidence() == Confidence.VERY_LIKELY)
         .isPresent()) {
       disk.clearStalls();
@@ -194,7 +194,7 @@ public final class SlowDisks {
         (operation, disk) -> {
           List<ReceivedSpan> series =
               disk.sustainedSeries(
-                  !reporter.isOpen(node.topic(KindNames.SLOW_DISK))
+                  !reporter.isOpen(node.findingKey(KindNames.SLOW_DISK))
                       && arePeersSlow(node, operation, now));
           if (!series.isEmpty() && disk.wasSlowSince(now - KEEP_OPEN)) {
             disk.clearStalls();
@@ -236,7 +236,7 @@ public final class SlowDisks {
 
   private boolean arePeersSlow(Node node, Operation operation, long now) {
     List<Server> peers =
-        node.somePeers().stream().map(servers::get).filter(Objects::nonNull).toList();
+        node.sampleOfPeers().stream().map(servers::get).filter(Objects::nonNull).toList();
     long slowPeers =
         peers.stream()
             .map(each -> each.disks.get(operation))
@@ -264,7 +264,7 @@ public final class SlowDisks {
         evidence.stream().mapToLong(each -> each.span().endEpochNanos()).max().orElseThrow();
     List<SpanRef> spans = evidence.stream().limit(3).map(ReceivedSpan::ref).toList();
     reporter.report(
-        new Verdict(node.topic(KindNames.SLOW_DISK), confidence, since, until, statement, spans),
+        new Detection(node.findingKey(KindNames.SLOW_DISK), confidence, since, until, statement, spans),
         keepFor,
         now);
   }

@@ -1,8 +1,8 @@
 package io.meshspan.diagnosis.servers;
 
-import io.meshspan.diagnosis.finding.Topic;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Detection;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
@@ -14,13 +14,13 @@ import java.util.Map;
 final class SustainedFindings {
   private final Reporter reporter;
   private final long minDuration;
-  private final Map<Topic, Episode> open = new HashMap<>();
+  private final Map<FindingKey, Episode> open = new HashMap<>();
 
   private static final class Episode {
     long beganAt;
     long seenAt;
     long size = -1;
-    Verdict worst;
+    Detection worst;
   }
 
   SustainedFindings(Reporter reporter, long minDuration) {
@@ -33,19 +33,19 @@ final class SustainedFindings {
    *
    * @param size the severity, such as the number of partitions
    */
-  void accept(Verdict verdict, long size, long now) {
-    Episode episode = open.computeIfAbsent(verdict.topic(), any -> new Episode());
-    Verdict first = episode.worst == null ? verdict : episode.worst;
-    Verdict worst = size >= episode.size ? verdict : episode.worst;
+  void accept(Detection detection, long size, long now) {
+    Episode episode = open.computeIfAbsent(detection.findingKey(), any -> new Episode());
+    Detection first = episode.worst == null ? detection : episode.worst;
+    Detection worst = size >= episode.size ? detection : episode.worst;
     episode.beganAt = episode.worst == null ? now : episode.beganAt;
     episode.seenAt = now;
     episode.size = Math.max(size, episode.size);
     episode.worst =
-        new Verdict(
-            verdict.topic(),
+        new Detection(
+            detection.findingKey(),
             worst.confidence(),
             first.since(),
-            verdict.lastSeen(),
+            detection.lastSeen(),
             worst.statement(),
             first.evidence());
     if (now - episode.beganAt >= minDuration) {
@@ -53,14 +53,14 @@ final class SustainedFindings {
     }
   }
 
-  boolean isOpen(Topic topic) {
-    return open.containsKey(topic);
+  boolean isOpen(FindingKey findingKey) {
+    return open.containsKey(findingKey);
   }
 
   /** Ends the findings that were not passed to {@link #accept} in this evaluation. */
   void endUnseen(long now) {
-    for (Iterator<Map.Entry<Topic, Episode>> each = open.entrySet().iterator(); each.hasNext(); ) {
-      Map.Entry<Topic, Episode> entry = each.next();
+    for (Iterator<Map.Entry<FindingKey, Episode>> each = open.entrySet().iterator(); each.hasNext(); ) {
+      Map.Entry<FindingKey, Episode> entry = each.next();
       if (entry.getValue().seenAt != now) {
         reporter.expire(entry.getKey());
         each.remove();

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  *
  * @param line counts from 1
  */
-record Entry(int line, String key, List<Value> values) {
+record SettingsEntry(int line, String key, List<Value> values) {
   private static final Pattern KEY = Pattern.compile("[\"']?([\\w .-]++)[\"']?\\s*+[:=]");
   private static final Pattern DASH = Pattern.compile("[-–•](?:\\s++|$)");
   private static final String OPENING_QUOTES = "\"'“‘„";
@@ -23,8 +23,8 @@ record Entry(int line, String key, List<Value> values) {
   record Value(int line, String text, boolean isQuoted) {}
 
   /** The entries of a file, in their order. */
-  static List<Entry> parseAll(String text) {
-    List<Entry> entries = new ArrayList<>();
+  static List<SettingsEntry> parseAll(String text) {
+    List<SettingsEntry> entries = new ArrayList<>();
     List<String> lines = text.lines().map(String::strip).toList();
     boolean isInBrackets = false;
     for (int number = 1; number <= lines.size(); number++) {
@@ -40,7 +40,7 @@ record Entry(int line, String key, List<Value> values) {
       } else if (dash.lookingAt() && !entries.isEmpty()) {
         rest = line.substring(dash.end());
       } else if (key.lookingAt()) {
-        entries.add(new Entry(number, key.group(1).strip(), new ArrayList<>()));
+        entries.add(new SettingsEntry(number, key.group(1).strip(), new ArrayList<>()));
         rest = line.substring(key.end()).strip();
         isInBrackets = rest.startsWith("[");
         rest = rest.substring(isInBrackets ? 1 : 0);

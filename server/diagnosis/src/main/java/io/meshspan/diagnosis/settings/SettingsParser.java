@@ -51,10 +51,10 @@ public final class SettingsParser {
    * @throws InvalidSettingsException for the first mistake
    */
   public DiagnosisSettings parse(String text) {
-    Map<String, Entry> entries = new HashMap<>();
-    for (Entry each : Entry.parseAll(text)) {
+    Map<String, SettingsEntry> entries = new HashMap<>();
+    for (SettingsEntry each : SettingsEntry.parseAll(text)) {
       String key = known("setting", each.key(), KEYS, each.line());
-      Entry earlier = entries.put(key, each);
+      SettingsEntry earlier = entries.put(key, each);
       if (earlier != null) {
         throw new InvalidSettingsException(
             each.line(), key + " is already set in line " + earlier.line() + "; keep one of them");
@@ -65,7 +65,7 @@ public final class SettingsParser {
         names(entries.get(KINDS)).stream()
             .map(each -> known("kind", each.text(), kinds, each.line()))
             .collect(Collectors.toSet()),
-        names(entries.get(SERVICES)).stream().map(Entry.Value::text).toList(),
+        names(entries.get(SERVICES)).stream().map(SettingsEntry.Value::text).toList(),
         duration(entries.get(SILENCE), "1s", defaults.minSilence()),
         duration(entries.get(SLOWDOWN), "1ms", defaults.minSlowdown()),
         duration(entries.get(CLOCK), "1ms", defaults.clockTolerance()),
@@ -96,9 +96,9 @@ public final class SettingsParser {
     return name.toLowerCase(Locale.ROOT).replaceAll("[-_. ]", "");
   }
 
-  private static List<Entry.Value> names(Entry entry) {
-    List<Entry.Value> values = entry == null ? List.of() : entry.values();
-    for (Entry.Value each : values) {
+  private static List<SettingsEntry.Value> names(SettingsEntry entry) {
+    List<SettingsEntry.Value> values = entry == null ? List.of() : entry.values();
+    for (SettingsEntry.Value each : values) {
       if (each.text().isEmpty()) {
         throw new InvalidSettingsException(each.line(), "a name is empty; remove its quotes");
       }
@@ -111,7 +111,7 @@ public final class SettingsParser {
     return values;
   }
 
-  private static Duration duration(Entry entry, String min, Duration fallback) {
+  private static Duration duration(SettingsEntry entry, String min, Duration fallback) {
     if (entry == null) {
       return fallback;
     }
@@ -122,7 +122,7 @@ public final class SettingsParser {
         .orElseThrow(() -> invalid(entry, expected));
   }
 
-  private static double share(Entry entry) {
+  private static double share(SettingsEntry entry) {
     String expected = "a share above 0 and up to 100%, such as 20% or 0.2";
     Matcher number = SHARE.matcher(single(entry, expected));
     if (number.matches()) {
@@ -135,7 +135,7 @@ public final class SettingsParser {
     throw invalid(entry, expected);
   }
 
-  private static String single(Entry entry, String expected) {
+  private static String single(SettingsEntry entry, String expected) {
     if (entry.values().size() != 1) {
       throw new InvalidSettingsException(
           entry.line(),
@@ -147,8 +147,8 @@ public final class SettingsParser {
     return entry.values().get(0).text();
   }
 
-  private static InvalidSettingsException invalid(Entry entry, String expected) {
-    Entry.Value value = entry.values().get(0);
+  private static InvalidSettingsException invalid(SettingsEntry entry, String expected) {
+    SettingsEntry.Value value = entry.values().get(0);
     return new InvalidSettingsException(
         value.line(), entry.key() + " cannot be " + quote(value.text()) + "; write " + expected);
   }

@@ -1,6 +1,6 @@
 package io.meshspan.diagnosis.silence;
 
-import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.support.Wildcards;
 
@@ -28,17 +28,17 @@ public record FindingMatcher(String kind, String subject, String mesh) {
     }
   }
 
-  boolean test(Report report) {
+  boolean test(FindingReport report) {
     return (kind.isEmpty() || kind.equals(report.kind()) || kind.equals(stableKind(report)))
         && (mesh.isEmpty() || mesh.equals(report.mesh().name()))
         && (subject.isEmpty() || report.subjects().stream().anyMatch(each -> test(report, each)));
   }
 
-  private static String stableKind(Report report) {
-    return report.topic().stable().kind();
+  private static String stableKind(FindingReport report) {
+    return report.findingKey().stable().kind();
   }
 
-  private boolean test(Report report, Subject about) {
+  private boolean test(FindingReport report, Subject about) {
     if (matches(report, about.text())
         || (about instanceof Subject.OfLink link
             && matches(report, link.second() + "--" + link.first()))) {
@@ -55,7 +55,7 @@ public record FindingMatcher(String kind, String subject, String mesh) {
   }
 
   /** Without an at sign, {@code *eu} must not match all nodes of the mesh {@code eu}. */
-  private boolean matches(Report report, String name) {
+  private boolean matches(FindingReport report, String name) {
     return Wildcards.matches(subject, name)
         || (subject.contains("@") && Wildcards.matches(subject, name + "@" + report.mesh().name()));
   }

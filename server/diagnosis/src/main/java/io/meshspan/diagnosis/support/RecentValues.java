@@ -4,13 +4,13 @@ import java.util.Arrays;
 import java.util.function.LongPredicate;
 
 /** A ring buffer of the latest values. */
-public final class Samples {
+public final class RecentValues {
   private final int capacity;
   private long[] values = new long[4]; // grows, since most links and functions are rarely used
   private int size;
   private int next;
 
-  public Samples(int capacity) {
+  public RecentValues(int capacity) {
     this.capacity = capacity;
   }
 

@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-final class BaselineTest {
+final class DurationBaselineTest {
   private final Random random = new Random(Long.getLong("test.seed", 20_261_226L));
 
   @Test
@@ -19,9 +19,9 @@ final class BaselineTest {
     for (int round = 0; round < 200; round++) {
       double scale = MILLI * Math.pow(10, 5 * random.nextDouble());
       long[] values = random.doubles(101).mapToLong(each -> (long) (scale * (1 + each))).toArray();
-      Baseline baseline = new Baseline();
+      DurationBaseline baseline = new DurationBaseline();
       Arrays.stream(values).forEach(each -> baseline.learn(each, SECOND));
-      Baseline restored = new Baseline();
+      DurationBaseline restored = new DurationBaseline();
       restored.restore(baseline.save(), SECOND);
       Arrays.sort(values);
 
@@ -32,7 +32,7 @@ final class BaselineTest {
 
   @Test
   void aSlowdownOverFiveMinutesIsNotLearntOnTheWay() {
-    Baseline baseline = new Baseline();
+    DurationBaseline baseline = new DurationBaseline();
     long now = SECOND;
     for (; now < 30 * MINUTE; now += 20 * MILLI) {
       baseline.learn(100 * MILLI, now);
@@ -56,7 +56,7 @@ final class BaselineTest {
               .ints(1 + random.nextInt(5), 0, words.size())
               .mapToObj(words::get)
               .collect(Collectors.joining(" "));
-      Baseline baseline = new Baseline();
+      DurationBaseline baseline = new DurationBaseline();
       try {
         baseline.restore(text, SECOND);
       } catch (IllegalArgumentException expected) {

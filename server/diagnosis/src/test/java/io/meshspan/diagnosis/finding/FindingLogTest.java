@@ -14,13 +14,13 @@ final class FindingLogTest {
 
   private final FindingLog log = new FindingLog(FindingKinds.ofBuild(), () -> {});
 
-  private static Topic topic(String kind) {
-    return Topic.of(MeshId.DEFAULT, kind, OSLO);
+  private static FindingKey findingKey(String kind) {
+    return FindingKey.of(MeshId.DEFAULT, kind, OSLO);
   }
 
   private void report(String kind, int since, int now) {
     log.report(
-        new Report(topic(kind), false, "", since * SECOND, Confidence.LIKELY, "", List.of()),
+        new FindingReport(findingKey(kind), false, "", since * SECOND, Confidence.LIKELY, "", List.of()),
         now * SECOND,
         FindingLog.EXPIRY,
         now * SECOND);
@@ -29,11 +29,11 @@ final class FindingLogTest {
   @Test
   void aFindingThatEndedByALateSpanGoesOn() {
     report("partition", 100, 103);
-    log.end(topic("partition"), 105 * SECOND);
-    var unused = log.settle(105 * SECOND);
+    log.end(findingKey("partition"), 105 * SECOND);
+    var unused = log.flush(105 * SECOND);
     report("partition", 104, 108);
 
-    assertThat(log.settle(108 * SECOND))
+    assertThat(log.flush(108 * SECOND))
         .isEqualTo(log.findings())
         .singleElement()
         .matches(each -> each.isOpen() && each.report().since() == 100 * SECOND);
@@ -43,7 +43,7 @@ final class FindingLogTest {
   @CsvSource({"partition, 106", "pause, 104"})
   void aFaultAfterARecoveryIsAnotherFindingOfTheIncident(String kind, int since) {
     report(kind, 100, 103);
-    log.end(topic(kind), 105 * SECOND);
+    log.end(findingKey(kind), 105 * SECOND);
     report(kind, since, 110);
 
     assertThat(log.findings()).extracting(Finding::incident).containsExactly(1L, 1L);

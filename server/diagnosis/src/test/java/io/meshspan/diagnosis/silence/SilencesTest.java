@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.store.node.MeshId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,14 +42,14 @@ final class SilencesTest {
         Clock.fixed(at(second), ZoneOffset.UTC), Optional.of(data.resolve("silences.json")));
   }
 
-  private static Report report(String kind, String subject) {
+  private static FindingReport report(String kind, String subject) {
     String[] ends = subject.split("--", -1);
     Subject about =
         ends.length == 2
             ? Subject.OfLink.between(ends[0], ends[1])
             : new Subject.OfNode(subject, !subject.contains(" "));
-    Topic topic = Topic.of(new MeshId("eu"), kind, about);
-    return new Report(topic, false, kind, nanos(0), Confidence.LIKELY, "", List.of());
+    FindingKey findingKey = FindingKey.of(new MeshId("eu"), kind, about);
+    return new FindingReport(findingKey, false, kind, nanos(0), Confidence.LIKELY, "", List.of());
   }
 
   /** With 0 for no end and no cause. */

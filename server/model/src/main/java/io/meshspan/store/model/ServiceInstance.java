@@ -2,6 +2,7 @@ package io.meshspan.store.model;
 
 import static java.util.Objects.requireNonNull;
 
+import io.meshspan.model.names.AttributeNames;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -43,7 +44,7 @@ public record ServiceInstance(String service, String id, String label, String no
         service,
         id,
         id.isEmpty() ? "" : label(pod.isEmpty() ? id : pod, service),
-        resource.text("mesh.node.id").orElse(""));
+        resource.text(AttributeNames.MESH_NODE_ID).orElse(""));
   }
 
   /** Shortens an instance id, or the name of a pod or host, for display beside its service. */
@@ -65,7 +66,7 @@ public record ServiceInstance(String service, String id, String label, String no
     String service = resource.service();
     return name.equals(service)
         || resource.text("service.instance.id").filter(name::equals).isPresent()
-        || resource.text("mesh.node.id").filter(name::equals).isPresent()
+        || resource.text(AttributeNames.MESH_NODE_ID).filter(name::equals).isPresent()
         || (name.length() > service.length() + 1
             && name.startsWith(service + " ")
             && name.substring(service.length() + 1).equals(of(resource).label()));

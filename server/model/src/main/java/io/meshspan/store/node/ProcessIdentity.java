@@ -1,5 +1,6 @@
 package io.meshspan.store.node;
 
+import io.meshspan.model.names.AttributeNames;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.ServiceInstance;
 import java.util.stream.Collectors;
@@ -27,7 +28,7 @@ public record ProcessIdentity(
     String podUid,
     String release) {
   /** The attribute, of a resource or a span, that names a member. */
-  public static final String NODE_ID = "mesh.node.id";
+  public static final String NODE_ID = AttributeNames.MESH_NODE_ID;
 
   public static ProcessIdentity of(Resource resource) {
     String pod = ResourceText.of(resource, "k8s.pod.name");
@@ -46,9 +47,9 @@ public record ProcessIdentity(
         namespace.isEmpty() ? shown : namespace + "/" + shown,
         ServiceInstance.label(shown, resource.service()),
         Workload.of(resource),
-        join(resource, "service.instance.id", "host.name", "container.id", "process.pid") + start,
+        join(resource, "service.instance.id", "host.name", "container.id", AttributeNames.PROCESS_PID) + start,
         // A container's process has the same pid each time.
-        !start.isBlank() || (pod.isEmpty() && !join(resource, "process.pid").isBlank()),
+        !start.isBlank() || (pod.isEmpty() && !join(resource, AttributeNames.PROCESS_PID).isBlank()),
         ResourceText.of(resource, "k8s.pod.uid"),
         join(resource, "service.version", "container.image.tags", "k8s.pod.uid").strip());
   }

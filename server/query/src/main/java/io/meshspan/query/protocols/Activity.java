@@ -1,5 +1,7 @@
 package io.meshspan.query.protocols;
 
+import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.raft.RaftGroup;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.NodeKey;
@@ -22,20 +24,20 @@ record Activity(
     long last,
     long count,
     OptionalLong number) {
-  static final String START = "mesh.node_start";
-  static final String STOP = "mesh.node_stop";
-  static final String ELECTION = "raft.leader_election";
-  static final String PRE_VOTE = "raft.pre_vote";
-  static final String COMMIT = "raft.commit";
-  static final String REPLICATION = "raft.log_replicate";
-  static final String STATUS = "raft.status";
+  static final String START = SpanNames.MESH_NODE_START;
+  static final String STOP = SpanNames.MESH_NODE_STOP;
+  static final String ELECTION = SpanNames.RAFT_LEADER_ELECTION;
+  static final String PRE_VOTE = SpanNames.RAFT_PRE_VOTE;
+  static final String COMMIT = SpanNames.RAFT_COMMIT;
+  static final String REPLICATION = SpanNames.RAFT_LOG_REPLICATE;
+  static final String STATUS = SpanNames.RAFT_STATUS;
 
   /** The state of commits that a restarted server repeats. They say nothing about the present. */
   static final String REPLAYED = "replayed";
 
   static final long NO_TERM = RaftGroup.NO_TERM;
 
-  private static final Set<String> FAILED = Set.of("timed_out", "unanswered");
+  private static final Set<String> FAILED = Set.of(EnumValues.RAFT_ELECTION_OUTCOME_TIMED_OUT, EnumValues.RAFT_PRE_VOTE_OUTCOME_UNANSWERED);
 
   /**
    * What the spans have in common. Only Raft's have a group, a protocol and a term.
@@ -54,12 +56,12 @@ record Activity(
 
   /** Whether only a Raft server sends such spans. */
   boolean isOfRaftServer() {
-    return type.name().startsWith("raft.") && !is("raft.write");
+    return type.name().startsWith("raft.") && !is(SpanNames.RAFT_WRITE);
   }
 
   /** Of a status: whether the server has no leader, and asks for votes. */
   boolean isCandidate() {
-    return type.state().equals("candidate");
+    return type.state().equals(EnumValues.RAFT_ROLE_CANDIDATE);
   }
 
   boolean claimsToLead() {
@@ -67,7 +69,7 @@ record Activity(
   }
 
   boolean follows() {
-    return type.state().equals("follower") || (is(REPLICATION) && type.kind() == SpanKind.SERVER);
+    return type.state().equals(EnumValues.RAFT_ROLE_FOLLOWER) || (is(REPLICATION) && type.kind() == SpanKind.SERVER);
   }
 
   /** An election or pre-vote that did not make the node a leader. */

@@ -1,5 +1,7 @@
 package io.meshspan.query.protocols;
 
+import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.names.AttributeNames;
 import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.nodes.ResourcePredicates;
@@ -55,17 +57,17 @@ final class ActivityScan {
   private static final List<String> KEYS =
       List.of(
           ProcessIdentity.NODE_ID,
-          "raft.group.id",
-          "raft.term",
-          "raft.role",
-          "raft.election.outcome",
-          "raft.pre_vote.outcome",
-          "raft.entries.replayed",
-          "ledger.block.height",
-          "fl.round",
-          "raft.protocol",
-          "replication.broker.state",
-          "replication.partitions.leading");
+          AttributeNames.RAFT_GROUP_ID,
+          AttributeNames.RAFT_TERM,
+          AttributeNames.RAFT_ROLE,
+          AttributeNames.RAFT_ELECTION_OUTCOME,
+          AttributeNames.RAFT_PRE_VOTE_OUTCOME,
+          AttributeNames.RAFT_ENTRIES_REPLAYED,
+          AttributeNames.LEDGER_BLOCK_HEIGHT,
+          AttributeNames.FL_ROUND,
+          AttributeNames.RAFT_PROTOCOL,
+          AttributeNames.REPLICATION_BROKER_STATE,
+          AttributeNames.REPLICATION_PARTITIONS_LEADING);
   private static final int NODE = 0;
   private static final int GROUP = 1;
   private static final int TERM = 2;
@@ -189,7 +191,7 @@ final class ActivityScan {
           case Activity.PRE_VOTE -> text(span, PRE_VOTE_OUTCOME);
           default -> text(span, ROLE);
         };
-    boolean isReplay = !state.equals("leader") && span.attribute(REPLAYED).isPresent();
+    boolean isReplay = !state.equals(EnumValues.RAFT_ROLE_LEADER) && span.attribute(REPLAYED).isPresent();
     return new Activity.Type(
         name,
         span.series().kind(),

@@ -2,6 +2,7 @@ package io.meshspan.query.protocols;
 
 import static java.util.stream.Collectors.toMap;
 
+import io.meshspan.model.names.EnumValues;
 import io.meshspan.store.node.NodeKey;
 import java.time.Duration;
 import java.util.Collection;
@@ -41,7 +42,7 @@ final class ReportedLeader {
     List<Activity> voters =
         current.stream()
             .filter(each -> !each.node().equals(claim.node()))
-            .filter(each -> !each.type().state().equals("observer"))
+            .filter(each -> !each.type().state().equals(EnumValues.RAFT_ROLE_OBSERVER))
             .toList();
     return voters.stream().anyMatch(each -> each.term() > claim.term() && !each.isCandidate())
         || (!voters.isEmpty()

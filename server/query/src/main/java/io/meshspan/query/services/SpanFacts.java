@@ -1,5 +1,7 @@
 package io.meshspan.query.services;
 
+import io.meshspan.model.names.SpanNames;
+import io.meshspan.model.names.AttributeNames;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.SamplingThreshold;
 import io.meshspan.store.model.Span;
@@ -13,7 +15,7 @@ import java.util.Set;
 final class SpanFacts {
   /** Attributes by which typed client spans name the node that they call. */
   static final List<String> PEER_KEYS =
-      List.of("raft.follower.id", "ledger.sync.peer", "spiffe.server.id");
+      List.of(AttributeNames.RAFT_FOLLOWER_ID, AttributeNames.LEDGER_SYNC_PEER, AttributeNames.SPIFFE_SERVER_ID);
 
   /** Micrometer's key is the last. */
   private static final List<String> HTTP_STATUS_KEYS =
@@ -26,16 +28,16 @@ final class SpanFacts {
   /** What a server records about itself, whether or not it has clients. */
   private static final Set<String> REPORTS =
       Set.of(
-          "raft.status",
-          "raft.log_flush",
-          "mesh.node_pause",
-          "mesh.link_change",
-          "replication.status",
-          "replication.append",
-          "replication.slow_io",
-          "replication.in_sync_change",
-          "replication.leader_change",
-          "replication.broker_change");
+          SpanNames.RAFT_STATUS,
+          SpanNames.RAFT_LOG_FLUSH,
+          SpanNames.MESH_NODE_PAUSE,
+          SpanNames.MESH_LINK_CHANGE,
+          SpanNames.REPLICATION_STATUS,
+          SpanNames.REPLICATION_APPEND,
+          SpanNames.REPLICATION_SLOW_IO,
+          SpanNames.REPLICATION_IN_SYNC_CHANGE,
+          SpanNames.REPLICATION_LEADER_CHANGE,
+          SpanNames.REPLICATION_BROKER_CHANGE);
 
   private SpanFacts() {}
 
@@ -44,8 +46,8 @@ final class SpanFacts {
     String name = span.name();
     return REPORTS.contains(name)
         || (name.startsWith("raft.")
-            && !name.equals("raft.commit")
-            && !first(span, List.of("raft.protocol")).isEmpty());
+            && !name.equals(SpanNames.RAFT_COMMIT)
+            && !first(span, List.of(AttributeNames.RAFT_PROTOCOL)).isEmpty());
   }
 
   /** An HTTP status of 4xx is no failure, and 5xx is one, whatever the span's status. */

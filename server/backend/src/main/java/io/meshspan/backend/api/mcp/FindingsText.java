@@ -6,7 +6,7 @@ import io.meshspan.diagnosis.coverage.RuleHealth;
 import io.meshspan.diagnosis.finding.Change;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
-import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.node.MeshId;
@@ -64,11 +64,11 @@ record FindingsText(TimeRange range, Optional<MeshId> mesh, Answer answer) {
         .forEach(each -> answer.line("At that time%s: %s", meshOf(each), each.sentence()));
   }
 
-  static void writeNotes(Report report, Answer answer) {
+  static void writeNotes(FindingReport report, Answer answer) {
     report.notes().forEach(note -> answer.line("    %s: %s", note.type().label(), note.sentence()));
   }
 
-  private String meshOf(Report report) {
+  private String meshOf(FindingReport report) {
     return mesh.isEmpty() && report.namesMesh() ? " in mesh " + report.mesh().name() : "";
   }
 
@@ -102,7 +102,7 @@ record FindingsText(TimeRange range, Optional<MeshId> mesh, Answer answer) {
   }
 
   private void write(Finding finding, boolean isSilenced, FindingKinds kinds) {
-    Report report = finding.report();
+    FindingReport report = finding.report();
     boolean isCause = finding.cause().isEmpty();
     answer.line(
         "%s%s: %s %s (%s%s), from %s %s: %s",

@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Summarizes example requests. */
-final class Examples {
+final class BadRequests {
   private static final Pattern NUMBER = Pattern.compile("\\p{XDigit}*\\d[\\p{XDigit}-]*");
 
-  private Examples() {}
+  private BadRequests() {}
 
   /** Returns the requests with the most frequent key. */
   static <K> List<BadRequest> mostFrequent(List<BadRequest> all, Function<BadRequest, K> key) {
@@ -45,7 +45,7 @@ final class Examples {
     return most.isEmpty() ? "" : most.get(0).error();
   }
 
-  static boolean most(List<BadRequest> all, Predicate<BadRequest> test) {
-    return 2 * all.stream().filter(test).count() > all.size();
+  static boolean most(List<BadRequest> all, Predicate<BadRequest> predicate) {
+    return 2 * all.stream().filter(predicate).count() > all.size();
   }
 }

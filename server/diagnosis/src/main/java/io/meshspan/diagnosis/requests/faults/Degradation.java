@@ -1,8 +1,8 @@
 package io.meshspan.diagnosis.requests.faults;
 
-import io.meshspan.diagnosis.changepoint.ChangeTest;
+import io.meshspan.diagnosis.changepoint.ChangeDetector;
 import io.meshspan.diagnosis.requests.graph.BadRequest;
-import io.meshspan.diagnosis.requests.graph.Component;
+import io.meshspan.diagnosis.requests.graph.GraphComponent;
 import io.meshspan.diagnosis.requests.graph.Measure;
 import io.meshspan.diagnosis.requests.graph.Outcome;
 import io.meshspan.diagnosis.requests.graph.Signal;
@@ -19,24 +19,24 @@ import java.util.stream.Stream;
  *
  * @param share their share of all requests of the operation
  */
-record Harm(Signal signal, List<BadRequest> examples, double share) {
+record Degradation(Signal signal, List<BadRequest> examples, double share) {
   private static final int MIN_EXAMPLES = 3;
 
   /** What a caller sees of a service or dependency: errors, or else slow or missing responses. */
-  record Symptom(Component at, boolean isError) {}
+  record Symptom(GraphComponent at, boolean isError) {}
 
-  /** Groups the bad requests of the {@link Measure#HARM} signals by their cause. */
-  static Map<Symptom, List<Harm>> byCause(List<Signal> suspicious) {
-    Map<Symptom, List<Harm>> harms = new HashMap<>();
+  /** Groups the bad requests of the {@link Measure#DEGRADATION} signals by their cause. */
+  static Map<Symptom, List<Degradation>> byCause(List<Signal> suspicious) {
+    Map<Symptom, List<Degradation>> degradations = new HashMap<>();
     suspicious.stream()
         .filter(
-            each -> each.measure == Measure.HARM && each.shift().evidence() >= ChangeTest.ALARM / 2)
-        .flatMap(Harm::split)
-        .forEach(each -> harms.computeIfAbsent(each.cause(), any -> new ArrayList<>()).add(each));
-    return harms;
+            each -> each.measure == Measure.DEGRADATION && each.changePoint().evidence() >= ChangeDetector.THRESHOLD / 2)
+        .flatMap(Degradation::split)
+        .forEach(each -> degradations.computeIfAbsent(each.cause(), any -> new ArrayList<>()).add(each));
+    return degradations;
   }
 
-  private static Stream<Harm> split(Signal signal) {
+  private static Stream<Degradation> split(Signal signal) {
     List<BadRequest> all = signal.examples();
     List<List<BadRequest>> groups =
         all.stream()
@@ -51,7 +51,7 @@ record Harm(Signal signal, List<BadRequest> examples, double share) {
             .toList();
     double counted = groups.stream().mapToInt(List::size).sum();
     return groups.stream()
-        .map(each -> new Harm(signal, each, signal.shift().share() * each.size() / counted));
+        .map(each -> new Degradation(signal, each, signal.changePoint().share() * each.size() / counted));
   }
 
   private static Symptom causeOf(BadRequest request) {
@@ -73,6 +73,6 @@ record Harm(Signal signal, List<BadRequest> examples, double share) {
 
   /** Estimates the number of affected requests. */
   double requests() {
-    return (double) signal.shift().badVotes() * share / signal.shift().share();
+    return (double) signal.changePoint().badObservations() * share / signal.changePoint().share();
   }
 }

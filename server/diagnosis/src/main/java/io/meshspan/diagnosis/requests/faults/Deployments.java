@@ -5,12 +5,12 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Change;
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.requests.graph.Dependency;
-import io.meshspan.diagnosis.requests.graph.ServiceGraph;
+import io.meshspan.diagnosis.requests.graph.UntracedDependency;
+import io.meshspan.diagnosis.requests.graph.RequestGraph;
 import io.meshspan.diagnosis.requests.graph.TracedService;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.HashSet;
@@ -23,7 +23,7 @@ public final class Deployments {
 
   private Deployments() {}
 
-  public static void note(Reporter reporter, ServiceGraph.Deployment deployment) {
+  public static void note(Reporter reporter, RequestGraph.Deployment deployment) {
     TracedService service = deployment.service();
     Statement statement =
         Sentence.DEPLOYED.with(
@@ -34,7 +34,7 @@ public final class Deployments {
     String version = deployment.version();
     Set<Subject> subjects = new HashSet<>(Set.of(service.subject()));
     service.outgoing().stream()
-        .filter(each -> each.callee instanceof Dependency)
+        .filter(each -> each.callee instanceof UntracedDependency)
         .forEach(each -> subjects.add(each.callee.subject()));
     MeshId mesh = service.mesh();
     String replicas = service.name() + " ";
@@ -43,14 +43,14 @@ public final class Deployments {
         new Change(
             first.startEpochNanos() - SECOND, service.name(), statement.text(), first.traceId()),
         REACH,
-        topic ->
-            topic.mesh().equals(mesh)
+        findingKey ->
+            findingKey.mesh().equals(mesh)
                 && service.runs(version)
-                && topic.subjects().stream()
+                && findingKey.subjects().stream()
                     .anyMatch(
                         each ->
                             subjects.contains(each)
-                                || (topic.kind().equals(ReplicaFindings.SLOW)
+                                || (findingKey.kind().equals(ReplicaFindings.SLOW)
                                     && each.text().startsWith(replicas))));
   }
 }

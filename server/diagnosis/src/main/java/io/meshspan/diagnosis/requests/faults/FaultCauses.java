@@ -3,7 +3,7 @@ package io.meshspan.diagnosis.requests.faults;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.diagnosis.requests.graph.Component;
+import io.meshspan.diagnosis.requests.graph.GraphComponent;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -11,27 +11,27 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Decides which fault is a consequence of which. */
-final class Causes {
+final class FaultCauses {
   /** A fault that begins this much later than another is independent of it. */
   private static final long REACH = 5 * MINUTE;
 
   /** A consequence may be seen this long before its cause. */
   private static final long LEAD = 15 * SECOND;
 
-  private final Map<Fault, Impact> impacts;
-  private final Map<Fault, Fault> causes = new HashMap<>();
+  private final Map<ServiceFault, Impact> impacts;
+  private final Map<ServiceFault, ServiceFault> causes = new HashMap<>();
 
   /** Links the faults. The map must have a stable iteration order. */
-  Causes(Map<Fault, Impact> impacts) {
+  FaultCauses(Map<ServiceFault, Impact> impacts) {
     this.impacts = impacts;
-    List<Fault> strongestFirst =
+    List<ServiceFault> strongestFirst =
         impacts.keySet().stream()
             .sorted(
-                Comparator.comparing((Fault each) -> each.kind == FaultKind.INCOMPLETE_REQUESTS)
+                Comparator.comparing((ServiceFault each) -> each.kind == ServiceFaultKind.INCOMPLETE_REQUESTS)
                     .thenComparingDouble(each -> -each.evidence()))
             .toList();
     for (int i = strongestFirst.size() - 1; i >= 0; i--) {
-      Fault effect = strongestFirst.get(i);
+      ServiceFault effect = strongestFirst.get(i);
       strongestFirst.stream()
           .filter(cause -> explains(cause, effect) && !root(cause).equals(effect))
           .findFirst()
@@ -39,20 +39,20 @@ final class Causes {
     }
   }
 
-  Optional<Fault> of(Fault effect) {
+  Optional<ServiceFault> of(ServiceFault effect) {
     return Optional.ofNullable(causes.get(effect));
   }
 
   /** Returns true if it causes a fault other than incomplete requests. */
-  boolean hasConsequences(Fault cause) {
+  boolean hasConsequences(ServiceFault cause) {
     return causes.entrySet().stream()
         .anyMatch(
             each ->
                 each.getValue().equals(cause)
-                    && each.getKey().kind != FaultKind.INCOMPLETE_REQUESTS);
+                    && each.getKey().kind != ServiceFaultKind.INCOMPLETE_REQUESTS);
   }
 
-  private Fault root(Fault fault) {
+  private ServiceFault root(ServiceFault fault) {
     return of(fault).map(this::root).orElse(fault);
   }
 
@@ -60,57 +60,57 @@ final class Causes {
     return causeSince <= effectSince + LEAD && effectSince - causeSince <= REACH;
   }
 
-  private boolean explains(Fault cause, Fault effect) {
-    if (cause.equals(effect) || !cause.culprit.mesh().equals(effect.culprit.mesh())) {
+  private boolean explains(ServiceFault cause, ServiceFault effect) {
+    if (cause.equals(effect) || !cause.faulty.mesh().equals(effect.faulty.mesh())) {
       return false;
     }
-    if (effect.kind == FaultKind.INCOMPLETE_REQUESTS) {
+    if (effect.kind == ServiceFaultKind.INCOMPLETE_REQUESTS) {
       return Math.abs(cause.since - effect.since) <= REACH && explainsSkippedCalls(cause, effect);
     }
-    if (cause.kind == FaultKind.INCOMPLETE_REQUESTS || !fitsInTime(cause.since, effect.since)) {
+    if (cause.kind == ServiceFaultKind.INCOMPLETE_REQUESTS || !fitsInTime(cause.since, effect.since)) {
       return false;
     }
-    if (cause.culprit.equals(effect.culprit)) {
+    if (cause.faulty.equals(effect.faulty)) {
       return cause.kind.compareTo(effect.kind) < 0 || !fitsInTime(effect.since, cause.since);
     }
-    if (effect.kind == FaultKind.QUEUE_DELAY) {
+    if (effect.kind == ServiceFaultKind.QUEUE_DELAY) {
       return effect.edges().stream().anyMatch(edge -> impacts.get(cause).reaches(edge.caller));
     }
-    if (isSlowForCertain(effect)) {
+    if (isSlowItself(effect)) {
       return false;
     }
     // Latency between two processes may be due to either, so the stronger fault is the cause.
     if (cause.kind.isSlowness()
         && effect.kind.isSlowness()
-        && (cause.kind == FaultKind.SLOW_CALLS || effect.kind != FaultKind.SLOW_SERVICE)) {
+        && (cause.kind == ServiceFaultKind.SLOW_CALLS || effect.kind != ServiceFaultKind.SLOW_SERVICE)) {
       return areNeighbours(cause, effect) && cause.evidence() > effect.evidence();
     }
-    return cause.kind != FaultKind.QUEUE_DELAY && impacts.get(cause).reaches(effect.culprit);
+    return cause.kind != ServiceFaultKind.QUEUE_DELAY && impacts.get(cause).reaches(effect.faulty);
   }
 
   /**
    * Returns true if the dependency itself is slow. A starved caller would delay only some of its
    * own calls.
    */
-  private static boolean isSlowForCertain(Fault fault) {
-    return fault.kind == FaultKind.SLOW_DEPENDENCY
-        && (fault.edges().size() > 1 || fault.main().shift().share() >= 0.9);
+  private static boolean isSlowItself(ServiceFault fault) {
+    return fault.kind == ServiceFaultKind.SLOW_DEPENDENCY
+        && (fault.edges().size() > 1 || fault.main().changePoint().share() >= 0.9);
   }
 
-  private boolean areNeighbours(Fault one, Fault other) {
-    return impacts.get(one).reaches(other.culprit)
-        || impacts.get(other).reaches(one.culprit)
-        || calls(one.culprit, other.culprit)
-        || calls(other.culprit, one.culprit);
+  private boolean areNeighbours(ServiceFault one, ServiceFault other) {
+    return impacts.get(one).reaches(other.faulty)
+        || impacts.get(other).reaches(one.faulty)
+        || calls(one.faulty, other.faulty)
+        || calls(other.faulty, one.faulty);
   }
 
   /**
    * Incomplete requests are only a hint. Any nearby fault, or a hint further downstream, explains
    * them.
    */
-  private boolean explainsSkippedCalls(Fault cause, Fault effect) {
-    if (cause.kind != FaultKind.INCOMPLETE_REQUESTS) {
-      return cause.culprit.equals(effect.culprit) || areNeighbours(cause, effect);
+  private boolean explainsSkippedCalls(ServiceFault cause, ServiceFault effect) {
+    if (cause.kind != ServiceFaultKind.INCOMPLETE_REQUESTS) {
+      return cause.faulty.equals(effect.faulty) || areNeighbours(cause, effect);
     }
     return endsAt(effect, cause)
         || (!endsAt(cause, effect)
@@ -118,11 +118,11 @@ final class Causes {
             && cause.evidence() > effect.evidence());
   }
 
-  private static boolean endsAt(Fault skipping, Fault other) {
-    return Examples.most(skipping.examples(), each -> each.blamed().equals(other.culprit));
+  private static boolean endsAt(ServiceFault skipping, ServiceFault other) {
+    return BadRequests.most(skipping.examples(), each -> each.blamed().equals(other.faulty));
   }
 
-  private static boolean calls(Component caller, Component callee) {
+  private static boolean calls(GraphComponent caller, GraphComponent callee) {
     return callee.incoming().stream().anyMatch(edge -> edge.caller.equals(caller));
   }
 }

@@ -3,7 +3,7 @@ package io.meshspan.diagnosis.requests.faults;
 import static io.meshspan.diagnosis.support.Times.MILLI;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.diagnosis.changepoint.ChangeTest;
+import io.meshspan.diagnosis.changepoint.ChangeDetector;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.requests.graph.TracedService;
 
@@ -24,19 +24,19 @@ final class FaultConfidence {
    * A fault is very likely if it lasts and has strong evidence. A slowdown must also affect whole
    * requests.
    */
-  static Confidence of(Fault fault, Impact impact, Causes causes) {
-    if (fault.kind == FaultKind.INCOMPLETE_REQUESTS
+  static Confidence of(ServiceFault fault, Impact impact, FaultCauses causes) {
+    if (fault.kind == ServiceFaultKind.INCOMPLETE_REQUESTS
         || (fault.kind.isSlowness()
-            && !impact.isHarmful()
+            && !impact.affectsRequests()
             && !causes.hasConsequences(fault)
-            && Examples.typical(fault.main().examples()).value() < NOTICEABLE)) {
+            && BadRequests.typical(fault.main().examples()).value() < NOTICEABLE)) {
       return Confidence.POSSIBLE;
     }
     boolean mayBeDeployed =
-        fault.kind == FaultKind.UNANSWERED_CALLS && fault.culprit instanceof TracedService;
+        fault.kind == ServiceFaultKind.UNANSWERED_CALLS && fault.faulty instanceof TracedService;
     return fault.lastSeen() - fault.since >= (mayBeDeployed ? LASTING_UNANSWERED : LASTING)
-            && fault.evidence() >= 2 * ChangeTest.ALARM
-            && (!fault.kind.isSlowness() || impact.isHarmful())
+            && fault.evidence() >= 2 * ChangeDetector.THRESHOLD
+            && (!fault.kind.isSlowness() || impact.affectsRequests())
         ? Confidence.VERY_LIKELY
         : Confidence.LIKELY;
   }

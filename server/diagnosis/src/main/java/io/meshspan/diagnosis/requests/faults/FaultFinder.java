@@ -1,10 +1,10 @@
 package io.meshspan.diagnosis.requests.faults;
 
-import io.meshspan.diagnosis.changepoint.ChangeTest;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.changepoint.ChangeDetector;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.requests.graph.BadRequest;
-import io.meshspan.diagnosis.requests.graph.Component;
-import io.meshspan.diagnosis.requests.graph.Dependency;
+import io.meshspan.diagnosis.requests.graph.GraphComponent;
+import io.meshspan.diagnosis.requests.graph.UntracedDependency;
 import io.meshspan.diagnosis.requests.graph.Measure;
 import io.meshspan.diagnosis.requests.graph.Signal;
 import io.meshspan.diagnosis.requests.graph.TracedService;
@@ -30,10 +30,10 @@ final class FaultFinder {
   private static final double RARE = 0.1;
 
   private final List<Signal> suspicious;
-  private final Map<Signal, Component> blamed;
-  private final Map<Topic, Fault> faults = new LinkedHashMap<>();
+  private final Map<Signal, GraphComponent> blamed;
+  private final Map<FindingKey, ServiceFault> faults = new LinkedHashMap<>();
 
-  private FaultFinder(List<Signal> suspicious, Map<Signal, Component> blamed) {
+  private FaultFinder(List<Signal> suspicious, Map<Signal, GraphComponent> blamed) {
     this.blamed = blamed;
     this.suspicious = suspicious;
   }
@@ -43,59 +43,59 @@ final class FaultFinder {
    *
    * @param before the faults of the last evaluation
    */
-  static List<Fault> find(List<Signal> suspicious, List<Fault> before) {
-    Map<Signal, Component> blamed = new HashMap<>();
-    before.forEach(fault -> fault.signals.forEach(each -> blamed.put(each, fault.culprit)));
+  static List<ServiceFault> find(List<Signal> suspicious, List<ServiceFault> before) {
+    Map<Signal, GraphComponent> blamed = new HashMap<>();
+    before.forEach(fault -> fault.signals.forEach(each -> blamed.put(each, fault.faulty)));
     FaultFinder finder = new FaultFinder(suspicious, blamed);
     suspicious.stream()
-        .filter(each -> each.test.isChanged() && !each.examples().isEmpty())
+        .filter(each -> each.detector.isChanged() && !each.examples().isEmpty())
         .forEach(finder::add);
-    finder.faults.values().removeIf(FaultFinder::isOneCallersMistake);
+    finder.faults.values().removeIf(FaultFinder::isCallerError);
     return List.copyOf(finder.faults.values());
   }
 
   private void add(Signal signal) {
     switch (signal.measure) {
       case STALLS -> {
-        if (!isMoreTraffic(signal) && !hasOneSlowPlace(signal.service)) {
-          add(FaultKind.SLOW_SERVICE, signal.service, signal);
+        if (!isMoreTraffic(signal) && !hasSpecificSlowdown(signal.service)) {
+          add(ServiceFaultKind.SLOW_SERVICE, signal.service, signal);
         }
       }
       case OWN_TIME -> {
-        if (!isMoreTraffic(signal) && !waitsByDesign(signal)) {
-          add(FaultKind.SLOW_SERVICE, signal.service, signal);
+        if (!isMoreTraffic(signal) && !isLongPoll(signal)) {
+          add(ServiceFaultKind.SLOW_SERVICE, signal.service, signal);
         }
       }
       case CALL_TIME -> {
         if (!isMoreTraffic(signal)) {
-          Component culprit = Blame.of(signal, blamed.get(signal));
+          GraphComponent faulty = Blame.of(signal, blamed.get(signal));
           add(
-              culprit instanceof Dependency ? FaultKind.SLOW_DEPENDENCY : FaultKind.SLOW_CALLS,
-              culprit,
+              faulty instanceof UntracedDependency ? ServiceFaultKind.SLOW_DEPENDENCY : ServiceFaultKind.SLOW_CALLS,
+              faulty,
               signal);
         }
       }
-      case OWN_FAILURE -> add(FaultKind.FAILING_REQUESTS, signal.service, signal);
+      case OWN_FAILURE -> add(ServiceFaultKind.FAILING_REQUESTS, signal.service, signal);
       case CALL_FAILURE -> addFailedCalls(signal);
       case QUEUE_WAIT -> {
-        if (signal.shift().growth() < BATCH) {
-          add(FaultKind.QUEUE_DELAY, signal.edge.callee, signal);
+        if (signal.changePoint().growth() < BATCH) {
+          add(ServiceFaultKind.QUEUE_DELAY, signal.edge.callee, signal);
         }
       }
       case SKIPPED_CALLS -> {
         if (!isMoreTraffic(signal)
-            && signal.shift().usualShare() < RARE
-            && (signal.shift().badVotes() >= MIN_INCOMPLETE || callersEndEarly(signal.service))) {
-          add(FaultKind.INCOMPLETE_REQUESTS, whereItEnds(signal), signal);
+            && signal.changePoint().usualShare() < RARE
+            && (signal.changePoint().badObservations() >= MIN_INCOMPLETE || callersEndEarly(signal.service))) {
+          add(ServiceFaultKind.INCOMPLETE_REQUESTS, lastCalled(signal), signal);
         }
       }
-      case HARM -> {}
+      case DEGRADATION -> {}
     }
   }
 
-  private void add(FaultKind kind, Component culprit, Signal signal) {
+  private void add(ServiceFaultKind kind, GraphComponent faulty, Signal signal) {
     faults
-        .computeIfAbsent(culprit.topic(kind.label()), any -> new Fault(kind, culprit))
+        .computeIfAbsent(faulty.findingKey(kind.label()), any -> new ServiceFault(kind, faulty))
         .add(signal);
   }
 
@@ -104,47 +104,47 @@ final class FaultFinder {
    * fast.
    */
   private static boolean isMoreTraffic(Signal signal) {
-    return signal.shift().isMoreTraffic()
-        || Examples.most(signal.examples(), each -> each.narrowest().shift().isMoreTraffic());
+    return signal.changePoint().isMoreTraffic()
+        || BadRequests.most(signal.examples(), each -> each.narrowest().changePoint().isMoreTraffic());
   }
 
   /** A long poll may be recognised only after its first slow requests. */
-  static boolean waitsByDesign(Signal signal) {
-    return Examples.most(
+  static boolean isLongPoll(Signal signal) {
+    return BadRequests.most(
         signal.examples(),
-        each -> each.narrowest().operation().filter(operation -> operation.waits).isPresent());
+        each -> each.narrowest().operation().filter(operation -> operation.isLongPoll).isPresent());
   }
 
   /**
    * Returns true if the service's own time or one of its calls is slow. That is more specific than
    * a stall.
    */
-  private boolean hasOneSlowPlace(TracedService service) {
+  private boolean hasSpecificSlowdown(TracedService service) {
     return suspicious.stream()
-        .filter(each -> each.service.equals(service) && each.test.isChanged())
+        .filter(each -> each.service.equals(service) && each.detector.isChanged())
         .anyMatch(each -> each.measure == Measure.OWN_TIME || each.measure == Measure.CALL_TIME);
   }
 
   private void addFailedCalls(Signal signal) {
-    Component callee = signal.edge.callee;
-    if (Examples.most(signal.examples(), each -> each.outcome().isUnanswered())) {
-      add(FaultKind.UNANSWERED_CALLS, Blame.of(signal, blamed.get(signal)), signal);
-    } else if (callee instanceof Dependency) {
-      add(FaultKind.FAILING_DEPENDENCY, callee, signal);
+    GraphComponent callee = signal.edge.callee;
+    if (BadRequests.most(signal.examples(), each -> each.outcome().isUnanswered())) {
+      add(ServiceFaultKind.UNANSWERED_CALLS, Blame.of(signal, blamed.get(signal)), signal);
+    } else if (callee instanceof UntracedDependency) {
+      add(ServiceFaultKind.FAILING_DEPENDENCY, callee, signal);
     } else if (!failsRequests(callee)) { // otherwise the calls did arrive, but their server spans were not joined
-      add(FaultKind.UNANSWERED_CALLS, callee, signal);
+      add(ServiceFaultKind.UNANSWERED_CALLS, callee, signal);
     }
   }
 
-  private boolean failsRequests(Component service) {
+  private boolean failsRequests(GraphComponent service) {
     return suspicious.stream()
-        .filter(each -> each.measure == Measure.HARM && each.service.equals(service))
-        .anyMatch(each -> Examples.most(each.examples(), bad -> bad.outcome().isFailure()));
+        .filter(each -> each.measure == Measure.DEGRADATION && each.service.equals(service))
+        .anyMatch(each -> BadRequests.most(each.examples(), bad -> bad.outcome().isFailure()));
   }
 
   /** If the requests of several services end after calling the same one, that one is at fault. */
-  private Component whereItEnds(Signal signal) {
-    Component last = Examples.mostFrequent(signal.examples(), BadRequest::blamed).get(0).blamed();
+  private GraphComponent lastCalled(Signal signal) {
+    GraphComponent last = BadRequests.mostFrequent(signal.examples(), BadRequest::blamed).get(0).blamed();
     return endingAfter(last).anyMatch(each -> !each.service.equals(signal.service))
         ? last
         : signal.service;
@@ -155,20 +155,20 @@ final class FaultFinder {
   }
 
   /** The signals of other services whose requests end early after calling this one. */
-  private Stream<Signal> endingAfter(Component callee) {
+  private Stream<Signal> endingAfter(GraphComponent callee) {
     return suspicious.stream()
         .filter(each -> each.measure == Measure.SKIPPED_CALLS && !each.service.equals(callee))
-        .filter(each -> each.shift().evidence() >= ChangeTest.ALARM / 3)
-        .filter(each -> Examples.most(each.examples(), bad -> bad.blamed().equals(callee)));
+        .filter(each -> each.changePoint().evidence() >= ChangeDetector.THRESHOLD / 3)
+        .filter(each -> BadRequests.most(each.examples(), bad -> bad.blamed().equals(callee)));
   }
 
   /**
    * A database that rejects only one service's statements is healthy. If that service serves
    * requests, its own finding shows the error.
    */
-  private static boolean isOneCallersMistake(Fault fault) {
-    return fault.kind == FaultKind.FAILING_DEPENDENCY
-        && fault.culprit instanceof Dependency dependency
+  private static boolean isCallerError(ServiceFault fault) {
+    return fault.kind == ServiceFaultKind.FAILING_DEPENDENCY
+        && fault.faulty instanceof UntracedDependency dependency
         && dependency.type() == CallTarget.Type.DATABASE
         && fault.edges().size() == 1
         && fault.edges().get(0).caller.hasOperations();

@@ -1,18 +1,19 @@
 package io.meshspan.diagnosis.requests.faults;
 
+import io.meshspan.model.names.KindNames;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Note;
-import io.meshspan.diagnosis.finding.Report;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.requests.graph.BadRequest;
-import io.meshspan.diagnosis.requests.graph.Component;
+import io.meshspan.diagnosis.requests.graph.GraphComponent;
 import io.meshspan.diagnosis.requests.graph.Measure;
 import io.meshspan.diagnosis.requests.graph.Signal;
 import io.meshspan.diagnosis.requests.graph.Signals;
-import io.meshspan.diagnosis.verdict.Reporter;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Verdict;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Detection;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 
 /** Reports the faults of services as findings, and links them into incidents. */
 public final class FaultReporter {
-  private static final String AFFECTED = "affected-service";
+  private static final String AFFECTED = KindNames.AFFECTED_SERVICE;
 
   private static final int MAX_FAULTS = 200;
   private static final int MAX_AFFECTED = 10;
@@ -37,17 +38,17 @@ public final class FaultReporter {
   private final Runnable onDropped;
 
   /** The findings of this evaluation, and of the one before. */
-  private Map<Topic, Reported> reported = Map.of();
+  private Map<FindingKey, Reported> reported = Map.of();
 
-  private Map<Topic, Reported> before = Map.of();
+  private Map<FindingKey, Reported> before = Map.of();
 
-  private List<Fault> faults = List.of();
+  private List<ServiceFault> faults = List.of();
 
   /**
    * A reported finding, its signals, and the key of its fault. For an affected service, that is the
    * key of the cause.
    */
-  private record Reported(Verdict verdict, List<Signal> signals, Topic fault) {}
+  private record Reported(Detection detection, List<Signal> signals, FindingKey fault) {}
 
   public FaultReporter(Signals signals, Reporter reporter, Runnable onDropped) {
     this.signals = signals;
@@ -61,29 +62,29 @@ public final class FaultReporter {
   }
 
   public void evaluate(long now) {
-    Set<Signal> adopted = new HashSet<>();
-    signals.evaluate(now, adopted::add);
+    Set<Signal> newNormals = new HashSet<>();
+    signals.evaluate(now, newNormals::add);
     List<Signal> suspicious = signals.suspicious().toList();
     faults = FaultFinder.find(suspicious, faults);
     before = reported;
     reported = new LinkedHashMap<>();
     if (!faults.isEmpty()) {
-      report(Harm.byCause(suspicious), now);
+      report(Degradation.byCause(suspicious), now);
     }
-    Set<Topic> disproved =
+    Set<FindingKey> disproved =
         before.values().stream()
             .filter(each -> !reported.containsKey(each.fault()) && isDisproved(each))
             .map(Reported::fault)
             .collect(Collectors.toSet());
     before.forEach(
-        (topic, old) -> {
-          if (reported.containsKey(topic)) {
+        (findingKey, old) -> {
+          if (reported.containsKey(findingKey)) {
             return;
           }
           if (disproved.contains(old.fault())) {
-            reporter.find(topic).ifPresent(open -> reporter.withdraw(topic, open.since()));
+            reporter.find(findingKey).ifPresent(open -> reporter.withdraw(findingKey, open.since()));
           } else {
-            end(topic, old.signals().stream().anyMatch(adopted::contains), now);
+            end(findingKey, old.signals().stream().anyMatch(newNormals::contains), now);
           }
         });
   }
@@ -96,111 +97,111 @@ public final class FaultReporter {
     return faults.stream()
             .anyMatch(
                 each ->
-                    !each.topic().equals(old.fault())
+                    !each.findingKey().equals(old.fault())
                         && each.signals.contains(old.signals().get(0)))
-        || old.signals().stream().allMatch(FaultFinder::waitsByDesign)
+        || old.signals().stream().allMatch(FaultFinder::isLongPoll)
         || old.signals().stream()
-            .allMatch(each -> each.measure == Measure.STALLS && each.test.isChanged());
+            .allMatch(each -> each.measure == Measure.STALLS && each.detector.isChanged());
   }
 
-  private void end(Topic topic, boolean isAdopted, long now) {
+  private void end(FindingKey findingKey, boolean isNewNormal, long now) {
     reporter
-        .find(topic)
-        .filter(open -> isAdopted)
+        .find(findingKey)
+        .filter(open -> isNewNormal)
         .ifPresent(
             open -> {
               String text = Sentence.NEW_NORMAL.with(Duration.ofNanos(now - open.since())).text();
               reporter.annotate(
-                  topic,
+                  findingKey,
                   Stream.concat(open.notes().stream(), Stream.of(new Note(Note.Type.ENDING, text)))
                       .toList());
             });
-    reporter.expire(topic);
+    reporter.expire(findingKey);
   }
 
-  private void report(Map<Harm.Symptom, List<Harm>> harms, long now) {
-    Map<Fault, Impact> impacts = new LinkedHashMap<>();
-    for (Fault fault : faults) {
+  private void report(Map<Degradation.Symptom, List<Degradation>> degradations, long now) {
+    Map<ServiceFault, Impact> impacts = new LinkedHashMap<>();
+    for (ServiceFault fault : faults) {
       if (impacts.size() >= MAX_FAULTS) {
         onDropped.run();
         continue;
       }
-      reporter.find(fault.topic()).ifPresent(open -> fault.since = open.since());
-      impacts.put(fault, new Impact(fault, harms));
+      reporter.find(fault.findingKey()).ifPresent(open -> fault.since = open.since());
+      impacts.put(fault, new Impact(fault, degradations));
     }
-    Causes causes = new Causes(impacts);
-    Map<Fault, Topic> topics = new LinkedHashMap<>();
+    FaultCauses causes = new FaultCauses(impacts);
+    Map<ServiceFault, FindingKey> findingKeys = new LinkedHashMap<>();
     impacts.forEach(
         (fault, impact) -> {
           // Incomplete requests add nothing if their cause is known.
           boolean isNeedless =
-              fault.kind == FaultKind.INCOMPLETE_REQUESTS
+              fault.kind == ServiceFaultKind.INCOMPLETE_REQUESTS
                   && causes.of(fault).isPresent()
-                  && !reporter.isOpen(fault.topic());
+                  && !reporter.isOpen(fault.findingKey());
           if (!isNeedless) {
-            topics.put(
+            findingKeys.put(
                 fault, report(fault, impact, FaultConfidence.of(fault, impact, causes), now));
           }
         });
-    topics.forEach(
-        (fault, topic) -> {
+    findingKeys.forEach(
+        (fault, findingKey) -> {
           causes
               .of(fault)
-              .map(topics::get)
+              .map(findingKeys::get)
               .or(() -> replicas.causeOf(fault))
-              .ifPresent(cause -> reporter.explain(topic, cause));
-          replicas.explainSlowOnes(fault, impacts.get(fault), topic);
+              .ifPresent(cause -> reporter.explain(findingKey, cause));
+          replicas.explainSlowOnes(fault, impacts.get(fault), findingKey);
         });
-    Set<Component> culprits =
-        topics.keySet().stream()
-            .filter(each -> each.kind != FaultKind.INCOMPLETE_REQUESTS)
-            .map(each -> each.culprit)
+    Set<GraphComponent> faultyComponents =
+        findingKeys.keySet().stream()
+            .filter(each -> each.kind != ServiceFaultKind.INCOMPLETE_REQUESTS)
+            .map(each -> each.faulty)
             .collect(Collectors.toSet());
-    topics.forEach(
-        (fault, topic) -> reportAffected(fault, topic, impacts.get(fault), culprits, now));
+    findingKeys.forEach(
+        (fault, findingKey) -> reportAffected(fault, findingKey, impacts.get(fault), faultyComponents, now));
   }
 
   /** Reports a fault, and returns the key of its finding. */
-  private Topic report(Fault fault, Impact impact, Confidence confidence, long now) {
-    Optional<Topic> ofReplica = replicas.sameAs(fault);
-    Topic topic = ofReplica.orElse(fault.topic());
+  private FindingKey report(ServiceFault fault, Impact impact, Confidence confidence, long now) {
+    Optional<FindingKey> ofReplica = replicas.sameAs(fault);
+    FindingKey findingKey = ofReplica.orElse(fault.findingKey());
     if (ofReplica.isEmpty()) {
       report(
-          new Verdict(
-              topic,
+          new Detection(
+              findingKey,
               confidence,
               fault.since,
               fault.lastSeen(),
               FaultText.of(fault),
               evidence(fault.main().examples())),
           fault.signals,
-          topic,
+          findingKey,
           now);
     }
-    if (fault.main().test.isOngoing() && hasNews(topic, fault.lastSeen())) {
-      reporter.annotate(topic, Notes.of(fault, impact, now));
+    if (fault.main().detector.isOngoing() && hasNewEvidence(findingKey, fault.lastSeen())) {
+      reporter.annotate(findingKey, Notes.of(fault, impact, now));
     }
-    return topic;
+    return findingKey;
   }
 
   /**
    * Without new bad requests, repeats the previous report. The last signals of a fading fault would
    * misrepresent it.
    */
-  private void report(Verdict verdict, List<Signal> itsSignals, Topic fault, long now) {
-    Topic topic = verdict.topic();
-    Verdict latest = hasNews(topic, verdict.lastSeen()) ? verdict : before.get(topic).verdict();
+  private void report(Detection detection, List<Signal> itsSignals, FindingKey fault, long now) {
+    FindingKey findingKey = detection.findingKey();
+    Detection latest = hasNewEvidence(findingKey, detection.lastSeen()) ? detection : before.get(findingKey).detection();
     reporter.report(latest, now);
-    reported.put(topic, new Reported(latest, itsSignals, fault));
+    reported.put(findingKey, new Reported(latest, itsSignals, fault));
   }
 
-  private boolean hasNews(Topic topic, long lastSeen) {
-    return !before.containsKey(topic) || lastSeen > before.get(topic).verdict().lastSeen();
+  private boolean hasNewEvidence(FindingKey findingKey, long lastSeen) {
+    return !before.containsKey(findingKey) || lastSeen > before.get(findingKey).detection().lastSeen();
   }
 
   /** Returns the most typical examples first, since the earliest may be bad by chance. */
   private static List<SpanRef> evidence(List<BadRequest> examples) {
-    long typical = Examples.typical(examples).value();
+    long typical = BadRequests.typical(examples).value();
     return examples.stream()
         .sorted(Comparator.comparingLong(each -> Math.abs(each.value() - typical)))
         .map(BadRequest::span)
@@ -208,31 +209,31 @@ public final class FaultReporter {
   }
 
   private void reportAffected(
-      Fault fault, Topic cause, Impact impact, Set<Component> culprits, long now) {
-    Optional<Confidence> confidence = reporter.find(cause).map(Report::confidence);
-    List<Harm> harms =
+      ServiceFault fault, FindingKey cause, Impact impact, Set<GraphComponent> faultyComponents, long now) {
+    Optional<Confidence> confidence = reporter.find(cause).map(FindingReport::confidence);
+    List<Degradation> degradations =
         impact.worstOfEachService().stream()
-            .filter(each -> !culprits.contains(each.signal().service))
+            .filter(each -> !faultyComponents.contains(each.signal().service))
             .filter(each -> each.signal().service.mesh().equals(cause.mesh()))
-            .filter(each -> !reported.containsKey(each.signal().service.topic(AFFECTED)))
+            .filter(each -> !reported.containsKey(each.signal().service.findingKey(AFFECTED)))
             .limit(confidence.isPresent() ? MAX_AFFECTED : 0)
             .toList();
-    for (Harm harm : harms) {
-      Signal signal = harm.signal();
-      Topic topic = signal.service.topic(AFFECTED);
+    for (Degradation degradation : degradations) {
+      Signal signal = degradation.signal();
+      FindingKey findingKey = signal.service.findingKey(AFFECTED);
       report(
-          new Verdict(
-              topic,
+          new Detection(
+              findingKey,
               confidence.get(),
-              Math.max(fault.since, signal.shift().since()),
-              signal.shift().lastBad(),
+              Math.max(fault.since, signal.changePoint().since()),
+              signal.changePoint().lastBad(),
               Sentence.AFFECTED.with(
-                  signal.service.name(), harm.cause().at().name(), FaultText.harm(harm)),
-              evidence(harm.examples())),
+                  signal.service.name(), degradation.cause().at().name(), FaultText.degradation(degradation)),
+              evidence(degradation.examples())),
           List.of(signal),
           cause,
           now);
-      reporter.explain(topic, cause);
+      reporter.explain(findingKey, cause);
     }
   }
 }

@@ -1,12 +1,12 @@
 package io.meshspan.diagnosis.requests.faults;
 
 import io.meshspan.diagnosis.requests.graph.BadRequest;
-import io.meshspan.diagnosis.requests.graph.Component;
+import io.meshspan.diagnosis.requests.graph.GraphComponent;
 import io.meshspan.diagnosis.requests.graph.Edge;
 import io.meshspan.diagnosis.requests.graph.Measure;
 import io.meshspan.diagnosis.requests.graph.Signal;
-import io.meshspan.diagnosis.verdict.Sentence;
-import io.meshspan.diagnosis.verdict.Statement;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -19,7 +19,7 @@ final class FaultText {
 
   private FaultText() {}
 
-  static Statement of(Fault fault) {
+  static Statement of(ServiceFault fault) {
     Signal main = fault.main();
     return switch (fault.kind) {
       case SLOW_SERVICE -> slowService(main);
@@ -28,11 +28,11 @@ final class FaultText {
       case FAILING_REQUESTS -> failingRequests(main);
       case FAILING_DEPENDENCY ->
           Sentence.DEPENDENCY_FAILS.with(
-              fault.culprit.name(),
-              percent(main.shift().share()),
+              fault.faulty.name(),
+              percent(main.changePoint().share()),
               callers(fault),
               error(fault.examples()),
-              percent(main.shift().usualShare()));
+              percent(main.changePoint().usualShare()));
       case UNANSWERED_CALLS -> unanswered(fault);
       case QUEUE_DELAY -> queueDelay(fault, main);
       case INCOMPLETE_REQUESTS -> incomplete(fault, main);
@@ -40,7 +40,7 @@ final class FaultText {
   }
 
   private static Statement slowService(Signal main) {
-    BadRequest typical = Examples.typical(main.examples());
+    BadRequest typical = BadRequests.typical(main.examples());
     return (main.measure == Measure.STALLS ? Sentence.STALLS : Sentence.SLOW_SERVICE)
         .with(
             main.service.name(),
@@ -49,14 +49,14 @@ final class FaultText {
             Duration.ofNanos(typical.usual()));
   }
 
-  private static Statement slowCalls(Fault fault, Signal main) {
-    BadRequest typical = Examples.typical(main.examples());
-    boolean isIncoming = main.edge.callee.equals(fault.culprit);
+  private static Statement slowCalls(ServiceFault fault, Signal main) {
+    BadRequest typical = BadRequests.typical(main.examples());
+    boolean isIncoming = main.edge.callee.equals(fault.faulty);
     List<Edge> edges =
         fault.edges().stream()
-            .filter(each -> each.callee.equals(fault.culprit) == isIncoming)
+            .filter(each -> each.callee.equals(fault.faulty) == isIncoming)
             .toList();
-    double share = main.shift().share();
+    double share = main.changePoint().share();
     return Sentence.SLOW_CALLS.with(
         share >= NEARLY_ALL ? Sentence.ALL_CALLS.with() : Sentence.SOME_CALLS.with(percent(share)),
         names(edges, each -> each.caller),
@@ -64,14 +64,14 @@ final class FaultText {
         Duration.ofNanos(typical.value() - typical.usual()),
         edges.size() < fault.edges().size()
             ? (isIncoming ? Sentence.ALSO_ITS_OWN_CALLS : Sentence.ALSO_CALLS_TO)
-                .with(fault.culprit.name())
+                .with(fault.faulty.name())
             : "");
   }
 
-  private static Statement slowDependency(Fault fault, Signal main) {
-    BadRequest typical = Examples.typical(main.examples());
+  private static Statement slowDependency(ServiceFault fault, Signal main) {
+    BadRequest typical = BadRequests.typical(main.examples());
     return Sentence.SLOW_DEPENDENCY.with(
-        fault.culprit.name(),
+        fault.faulty.name(),
         callers(fault),
         code(typical.label()),
         Duration.ofNanos(typical.value()),
@@ -80,13 +80,13 @@ final class FaultText {
   }
 
   /** For example {@code shop}, or {@code all 4 callers}. */
-  private static Object callers(Fault fault) {
+  private static Object callers(ServiceFault fault) {
     Set<Edge> edges = Set.copyOf(fault.edges());
     int count = edges.size();
     long active =
-        fault.culprit.incoming().stream()
+        fault.faulty.incoming().stream()
             .filter(
-                each -> each.failures.test.since(fault.since).votes() > 0 || edges.contains(each))
+                each -> each.failures.detector.since(fault.since).observations() > 0 || edges.contains(each))
             .count();
     return count > 2 && count == active
         ? Sentence.ALL_CALLERS.with(count)
@@ -96,20 +96,20 @@ final class FaultText {
   private static Statement failingRequests(Signal main) {
     return Sentence.FAILING.with(
         main.process().map(each -> each.node().name()).orElse(main.service.name()),
-        percent(main.shift().share()),
+        percent(main.changePoint().share()),
         main.label.isEmpty() ? Sentence.ITS_REQUESTS.with() : code(main.label),
         error(main.examples()),
-        percent(main.shift().usualShare()));
+        percent(main.changePoint().usualShare()));
   }
 
-  private static Statement unanswered(Fault fault) {
-    List<BadRequest> most = Examples.mostFrequent(fault.examples(), BadRequest::outcome);
+  private static Statement unanswered(ServiceFault fault) {
+    List<BadRequest> most = BadRequests.mostFrequent(fault.examples(), BadRequest::outcome);
     List<Edge> edges = fault.edges();
     Object from =
         edges.size() > 2 ? Sentence.SERVICES.with(edges.size()) : names(edges, each -> each.caller);
-    if (edges.stream().noneMatch(each -> each.callee.equals(fault.culprit))) {
+    if (edges.stream().noneMatch(each -> each.callee.equals(fault.faulty))) {
       return Sentence.GETS_NO_ANSWER.with(
-          fault.culprit.name(), names(edges, each -> each.callee), fault.badVotes(), error(most));
+          fault.faulty.name(), names(edges, each -> each.callee), fault.badObservations(), error(most));
     }
     Sentence sentence =
         switch (most.get(0).outcome()) {
@@ -118,39 +118,39 @@ final class FaultText {
           case SERVER_ERROR -> Sentence.CALLS_DO_NOT_ARRIVE;
           default -> Sentence.CALLS_FAIL;
         };
-    return sentence.with(fault.culprit.name(), fault.badVotes(), from, error(most));
+    return sentence.with(fault.faulty.name(), fault.badObservations(), from, error(most));
   }
 
-  private static Statement queueDelay(Fault fault, Signal main) {
+  private static Statement queueDelay(ServiceFault fault, Signal main) {
     List<BadRequest> examples = main.examples();
     // A backlog grows, so the latest messages are the most relevant.
     BadRequest typical =
-        Examples.typical(examples.subList(Math.max(0, examples.size() - 5), examples.size()));
+        BadRequests.typical(examples.subList(Math.max(0, examples.size() - 5), examples.size()));
     return Sentence.QUEUE_DELAY.with(
-        fault.culprit.name(),
+        fault.faulty.name(),
         Duration.ofNanos(typical.value()),
         names(fault.edges(), each -> each.caller),
         Duration.ofNanos(typical.usual()));
   }
 
-  private static Statement incomplete(Fault fault, Signal main) {
+  private static Statement incomplete(ServiceFault fault, Signal main) {
     return Sentence.INCOMPLETE.with(
-        percent(main.shift().share()),
+        percent(main.changePoint().share()),
         code(main.label),
         main.service.name(),
-        main.service.equals(fault.culprit) ? "" : Sentence.AFTER_CALLING.with(fault.culprit.name()),
-        Examples.typical(main.examples()).label(),
-        percent(main.shift().usualShare()));
+        main.service.equals(fault.faulty) ? "" : Sentence.AFTER_CALLING.with(fault.faulty.name()),
+        BadRequests.typical(main.examples()).label(),
+        percent(main.changePoint().usualShare()));
   }
 
   /** For example "38 % of `POST /orders` on web take 2.1 s; before, 40 ms." */
-  static Statement harm(Harm harm) {
-    BadRequest typical = Examples.typical(harm.examples());
-    return (harm.isFailure() ? Sentence.HARM_FAILS : Sentence.HARM_SLOW)
+  static Statement degradation(Degradation degradation) {
+    BadRequest typical = BadRequests.typical(degradation.examples());
+    return (degradation.isFailure() ? Sentence.HARM_FAILS : Sentence.HARM_SLOW)
         .with(
-            percent(harm.share()),
-            code(harm.signal().label),
-            harm.signal().service.name(),
+            percent(degradation.share()),
+            code(degradation.signal().label),
+            degradation.signal().service.name(),
             Duration.ofNanos(typical.value()),
             Duration.ofNanos(typical.usual()));
   }
@@ -167,16 +167,16 @@ final class FaultText {
   }
 
   private static double shareOf(BadRequest typical) {
-    return typical.narrowest().shift().share();
+    return typical.narrowest().changePoint().share();
   }
 
   private static String error(List<BadRequest> examples) {
-    String error = Examples.error(examples);
+    String error = BadRequests.error(examples);
     return error.isEmpty() ? "" : ": " + code(error);
   }
 
-  private static List<String> names(List<Edge> edges, Function<Edge, Component> end) {
-    return edges.stream().map(end).map(Component::name).distinct().toList();
+  private static List<String> names(List<Edge> edges, Function<Edge, GraphComponent> end) {
+    return edges.stream().map(end).map(GraphComponent::name).distinct().toList();
   }
 
   static String code(String text) {

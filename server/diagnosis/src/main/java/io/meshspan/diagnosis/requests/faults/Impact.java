@@ -1,6 +1,6 @@
 package io.meshspan.diagnosis.requests.faults;
 
-import io.meshspan.diagnosis.requests.graph.Component;
+import io.meshspan.diagnosis.requests.graph.GraphComponent;
 import io.meshspan.diagnosis.requests.graph.TracedService;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,39 +17,39 @@ import java.util.stream.Stream;
 /** The operations that a fault affects, from the faulty component up to the entry points. */
 final class Impact {
   /** The faulty component, the callers whose calls show the fault, and the affected services. */
-  private final Set<Component> reached = new LinkedHashSet<>();
+  private final Set<GraphComponent> reached = new LinkedHashSet<>();
 
-  private final List<Harm> harmed = new ArrayList<>();
+  private final List<Degradation> degraded = new ArrayList<>();
 
   /** Follows the symptoms of a fault from callee to caller. */
-  Impact(Fault fault, Map<Harm.Symptom, List<Harm>> harms) {
-    Set<Harm.Symptom> seen = new LinkedHashSet<>(symptomsOf(fault));
-    Deque<Harm> next = new ArrayDeque<>();
-    seen.forEach(each -> next.addAll(harms.getOrDefault(each, List.of())));
+  Impact(ServiceFault fault, Map<Degradation.Symptom, List<Degradation>> degradations) {
+    Set<Degradation.Symptom> seen = new LinkedHashSet<>(symptomsOf(fault));
+    Deque<Degradation> next = new ArrayDeque<>();
+    seen.forEach(each -> next.addAll(degradations.getOrDefault(each, List.of())));
     // If the caller is at fault, its own requests are slow in the calls that it makes.
     fault.edges().stream()
-        .filter(edge -> edge.caller.equals(fault.culprit))
+        .filter(edge -> edge.caller.equals(fault.faulty))
         .flatMap(
-            edge -> harms.getOrDefault(new Harm.Symptom(edge.callee, false), List.of()).stream())
-        .filter(each -> each.signal().service.equals(fault.culprit))
+            edge -> degradations.getOrDefault(new Degradation.Symptom(edge.callee, false), List.of()).stream())
+        .filter(each -> each.signal().service.equals(fault.faulty))
         .forEach(next::add);
-    reached.add(fault.culprit);
+    reached.add(fault.faulty);
     while (!next.isEmpty()) {
-      Harm harm = next.removeFirst();
-      if (harm.signal().shift().lastBad() >= fault.since) {
-        harmed.add(harm);
-        reached.add(harm.signal().service);
-        if (seen.add(harm.effect())) {
-          next.addAll(harms.getOrDefault(harm.effect(), List.of()));
+      Degradation degradation = next.removeFirst();
+      if (degradation.signal().changePoint().lastBad() >= fault.since) {
+        degraded.add(degradation);
+        reached.add(degradation.signal().service);
+        if (seen.add(degradation.effect())) {
+          next.addAll(degradations.getOrDefault(degradation.effect(), List.of()));
         }
       }
     }
     fault.edges().forEach(edge -> reached.add(edge.caller));
   }
 
-  private static List<Harm.Symptom> symptomsOf(Fault fault) {
-    Harm.Symptom errors = new Harm.Symptom(fault.culprit, true);
-    Harm.Symptom waiting = new Harm.Symptom(fault.culprit, false);
+  private static List<Degradation.Symptom> symptomsOf(ServiceFault fault) {
+    Degradation.Symptom errors = new Degradation.Symptom(fault.faulty, true);
+    Degradation.Symptom waiting = new Degradation.Symptom(fault.faulty, false);
     return switch (fault.kind) {
       case SLOW_DEPENDENCY, SLOW_SERVICE, SLOW_CALLS -> List.of(waiting);
       case FAILING_DEPENDENCY, FAILING_REQUESTS -> List.of(errors);
@@ -58,43 +58,43 @@ final class Impact {
     };
   }
 
-  boolean reaches(Component component) {
+  boolean reaches(GraphComponent component) {
     return reached.contains(component);
   }
 
-  Set<Component> reached() {
+  Set<GraphComponent> reached() {
     return reached;
   }
 
-  boolean isHarmful() {
-    return !harmed.isEmpty();
+  boolean affectsRequests() {
+    return !degraded.isEmpty();
   }
 
   /** Returns the affected operations of entry points, most affected requests first. */
-  List<Harm> atEntries(long now) {
+  List<Degradation> atEntries(long now) {
     return worstFirst()
         .filter(each -> each.signal().operation().orElseThrow().isEntry(now))
         .toList();
   }
 
   /** Returns the worst degradation of each service, among those with a confirmed change. */
-  Collection<Harm> worstOfEachService() {
-    Map<TracedService, Harm> worst = new LinkedHashMap<>();
+  Collection<Degradation> worstOfEachService() {
+    Map<TracedService, Degradation> worst = new LinkedHashMap<>();
     worstFirst()
-        .filter(each -> each.signal().test.isChanged())
+        .filter(each -> each.signal().detector.isChanged())
         .forEach(each -> worst.putIfAbsent(each.signal().service, each));
     return worst.values();
   }
 
   /** Sorts by affected requests. An operation that is affected along several paths counts once. */
-  private Stream<Harm> worstFirst() {
-    Map<List<Object>, Harm> merged = new LinkedHashMap<>();
-    for (Harm each : harmed) {
+  private Stream<Degradation> worstFirst() {
+    Map<List<Object>, Degradation> merged = new LinkedHashMap<>();
+    for (Degradation each : degraded) {
       merged.merge(
           List.of(each.signal(), each.isFailure()),
           each,
           (one, other) ->
-              new Harm(
+              new Degradation(
                   one.signal(),
                   (one.share() >= other.share() ? one : other).examples(),
                   one.share() + other.share()));

@@ -1,18 +1,19 @@
 package io.meshspan.diagnosis.requests.faults;
 
-import io.meshspan.diagnosis.finding.Report;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.model.names.KindNames;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.requests.graph.Component;
+import io.meshspan.diagnosis.requests.graph.GraphComponent;
 import io.meshspan.diagnosis.requests.graph.ServiceProcess;
 import io.meshspan.diagnosis.requests.graph.TracedService;
-import io.meshspan.diagnosis.verdict.Reporter;
+import io.meshspan.diagnosis.report.Reporter;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Relates the faults of services to what other rules find about their replicas. */
 final class ReplicaFindings {
-  static final String SLOW = "slow-replica";
+  static final String SLOW = KindNames.SLOW_REPLICA;
 
   private static final int MAX_REPLICAS = 50;
 
@@ -23,13 +24,13 @@ final class ReplicaFindings {
   }
 
   /** A finding about one of the culprit's replicas that explains a fault, such as a crash. */
-  Optional<Topic> causeOf(Fault fault) {
+  Optional<FindingKey> causeOf(ServiceFault fault) {
     return causesOf(fault).findFirst();
   }
 
   /** Returns the open {@code slow-replica} finding that describes this fault more precisely. */
-  Optional<Topic> sameAs(Fault fault) {
-    return fault.kind != FaultKind.SLOW_SERVICE || reporter.isOpen(fault.topic())
+  Optional<FindingKey> sameAs(ServiceFault fault) {
+    return fault.kind != ServiceFaultKind.SLOW_SERVICE || reporter.isOpen(fault.findingKey())
         ? Optional.empty()
         : causesOf(fault)
             .filter(each -> each.kind().equals(SLOW) && reporter.isOpen(each))
@@ -40,29 +41,29 @@ final class ReplicaFindings {
    * Includes ended findings that began with the fault, because a freeze is detected only after it
    * ends.
    */
-  private Stream<Topic> causesOf(Fault fault) {
-    return replicas(fault.culprit)
+  private Stream<FindingKey> causesOf(ServiceFault fault) {
+    return replicas(fault.faulty)
         .flatMap(node -> reporter.latestCausesOf(fault.kind.label(), node))
-        .filter(each -> Causes.fitsInTime(each.since(), fault.since))
+        .filter(each -> FaultCauses.fitsInTime(each.since(), fault.since))
         .filter(
-            each -> reporter.isOpen(each.topic()) || Causes.fitsInTime(fault.since, each.since()))
-        .map(Report::topic);
+            each -> reporter.isOpen(each.findingKey()) || FaultCauses.fitsInTime(fault.since, each.since()))
+        .map(FindingReport::findingKey);
   }
 
   /**
    * Links slow replicas of affected services to the fault. A replica is also slow if only it waits
    * for the faulty component.
    */
-  void explainSlowOnes(Fault fault, Impact impact, Topic topic) {
+  void explainSlowOnes(ServiceFault fault, Impact impact, FindingKey findingKey) {
     impact.reached().stream()
-        .filter(each -> !each.equals(fault.culprit))
+        .filter(each -> !each.equals(fault.faulty))
         .flatMap(ReplicaFindings::replicas)
-        .flatMap(node -> reporter.find(node.topic(SLOW)).stream())
-        .filter(each -> Causes.fitsInTime(fault.since, each.since()))
-        .forEach(each -> reporter.explain(each.topic(), topic));
+        .flatMap(node -> reporter.find(node.findingKey(SLOW)).stream())
+        .filter(each -> FaultCauses.fitsInTime(fault.since, each.since()))
+        .forEach(each -> reporter.explain(each.findingKey(), findingKey));
   }
 
-  private static Stream<Node> replicas(Component component) {
+  private static Stream<Node> replicas(GraphComponent component) {
     return component instanceof TracedService service
         ? service.processes().stream().map(ServiceProcess::node).distinct().limit(MAX_REPLICAS)
         : Stream.empty();

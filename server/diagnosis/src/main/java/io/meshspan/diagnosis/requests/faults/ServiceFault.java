@@ -1,9 +1,9 @@
 package io.meshspan.diagnosis.requests.faults;
 
-import io.meshspan.diagnosis.changepoint.Shift;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.changepoint.ChangePoint;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.requests.graph.BadRequest;
-import io.meshspan.diagnosis.requests.graph.Component;
+import io.meshspan.diagnosis.requests.graph.GraphComponent;
 import io.meshspan.diagnosis.requests.graph.Edge;
 import io.meshspan.diagnosis.requests.graph.Signal;
 import java.util.ArrayList;
@@ -15,12 +15,12 @@ import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 
 /** The changed signals of one kind that are blamed on one service or dependency. */
-final class Fault {
+final class ServiceFault {
   /** A pooled signal represents the fault unless a narrower one has a clearly larger share. */
   private static final double NEARLY = 0.8;
 
-  final FaultKind kind;
-  final Component culprit;
+  final ServiceFaultKind kind;
+  final GraphComponent faulty;
   final List<Signal> signals = new ArrayList<>();
 
   /** When its finding began. */
@@ -29,18 +29,18 @@ final class Fault {
   /** Computed on first use, after the last signal was added. */
   private double evidence;
 
-  Fault(FaultKind kind, Component culprit) {
+  ServiceFault(ServiceFaultKind kind, GraphComponent faulty) {
     this.kind = kind;
-    this.culprit = culprit;
+    this.faulty = faulty;
   }
 
-  Topic topic() {
-    return culprit.topic(kind.label());
+  FindingKey findingKey() {
+    return faulty.findingKey(kind.label());
   }
 
   void add(Signal signal) {
     signals.add(signal);
-    long counted = signal.shift().since();
+    long counted = signal.changePoint().since();
     since = Math.min(since, counted);
     if (kind.isSlowness()) {
       signal.service.processes().forEach(each -> since = Math.min(since, each.backdate(counted)));
@@ -48,7 +48,7 @@ final class Fault {
   }
 
   long lastSeen() {
-    return signals.stream().mapToLong(each -> each.shift().lastBad()).max().orElse(since);
+    return signals.stream().mapToLong(each -> each.changePoint().lastBad()).max().orElse(since);
   }
 
   /**
@@ -56,20 +56,20 @@ final class Fault {
    * each counts.
    */
   double evidence() {
-    evidence = evidence == 0 ? sumOverSources(Shift::evidence) : evidence;
+    evidence = evidence == 0 ? sumOverSources(ChangePoint::evidence) : evidence;
     return evidence;
   }
 
-  long badVotes() {
-    return (long) sumOverSources(each -> (double) each.badVotes());
+  long badObservations() {
+    return (long) sumOverSources(each -> (double) each.badObservations());
   }
 
-  private double sumOverSources(ToDoubleFunction<Shift> value) {
+  private double sumOverSources(ToDoubleFunction<ChangePoint> value) {
     Map<Object, Double> bySource = new LinkedHashMap<>();
     for (Signal each : signals) {
       bySource.merge(
           each.edge == null ? each.service : each.edge,
-          value.applyAsDouble(each.shift()),
+          value.applyAsDouble(each.changePoint()),
           Math::max);
     }
     return bySource.values().stream().mapToDouble(Double::doubleValue).sum();
@@ -77,18 +77,18 @@ final class Fault {
 
   /** Returns the most representative signal: the widest of those with about the highest share. */
   Signal main() {
-    double highest = signals.stream().mapToDouble(each -> each.shift().share()).max().orElse(0);
+    double highest = signals.stream().mapToDouble(each -> each.changePoint().share()).max().orElse(0);
     boolean isOneOperation =
         signals.stream().map(each -> each.label).filter(each -> !each.isEmpty()).distinct().count()
             < 2;
     return signals.stream()
         .filter(
             each ->
-                each.shift().share() >= NEARLY * highest || (each.isPooled() && !isOneOperation))
+                each.changePoint().share() >= NEARLY * highest || (each.isPooled() && !isOneOperation))
         .max(
             Comparator.comparing(Signal::isPooled)
                 .thenComparing(each -> each.process().isEmpty())
-                .thenComparingDouble(each -> each.shift().evidence()))
+                .thenComparingDouble(each -> each.changePoint().evidence()))
         .orElseThrow();
   }
 

@@ -5,7 +5,7 @@ import java.util.Locale;
 /**
  * The kinds of finding about services. If one service has two, the one declared first is the cause.
  */
-enum FaultKind {
+enum ServiceFaultKind {
   SLOW_DEPENDENCY,
   SLOW_SERVICE,
   SLOW_CALLS,

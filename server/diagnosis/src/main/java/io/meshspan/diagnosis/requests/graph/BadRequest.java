@@ -21,5 +21,5 @@ public record BadRequest(
     long usual,
     Outcome outcome,
     String error,
-    Component blamed,
+    GraphComponent blamed,
     Signal narrowest) {}

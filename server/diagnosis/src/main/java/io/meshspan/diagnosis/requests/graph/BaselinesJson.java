@@ -24,17 +24,17 @@ public final class BaselinesJson {
   /**
    * Returns a lazy stream with one object per service. Building all at once would double the heap.
    */
-  public static Stream<JsonNode> write(ServiceGraph graph) {
+  public static Stream<JsonNode> write(RequestGraph graph) {
     Map<TracedService, List<OperationStats>> operations =
         graph.operations().stream()
-            .filter(each -> each.totalTime.isKnown() || each.failures.test.usualShare() > 0)
+            .filter(each -> each.totalTime.isKnown() || each.failures.detector.usualShare() > 0)
             .collect(Collectors.groupingBy(each -> each.service));
     Map<TracedService, List<CallStats>> calls =
         graph.calls().stream()
             .filter(
                 each ->
                     each.time.isKnown()
-                        || (each.failures != null && each.failures.test.usualShare() > 0))
+                        || (each.failures != null && each.failures.detector.usualShare() > 0))
             .collect(Collectors.groupingBy(each -> each.edge.caller));
     return graph.services().stream()
         .filter(each -> each.hasOperations() || !each.outgoing().isEmpty())
@@ -54,12 +54,12 @@ public final class BaselinesJson {
   private static void write(OperationStats stats, ArrayNode rows) {
     rows.addArray()
         .add(stats.name)
-        .add(stats.waits)
+        .add(stats.isLongPoll)
         .add(stats.ownTime.save())
         .add(stats.totalTime.save())
-        .add(stats.slow.test.save())
-        .add(stats.failures.test.save())
-        .add(stats.harm.test.save());
+        .add(stats.slow.detector.save())
+        .add(stats.failures.detector.save())
+        .add(stats.degradation.detector.save());
   }
 
   private static void write(CallStats stats, ArrayNode rows) {
@@ -68,8 +68,8 @@ public final class BaselinesJson {
         .add(stats.name)
         .add(stats.slow.measure.name())
         .add(stats.time.save())
-        .add(stats.slow.test.save())
-        .add(stats.failures == null ? "" : stats.failures.test.save());
+        .add(stats.slow.detector.save())
+        .add(stats.failures == null ? "" : stats.failures.detector.save());
   }
 
   private static ObjectNode write(TracedService service) {
@@ -77,9 +77,9 @@ public final class BaselinesJson {
     json.put("mesh", service.mesh().name())
         .put("name", service.name())
         .put("version", service.version)
-        .put("ownTime", service.ownTime.test.save())
-        .put("stalls", service.stalls.test.save())
-        .put("failures", service.failures.test.save());
+        .put("ownTime", service.ownTime.detector.save())
+        .put("stalls", service.stalls.detector.save())
+        .put("failures", service.failures.detector.save());
     ArrayNode processes = json.putArray("processes");
     // If the backend restarts again before any process has sent spans, keep the earlier list.
     Stream.concat(
@@ -92,17 +92,17 @@ public final class BaselinesJson {
         (target, address) -> callee(address.service(), json.withArray("addresses")).add(target));
     for (Edge each : service.outgoing()) {
       callee(each.callee, json.withArray("edges"))
-          .add(each.slow.test.save())
-          .add(each.failures.test.save());
+          .add(each.slow.detector.save())
+          .add(each.failures.detector.save());
     }
     return json;
   }
 
-  private static ArrayNode callee(Component callee, ArrayNode rows) {
+  private static ArrayNode callee(GraphComponent callee, ArrayNode rows) {
     return rows.addArray()
         .add(callee.mesh().name())
         .add(callee.name())
-        .add(callee instanceof Dependency dependency ? dependency.type().name() : SERVICE);
+        .add(callee instanceof UntracedDependency dependency ? dependency.type().name() : SERVICE);
   }
 
   /**
@@ -110,55 +110,55 @@ public final class BaselinesJson {
    *
    * @throws IllegalArgumentException if it is malformed; the graph keeps what was read until then
    */
-  public static void read(Iterable<JsonNode> all, ServiceGraph graph, long now) {
+  public static void read(Iterable<JsonNode> all, RequestGraph graph, long now) {
     for (JsonNode json : all) {
       TracedService service =
           graph.service(
               new MeshId(json.required("mesh").asText()), json.required("name").asText(), now);
       service.isRestored = true;
       service.version = json.required("version").asText();
-      service.ownTime.test.restore(json.required("ownTime").asText());
-      service.stalls.test.restore(json.required("stalls").asText());
-      service.failures.test.restore(json.required("failures").asText());
+      service.ownTime.detector.restore(json.required("ownTime").asText());
+      service.stalls.detector.restore(json.required("stalls").asText());
+      service.failures.detector.restore(json.required("failures").asText());
       json.path("processes").forEach(each -> service.earlierProcesses.add(each.asInt()));
       json.path("operations").forEach(row -> readOperation(row, service, graph, now));
       for (JsonNode row : json.path("addresses")) {
         if (callee(row, graph, now) instanceof TracedService callee) {
-          service.onAnswer(text(row, 3), callee, now);
+          service.onServerSpan(text(row, 3), callee, now);
         }
       }
       for (JsonNode row : json.path("edges")) {
         Edge edge = graph.edge(service, callee(row, graph, now), now);
-        edge.slow.test.restore(text(row, 3));
-        edge.failures.test.restore(text(row, 4));
+        edge.slow.detector.restore(text(row, 3));
+        edge.failures.detector.restore(text(row, 4));
       }
       json.path("calls").forEach(row -> readCall(row, service, graph, now));
     }
   }
 
   private static void readOperation(
-      JsonNode row, TracedService service, ServiceGraph graph, long now) {
+      JsonNode row, TracedService service, RequestGraph graph, long now) {
     OperationStats stats = graph.operation(service, text(row, 0), now);
-    stats.waits = row.required(1).asBoolean();
+    stats.isLongPoll = row.required(1).asBoolean();
     stats.ownTime.restore(text(row, 2), now);
     stats.totalTime.restore(text(row, 3), now);
-    stats.slow.test.restore(text(row, 4));
-    stats.failures.test.restore(text(row, 5));
-    stats.harm.test.restore(text(row, 6));
+    stats.slow.detector.restore(text(row, 4));
+    stats.failures.detector.restore(text(row, 5));
+    stats.degradation.detector.restore(text(row, 6));
   }
 
-  private static void readCall(JsonNode row, TracedService service, ServiceGraph graph, long now) {
+  private static void readCall(JsonNode row, TracedService service, RequestGraph graph, long now) {
     Edge edge = graph.edge(service, callee(row, graph, now), now);
     CallStats stats =
         graph.call(edge, text(row, 3), text(row, 4), Measure.valueOf(text(row, 5)), now);
     stats.time.restore(text(row, 6), now);
-    stats.slow.test.restore(text(row, 7));
+    stats.slow.detector.restore(text(row, 7));
     if (stats.failures != null) {
-      stats.failures.test.restore(text(row, 8));
+      stats.failures.detector.restore(text(row, 8));
     }
   }
 
-  private static Component callee(JsonNode row, ServiceGraph graph, long now) {
+  private static GraphComponent callee(JsonNode row, RequestGraph graph, long now) {
     MeshId mesh = new MeshId(text(row, 0));
     return text(row, 2).equals(SERVICE)
         ? graph.service(mesh, text(row, 1), now)

@@ -47,8 +47,8 @@ public final class CallPatterns {
   /** The bit of a call in a pattern; 0 for calls beyond the 64th. */
   public long bitOf(CallStats stats) {
     // The statements of a request vary, and its pool may add a check of the connection.
-    Component callee = stats.edge.callee;
-    Call call = new Call(callee.name(), callee instanceof Dependency ? "" : stats.name);
+    GraphComponent callee = stats.edge.callee;
+    Call call = new Call(callee.name(), callee instanceof UntracedDependency ? "" : stats.name);
     int index = calls.indexOf(call);
     if (index < 0 && calls.size() < Long.SIZE) {
       index = calls.size();
@@ -71,7 +71,7 @@ public final class CallPatterns {
     if (own != null) {
       if (own.signal == null && fullerThan(bits).isPresent()) {
         own.signal = new Signal(Measure.SKIPPED_CALLS, operation.service, null, operation.name);
-        own.signal.test.assumePast((float) requests, (double) own.count / requests);
+        own.signal.detector.resetHistory((float) requests, (double) own.count / requests);
       }
       own.count++;
     }

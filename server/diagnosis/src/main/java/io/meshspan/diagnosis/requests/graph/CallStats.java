@@ -1,6 +1,6 @@
 package io.meshspan.diagnosis.requests.graph;
 
-import io.meshspan.diagnosis.changepoint.Baseline;
+import io.meshspan.diagnosis.changepoint.DurationBaseline;
 
 /** The baseline and signals of one kind of call on an edge. */
 public final class CallStats {
@@ -10,7 +10,7 @@ public final class CallStats {
   public final String operation;
 
   public final String name;
-  public final Baseline time = new Baseline();
+  public final DurationBaseline time = new DurationBaseline();
   public final Signal slow;
 
   /** Null if the callee is a service: without a server span, the called operation is unknown. */

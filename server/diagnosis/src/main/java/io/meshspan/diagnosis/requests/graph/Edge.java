@@ -3,12 +3,12 @@ package io.meshspan.diagnosis.requests.graph;
 /** The calls of one service to one service or dependency. */
 public final class Edge {
   public final TracedService caller;
-  public final Component callee;
+  public final GraphComponent callee;
   public final Signal slow;
   public final Signal failures;
   long usedAt;
 
-  Edge(TracedService caller, Component callee) {
+  Edge(TracedService caller, GraphComponent callee) {
     this.caller = caller;
     this.callee = callee;
     this.slow = new Signal(Measure.CALL_TIME, caller, this, "");

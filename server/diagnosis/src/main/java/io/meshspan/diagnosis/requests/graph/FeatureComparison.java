@@ -3,7 +3,7 @@ package io.meshspan.diagnosis.requests.graph;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.changepoint.Binomial;
-import io.meshspan.diagnosis.changepoint.Vote;
+import io.meshspan.diagnosis.changepoint.Observation;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.Span;
@@ -17,14 +17,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Counts the attributes of good and bad requests, to find those that distinguish the bad ones. */
-public final class Contrast {
+public final class FeatureComparison {
   /** Keys of the features that are not span attributes. */
   public static final String OPERATION = "operation";
 
   public static final String VERSION = "version";
   public static final String REPLICA = "replica";
 
-  private static final int MAX_TRAITS = 500;
+  private static final int MAX_FEATURES = 500;
   private static final int MAX_VALUE = 80;
   private static final int REQUESTS_A_SECOND = 50;
   private static final int MIN_REQUESTS = 5;
@@ -42,7 +42,7 @@ public final class Contrast {
               + "|response|passw|secret|token|authoriz|cookie|credential|api.?key",
           Pattern.CASE_INSENSITIVE);
 
-  private final Map<Attribute, Counts> traits = new LinkedHashMap<>();
+  private final Map<Attribute, Counts> features = new LinkedHashMap<>();
   private final Counts all = new Counts();
 
   /**
@@ -66,20 +66,20 @@ public final class Contrast {
   }
 
   /** A key and value, and how many of the bad and of the good requests have it. */
-  public record Trait(String key, String value, int bad, int good) {}
+  public record Feature(String key, String value, int bad, int good) {}
 
-  void add(Span request, ServiceProcess process, Vote vote) {
-    ofSecond = vote.end() / SECOND == second ? ofSecond + 1 : 1;
-    second = vote.end() / SECOND;
+  void add(Span request, ServiceProcess process, Observation observation) {
+    ofSecond = observation.end() / SECOND == second ? ofSecond + 1 : 1;
+    second = observation.end() / SECOND;
     if (ofSecond > REQUESTS_A_SECOND) {
       return;
     }
-    if (traits.size() > MAX_TRAITS) { // evict rare values, such as ids
+    if (features.size() > MAX_FEATURES) { // evict rare values, such as ids
       int rare = Math.max(1, (all.bad + all.good) / 100);
-      traits.values().removeIf(each -> each.bad + each.good <= rare);
+      features.values().removeIf(each -> each.bad + each.good <= rare);
     }
-    boolean isBad = vote.isBad();
-    if (isBad && badOperations.size() < MAX_TRAITS) {
+    boolean isBad = observation.isBad();
+    if (isBad && badOperations.size() < MAX_FEATURES) {
       badOperations.add(request.name());
     }
     if (!isBad && !badOperations.contains(request.name())) {
@@ -91,11 +91,11 @@ public final class Contrast {
     count(Attribute.of(OPERATION, request.name()), isBad);
     count(Attribute.of(REPLICA, process.node().name()), isBad);
     process.places.forEach(each -> count(each, isBad));
-    request.attributes().stream().filter(Contrast::mayTell).forEach(each -> count(each, isBad));
+    request.attributes().stream().filter(FeatureComparison::isComparable).forEach(each -> count(each, isBad));
   }
 
   /** Whether the value of a request's attribute is short enough to be compared. */
-  public static boolean mayTell(Attribute attribute) {
+  public static boolean isComparable(Attribute attribute) {
     AttributeValue value = attribute.value();
     return value instanceof AttributeValue.LongValue
         || value instanceof AttributeValue.BoolValue
@@ -104,9 +104,9 @@ public final class Contrast {
             && value.text().length() <= MAX_VALUE);
   }
 
-  private void count(Attribute trait, boolean isBad) {
-    if (traits.size() < 2 * MAX_TRAITS || traits.containsKey(trait)) {
-      traits.computeIfAbsent(trait, any -> new Counts()).add(isBad);
+  private void count(Attribute feature, boolean isBad) {
+    if (features.size() < 2 * MAX_FEATURES || features.containsKey(feature)) {
+      features.computeIfAbsent(feature, any -> new Counts()).add(isBad);
     }
   }
 
@@ -115,12 +115,12 @@ public final class Contrast {
   }
 
   /** Returns the number of good requests that a feature is compared with. */
-  public int good(Trait trait) {
-    return all.good + (trait.key().equals(OPERATION) ? ofOtherOperations : 0);
+  public int good(Feature feature) {
+    return all.good + (feature.key().equals(OPERATION) ? ofOtherOperations : 0);
   }
 
   /** Returns the features that most bad requests have and far fewer good ones, strongest first. */
-  public List<Trait> telling() {
+  public List<Feature> distinguishing() {
     if (all.bad < MIN_REQUESTS) {
       return List.of();
     }
@@ -142,12 +142,12 @@ public final class Contrast {
    * are bad.
    */
   boolean isOneGroup() {
-    return telling().stream()
+    return distinguishing().stream()
         .anyMatch(each -> !each.key().equals(OPERATION) && each.bad() >= 4 * each.good());
   }
 
   /** The versions that have had enough requests, the worst first. */
-  public List<Trait> versions() {
+  public List<Feature> versions() {
     return stream()
         .filter(each -> each.key().equals(VERSION) && !each.value().isEmpty())
         .filter(each -> each.bad() + each.good() >= MIN_REQUESTS)
@@ -156,23 +156,23 @@ public final class Contrast {
         .toList();
   }
 
-  private Stream<Trait> stream() {
-    return traits.entrySet().stream()
+  private Stream<Feature> stream() {
+    return features.entrySet().stream()
         .map(
             each ->
-                new Trait(
+                new Feature(
                     each.getKey().key(),
                     each.getKey().value().text(),
                     each.getValue().bad,
                     each.getValue().good));
   }
 
-  private double lead(Trait trait) {
-    return (double) trait.bad() / all.bad - (double) trait.good() / good(trait);
+  private double lead(Feature feature) {
+    return (double) feature.bad() / all.bad - (double) feature.good() / good(feature);
   }
 
-  private double evidence(Trait trait) {
+  private double evidence(Feature feature) {
     return Binomial.evidence(
-        (double) trait.bad() / all.bad, all.bad, (double) trait.good() / good(trait), good(trait));
+        (double) feature.bad() / all.bad, all.bad, (double) feature.good() / good(feature), good(feature));
   }
 }

@@ -1,21 +1,21 @@
 package io.meshspan.diagnosis.requests.graph;
 
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.finding.Topic;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.store.node.MeshId;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** A service or a dependency. */
-public abstract sealed class Component permits TracedService, Dependency {
+public abstract sealed class GraphComponent permits TracedService, UntracedDependency {
   private final MeshId mesh;
   private final String name;
   final Map<TracedService, Edge> incoming = new LinkedHashMap<>();
   long usedAt;
   boolean isDropped;
 
-  Component(MeshId mesh, String name, long now) {
+  GraphComponent(MeshId mesh, String name, long now) {
     this.mesh = mesh;
     this.name = name;
     this.usedAt = now;
@@ -31,8 +31,8 @@ public abstract sealed class Component permits TracedService, Dependency {
 
   public abstract Subject subject();
 
-  public Topic topic(String kind) {
-    return Topic.of(mesh, kind, subject());
+  public FindingKey findingKey(String kind) {
+    return FindingKey.of(mesh, kind, subject());
   }
 
   /** The edges from its callers. */

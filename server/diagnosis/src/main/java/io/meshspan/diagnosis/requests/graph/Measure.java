@@ -19,5 +19,5 @@ public enum Measure {
   /**
    * Requests that are slow or fail for any reason. It measures impact, and is no finding by itself.
    */
-  HARM
+  DEGRADATION
 }

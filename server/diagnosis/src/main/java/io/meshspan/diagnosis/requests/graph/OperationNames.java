@@ -4,14 +4,14 @@ import io.meshspan.diagnosis.support.Texts;
 import java.util.regex.Pattern;
 
 /** Normalizes the names of operations and calls. */
-final class SpanNames {
+final class OperationNames {
   private static final int MAX_NAME = 200;
 
   /** A segment of a path that is a number, a UUID or another long id with a digit. */
   private static final Pattern ID =
       Pattern.compile("(?<=/)(?:\\d+|(?=[\\w-]*\\d[\\w-]*\\d)[\\w-]{16,})(?=[/?]|$)");
 
-  private SpanNames() {}
+  private OperationNames() {}
 
   /**
    * Replaces ids in a path by {@code {id}}. Some instrumentations put the path into the span name.

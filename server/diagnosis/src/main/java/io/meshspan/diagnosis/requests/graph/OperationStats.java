@@ -3,21 +3,21 @@ package io.meshspan.diagnosis.requests.graph;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
-import io.meshspan.diagnosis.changepoint.Baseline;
+import io.meshspan.diagnosis.changepoint.DurationBaseline;
 
 /** The baselines and signals of one route, method or consumer of a service. */
 public final class OperationStats {
   public final TracedService service;
   public final String name;
-  public final Baseline ownTime = new Baseline();
-  public final Baseline totalTime = new Baseline();
+  public final DurationBaseline ownTime = new DurationBaseline();
+  public final DurationBaseline totalTime = new DurationBaseline();
   public final Signal slow;
   public final Signal failures;
-  public final Signal harm;
+  public final Signal degradation;
   long usedAt;
 
   /** Whether its requests wait for an event, as long polls and streams do. */
-  public boolean waits;
+  public boolean isLongPoll;
 
   /** Null until one of its requests makes a call. */
   public CallPatterns patterns;
@@ -32,7 +32,7 @@ public final class OperationStats {
     this.name = name;
     this.slow = new Signal(Measure.OWN_TIME, service, null, name, this);
     this.failures = new Signal(Measure.OWN_FAILURE, service, null, name);
-    this.harm = new Signal(Measure.HARM, service, null, name, this);
+    this.degradation = new Signal(Measure.DEGRADATION, service, null, name, this);
   }
 
   /** Whether its requests come from outside the traced services. */

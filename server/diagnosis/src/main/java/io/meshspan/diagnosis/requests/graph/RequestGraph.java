@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /**
  * All services, dependencies, operations and calls. Each is bounded, and idle entries are evicted.
  */
-public final class ServiceGraph {
+public final class RequestGraph {
   private static final int MAX_COMPONENTS = 2_000;
   private static final int MAX_PROCESSES = 2 * Nodes.MAX_NODES;
   private static final int MAX_EDGES = 20_000;
@@ -29,15 +29,15 @@ public final class ServiceGraph {
   private static final int MAX_CALLS = 200_000;
 
   /** Keeps one-off names from evicting rare operations that have a baseline. */
-  private static final long HEAD_START_OF_KNOWN = 24 * 60 * MINUTE;
+  private static final long EVICTION_BONUS = 24 * 60 * MINUTE;
 
   private static final long PROCESS_IS_GONE = 30 * MINUTE;
 
   /** All replicas that are already running send spans within this time. Later ones are new. */
-  private static final long ROLL_CALL = 15 * SECOND;
+  private static final long DISCOVERY = 15 * SECOND;
 
   private final BoundedMap<Name, TracedService> services;
-  private final BoundedMap<Name, Dependency> dependencies;
+  private final BoundedMap<Name, UntracedDependency> dependencies;
   private final BoundedMap<ProcessIdentity, ServiceProcess> processes;
   private final BoundedMap<EdgeKey, Edge> edges;
   private final BoundedMap<OperationKey, OperationStats> operations;
@@ -52,7 +52,7 @@ public final class ServiceGraph {
 
   private record Name(MeshId mesh, String name) {}
 
-  private record EdgeKey(TracedService caller, Component callee) {}
+  private record EdgeKey(TracedService caller, GraphComponent callee) {}
 
   private record OperationKey(TracedService service, String name) {}
 
@@ -61,7 +61,7 @@ public final class ServiceGraph {
   /** The first span of a version that was not running. */
   public record Deployment(TracedService service, String version, String before, Span span) {}
 
-  public ServiceGraph(BlindSpots blindSpots, Consumer<Deployment> onDeployment) {
+  public RequestGraph(BlindSpots blindSpots, Consumer<Deployment> onDeployment) {
     this.onDeployment = onDeployment;
     Runnable onService = blindSpots.counter(BlindSpot.Reason.TOO_MANY_SERVICES);
     Runnable onOperation = blindSpots.counter(BlindSpot.Reason.TOO_MANY_OPERATIONS);
@@ -73,21 +73,21 @@ public final class ServiceGraph {
             each -> each.usedAt,
             () -> {},
             each -> each.service.processes.remove(each));
-    edges = new BoundedMap<>(MAX_EDGES, each -> each.usedAt, onOperation, ServiceGraph::unlink);
+    edges = new BoundedMap<>(MAX_EDGES, each -> each.usedAt, onOperation, RequestGraph::unlink);
     operations =
         new BoundedMap<>(
             MAX_OPERATIONS,
-            each -> each.usedAt + (each.totalTime.isKnown() ? HEAD_START_OF_KNOWN : 0),
+            each -> each.usedAt + (each.totalTime.isKnown() ? EVICTION_BONUS : 0),
             onOperation,
             each -> each.service.operations--);
     calls =
         new BoundedMap<>(
             MAX_CALLS,
-            each -> each.usedAt + (each.time.isKnown() ? HEAD_START_OF_KNOWN : 0),
+            each -> each.usedAt + (each.time.isKnown() ? EVICTION_BONUS : 0),
             onOperation);
   }
 
-  private void drop(Component component) {
+  private void drop(GraphComponent component) {
     component.isDropped = true;
     for (Edge edge :
         Stream.concat(component.incoming().stream(), component.outgoing().stream()).toList()) {
@@ -133,7 +133,7 @@ public final class ServiceGraph {
   private void noteVersion(ServiceProcess added, Span span, long now) {
     TracedService service = added.service;
     boolean isNewProcess =
-        service.isRestored ? !added.isWarm(now) : now - service.firstSeenAt > ROLL_CALL;
+        service.isRestored ? !added.isWarm(now) : now - service.firstSeenAt > DISCOVERY;
     if (isNewProcess
         && !service.runs(added.version)
         && !added.version.isEmpty()
@@ -148,15 +148,15 @@ public final class ServiceGraph {
     return services.getOrAdd(new Name(mesh, name), any -> new TracedService(mesh, name, now), now);
   }
 
-  public Dependency dependency(MeshId mesh, String name, CallTarget.Type type, long now) {
-    Dependency dependency =
+  public UntracedDependency dependency(MeshId mesh, String name, CallTarget.Type type, long now) {
+    UntracedDependency dependency =
         dependencies.getOrAdd(
-            new Name(mesh, name), any -> new Dependency(mesh, name, type, now), now);
+            new Name(mesh, name), any -> new UntracedDependency(mesh, name, type, now), now);
     dependency.usedAt = now;
     return dependency;
   }
 
-  public Edge edge(TracedService caller, Component callee, long now) {
+  public Edge edge(TracedService caller, GraphComponent callee, long now) {
     Edge edge = caller.outgoing.get(callee);
     if (edge == null) {
       edge = edges.getOrAdd(new EdgeKey(caller, callee), any -> new Edge(caller, callee), now);
@@ -172,7 +172,7 @@ public final class ServiceGraph {
     if (stats == null) {
       stats =
           operations.getOrAdd(
-              new OperationKey(service, SpanNames.withoutIds(spanName)),
+              new OperationKey(service, OperationNames.withoutIds(spanName)),
               key -> {
                 service.operations++;
                 return new OperationStats(service, key.name());
@@ -193,7 +193,7 @@ public final class ServiceGraph {
     if (stats == null) {
       stats =
           calls.getOrAdd(
-              new CallKey(edge, operation, SpanNames.withoutIds(spanName)),
+              new CallKey(edge, operation, OperationNames.withoutIds(spanName)),
               key -> new CallStats(edge, operation, key.name(), measure),
               now);
     }

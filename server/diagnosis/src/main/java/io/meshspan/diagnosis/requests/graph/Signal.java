@@ -3,8 +3,8 @@ package io.meshspan.diagnosis.requests.graph;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.diagnosis.changepoint.ChangeTest;
-import io.meshspan.diagnosis.changepoint.Shift;
+import io.meshspan.diagnosis.changepoint.ChangeDetector;
+import io.meshspan.diagnosis.changepoint.ChangePoint;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +23,7 @@ public final class Signal {
   /** The operation or call; "" if it pools all. */
   public final String label;
 
-  public final ChangeTest test = new ChangeTest();
+  public final ChangeDetector detector = new ChangeDetector();
 
   /** The process or operation that it belongs to, if findings need that; else null. */
   private final Object owner;
@@ -31,11 +31,11 @@ public final class Signal {
   /** Null while the detector is idle. */
   Deque<BadRequest> examples;
 
-  /** Null unless {@link ChangeTest#isNotable} is true. */
-  Contrast contrast;
+  /** Null unless {@link ChangeDetector#isNotable} is true. */
+  FeatureComparison comparison;
 
-  long lastVoter;
-  long adoptedAt = NEVER;
+  long lastTrace;
+  long newNormalAt = NEVER;
 
   Signal(Measure measure, TracedService service, Edge edge, String label) {
     this(measure, service, edge, label, null);
@@ -61,8 +61,8 @@ public final class Signal {
     return label.isEmpty() && owner == null;
   }
 
-  public Shift shift() {
-    return test.shift();
+  public ChangePoint changePoint() {
+    return detector.changePoint();
   }
 
   boolean isActive() {
@@ -70,24 +70,24 @@ public final class Signal {
   }
 
   /** When a lasting change last became the new normal. */
-  public long adoptedAt() {
-    return adoptedAt;
+  public long newNormalAt() {
+    return newNormalAt;
   }
 
-  public Optional<Contrast> contrast() {
-    return Optional.ofNullable(contrast);
+  public Optional<FeatureComparison> comparison() {
+    return Optional.ofNullable(comparison);
   }
 
   /** The latest bad requests since the change began. */
   public List<BadRequest> examples() {
     return examples == null
         ? List.of()
-        : examples.stream().filter(each -> each.end() >= shift().since()).toList();
+        : examples.stream().filter(each -> each.end() >= changePoint().since()).toList();
   }
 
   /** Spreads the examples over time, and keeps those of the fault once it fades. */
   boolean wantsExample(long end) {
-    return test.isOngoing()
+    return detector.isOngoing()
         && (examples.size() < MAX_EXAMPLES
             || Math.abs(end - examples.getLast().end()) > SECOND / EXAMPLES_A_SECOND);
   }

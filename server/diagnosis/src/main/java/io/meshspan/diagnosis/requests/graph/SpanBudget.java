@@ -26,13 +26,13 @@ final class SpanBudget {
     }
     double left = SPANS_A_SECOND * (double) (now - periodStart) / SECOND;
     periodStart = now;
-    List<TraceSample> samples =
+    List<TraceSampler> samples =
         services.stream()
             .map(TracedService::sample)
             .sorted(Comparator.comparingInt(each -> each.spans))
             .toList();
     for (int i = 0; i < samples.size(); i++) {
-      TraceSample each = samples.get(i);
+      TraceSampler each = samples.get(i);
       double allowed = left / (samples.size() - i);
       left -= Math.min(allowed, each.spans);
       each.keep(each.spans <= allowed ? 1 : (float) (allowed / each.spans), now);

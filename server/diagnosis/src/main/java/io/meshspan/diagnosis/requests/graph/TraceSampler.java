@@ -9,7 +9,7 @@ import io.meshspan.store.model.TraceId;
  * Selects the traces of a service that are examined. The decision depends only on the trace id, so
  * a request keeps all its spans.
  */
-public final class TraceSample {
+public final class TraceSampler {
   /** Spans of one request arrive within this time of its end. */
   private static final long EXPORT = 6 * SECOND;
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** A service that sends spans, with all its replicas. */
-public final class TracedService extends Component {
+public final class TracedService extends GraphComponent {
   private static final int MAX_ADDRESSES = 256;
 
   /**
@@ -28,7 +28,7 @@ public final class TracedService extends Component {
   public final Signal failures = new Signal(Measure.OWN_FAILURE, this, null, "");
   public final Signal stalls = new Signal(Measure.STALLS, this, null, "");
   public final long firstSeenAt;
-  final Map<Component, Edge> outgoing = new LinkedHashMap<>();
+  final Map<GraphComponent, Edge> outgoing = new LinkedHashMap<>();
   final Set<ServiceProcess> processes = new LinkedHashSet<>();
 
   /** The services that serve its calls, by the name of the call's target. */
@@ -45,7 +45,7 @@ public final class TracedService extends Component {
 
   int operations;
   boolean isRestored;
-  private final TraceSample sample = new TraceSample();
+  private final TraceSampler sample = new TraceSampler();
 
   record Address(TracedService service, long sharedUntil) {}
 
@@ -68,7 +68,7 @@ public final class TracedService extends Component {
     return Collections.unmodifiableSet(processes);
   }
 
-  public TraceSample sample() {
+  public TraceSampler sample() {
     return sample;
   }
 
@@ -88,7 +88,7 @@ public final class TracedService extends Component {
   }
 
   /** Records that a call to this target had a server span. */
-  public void onAnswer(String target, TracedService callee, long now) {
+  public void onServerSpan(String target, TracedService callee, long now) {
     Address known = addresses.get(target);
     if (known == null && addresses.size() >= MAX_ADDRESSES) {
       addresses.remove(addresses.keySet().iterator().next());
@@ -100,7 +100,7 @@ public final class TracedService extends Component {
   }
 
   /** Whether calls to this target have had server spans. */
-  public boolean isAnsweredAt(String target) {
+  public boolean hasServerAt(String target) {
     return addresses.containsKey(target);
   }
 

@@ -7,10 +7,10 @@ import java.util.Collection;
 import java.util.List;
 
 /** A database, queue or server that sends no spans. */
-public final class Dependency extends Component {
+public final class UntracedDependency extends GraphComponent {
   private final CallTarget.Type type;
 
-  Dependency(MeshId mesh, String name, CallTarget.Type type, long now) {
+  UntracedDependency(MeshId mesh, String name, CallTarget.Type type, long now) {
     super(mesh, name, now);
     this.type = type;
   }

@@ -2,13 +2,13 @@ package io.meshspan.diagnosis.requests.measure;
 
 import io.meshspan.diagnosis.requests.graph.BadRequest;
 import io.meshspan.diagnosis.requests.graph.CallStats;
-import io.meshspan.diagnosis.requests.graph.Component;
-import io.meshspan.diagnosis.requests.graph.Dependency;
+import io.meshspan.diagnosis.requests.graph.GraphComponent;
+import io.meshspan.diagnosis.requests.graph.UntracedDependency;
 import io.meshspan.diagnosis.requests.graph.Edge;
 import io.meshspan.diagnosis.requests.graph.Measure;
 import io.meshspan.diagnosis.requests.graph.OperationStats;
 import io.meshspan.diagnosis.requests.graph.Outcome;
-import io.meshspan.diagnosis.requests.graph.ServiceGraph;
+import io.meshspan.diagnosis.requests.graph.RequestGraph;
 import io.meshspan.diagnosis.requests.graph.ServiceProcess;
 import io.meshspan.diagnosis.requests.graph.Signal;
 import io.meshspan.diagnosis.requests.graph.TracedService;
@@ -33,8 +33,8 @@ final class CallScorer {
       Pattern.compile(
           "^(Redis|Valkey|Memcached|MongoDB|Cassandra|Elasticsearch|OpenSearch|DynamoDB)\\b");
 
-  private final ServiceGraph graph;
-  private final Voter voter;
+  private final RequestGraph graph;
+  private final SignalRecorder recorder;
 
   /** Half of the minimum slowdown, because a request usually makes several calls. */
   private final long margin;
@@ -44,11 +44,11 @@ final class CallScorer {
    *
    * @param stats null for a call to a service whose server span is missing
    */
-  record Scored(Step call, Component callee, CallStats stats, boolean isSlow) {}
+  record Scored(Step call, GraphComponent callee, CallStats stats, boolean isSlow) {}
 
-  CallScorer(ServiceGraph graph, Voter voter, long minSlowdown) {
+  CallScorer(RequestGraph graph, SignalRecorder recorder, long minSlowdown) {
     this.graph = graph;
-    this.voter = voter;
+    this.recorder = recorder;
     this.margin = minSlowdown / 2;
   }
 
@@ -63,43 +63,43 @@ final class CallScorer {
     for (int i = scored.length - 1; i >= 0; i--) {
       Step call = request.calls.get(i);
       scored[i] =
-          call.answer != null
-              ? scoreAnswered(request, call, now)
-              : scoreUnanswered(request, operation, call, hasFailed, now);
+          call.serverSpan != null
+              ? scoreWithServerSpan(request, call, now)
+              : scoreWithoutServerSpan(request, operation, call, hasFailed, now);
     }
     return Arrays.asList(scored);
   }
 
-  private Scored scoreAnswered(Request request, Step call, long now) {
-    TracedService callee = call.answer.process().service;
-    request.service().onAnswer(call.targetName(), callee, now);
-    OperationStats served = graph.operation(callee, call.answer.operation(), now);
+  private Scored scoreWithServerSpan(Request request, Step call, long now) {
+    TracedService callee = call.serverSpan.process().service;
+    request.service().onServerSpan(call.targetName(), callee, now);
+    OperationStats served = graph.operation(callee, call.serverSpan.operation(), now);
     served.calledAt = now;
     Edge edge = graph.edge(request.service(), callee, now);
     CallStats stats = graph.call(edge, "", served.name, Measure.CALL_TIME, now);
     // An error response is counted at the callee.
-    voteOnFailure(request, call, edge, null, call.isUnanswered());
-    long lost = Math.max(0, call.duration() - call.answer.duration());
+    recordOutcome(request, call, edge, null, call.isUnanswered());
+    long lost = Math.max(0, call.duration() - call.serverSpan.duration());
     boolean isSlow =
         !call.outcome.isUnanswered()
-            && !served.waits
-            && voteOnTime(request, call, stats, lost, call.answer.process(), now);
+            && !served.isLongPoll
+            && recordDuration(request, call, stats, lost, call.serverSpan.process(), now);
     return new Scored(call, callee, stats, isSlow);
   }
 
-  private Scored scoreUnanswered(
+  private Scored scoreWithoutServerSpan(
       Request request, OperationStats operation, Step call, boolean hasFailed, long now) {
     TracedService caller = request.service();
-    TracedService known = call.mayBeAnswered() ? caller.serviceAt(call.targetName(), now) : null;
+    TracedService known = call.mayHaveServerSpan() ? caller.serviceAt(call.targetName(), now) : null;
     if (known != null) {
-      voteOnFailure(request, call, graph.edge(caller, known, now), null, call.outcome.isFailure());
+      recordOutcome(request, call, graph.edge(caller, known, now), null, call.outcome.isFailure());
       return new Scored(call, known, null, false);
     }
     CallTarget.Type type = call.target == null ? CallTarget.Type.SERVER : call.target.type();
-    Dependency callee = graph.dependency(caller.mesh(), call.targetName(), type, now);
+    UntracedDependency callee = graph.dependency(caller.mesh(), call.targetName(), type, now);
     Edge edge = graph.edge(caller, callee, now);
-    if (call.mayBeAnswered() && caller.isAnsweredAt(call.targetName())) { // a proxy
-      voteOnFailure(request, call, edge, null, call.outcome.isFailure());
+    if (call.mayHaveServerSpan() && caller.hasServerAt(call.targetName())) { // a proxy
+      recordOutcome(request, call, edge, null, call.outcome.isFailure());
       return new Scored(call, callee, null, false);
     }
     CallStats stats =
@@ -108,22 +108,22 @@ final class CallScorer {
     // Applications expect some errors of a database, such as a duplicate key.
     boolean isHandled =
         type == CallTarget.Type.DATABASE && !hasFailed && !call.outcome.isUnanswered();
-    voteOnFailure(request, call, edge, stats.failures, call.outcome.isFailure() && !isHandled);
+    recordOutcome(request, call, edge, stats.failures, call.outcome.isFailure() && !isHandled);
     // A job's heavy queries are no fault of the database.
     boolean isSlow =
         (isHandled || !call.outcome.isFailure())
             && operation != null
-            && !operation.waits
-            && voteOnTime(request, call, stats, call.duration(), request.process, now);
+            && !operation.isLongPoll
+            && recordDuration(request, call, stats, call.duration(), request.process, now);
     return new Scored(call, callee, stats, isSlow);
   }
 
   /** Records whether a call failed. {@code narrow} may be null. */
-  private void voteOnFailure(Request request, Step call, Edge edge, Signal narrow, boolean isBad) {
+  private void recordOutcome(Request request, Step call, Edge edge, Signal narrow, boolean isBad) {
     Signal own = narrow == null ? edge.failures : narrow;
-    voter.vote(
+    recorder.record(
         request,
-        request.vote(isBad, call.start, call.end, narrow == null ? 0 : narrow.test.usualShare()),
+        request.observation(isBad, call.start, call.end, narrow == null ? 0 : narrow.detector.usualShare()),
         own,
         narrow == null ? null : edge.failures,
         () -> failed(request, call, edge, own));
@@ -132,19 +132,19 @@ final class CallScorer {
   private static BadRequest failed(Request request, Step call, Edge edge, Signal narrowest) {
     // A client that times out cancels its call, and only the enclosing request has the reason.
     boolean isCancelled = call.error.startsWith("CancellationException") && request.span.failed();
-    String error = isCancelled ? Errors.of(request.span) : call.error;
-    Outcome outcome = isCancelled && Outcomes.isTimeout(error) ? Outcome.TIMEOUT : call.outcome;
+    String error = isCancelled ? SpanErrors.of(request.span) : call.error;
+    Outcome outcome = isCancelled && SpanOutcomes.isTimeout(error) ? Outcome.TIMEOUT : call.outcome;
     return new BadRequest(
         request.ref(call), call.end, call.name, 0, 0, outcome, error, edge.callee, narrowest);
   }
 
-  private boolean voteOnTime(
+  private boolean recordDuration(
       Request request, Step call, CallStats stats, long value, ServiceProcess other, long now) {
     long startedAt = request.arrivedAt - request.span.durationNanos();
     boolean isWarm = request.process.isWarm(startedAt) && other.isWarm(startedAt);
-    return voter.time(
+    return recorder.time(
         request,
-        new Voter.Timing(value, call.start, call.end, margin, isWarm),
+        new SignalRecorder.Timing(value, call.start, call.end, margin, isWarm),
         stats.time,
         stats.slow,
         stats.edge.slow,
@@ -169,8 +169,8 @@ final class CallScorer {
    *
    * @return that database
    */
-  Optional<Component> scoreMissingConnection(Request request, String error, long now) {
-    String text = Errors.types(request.span) + " " + error;
+  Optional<GraphComponent> scoreMissingConnection(Request request, String error, long now) {
+    String text = SpanErrors.types(request.span) + " " + error;
     boolean isRedis = NO_REDIS_CONNECTION.matcher(text).find();
     if (!isRedis && !NO_SQL_CONNECTION.matcher(text).find()) {
       return Optional.empty();
@@ -179,7 +179,7 @@ final class CallScorer {
         request.service().outgoing().stream()
             .filter(
                 each ->
-                    each.callee instanceof Dependency callee
+                    each.callee instanceof UntracedDependency callee
                         && callee.type() == CallTarget.Type.DATABASE)
             .filter(
                 each -> (isRedis ? REDIS : NOT_SQL).matcher(each.callee.name()).find() == isRedis)
@@ -189,9 +189,9 @@ final class CallScorer {
     }
     Edge edge = graph.edge(request.service(), candidates.get(0).callee, now);
     Span span = request.span;
-    voter.vote(
+    recorder.record(
         request,
-        request.vote(true, span.startEpochNanos(), span.endEpochNanos(), 0),
+        request.observation(true, span.startEpochNanos(), span.endEpochNanos(), 0),
         edge.failures,
         null,
         () ->

@@ -8,7 +8,7 @@ import io.meshspan.store.model.Span;
 import java.util.regex.Pattern;
 
 /** Recognises requests that take long by design: long polls, streams and WebSockets. */
-final class Waiting {
+final class LongPolls {
   private static final Pattern NAME =
       Pattern.compile(
           "(?:^|[^A-Za-z]|[a-z](?=[A-Z]))"
@@ -23,13 +23,13 @@ final class Waiting {
   private static final long MIN_TIMEOUT = 15 * SECOND;
   private static final long JITTER = 150 * MILLI;
 
-  private Waiting() {}
+  private LongPolls() {}
 
   /** Returns true if a long, successful request looks like a long poll or a stream. */
-  static boolean isShownBy(Span span, long ownTime) {
+  static boolean matches(Span span, long ownTime) {
     return (ownTime > MIN_TIMEOUT - JITTER && (ownTime + JITTER) % ROUND < 2 * JITTER)
         || NAME.matcher(span.name()).find()
-        || Outcomes.httpStatus(span) == SWITCHING_PROTOCOLS
+        || SpanOutcomes.httpStatus(span) == SWITCHING_PROTOCOLS
         || Attributes.text(span, "http.response.header.content-type").contains("event-stream");
   }
 }

@@ -6,11 +6,11 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.requests.graph.BadRequest;
 import io.meshspan.diagnosis.requests.graph.CallStats;
-import io.meshspan.diagnosis.requests.graph.Dependency;
+import io.meshspan.diagnosis.requests.graph.UntracedDependency;
 import io.meshspan.diagnosis.requests.graph.Edge;
 import io.meshspan.diagnosis.requests.graph.Measure;
 import io.meshspan.diagnosis.requests.graph.Outcome;
-import io.meshspan.diagnosis.requests.graph.ServiceGraph;
+import io.meshspan.diagnosis.requests.graph.RequestGraph;
 import io.meshspan.diagnosis.requests.graph.ServiceProcess;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.store.model.Span;
@@ -40,23 +40,23 @@ final class QueueWaits {
   private static final int MAX_QUEUES = 4_000;
   private static final String LABEL = "wait";
 
-  private final ServiceGraph graph;
-  private final Voter voter;
-  private final Map<Dependency, Sampler> samplers = new HashMap<>();
+  private final RequestGraph graph;
+  private final SignalRecorder recorder;
+  private final Map<UntracedDependency, Sampler> samplers = new HashMap<>();
   private final Deque<Request> early = new ArrayDeque<>();
   private Message[] messages; // allocated with the first message
 
   /** A sampled message, which represents {@code weight} messages. */
-  private record Message(long id, long sentAt, Dependency queue, int weight) {}
+  private record Message(long id, long sentAt, UntracedDependency queue, int weight) {}
 
   private static final class Sampler {
     long sampledAt = NEVER;
     int messages;
   }
 
-  QueueWaits(ServiceGraph graph, Voter voter) {
+  QueueWaits(RequestGraph graph, SignalRecorder recorder) {
     this.graph = graph;
-    this.voter = voter;
+    this.recorder = recorder;
   }
 
   /** Whether a consumer's span is the wait for messages, and not their processing. */
@@ -70,7 +70,7 @@ final class QueueWaits {
   }
 
   void onSent(Step send, ServiceProcess producer, long now) {
-    Dependency queue =
+    UntracedDependency queue =
         graph.dependency(producer.service.mesh(), send.targetName(), CallTarget.Type.QUEUE, now);
     if (samplers.size() >= MAX_QUEUES) {
       samplers.clear();
@@ -119,10 +119,10 @@ final class QueueWaits {
     Edge edge = graph.edge(request.service(), message.queue(), now);
     CallStats stats = graph.call(edge, LABEL, LABEL, Measure.QUEUE_WAIT, now);
     var unused =
-        voter.time(
+        recorder.time(
             new Request(
                 span, request.process, request.weight * message.weight(), request.arrivedAt),
-            new Voter.Timing(
+            new SignalRecorder.Timing(
                 wait, receivedAt, receivedAt, MARGIN, request.process.isWarm(request.arrivedAt)),
             stats.time,
             stats.slow,

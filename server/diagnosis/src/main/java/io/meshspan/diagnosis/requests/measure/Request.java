@@ -2,7 +2,7 @@ package io.meshspan.diagnosis.requests.measure;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
-import io.meshspan.diagnosis.changepoint.Vote;
+import io.meshspan.diagnosis.changepoint.Observation;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.requests.graph.ServiceProcess;
 import io.meshspan.diagnosis.requests.graph.TracedService;
@@ -47,14 +47,14 @@ final class Request {
     return span.kind() != SpanKind.SERVER && span.kind() != SpanKind.CONSUMER;
   }
 
-  Vote vote(boolean isBad, long start, long end, double expected) {
+  Observation observation(boolean isBad, long start, long end, double expected) {
     long ownEnd = Times.bounded(span.endEpochNanos());
-    long shift = Math.abs(arrivedAt - ownEnd) > MAX_AGE ? arrivedAt - ownEnd : 0;
-    return new Vote(
+    long offset = Math.abs(arrivedAt - ownEnd) > MAX_AGE ? arrivedAt - ownEnd : 0;
+    return new Observation(
         isBad,
         false,
-        start + shift,
-        Math.min(Times.bounded(end) + shift, arrivedAt),
+        start + offset,
+        Math.min(Times.bounded(end) + offset, arrivedAt),
         weight,
         (float) expected);
   }

@@ -5,12 +5,12 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.diagnosis.contact.Child;
+import io.meshspan.diagnosis.contact.ChildSpan;
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.requests.graph.ServiceGraph;
+import io.meshspan.diagnosis.requests.graph.RequestGraph;
 import io.meshspan.diagnosis.requests.graph.ServiceProcess;
 import io.meshspan.diagnosis.requests.graph.Signals;
-import io.meshspan.diagnosis.requests.graph.TraceSample;
+import io.meshspan.diagnosis.requests.graph.TraceSampler;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ public final class RequestAssembler {
   private static final int MAX_WAITING = 30_000;
   private static final int MAX_DEPTH = 100;
 
-  private final ServiceGraph graph;
+  private final RequestGraph graph;
   private final RequestScorer scorer;
   private final QueueWaits queues;
   private final Runnable onSkipped;
@@ -47,17 +47,17 @@ public final class RequestAssembler {
    * @param onSkipped runs for each request that is dropped because too many are waiting
    */
   public RequestAssembler(
-      ServiceGraph graph, Signals signals, long minSlowdown, Runnable onSkipped) {
+      RequestGraph graph, Signals signals, long minSlowdown, Runnable onSkipped) {
     this.graph = graph;
     this.onSkipped = onSkipped;
-    Voter voter = new Voter(signals);
-    this.scorer = new RequestScorer(graph, voter, minSlowdown);
-    this.queues = new QueueWaits(graph, voter);
+    SignalRecorder recorder = new SignalRecorder(signals);
+    this.scorer = new RequestScorer(graph, recorder, minSlowdown);
+    this.queues = new QueueWaits(graph, recorder);
   }
 
   public void addUntyped(Span span, Node node, long now) {
     ServiceProcess process = graph.process(node, span, now);
-    TraceSample sample = process.service.sample();
+    TraceSampler sample = process.service.sample();
     if (!sample.add(span.traceId())) {
       return;
     }
@@ -70,7 +70,7 @@ public final class RequestAssembler {
       Step step = addStep(span, isCall, now);
       if (kind == SpanKind.PRODUCER) {
         queues.onSent(step, process, now);
-      } else if (step.mayBeAnswered()) {
+      } else if (step.mayHaveServerSpan()) {
         unanswered.put(span.spanId().bits(), step, now);
       }
     }
@@ -109,11 +109,11 @@ public final class RequestAssembler {
   }
 
   /** Attaches a server span to its client span. */
-  public void addAnswer(Child answer) {
-    Step call = unanswered.remove(answer.parent());
-    ServiceProcess process = call == null ? null : graph.knownProcess(answer.node());
+  public void addServerSpan(ChildSpan serverSpan) {
+    Step call = unanswered.remove(serverSpan.parent());
+    ServiceProcess process = call == null ? null : graph.knownProcess(serverSpan.node());
     if (process != null) {
-      call.answer = new Step.Answer(process, answer.name(), answer.duration());
+      call.serverSpan = new Step.ServerSpan(process, serverSpan.name(), serverSpan.duration());
     }
   }
 
@@ -130,7 +130,7 @@ public final class RequestAssembler {
       if (request.calls == null && now - request.arrivedAt >= REORDERING) {
         collect(request);
       }
-      if (request.calls == null || (now - request.arrivedAt < EXPORT && awaitsAnswer(request))) {
+      if (request.calls == null || (now - request.arrivedAt < EXPORT && awaitsServerSpan(request))) {
         waiting.add(request);
       } else if (request.span.kind() != SpanKind.CONSUMER) {
         scorer.score(request, now);
@@ -162,7 +162,7 @@ public final class RequestAssembler {
     for (Step step = byParent.remove(parent); step != null; step = step.sibling) {
       int before = request.calls.size();
       // Below an RPC's span may be that of its HTTP client; below a database's, its transport.
-      boolean isLeaf = step.isCall && (step.answer != null || !step.mayBeAnswered());
+      boolean isLeaf = step.isCall && (step.serverSpan != null || !step.mayHaveServerSpan());
       if (!isLeaf && depth < MAX_DEPTH) {
         collect(request, step.id.bits(), depth + 1);
       }
@@ -175,10 +175,10 @@ public final class RequestAssembler {
     }
   }
 
-  private static boolean awaitsAnswer(Request request) {
+  private static boolean awaitsServerSpan(Request request) {
     for (Step call : request.calls) {
-      if (call.mayBeAnswered()
-          && call.answer == null
+      if (call.mayHaveServerSpan()
+          && call.serverSpan == null
           && !(call.outcome.isUnanswered() && call.target != null)) {
         return true;
       }

@@ -2,14 +2,14 @@ package io.meshspan.diagnosis.requests.measure;
 
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.diagnosis.changepoint.Baseline;
-import io.meshspan.diagnosis.changepoint.Vote;
+import io.meshspan.diagnosis.changepoint.DurationBaseline;
+import io.meshspan.diagnosis.changepoint.Observation;
 import io.meshspan.diagnosis.requests.graph.BadRequest;
 import io.meshspan.diagnosis.requests.graph.CallPatterns;
-import io.meshspan.diagnosis.requests.graph.Component;
+import io.meshspan.diagnosis.requests.graph.GraphComponent;
 import io.meshspan.diagnosis.requests.graph.OperationStats;
 import io.meshspan.diagnosis.requests.graph.Outcome;
-import io.meshspan.diagnosis.requests.graph.ServiceGraph;
+import io.meshspan.diagnosis.requests.graph.RequestGraph;
 import io.meshspan.diagnosis.requests.graph.Signal;
 import io.meshspan.diagnosis.requests.graph.TracedService;
 import io.meshspan.store.model.Span;
@@ -26,15 +26,15 @@ import java.util.function.Supplier;
  * failed.
  */
 final class RequestScorer {
-  private final ServiceGraph graph;
-  private final Voter voter;
+  private final RequestGraph graph;
+  private final SignalRecorder recorder;
   private final CallScorer calls;
   private final long minSlowdown;
 
-  RequestScorer(ServiceGraph graph, Voter voter, long minSlowdown) {
+  RequestScorer(RequestGraph graph, SignalRecorder recorder, long minSlowdown) {
     this.graph = graph;
-    this.voter = voter;
-    this.calls = new CallScorer(graph, voter, minSlowdown);
+    this.recorder = recorder;
+    this.calls = new CallScorer(graph, recorder, minSlowdown);
     this.minSlowdown = minSlowdown;
   }
 
@@ -45,20 +45,20 @@ final class RequestScorer {
     }
     OperationStats operation = graph.operation(request.service(), request.span.name(), now);
     operation.enteredAt = request.span.parent().isEmpty() ? now : operation.enteredAt;
-    Outcome outcome = Outcomes.ofRequest(request.span);
+    Outcome outcome = SpanOutcomes.ofRequest(request.span);
     long ownTime = request.ownTime();
     if (outcome == Outcome.SUCCESS
-        && !operation.waits
+        && !operation.isLongPoll
         && ownTime > SECOND
-        && Waiting.isShownBy(request.span, ownTime)) {
-      operation.waits = true;
+        && LongPolls.matches(request.span, ownTime)) {
+      operation.isLongPoll = true;
     }
     List<CallScorer.Scored> scored = calls.score(request, operation, outcome.isFailure(), now);
     if (outcome.isFailure()) {
       scoreFailure(request, operation, scored, now);
     } else {
-      voteOnFailure(request, operation, false, null);
-      if (outcome == Outcome.SUCCESS && !request.isIncomplete && !operation.waits) {
+      recordOutcome(request, operation, false, null);
+      if (outcome == Outcome.SUCCESS && !request.isIncomplete && !operation.isLongPoll) {
         scoreTimes(request, operation, ownTime, scored, now);
         scorePattern(request, operation, scored);
       }
@@ -69,10 +69,10 @@ final class RequestScorer {
   private void scoreFailure(
       Request request, OperationStats operation, List<CallScorer.Scored> scored, long now) {
     Span span = request.span;
-    String error = request.innerError.isEmpty() ? Errors.of(span) : request.innerError;
+    String error = request.innerError.isEmpty() ? SpanErrors.of(span) : request.innerError;
     Optional<CallScorer.Scored> failed =
         scored.stream().filter(each -> each.call().outcome.isFailure()).reduce((a, b) -> b);
-    Component blamed = request.service();
+    GraphComponent blamed = request.service();
     Outcome outcome = Outcome.SERVER_ERROR;
     if (failed.isPresent()) {
       Step call = failed.get().call();
@@ -96,23 +96,23 @@ final class RequestScorer {
             blamed,
             operation.failures);
     if (!request.isIncomplete) {
-      voteOnFailure(request, operation, blamed.equals(request.service()), () -> example);
+      recordOutcome(request, operation, blamed.equals(request.service()), () -> example);
     }
-    Vote harm = request.vote(true, span.startEpochNanos(), span.endEpochNanos(), 0);
-    voter.vote(request, harm, operation.harm, null, () -> example);
+    Observation degradation = request.observation(true, span.startEpochNanos(), span.endEpochNanos(), 0);
+    recorder.record(request, degradation, operation.degradation, null, () -> example);
   }
 
-  private void voteOnFailure(
+  private void recordOutcome(
       Request request, OperationStats operation, boolean isBad, Supplier<BadRequest> example) {
     Span span = request.span;
-    Vote vote =
-        request.vote(
+    Observation observation =
+        request.observation(
             isBad,
             span.startEpochNanos(),
             span.endEpochNanos(),
-            operation.failures.test.usualShare());
-    voter.vote(request, vote, operation.failures, request.service().failures, example);
-    voter.vote(request, vote, request.process.failures, null, example);
+            operation.failures.detector.usualShare());
+    recorder.record(request, observation, operation.failures, request.service().failures, example);
+    recorder.record(request, observation, request.process.failures, null, example);
   }
 
   private void scoreTimes(
@@ -124,7 +124,7 @@ final class RequestScorer {
     TracedService service = request.service();
     long total = request.span.durationNanos();
     boolean isSlowItself =
-        voter.time(
+        recorder.time(
             request,
             timing(request, ownTime),
             operation.ownTime,
@@ -134,9 +134,9 @@ final class RequestScorer {
             now);
     if (!scored.isEmpty()) {
       Span span = request.span;
-      voter.vote(
+      recorder.record(
           request,
-          request.vote(
+          request.observation(
               operation.totalTime.isSlow(total, minSlowdown)
                   && isSlowInSeveralPlaces(isSlowItself, scored),
               span.startEpochNanos(),
@@ -144,18 +144,18 @@ final class RequestScorer {
               0),
           service.stalls,
           null,
-          () -> slow(request, operation.harm, total, operation.totalTime, service));
+          () -> slow(request, operation.degradation, total, operation.totalTime, service));
     }
-    voter.time(
+    recorder.time(
         request,
         timing(request, total),
         operation.totalTime,
-        operation.harm,
+        operation.degradation,
         null,
         () ->
             slow(
                 request,
-                operation.harm,
+                operation.degradation,
                 total,
                 operation.totalTime,
                 longest(service, ownTime, scored)),
@@ -164,7 +164,7 @@ final class RequestScorer {
 
   private static boolean isSlowInSeveralPlaces(
       boolean isSlowItself, List<CallScorer.Scored> scored) {
-    Component first = null;
+    GraphComponent first = null;
     for (CallScorer.Scored each : scored) {
       if (each.isSlow()) {
         if (isSlowItself || (first != null && !first.equals(each.callee()))) {
@@ -176,9 +176,9 @@ final class RequestScorer {
     return false;
   }
 
-  private Voter.Timing timing(Request request, long value) {
+  private SignalRecorder.Timing timing(Request request, long value) {
     Span span = request.span;
-    return new Voter.Timing(
+    return new SignalRecorder.Timing(
         value,
         span.startEpochNanos(),
         span.endEpochNanos(),
@@ -187,7 +187,7 @@ final class RequestScorer {
   }
 
   private static BadRequest slow(
-      Request request, Signal signal, long value, Baseline baseline, Component blamed) {
+      Request request, Signal signal, long value, DurationBaseline baseline, GraphComponent blamed) {
     return new BadRequest(
         request.ref(),
         request.span.endEpochNanos(),
@@ -204,9 +204,9 @@ final class RequestScorer {
    * Returns where the request spent most time. A slow request takes twice its normal time, so that
    * part has grown.
    */
-  private static Component longest(
+  private static GraphComponent longest(
       TracedService service, long ownTime, List<CallScorer.Scored> scored) {
-    Map<Component, Long> times = new LinkedHashMap<>(Map.of(service, ownTime));
+    Map<GraphComponent, Long> times = new LinkedHashMap<>(Map.of(service, ownTime));
     scored.forEach(each -> times.merge(each.callee(), each.call().duration(), Long::sum));
     return Collections.max(times.entrySet(), Map.Entry.comparingByValue()).getKey();
   }
@@ -231,10 +231,10 @@ final class RequestScorer {
     for (CallPatterns.Entry each : patterns.entries()) {
       Signal signal = each.signal();
       if (signal != null) {
-        Vote vote = request.vote(each.equals(own), span.startEpochNanos(), span.endEpochNanos(), 0);
-        voter.vote(
+        Observation observation = request.observation(each.equals(own), span.startEpochNanos(), span.endEpochNanos(), 0);
+        recorder.record(
             request,
-            vote,
+            observation,
             signal,
             null,
             () ->

@@ -4,8 +4,8 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.diagnosis.changepoint.Baseline;
-import io.meshspan.diagnosis.changepoint.Vote;
+import io.meshspan.diagnosis.changepoint.DurationBaseline;
+import io.meshspan.diagnosis.changepoint.Observation;
 import io.meshspan.diagnosis.requests.graph.BadRequest;
 import io.meshspan.diagnosis.requests.graph.Signal;
 import io.meshspan.diagnosis.requests.graph.Signals;
@@ -14,14 +14,14 @@ import java.util.function.Supplier;
 /**
  * Turns durations and failures into observations, and decides which durations enter the baseline.
  */
-final class Voter {
+final class SignalRecorder {
   /** For this long, all durations of a new operation or call enter its baseline. */
   private static final long LEARNING = 45 * SECOND;
 
   /**
    * For this long after a change has become the new normal, a slow operation resets its baseline.
    */
-  private static final long ADOPTING = 10 * MINUTE;
+  private static final long RELEARNING = 10 * MINUTE;
 
   private final Signals signals;
 
@@ -33,7 +33,7 @@ final class Voter {
    */
   record Timing(long value, long start, long end, long margin, boolean isWarm) {}
 
-  Voter(Signals signals) {
+  SignalRecorder(Signals signals) {
     this.signals = signals;
   }
 
@@ -46,41 +46,41 @@ final class Voter {
   boolean time(
       Request request,
       Timing timing,
-      Baseline baseline,
+      DurationBaseline baseline,
       Signal narrow,
       Signal pooled,
       Supplier<BadRequest> example,
       long now) {
     boolean isSlow = baseline.isSlow(timing.value(), timing.margin());
-    long adoptedAt = Math.max(narrow.adoptedAt(), pooled == null ? NEVER : pooled.adoptedAt());
-    if (isSlow && now - adoptedAt < ADOPTING && baseline.createdAt() < adoptedAt) {
+    long newNormalAt = Math.max(narrow.newNormalAt(), pooled == null ? NEVER : pooled.newNormalAt());
+    if (isSlow && now - newNormalAt < RELEARNING && baseline.createdAt() < newNormalAt) {
       baseline.reset();
-      narrow.test.assumePast(0, 0);
+      narrow.detector.resetHistory(0, 0);
       isSlow = false;
     }
-    Vote vote = request.vote(isSlow, timing.start(), timing.end(), narrow.test.usualShare());
+    Observation observation = request.observation(isSlow, timing.start(), timing.end(), narrow.detector.usualShare());
     if (!baseline.isKnown() || now - baseline.createdAt() < LEARNING) {
       baseline.learn(timing.value(), now);
-      narrow.test.addToPast(vote);
+      narrow.detector.addToHistory(observation);
       if (pooled != null) {
-        pooled.test.addToPast(vote);
+        pooled.detector.addToHistory(observation);
       }
       return false;
     }
     if (!isSlow || timing.isWarm()) {
-      vote(
+      record(
           request,
-          baseline.isExtreme(timing.value(), timing.margin()) ? vote.asExtreme() : vote,
+          baseline.isExtreme(timing.value(), timing.margin()) ? observation.asExtreme() : observation,
           narrow,
           pooled,
           example);
       if (!isSlow
-          || !(narrow.test.isSuspicious() || (pooled != null && pooled.test.isSuspicious()))) {
+          || !(narrow.detector.isSuspicious() || (pooled != null && pooled.detector.isSuspicious()))) {
         baseline.learn(timing.value(), now);
       }
     }
     if (isSlow && !timing.isWarm()) {
-      request.process.onSlowWhileCold(vote.start());
+      request.process.onSlowWhileCold(observation.start());
     }
     return isSlow && timing.isWarm();
   }
@@ -89,11 +89,11 @@ final class Voter {
    * Adds an observation to the signal of an operation or call, and to {@code pooled} unless that is
    * null.
    */
-  void vote(
-      Request request, Vote vote, Signal narrow, Signal pooled, Supplier<BadRequest> example) {
-    signals.vote(narrow, vote, request.span, request.process, example);
+  void record(
+      Request request, Observation observation, Signal narrow, Signal pooled, Supplier<BadRequest> example) {
+    signals.record(narrow, observation, request.span, request.process, example);
     if (pooled != null) {
-      signals.vote(pooled, vote, request.span, request.process, example);
+      signals.record(pooled, observation, request.span, request.process, example);
     }
   }
 }

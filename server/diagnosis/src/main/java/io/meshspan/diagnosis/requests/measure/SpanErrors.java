@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Reads the error of a failed span, such as {@code PSQLException: column "x" does not exist}. */
-final class Errors {
+final class SpanErrors {
   private static final String EVENT = "exception";
   private static final String TYPE = "exception.type";
   private static final String MESSAGE = "exception.message";
@@ -24,18 +24,18 @@ final class Errors {
 
   private static final Pattern PACKAGE = Pattern.compile("^(?:[a-z]\\w*+\\.)++(?=[A-Z])");
 
-  private Errors() {}
+  private SpanErrors() {}
 
   /** Returns the root cause of the span's last exception, else its status; "" if it has neither. */
   static String of(Span span) {
-    String error = exception(span).map(Errors::rootCause).orElse("");
+    String error = exception(span).map(SpanErrors::rootCause).orElse("");
     if (error.isEmpty()) {
       error = span.status().message();
     }
     if (error.isEmpty()) {
       error = Attributes.text(span, "error.type");
     }
-    int status = Outcomes.httpStatus(span);
+    int status = SpanOutcomes.httpStatus(span);
     return status >= 400 && (error.isEmpty() || error.equals(String.valueOf(status)))
         ? "HTTP " + status
         : firstLine(error);
@@ -43,7 +43,7 @@ final class Errors {
 
   /** Returns the types of the last exception and its causes, separated by spaces. */
   static String types(Span span) {
-    return exception(span).map(Errors::types).orElseGet(() -> Attributes.text(span, "error.type"));
+    return exception(span).map(SpanErrors::types).orElseGet(() -> Attributes.text(span, "error.type"));
   }
 
   private static String types(Event exception) {

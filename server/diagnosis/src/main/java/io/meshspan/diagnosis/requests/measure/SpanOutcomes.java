@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Classifies how a span ended, under current and older semantic conventions. */
-final class Outcomes {
+final class SpanOutcomes {
   /** Micrometer's key is the last. */
   private static final List<String> HTTP_STATUS =
       List.of("http.response.status_code", "http.status_code", "status");
@@ -36,7 +36,7 @@ final class Outcomes {
               + "|connection (is |has been |was )?(closed|lost)|not connected|cancellationexception",
           Pattern.CASE_INSENSITIVE);
 
-  private Outcomes() {}
+  private SpanOutcomes() {}
 
   /** Classifies a server or consumer span. */
   static Outcome ofRequest(Span span) {

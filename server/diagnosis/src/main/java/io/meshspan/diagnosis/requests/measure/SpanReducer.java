@@ -1,6 +1,6 @@
 package io.meshspan.diagnosis.requests.measure;
 
-import io.meshspan.diagnosis.requests.graph.Contrast;
+import io.meshspan.diagnosis.requests.graph.FeatureComparison;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Event;
 import io.meshspan.store.model.Span;
@@ -33,15 +33,15 @@ public final class SpanReducer {
   }
 
   private static boolean isRead(Span span, Attribute attribute) {
-    return Outcomes.KEYS.contains(attribute.key())
+    return SpanOutcomes.KEYS.contains(attribute.key())
         || switch (span.kind()) {
-          case SERVER, CONSUMER -> Contrast.mayTell(attribute) || CallTarget.reads(attribute.key());
+          case SERVER, CONSUMER -> FeatureComparison.isComparable(attribute) || CallTarget.reads(attribute.key());
           case CLIENT, PRODUCER -> CallTarget.reads(attribute.key());
           default -> false;
         };
   }
 
   public Stream<Event> events(Span span) {
-    return Errors.reduced(span).stream();
+    return SpanErrors.reduced(span).stream();
   }
 }

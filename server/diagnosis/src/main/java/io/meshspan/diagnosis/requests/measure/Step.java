@@ -26,9 +26,9 @@ final class Step {
   Step sibling;
 
   /** The server span of a call; null unless it has arrived. */
-  Answer answer;
+  ServerSpan serverSpan;
 
-  record Answer(ServiceProcess process, String operation, long duration) {}
+  record ServerSpan(ServiceProcess process, String operation, long duration) {}
 
   Step(Span span, boolean isCall) {
     this.id = span.spanId();
@@ -37,12 +37,12 @@ final class Step {
     this.end = start + span.durationNanos();
     this.isCall = isCall;
     this.target = isCall ? CallTarget.of(span).orElse(null) : null;
-    this.error = span.failed() ? Errors.of(span) : "";
+    this.error = span.failed() ? SpanErrors.of(span) : "";
     this.outcome =
         !span.failed()
             ? Outcome.SUCCESS
             : isCall
-                ? Outcomes.ofFailedCall(span, Errors.types(span) + " " + error)
+                ? SpanOutcomes.ofFailedCall(span, SpanErrors.types(span) + " " + error)
                 : Outcome.SERVER_ERROR;
   }
 
@@ -55,7 +55,7 @@ final class Step {
   }
 
   /** Returns true for a call whose target may be a traced service. */
-  boolean mayBeAnswered() {
+  boolean mayHaveServerSpan() {
     return isCall && (target == null || target.type() == CallTarget.Type.SERVER);
   }
 
@@ -64,7 +64,7 @@ final class Step {
    * does not count.
    */
   boolean isUnanswered() {
-    return outcome.isUnanswered() && (answer == null || answer.duration() >= duration());
+    return outcome.isUnanswered() && (serverSpan == null || serverSpan.duration() >= duration());
   }
 
   /** Returns the name of the target, or the span's name if it has none. */
