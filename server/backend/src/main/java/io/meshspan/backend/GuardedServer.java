@@ -29,13 +29,11 @@ final class GuardedServer {
   /** For queries, which have small requests or none. */
   private static final int MAX_QUERY_BYTES = 64 << 10;
 
-  private static final Duration SHUTDOWN_QUIET_PERIOD = Duration.ofMillis(50);
-  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(3);
-
   private GuardedServer() {}
 
   static Server build(Access access, Guard guard, ServerSpec spec, BlockingTaskExecutor threads) {
     InetSocketAddress address = new InetSocketAddress(access.address(), spec.port());
+    PendingRequestsShutdown shutdown = new PendingRequestsShutdown();
     ServerBuilder builder =
         Server.builder()
             .port(
@@ -50,7 +48,7 @@ final class GuardedServer {
             .blockingTaskExecutor(threads, false)
             .bossGroupFactory(AcceptorEventLoops::new)
             .disableServerHeader()
-            .gracefulShutdownTimeout(SHUTDOWN_QUIET_PERIOD, SHUTDOWN_TIMEOUT)
+            .gracefulShutdown(shutdown)
             .errorHandler(new PlainErrors());
     access
         .certificate()
@@ -63,7 +61,9 @@ final class GuardedServer {
           context.setAdditionalResponseHeader(HttpHeaderNames.X_CONTENT_TYPE_OPTIONS, "nosniff");
           return guard.serve(delegate, context, request);
         });
-    return builder.build();
+    Server server = builder.build();
+    shutdown.watch(server);
+    return server;
   }
 
   /**

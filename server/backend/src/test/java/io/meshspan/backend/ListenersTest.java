@@ -12,7 +12,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 final class ListenersTest {
@@ -51,6 +54,32 @@ final class ListenersTest {
       HttpClient offersHttp2 = HttpClient.newHttpClient();
       assertThat(offersHttp2.send(request(server), BodyHandlers.discarding()).version())
           .isEqualTo(HttpClient.Version.HTTP_1_1);
+    }
+  }
+
+  @Test
+  void closingWaitsForAPendingRequest() throws Exception {
+    CompletableFuture<Void> arrived = new CompletableFuture<>();
+    CompletableFuture<HttpResponse> response = new CompletableFuture<>();
+    HttpService pending =
+        (context, request) -> {
+          arrived.complete(null);
+          return HttpResponse.of(response);
+        };
+    try (Listeners listeners = new Listeners(Access.onLoopback(), false)) {
+      Server server =
+          listeners.open(ServerSpec.forSpans(0, "spans", at -> at.service("/", pending)));
+      var received =
+          HttpClient.newHttpClient().sendAsync(request(server), BodyHandlers.discarding());
+      arrived.get(20, TimeUnit.SECONDS);
+      assertThat(server.config().gracefulShutdown().timeout()).isPositive();
+
+      CompletableFuture<?> closed = server.closeAsync();
+      response.complete(HttpResponse.of(200));
+
+      assertThat(received.get().statusCode()).isEqualTo(200);
+      closed.join();
+      Awaitility.await().until(() -> server.config().gracefulShutdown().timeout().isZero());
     }
   }
 
