@@ -81,8 +81,8 @@ final class AccessFilesTest {
   @ParameterizedTest
   @ValueSource(strings = {"RSA", "EC"})
   void aKeyOfAnotherCertificateIsRejected(String kind) throws Exception {
-    Certificates one = Certificates.make(folder, "one", kind);
-    Certificates other = Certificates.make(folder, "other", "EC");
+    Certificates one = Certificates.make(folder, "first", kind);
+    Certificates other = Certificates.make(folder, "second", "EC");
     assertThatCode(one::files).doesNotThrowAnyException();
     assertThatThrownBy(() -> CertificateFiles.read(one.certificate(), other.key()))
         .isInstanceOf(AccessException.class)
@@ -96,7 +96,7 @@ final class AccessFilesTest {
 
   @Test
   void invalidCertificateAndKeyFilesAreRejected() throws Exception {
-    Certificates made = Certificates.make(folder, "made", "EC");
+    Certificates made = Certificates.make(folder, "first", "EC");
     Path text = file("rw-------", "hello");
     assertThatThrownBy(() -> CertificateFiles.read(text, made.key()))
         .isInstanceOf(AccessException.class)
@@ -111,7 +111,7 @@ final class AccessFilesTest {
   @Test
   void aKeyFileThatEverybodyCanReadIsRejected() throws Exception {
     FilePermissions.assumeSupported(folder);
-    Certificates made = Certificates.make(folder, "made", "EC");
+    Certificates made = Certificates.make(folder, "first", "EC");
     FilePermissions.set(made.key(), "rw-r--r--");
     assertThatThrownBy(made::files).hasMessageContaining("run chmod o-r on it");
   }

@@ -10,16 +10,22 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.KeyStore;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** A self-signed certificate for localhost and its key, both in PEM, made with keytool. */
 record Certificates(Path certificate, Path key) {
   private static final char[] PASSWORD = "only for a test".toCharArray();
 
-  /**
-   * @param kind of the key: RSA or EC
-   */
-  static Certificates make(Path folder, String name, String kind) throws Exception {
+  /** By name and kind, since keytool takes a second for each. */
+  private static final Map<List<String>, KeyStore> GENERATED = new HashMap<>();
+
+  private static synchronized KeyStore keyStore(Path folder, String name, String kind)
+      throws Exception {
+    if (GENERATED.containsKey(List.of(name, kind))) {
+      return GENERATED.get(List.of(name, kind));
+    }
     Path store = folder.resolve(name + ".p12");
     String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
     Process process =
@@ -55,6 +61,13 @@ record Certificates(Path certificate, Path key) {
     try (InputStream in = Files.newInputStream(store)) {
       keys.load(in, PASSWORD);
     }
+    GENERATED.put(List.of(name, kind), keys);
+    return keys;
+  }
+
+  /** Writes the files for a key of this kind, RSA or EC. The same name gives the same key. */
+  static Certificates make(Path folder, String name, String kind) throws Exception {
+    KeyStore keys = keyStore(folder, name, kind);
     Certificates made =
         new Certificates(folder.resolve(name + ".crt"), folder.resolve(name + ".key"));
     write(made.certificate(), "CERTIFICATE", keys.getCertificate("own").getEncoded());

@@ -55,7 +55,7 @@ final class TlsTest {
   @ParameterizedTest
   @ValueSource(strings = {"RSA", "EC"})
   void exportersAndBrowsersConnectOverTls(String kind) throws Exception {
-    Certificates made = Certificates.make(folder, "meshspan", kind);
+    Certificates made = Certificates.make(folder, "first", kind);
     byte[] trusted = Files.readAllBytes(made.certificate());
     try (Backend backend = start(made)) {
       send(
@@ -117,7 +117,7 @@ final class TlsTest {
 
   @Test
   void withTlsTheSessionCookieIsSecure() throws Exception {
-    Certificates made = Certificates.make(folder, "meshspan", "EC");
+    Certificates made = Certificates.make(folder, "first", "EC");
     Access access =
         new Access(
             Access.loopback(),
@@ -152,7 +152,7 @@ final class TlsTest {
 
   @Test
   void clientsWithoutTlsOrTrustCannotConnect() throws Exception {
-    try (Backend backend = start(Certificates.make(folder, "meshspan", "EC"))) {
+    try (Backend backend = start(Certificates.make(folder, "first", "EC"))) {
       assertThatThrownBy(
               () -> get(HttpClient.newHttpClient(), backend.queryPort(), "/api/services"))
           .isInstanceOf(SSLException.class);

@@ -3,8 +3,11 @@ package io.meshspan.backend.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
+import com.linecorp.armeria.server.ServiceRequestContext;
+import io.meshspan.backend.TestServers;
 import io.meshspan.backend.api.jaeger.JaegerApi;
 import io.meshspan.backend.api.jaeger.v3.JaegerV3Api;
 import io.meshspan.backend.api.meshspan.MeshspanApi;
@@ -43,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -62,13 +66,12 @@ final class CancelledQueriesTest {
   private static final int SPANS = 40_000;
   private static final int LIMIT = 1_500;
   private static final int AT_FIRST = 5;
-  private static final int SLOW_STEPS = 100;
-  private static final int FAST_STEPS = 500;
 
   private final SpanStore store = new MemoryStore(new StoreLimits(100_000, 100, 1L << 30));
   private final Semaphore gate = new Semaphore(0);
   private final AtomicInteger shown = new AtomicInteger();
   private final AtomicInteger ended = new AtomicInteger();
+  private volatile ServiceRequestContext lastRequest;
   private Server page;
   private Server tempo;
 
@@ -92,11 +95,11 @@ final class CancelledQueriesTest {
             List.of(),
             List.of(),
             List.of());
-    ServerBuilder ofPage = Server.builder().http(0);
+    ServerBuilder ofPage = TestServers.builder().decorator(this::remember);
     new MeshspanApi(queries, () -> figures, clock).mount(ofPage);
     new JaegerV3Api(queries).mount(ofPage);
     new JaegerApi(queries, (bytes, problems) -> List.of(), clock).mount(ofPage);
-    ServerBuilder ofTempo = Server.builder().http(0);
+    ServerBuilder ofTempo = TestServers.builder().decorator(this::remember);
     new TempoApi(queries, "test").mount(ofTempo);
     page = ofPage.build();
     page.start().join();
@@ -113,6 +116,19 @@ final class CancelledQueriesTest {
         .times(end - i * 1_000, end)
         .resource(Resource.ofService("node-1"))
         .build();
+  }
+
+  private com.linecorp.armeria.common.HttpResponse remember(
+      HttpService service,
+      ServiceRequestContext context,
+      com.linecorp.armeria.common.HttpRequest request)
+      throws Exception {
+    lastRequest = context;
+    return service.serve(context, request);
+  }
+
+  private static void waitUntil(Callable<Boolean> condition) {
+    await().pollInterval(Duration.ofMillis(2)).until(condition);
   }
 
   /** The store, which waits for the gate before each trace, span or call. */
@@ -177,7 +193,7 @@ final class CancelledQueriesTest {
   @AfterEach
   void letEverythingEnd() {
     gate.release(SPANS);
-    await().until(() -> ended.get() == 1);
+    waitUntil(() -> ended.get() == 1);
   }
 
   @AfterAll
@@ -233,7 +249,7 @@ final class CancelledQueriesTest {
           .write(
               ("GET " + question.path() + " HTTP/1.1\r\nHost: localhost\r\n\r\n")
                   .getBytes(StandardCharsets.US_ASCII));
-      await().until(() -> shown.get() > AT_FIRST);
+      waitUntil(() -> shown.get() > AT_FIRST);
     }
     endsEarly(question);
   }
@@ -247,7 +263,7 @@ final class CancelledQueriesTest {
         .isEqualTo(HttpClient.Version.HTTP_2);
     CompletableFuture<HttpResponse<Void>> response =
         http.sendAsync(request(question, question.path()), BodyHandlers.discarding());
-    await().until(() -> shown.get() > AT_FIRST);
+    waitUntil(() -> shown.get() > AT_FIRST);
     response.cancel(true);
     endsEarly(question);
     assertThat(http.send(request(question, "/nothing"), BodyHandlers.discarding()).statusCode())
@@ -258,15 +274,11 @@ final class CancelledQueriesTest {
     return HttpRequest.newBuilder(URI.create("http://localhost:" + port(question) + path)).build();
   }
 
-  /** Opens the gate slowly, so that the scan cannot complete before it is cancelled. */
+  /** Opens the gate once the server has noticed the cancellation. */
   private void endsEarly(Query question) {
-    await()
-        .pollInterval(Duration.ofMillis(20))
-        .until(
-            () -> {
-              gate.release(shown.get() < SLOW_STEPS ? 1 : FAST_STEPS);
-              return ended.get() == 1;
-            });
+    waitUntil(lastRequest::isCancelled);
+    gate.release(SPANS);
+    waitUntil(() -> ended.get() == 1);
     assertThat(shown.get()).isLessThan(question.shown());
   }
 

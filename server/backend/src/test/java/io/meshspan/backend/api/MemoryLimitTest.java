@@ -9,6 +9,7 @@ import com.linecorp.armeria.server.ServerBuilder;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.meshspan.backend.GrpcClient;
+import io.meshspan.backend.TestServers;
 import io.meshspan.backend.api.endpoint.Endpoint;
 import io.meshspan.backend.api.jaeger.JaegerApi;
 import io.meshspan.backend.api.jaeger.v3.JaegerV3Api;
@@ -42,13 +43,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A backend that allows one large response at a time. */
 final class MemoryLimitTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
-  private static final int SPANS = 50_000;
+  private static final Duration LONG_WAIT = Duration.ofMinutes(1);
+  private static final int SPANS = 2_500;
+
+  /** The large trace must exceed the socket buffers. */
+  private static final String TEXT = "x".repeat(8_000);
+
   private static final long LARGE = 1;
   private static final long SMALL = 2;
 
@@ -58,12 +62,11 @@ final class MemoryLimitTest {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private Server server;
 
-  @BeforeEach
-  void start() {
+  private void start(Duration maxWait) {
     store.append(LongStream.rangeClosed(1, SPANS).mapToObj(i -> span(LARGE, i)).toList());
     store.append(List.of(span(SMALL, SPANS + 1L)));
-    QueryService queries = QueryService.of(store).withLimiter(MemoryLimiter.of(1, PATIENCE));
-    ServerBuilder builder = Server.builder().http(0);
+    QueryService queries = QueryService.of(store).withLimiter(MemoryLimiter.of(1, maxWait));
+    ServerBuilder builder = TestServers.builder();
     new JaegerV3Api(queries).mount(builder);
     new JaegerApi(queries, (bytes, problems) -> List.of(), Clock.systemUTC()).mount(builder);
     builder.service("/diff", Endpoint.post(PlainText::of, new TraceDiffEndpoint(queries)));
@@ -74,7 +77,7 @@ final class MemoryLimitTest {
   private static Span span(long trace, long i) {
     return Span.builder(new TraceId(0, trace), new SpanId(i), "raft.commit")
         .times(1_700_000_000_000_000_000L + i, 1_700_000_000_007_000_000L + i)
-        .attributes(List.of(Attribute.of("text", "x".repeat(200))))
+        .attributes(List.of(Attribute.of("text", TEXT)))
         .resource(Resource.ofService("node-1"))
         .build();
   }
@@ -112,6 +115,7 @@ final class MemoryLimitTest {
 
   @Test
   void aRequestThatWaitsTooLongIsRejected() throws Exception {
+    start(Duration.ofMillis(50));
     try (Socket slow = slowReader()) {
       assertThat(slow.isConnected()).isTrue();
       HttpResponse<String> response = get(LARGE);
@@ -131,19 +135,21 @@ final class MemoryLimitTest {
 
   @Test
   void aWaitingRequestContinuesWhenAnotherClientDisconnects() throws Exception {
+    start(LONG_WAIT);
     CompletableFuture<HttpResponse<String>> second;
     try (Socket slow = slowReader()) {
       second = http.sendAsync(request(LARGE), BodyHandlers.ofString());
       assertThat(slow.isConnected()).isTrue();
       assertThat(second).isNotDone();
     }
-    await().atMost(PATIENCE.multipliedBy(5)).until(second::isDone);
+    await().atMost(LONG_WAIT).until(second::isDone);
     assertThat(second.join().statusCode()).isEqualTo(200);
     assertThat(get(LARGE).statusCode()).as("and the place is free again").isEqualTo(200);
   }
 
   @Test
   void aDiffDoesNotWaitForItsOwnPermit() throws Exception {
+    start(LONG_WAIT);
     // Like a large trace, a missing one is looked up with a permit.
     String body = "{'base':{'traceId':'1'},'compare':{'traceId':'3'}}".replace('\'', '"');
     HttpRequest diff =
@@ -156,13 +162,14 @@ final class MemoryLimitTest {
 
   @Test
   void smallTracesAreNotLimited() throws Exception {
+    start(LONG_WAIT);
     try (Socket slow = slowReader()) {
       assertThat(slow.isConnected()).isTrue();
       for (int i = 0; i < 5; i++) {
         assertThat(get(SMALL).statusCode()).isEqualTo(200);
       }
     }
-    await().atMost(PATIENCE.multipliedBy(5)).until(() -> get(LARGE).statusCode() == 200);
+    assertThat(get(LARGE).statusCode()).isEqualTo(200);
     assertThat(get(3).statusCode()).isEqualTo(404);
     assertThat(get(LARGE).statusCode()).isEqualTo(200);
   }

@@ -13,6 +13,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.meshspan.backend.GrpcClient;
+import io.meshspan.backend.TestServers;
 import io.meshspan.backend.api.tempo.TempoApi;
 import io.meshspan.proto.tempo.QueryInstantRequest;
 import io.meshspan.proto.tempo.QueryInstantResponse;
@@ -66,7 +67,7 @@ final class StreamingQuerierTest {
   @BeforeEach
   void start() {
     store.append(LongStream.rangeClosed(1, TRACES).mapToObj(StreamingQuerierTest::span).toList());
-    ServerBuilder builder = Server.builder().http(0);
+    ServerBuilder builder = TestServers.builder();
     new TempoApi(QueryService.of(counted()), "test").mount(builder);
     server = builder.build();
     server.start().join();

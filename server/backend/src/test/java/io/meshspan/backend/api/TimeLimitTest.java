@@ -13,6 +13,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.meshspan.backend.Client;
 import io.meshspan.backend.GrpcClient;
+import io.meshspan.backend.TestServers;
 import io.meshspan.backend.api.jaeger.JaegerApi;
 import io.meshspan.backend.api.jaeger.v3.JaegerV3Api;
 import io.meshspan.backend.api.meshspan.MeshspanApi;
@@ -84,13 +85,13 @@ final class TimeLimitTest {
             List.of(),
             List.of(),
             List.of());
-    ServerBuilder ofPage = Server.builder().http(0);
+    ServerBuilder ofPage = TestServers.builder();
     new MeshspanApi(queries, () -> figures, clock).mount(ofPage);
     new JaegerV3Api(queries).mount(ofPage);
     new JaegerApi(queries, (bytes, problems) -> List.of(), clock).mount(ofPage);
     page = ofPage.build();
     page.start().join();
-    ServerBuilder ofTempo = Server.builder().http(0);
+    ServerBuilder ofTempo = TestServers.builder();
     new TempoApi(queries, "test").mount(ofTempo);
     tempo = ofTempo.build();
     tempo.start().join();

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every route and tool answers from two shards as it does from memory. */
-@Tag("soak")
+@Tag("clickhouse")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class SameAnswersTest {
   private final List<Backend> started = new ArrayList<>();

@@ -16,6 +16,7 @@ import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.GrpcClient;
 import io.meshspan.backend.SentSpans;
+import io.meshspan.backend.TestServers;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.memory.MemoryStore;
@@ -96,8 +97,7 @@ final class OtlpGrpcTest {
     closed.close();
     Receivers receiver = new Receivers(closed, ReceiveLimits.standard(), batch -> {});
     Server server =
-        Server.builder()
-            .http(0)
+        TestServers.builder()
             .service(Receivers.GRPC_PATH, receiver.grpc())
             .service(Receivers.HTTP_PATH, receiver.http())
             .build();

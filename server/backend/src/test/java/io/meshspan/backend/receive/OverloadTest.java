@@ -19,6 +19,7 @@ import com.linecorp.armeria.common.RequestHeaders;
 import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.meshspan.backend.SentSpans;
+import io.meshspan.backend.TestServers;
 import io.meshspan.backend.receive.ingest.ExporterReports;
 import io.meshspan.backend.receive.ingest.Ingest;
 import io.meshspan.backend.receive.ingest.IngestCodec;
@@ -64,6 +65,7 @@ final class OverloadTest {
   private final MessageBudget budget = new MessageBudget(LIMITS);
   private final Reservation other = budget.open();
   private final AtomicInteger answered = new AtomicInteger();
+  private volatile boolean endsAfterOneRequest;
   private Server server;
 
   @BeforeEach
@@ -72,8 +74,7 @@ final class OverloadTest {
     Ingest ingest = new Ingest(store, new ReceiveCounter(), batch -> {});
     OtlpDecoder otlp = new OtlpDecoder(LIMITS);
     server =
-        Server.builder()
-            .http(0)
+        TestServers.builder()
             .service(Receivers.GRPC_PATH, service(ingest, "grpc", new OtlpGrpcCodec(otlp)))
             .service(
                 Receivers.HTTP_PATH,
@@ -88,7 +89,13 @@ final class OverloadTest {
                         .mapHeaders(
                             headers -> {
                               answered.incrementAndGet();
-                              return headers;
+                              if (!endsAfterOneRequest) {
+                                return headers;
+                              }
+                              other.close();
+                              // The exporter would wait for the five seconds that this header asks
+                              // for.
+                              return headers.toBuilder().removeAndThen("retry-after").build();
                             }))
             .build();
     server.start().join();
@@ -183,6 +190,7 @@ final class OverloadTest {
   @ParameterizedTest
   @ValueSource(strings = {"gRPC", "HTTP"})
   void exportersRetryUntilTheBatchIsStored(String protocol) {
+    endsAfterOneRequest = true;
     String url = "http://127.0.0.1:" + server.activeLocalPort();
     RetryPolicy soon =
         RetryPolicy.builder()
@@ -202,14 +210,12 @@ final class OverloadTest {
             .addSpanProcessor(SimpleSpanProcessor.create(exporter))
             .build()) {
       provider.get("test").spanBuilder("raft.commit").startSpan().end();
-      await().until(() -> answered.get() >= 1);
-      assertThat(store.counts().spans()).isZero();
-      other.close();
+
       CompletableResultCode sent = provider.forceFlush().join(20, TimeUnit.SECONDS);
       assertThat(sent.isSuccess()).isTrue();
     }
     assertThat(store.counts().spans()).isEqualTo(1);
-    assertThat(answered.get()).isGreaterThan(1);
+    assertThat(answered).hasValue(2);
   }
 
   private AggregatedHttpResponse post(String protocol, String path, String type, byte[] body) {

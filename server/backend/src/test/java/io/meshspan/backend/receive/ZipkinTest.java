@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("rounds")
 final class ZipkinTest {
   static final String CALL =
       """
@@ -36,7 +38,7 @@ final class ZipkinTest {
        {"traceId":"abc","id":"2","parentId":"1","name":"query","timestamp":1700000000000201,
         "localEndpoint":{"serviceName":"stock"},"tags":{"otel.status_code":"OK"}}]
       """;
-  private static final int TRIES = 400;
+  private static final int TRIES = Boolean.getBoolean("test.soak") ? 400 : 50;
   private static final String PROTOBUF = "application/x-protobuf";
 
   private Backend backend;

@@ -12,6 +12,7 @@ import io.meshspan.query.traceql.parse.TraceQlException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** A valid metrics query with its time grid and limits. */
 final class MetricsRequest {
@@ -117,10 +118,11 @@ final class MetricsRequest {
    *
    * @param parts receives each interval once
    */
-  Result run(QueryService queries, StreamedMetrics.Parts parts) {
+  Result run(QueryService queries, StreamedMetrics.Parts parts, LongSupplier nanoTime) {
     MetricsEvaluator evaluator = query.over(grid, limits);
     Deadline deadline = new Deadline(queries.scanTime());
-    boolean isComplete = new StreamedMetrics(evaluator, grid, parts).run(queries, deadline);
+    boolean isComplete =
+        new StreamedMetrics(evaluator, grid, parts, nanoTime).run(queries, deadline);
     return result(evaluator, isComplete, queries);
   }
 

@@ -7,6 +7,7 @@ import io.meshspan.query.series.TimeGrid;
 import io.meshspan.query.traceql.MetricsEvaluator;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * Runs a metrics query from the newest interval to the oldest, and reports completed intervals
@@ -24,12 +25,14 @@ final class StreamedMetrics {
   private final MetricsEvaluator evaluator;
   private final TimeGrid grid;
   private final Parts parts;
+  private final LongSupplier nanoTime;
   private long reportedNanos;
 
-  StreamedMetrics(MetricsEvaluator evaluator, TimeGrid grid, Parts parts) {
+  StreamedMetrics(MetricsEvaluator evaluator, TimeGrid grid, Parts parts, LongSupplier nanoTime) {
     this.evaluator = evaluator;
     this.grid = grid;
     this.parts = parts;
+    this.nanoTime = nanoTime;
   }
 
   /** Receives completed intervals. */
@@ -47,17 +50,17 @@ final class StreamedMetrics {
     int reported = grid.intervals(); // intervals from here on have been reported
     int done = grid.intervals(); // intervals from here on are complete
     int next = evaluator.isSplittable() ? Math.max(1, grid.intervals() / FIRST_FRACTION) : done;
-    long intervalsNanos = System.nanoTime();
+    long intervalsNanos = nanoTime.getAsLong();
     reportedNanos = intervalsNanos;
     while (done > 0) {
       int from = Math.max(0, done - next);
-      long start = System.nanoTime();
+      long start = nanoTime.getAsLong();
       if (!evaluator.evaluate(grid.range(from, done), queries, () -> hasTime(deadline))) {
         return false;
       }
-      next = intervalsPerReport(done - from, System.nanoTime() - start);
+      next = intervalsPerReport(done - from, nanoTime.getAsLong() - start);
       done = from;
-      if (done > 0 && System.nanoTime() - intervalsNanos > REPORT_NANOS) {
+      if (done > 0 && nanoTime.getAsLong() - intervalsNanos > REPORT_NANOS) {
         SeriesResult part = evaluator.result().within(grid.range(done, reported));
         deadline.pauseDuring(() -> report(part));
         intervalsNanos = reportedNanos;
@@ -68,7 +71,7 @@ final class StreamedMetrics {
   }
 
   private boolean hasTime(Deadline deadline) {
-    if (System.nanoTime() - reportedNanos > REPORT_NANOS) {
+    if (nanoTime.getAsLong() - reportedNanos > REPORT_NANOS) {
       deadline.pauseDuring(() -> report(new SeriesResult(List.of(), false)));
     }
     return !deadline.isExpired();
@@ -83,6 +86,6 @@ final class StreamedMetrics {
 
   private void report(SeriesResult part) {
     parts.accept(part, evaluator.inspectedTraces(), evaluator.inspectedSpans());
-    reportedNanos = System.nanoTime();
+    reportedNanos = nanoTime.getAsLong();
   }
 }

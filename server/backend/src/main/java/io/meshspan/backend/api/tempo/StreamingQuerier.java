@@ -16,6 +16,7 @@ import io.meshspan.proto.tempo.SearchTagsRequest;
 import io.meshspan.query.QueryService;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.function.LongSupplier;
 
 /**
  * {@code tempopb.StreamingQuerier}: the HTTP API over gRPC. A search sends each trace in a response
@@ -25,9 +26,11 @@ final class StreamingQuerier {
   private static final String SERVICE = "/" + TempoApi.SERVICE + "/";
 
   private final QueryService queries;
+  private final LongSupplier nanoTime;
 
-  StreamingQuerier(QueryService queries) {
+  StreamingQuerier(QueryService queries, LongSupplier nanoTime) {
     this.queries = queries;
+    this.nanoTime = nanoTime;
   }
 
   void mount(ServerBuilder server) {
@@ -95,7 +98,8 @@ final class StreamingQuerier {
             .range()
             .run(
                 queries.askedBy(responses),
-                (part, traces, spans) -> responses.send(SeriesMessages.part(part, traces, spans)));
+                (part, traces, spans) -> responses.send(SeriesMessages.part(part, traces, spans)),
+                nanoTime);
     responses.send(SeriesMessages.range(result));
   }
 

@@ -32,7 +32,7 @@ public final class TempoApi {
 
   /** Adds the endpoints over HTTP and gRPC. */
   public void mount(ServerBuilder server) {
-    new StreamingQuerier(queries).mount(server);
+    new StreamingQuerier(queries, System::nanoTime).mount(server);
     queryEndpoints()
         .forEach(
             (path, endpoint) -> {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.server.Server;
+import io.meshspan.backend.TestServers;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.http.BackpressuredResponse.Timeouts;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +36,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class EndpointTest {
   private static final Timeouts SHORT = new Timeouts(Duration.ofSeconds(2), Duration.ofMinutes(1));
-  private static final Timeouts LONG = new Timeouts(Duration.ofSeconds(6), Duration.ofMinutes(2));
+  private static final Timeouts VERY_SHORT =
+      new Timeouts(Duration.ofMillis(100), Duration.ofMinutes(1));
   private static final int ENDLESS = 1 << 30;
   private static final int SMALL = 1_000;
   private static final int LARGE = 8_000_000;
@@ -49,10 +52,10 @@ final class EndpointTest {
   @BeforeAll
   void start() {
     server =
-        Server.builder()
-            .http(0)
+        TestServers.builder()
             .service("/bytes/{count}", endpoint(Failure.NONE))
-            .service("/patient/{count}", endpoint(Failure.NONE, LONG))
+            .service("/short/{count}", endpoint(Failure.NONE, SHORT))
+            .service("/very-short/{count}", endpoint(Failure.NONE, VERY_SHORT))
             .service("/parameter/{count}", endpoint(Failure.PARAMETER))
             .service("/missing/{count}", endpoint(Failure.MISSING))
             .service("/broken/{count}", endpoint(Failure.BROKEN))
@@ -80,7 +83,7 @@ final class EndpointTest {
   }
 
   private Endpoint endpoint(Failure failure) {
-    return endpoint(failure, SHORT);
+    return endpoint(failure, Timeouts.standard());
   }
 
   private Endpoint endpoint(Failure failure, Timeouts timeouts) {
@@ -197,11 +200,11 @@ final class EndpointTest {
 
   @Test
   void aClientThatReadsNothingIsCutOffAndTakesLittleMemory() throws IOException {
-    try (Socket socket = send("/bytes/" + ENDLESS)) {
-      await().atMost(Duration.ofSeconds(30)).until(() -> cancelled.get() == 1);
+    try (Socket socket = send("/very-short/" + ENDLESS)) {
+      await().until(() -> cancelled.get() == 1);
       // The socket buffers of both ends, and one part.
       assertThat(written.get()).isLessThan(32 << 20);
-      socket.setSoTimeout(30_000);
+      socket.setSoTimeout(10_000);
       assertThatThrownBy(() -> readAll(socket.getInputStream())).isInstanceOf(IOException.class);
     }
   }
@@ -220,19 +223,20 @@ final class EndpointTest {
   }
 
   @Test
+  @Tag("process") // reads at a pace in real time, so it must run alone
   void aSlowClientGetsTheWholeResponse() throws Exception {
-    try (Socket socket = send("/patient/" + 2 * LARGE)) {
-      socket.setSoTimeout(30_000);
+    try (Socket socket = send("/short/" + LARGE)) {
+      socket.setSoTimeout(10_000);
       InputStream in = socket.getInputStream();
       assertThat(in.read()).isEqualTo('H');
       // Longer than the timeout of one part, though every part is read in time.
-      long end = System.nanoTime() + LONG.part().toNanos() * 3 / 2;
+      long end = System.nanoTime() + SHORT.part().toNanos() * 3 / 2;
       while (System.nanoTime() < end && cancelled.get() == 0) {
         assertThat(in.readNBytes(1_024)).hasSize(1_024);
         java.util.concurrent.locks.LockSupport.parkNanos(1_000_000);
       }
       readAll(in);
-      assertThat(written.get()).isGreaterThanOrEqualTo(2 * LARGE);
+      assertThat(written.get()).isGreaterThanOrEqualTo(LARGE);
     }
   }
 
@@ -241,7 +245,7 @@ final class EndpointTest {
     try (Socket socket = send("/bytes/" + ENDLESS)) {
       assertThat(socket.getInputStream().read()).isEqualTo('H');
     }
-    await().atMost(Duration.ofSeconds(30)).until(() -> cancelled.get() == 1);
+    await().until(() -> cancelled.get() == 1);
     assertThat(written.get()).isLessThan(ENDLESS);
   }
 }

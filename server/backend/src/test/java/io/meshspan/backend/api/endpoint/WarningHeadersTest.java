@@ -7,10 +7,9 @@ import com.linecorp.armeria.common.AggregatedHttpResponse;
 import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.server.Server;
+import io.meshspan.backend.TestServers;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.store.StoreWarning;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import org.junit.jupiter.api.Test;
 
 /** How an endpoint reports the store's warnings, whenever they arise. */
@@ -23,10 +22,7 @@ final class WarningHeadersTest {
 
   private static AggregatedHttpResponse respond(Endpoint.Handler handler) {
     Server server =
-        Server.builder()
-            .http(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-            .service("/", Endpoint.get(PlainText::of, handler))
-            .build();
+        TestServers.builder().service("/", Endpoint.get(PlainText::of, handler)).build();
     server.start().join();
     try {
       return WebClient.of("h1c://127.0.0.1:" + server.activeLocalPort()).blocking().get("/");

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.linecorp.armeria.server.Server;
+import io.meshspan.backend.TestServers;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.silence.FindingMatcher;
 import io.meshspan.diagnosis.silence.Silence;
@@ -17,8 +18,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -46,8 +45,7 @@ final class FindingStreamTest {
   void start() {
     restart();
     server =
-        Server.builder()
-            .http(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+        TestServers.builder()
             .service("/", (context, request) -> stream.serve(context, request))
             .build();
     server.start().join();
@@ -63,7 +61,7 @@ final class FindingStreamTest {
   @AfterEach
   void stop() {
     stream.close();
-    var unused = server.closeAsync(); // its threads take two seconds to end
+    server.close();
   }
 
   private final class Client {

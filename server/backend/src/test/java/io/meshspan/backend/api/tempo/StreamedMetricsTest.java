@@ -1,12 +1,11 @@
-package io.meshspan.backend.api;
+package io.meshspan.backend.api.tempo;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.meshspan.backend.GrpcClient;
-import io.meshspan.backend.api.tempo.TempoApi;
+import io.meshspan.backend.TestServers;
 import io.meshspan.proto.tempo.QueryRangeRequest;
 import io.meshspan.proto.tempo.QueryRangeResponse;
 import io.meshspan.proto.tempo.Sample;
@@ -30,18 +29,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Streamed metrics over gRPC, with a store that shows spans slowly. */
+/** Streamed metrics over gRPC, with a store that advances the clock for each span. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class StreamedMetricsTest {
   private static final long START = 1_700_000_000L * 1_000_000_000;
@@ -53,15 +50,16 @@ final class StreamedMetricsTest {
   private static final int SPANS = 3_000;
 
   private final SpanStore store = new MemoryStore(new StoreLimits(10_000, 100, 1L << 28));
-  private final Semaphore gate = new Semaphore(0);
+  private final AtomicLong nanoTime = new AtomicLong();
+  private volatile Duration timePerVisit = Duration.ZERO;
   private Server server;
   private GrpcClient client;
 
   @BeforeAll
   void start() {
     store.append(LongStream.range(0, SPANS).mapToObj(StreamedMetricsTest::span).toList());
-    ServerBuilder builder = Server.builder().http(0);
-    new TempoApi(QueryService.of(gated()), "test").mount(builder);
+    ServerBuilder builder = TestServers.builder();
+    new StreamingQuerier(QueryService.of(slowStore()), nanoTime::get).mount(builder);
     server = builder.build();
     server.start().join();
     client = new GrpcClient(server.activeLocalPort());
@@ -78,7 +76,7 @@ final class StreamedMetricsTest {
         .build();
   }
 
-  private SpanStore gated() {
+  private SpanStore slowStore() {
     return (SpanStore)
         Proxy.newProxyInstance(
             SpanStore.class.getClassLoader(),
@@ -92,7 +90,7 @@ final class StreamedMetricsTest {
                 arguments[1] =
                     (TraceVisitor)
                         trace -> {
-                          gate.acquireUninterruptibly();
+                          nanoTime.addAndGet(timePerVisit.toNanos());
                           return visitor.visit(trace);
                         };
               } else if (method.getName().equals("observe")) {
@@ -100,7 +98,7 @@ final class StreamedMetricsTest {
                 arguments[1] =
                     (SpanObserver)
                         span -> {
-                          gate.acquireUninterruptibly();
+                          nanoTime.addAndGet(timePerVisit.toNanos());
                           return observer.accept(span);
                         };
               }
@@ -110,11 +108,6 @@ final class StreamedMetricsTest {
                 throw e.getCause();
               }
             });
-  }
-
-  @BeforeEach
-  void closeTheGate() {
-    gate.drainPermits();
   }
 
   @AfterAll
@@ -136,18 +129,13 @@ final class StreamedMetricsTest {
         QueryRangeResponse.parser());
   }
 
-  private List<QueryRangeResponse> askSlowly(String query, int shownAtOnce) {
-    CompletableFuture<List<QueryRangeResponse>> response =
-        CompletableFuture.supplyAsync(() -> ask(query));
-    await()
-        .atMost(Duration.ofSeconds(30))
-        .pollInterval(Duration.ofMillis(20))
-        .until(
-            () -> {
-              gate.release(gate.hasQueuedThreads() ? shownAtOnce : 0);
-              return response.isDone();
-            });
-    return response.join();
+  private List<QueryRangeResponse> askSlowly(String query, int millisPerVisit) {
+    timePerVisit = Duration.ofMillis(millisPerVisit);
+    try {
+      return ask(query);
+    } finally {
+      timePerVisit = Duration.ZERO;
+    }
   }
 
   private static Map<List<Object>, Double> numbers(QueryRangeResponse message) {
@@ -169,11 +157,10 @@ final class StreamedMetricsTest {
         "{} | rate() by (resource.service.name) | topk(2)",
         "{} | count_over_time() by (span.peer)"
       })
-  void whatIsDoneIsToldWhileTheRestIsCountedAndStaysTrue(String query) {
-    List<QueryRangeResponse> messages = askSlowly(query, 20);
-    gate.release(1 << 20);
+  void completedIntervalsAreSentEarlyAndAreFinal(String query) {
+    List<QueryRangeResponse> messages = askSlowly(query, 1);
+
     QueryRangeResponse whole = ask(query).get(0);
-    gate.drainPermits();
 
     Map<List<Object>, Double> last = numbers(messages.get(messages.size() - 1));
     assertThat(last).isEqualTo(numbers(whole)).isNotEmpty();
@@ -204,20 +191,20 @@ final class StreamedMetricsTest {
   @Test
   void queriesThatCannotRunByIntervalsReportProgressOnly() {
     String query = "{ span.peer = \"node-1\" } | rate() by (rootName)";
-    List<QueryRangeResponse> messages = askSlowly(query, 5);
+    List<QueryRangeResponse> messages = askSlowly(query, 4);
     assertThat(messages).hasSizeGreaterThan(2);
     for (QueryRangeResponse each : messages.subList(0, messages.size() - 1)) {
       assertThat(each.getSeriesList()).isEmpty();
     }
     assertThat(messages.get(1).getMetrics().getInspectedTraces())
         .isGreaterThan(messages.get(0).getMetrics().getInspectedTraces());
-    gate.release(1 << 20);
+
     assertThat(numbers(messages.get(messages.size() - 1))).isEqualTo(numbers(ask(query).get(0)));
   }
 
   @Test
   void aFastQuerySendsOneMessage() {
-    gate.release(1 << 20);
+
     assertThat(ask("{} | rate()")).hasSize(1);
   }
 }

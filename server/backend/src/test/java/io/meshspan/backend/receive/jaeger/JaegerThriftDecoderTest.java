@@ -228,8 +228,9 @@ final class JaegerThriftDecoderTest {
   }
 
   @Test
+  @org.junit.jupiter.api.Tag("rounds")
   void millionsOfEmptySpansOfOneByteEachTakeNoMemory() throws Exception {
-    int spans = 12_000_000;
+    int spans = Boolean.getBoolean("test.soak") ? 12_000_000 : 1_000_000;
     DecodedBatch batch =
         new JaegerThriftDecoder(ReceiveLimits.standard())
             .batch(batchStart().put(new byte[] {15, 0, 2, 12}).putInt(spans).array());

@@ -11,13 +11,15 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the decoder with protobuf's generated classes. */
+@Tag("rounds")
 final class OtlpDecoderTest {
-  private static final int TRIES = 800;
+  private static final int TRIES = Boolean.getBoolean("test.soak") ? 800 : 120;
   private static final int DEEP = 25;
   private static final int TOO_DEEP = 40;
   private static final ReceiveLimits LIMITS = ReceiveLimits.standard();
@@ -70,7 +72,7 @@ final class OtlpDecoderTest {
         malformed += expected.equals(MALFORMED) ? 1 : 0;
       }
     }
-    assertThat(malformed).as("malformed requests").isBetween(TRIES / 4, 4 * TRIES - 100);
+    assertThat(malformed).as("malformed requests").isBetween(TRIES / 4, 4 * TRIES - TRIES / 8);
   }
 
   @Test
