@@ -61,7 +61,7 @@ public final class Backend implements AutoCloseable {
   private static final String OTLP = "opentelemetry.proto.collector.trace.v1.TraceService";
   private static final String SAMPLING = "jaeger.api_v2.SamplingManager";
 
-  /** Each takes about 300 bytes. */
+  /** An address takes about 300 bytes. */
   private static final int MAX_ADDRESSES = 10_000;
 
   private final Clock clock;
@@ -107,7 +107,7 @@ public final class Backend implements AutoCloseable {
             stores.store(),
             stores.limits(),
             () -> stores.health().map(StoreHealth::statistics),
-            stores::trouble,
+            stores::problem,
             clock);
     this.diagnosisSettings = config.diagnosis();
     this.diagnosis =
@@ -294,7 +294,7 @@ public final class Backend implements AutoCloseable {
             .toList());
   }
 
-  /** The spans that the data directory had at the start; empty for a backend in memory. */
+  /** What was recovered from the data directory at the start; empty without a data directory. */
   public Optional<RecoveredSpans> recoveredSpans() {
     return stores.recovered();
   }

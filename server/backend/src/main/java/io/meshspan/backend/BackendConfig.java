@@ -19,8 +19,8 @@ import java.util.Optional;
  * @param data the directory that stores spans; with neither it nor ClickHouse, they are in memory
  * @param clickHouse the database that stores spans, which several backends can share
  * @param sampling strategies for the remote samplers of Jaeger's tracers
- * @param alerting who is told about the incidents of the diagnosis
- * @param traceLink where another backend shows traces
+ * @param alerting the receivers of alerts
+ * @param traceLink the URL template of traces in another backend
  */
 public record BackendConfig(
     Ports ports,

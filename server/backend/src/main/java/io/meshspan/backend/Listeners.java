@@ -16,7 +16,9 @@ final class Listeners implements AutoCloseable {
   /** More than cores, since batches that wait for the disk together share one sync. */
   private static final int RECEIVE_THREADS = 16;
 
-  /** A request waits for the next insert, so these serve about 3,000 a second. */
+  /**
+   * Each request waits for the next insert, so these threads serve about 3,000 requests a second.
+   */
   private static final int REMOTE_RECEIVE_THREADS = 512;
 
   /** A thread is busy until the client has read the response. */
@@ -45,7 +47,7 @@ final class Listeners implements AutoCloseable {
     return access;
   }
 
-  /** Opens a port for programs. */
+  /** Opens a port for API clients. */
   Server open(ServerSpec spec) {
     return open(spec, Guard.of(access));
   }

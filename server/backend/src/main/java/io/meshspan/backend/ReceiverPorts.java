@@ -27,7 +27,7 @@ final class ReceiverPorts implements AutoCloseable {
   /**
    * Opens the ports.
    *
-   * @throws PortInUseException when one is in use; the listeners close those before it
+   * @throws PortInUseException when one is in use; {@link Listeners} closes those already opened
    */
   ReceiverPorts(
       Listeners listeners, BackendConfig config, Receivers receivers, HealthService health) {

@@ -35,7 +35,7 @@ record Stores(
   private static final int ARCHIVED_IN_MEMORY = 100_000;
   private static final long ARCHIVED_ON_DISK = 10_000_000;
 
-  /** Small, since single traces are archived now and then. */
+  /** Small, since traces are archived rarely and one at a time. */
   private static final int ARCHIVE_HEAD_SPANS = 4_096;
 
   private static final Retention NEVER_DROPPED =
@@ -89,17 +89,19 @@ record Stores(
         .or(() -> clickHouse().flatMap(ClickHouseStore::error));
   }
 
-  /** What is wrong with the disk or with a server, also if spans can still be stored. */
-  Optional<String> trouble() {
+  /**
+   * The current problem of the disk or of a ClickHouse server, even if spans can still be stored.
+   */
+  Optional<String> problem() {
     return health
         .flatMap(each -> each.statistics().trouble())
         .or(() -> clickHouse().flatMap(each -> each.error().or(each::serverErrors)));
   }
 
-  /** Asks ClickHouse, which must be the store. */
+  /** Queries ClickHouse. Throws if the store is another one. */
   ClickHouseStatistics clickHouseStatistics(ClickHouseOptions options) {
     return new ClickHouseStatistics(
-        options.urls(), options.database(), clickHouse().orElseThrow().bytes(), trouble());
+        options.urls(), options.database(), clickHouse().orElseThrow().bytes(), problem());
   }
 
   void close() {

@@ -18,11 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("process")
 final class DataDirectoryTest {
   private static final Path FULL = Path.of("/dev/full");
   private static final Duration SOON = Duration.ofSeconds(30);

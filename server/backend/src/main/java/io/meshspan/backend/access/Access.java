@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who can reach a backend. An address other than loopback requires a token, TLS, or explicit
- * consent to neither.
+ * A backend's listen address and authentication. An address other than loopback requires a token,
+ * TLS, or an explicit opt-out.
  *
  * @param address on which every port listens
  * @param token that every request must have

@@ -69,7 +69,7 @@ public final class CertificateFiles implements TlsProvider {
       if (certificateTime.equals(before.certificateTime()) && keyTime.equals(before.keyTime())) {
         return;
       }
-      // Keeps the times when loading fails: a half renewed pair is logged once.
+      // Records the times before loading, so that a half-renewed pair is logged only once.
       loaded = new Loaded(certificateTime, keyTime, before.pair());
       loaded = new Loaded(certificateTime, keyTime, load());
       LOG.info("Loaded the renewed certificate {}", certificate);

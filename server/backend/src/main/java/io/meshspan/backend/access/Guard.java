@@ -24,7 +24,7 @@ public final class Guard implements DecoratingHttpServiceFunction {
     Optional<HttpResponse> check(ServiceRequestContext context, HttpRequest request);
   }
 
-  /** The guard of a port for programs. */
+  /** The guard of a port for API clients. */
   public static Guard of(Access access) {
     return new Guard(
         access

@@ -48,7 +48,7 @@ final class PageLoginFilter implements Guard.Check {
             : DeniedResponse.missingToken(request));
   }
 
-  // Not for all writes: browsers send the cookie with forms from other ports of this host too.
+  // The cookie does not authorize all writes: browsers also send it with forms from other ports.
   private boolean hasSession(ServiceRequestContext context, HttpRequest request) {
     boolean isFile = context.path().startsWith("/api/meshspan/file/"); // posted, but not stored
     boolean isRead = request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD;

@@ -1,5 +1,6 @@
 /**
  * Access to a backend: its address, token, certificate and allowed host names. {@link
- * io.meshspan.backend.access.Guard} checks every request first. Knows no spans and no endpoints.
+ * io.meshspan.backend.access.Guard} checks every request first. It does not depend on spans or
+ * endpoints.
  */
 package io.meshspan.backend.access;

@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * A finding as receivers know it. Labels and fingerprint are its identity: they are fixed when it
- * fires, while the finding's kind and confidence may change.
+ * The alert for one finding. Labels and fingerprint are its identity: they are fixed when it fires,
+ * while the finding's kind and confidence may change.
  *
- * @param finding as it was last seen
+ * @param finding its latest state
  */
 record Alert(Map<String, String> labels, String fingerprint, Finding finding) {
   static final String NAME = "MeshspanFinding";
@@ -30,7 +30,7 @@ record Alert(Map<String, String> labels, String fingerprint, Finding finding) {
     labels.put("subjects", String.join(",", report.subjectTexts()));
     labels.put("confidence", report.confidence().text());
     labels.put("mesh", report.mesh().name());
-    // With the time, since a backend without a data directory counts incidents from 1 again.
+    // Includes the time, since ids restart at 1 in a backend without a data directory.
     byte[] identity = (labels + " " + finding.id() + " " + finding.foundAt()).getBytes(UTF_8);
     UUID hash = UUID.nameUUIDFromBytes(identity);
     long fingerprint = hash.getMostSignificantBits() ^ hash.getLeastSignificantBits();
@@ -41,7 +41,7 @@ record Alert(Map<String, String> labels, String fingerprint, Finding finding) {
     return isSame(finding, other);
   }
 
-  /** Whether two are states of one finding. Ids repeat if the file of findings was lost. */
+  /** Returns true if both are states of one finding. Ids repeat if the findings file was lost. */
   static boolean isSame(Finding one, Finding other) {
     return one.id() == other.id() && one.foundAt() / 1_000_000 == other.foundAt() / 1_000_000;
   }

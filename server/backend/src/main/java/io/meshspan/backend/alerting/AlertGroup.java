@@ -8,7 +8,7 @@ import io.meshspan.diagnosis.finding.FindingJson;
 import java.util.List;
 
 /**
- * The alerts of an incident that have fired.
+ * The alerts that have fired for one incident.
  *
  * @param alerts never empty; the first gives the group its identity
  * @param headline the finding that describes the incident now

@@ -15,12 +15,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Posts the requests of an outbox on a thread of its own, and retries until they are accepted. */
-final class Sender implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
+final class AlertSender implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(AlertSender.class);
   private static final Duration FIRST_BACKOFF = Duration.ofMillis(500);
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(15);
 
-  /** These refuse one body. To repeat it would hold up all others. */
+  /** These statuses reject the body itself. A retry would block all later requests. */
   private static final Set<Integer> INVALID_BODY = Set.of(400, 413, 422);
 
   private final String receiver;
@@ -29,14 +29,14 @@ final class Sender implements AutoCloseable {
   private final Semaphore wakeUps = new Semaphore(0);
   private final AtomicLong delivered = new AtomicLong();
   private final AtomicLong failed = new AtomicLong();
-  private final AtomicLong refused = new AtomicLong();
+  private final AtomicLong rejected = new AtomicLong();
   private final Thread thread;
   private String lastFailure = "";
 
   /**
-   * @param receiver the name of its option, without dashes
+   * @param receiver the name of its command-line option, without dashes
    */
-  Sender(String receiver, AlertTarget target, Outbox outbox) {
+  AlertSender(String receiver, AlertTarget target, Outbox outbox) {
     this.receiver = receiver;
     this.target = target;
     this.outbox = outbox;
@@ -52,7 +52,7 @@ final class Sender implements AutoCloseable {
     return outbox;
   }
 
-  /** Makes the thread look into the outbox, unless it waits to retry. */
+  /** Makes the thread check the outbox, unless it is backing off. */
   void wakeUp() {
     wakeUps.release();
   }
@@ -73,7 +73,7 @@ final class Sender implements AutoCloseable {
     }
   }
 
-  /** Sends the request that is due, or waits for one. Returns false if it is to be repeated. */
+  /** Sends the request that is due, or waits for one. Returns false if it must be retried. */
   private boolean sendNext() throws InterruptedException {
     try {
       wakeUps.drainPermits();
@@ -93,7 +93,7 @@ final class Sender implements AutoCloseable {
     }
   }
 
-  /** Counts and logs a response. Returns false if the request is to be repeated. */
+  /** Counts and logs a response. Returns false if the request must be retried. */
   private boolean isFinal(int status) {
     if (status / 100 == 2) {
       delivered.incrementAndGet();
@@ -104,7 +104,7 @@ final class Sender implements AutoCloseable {
       return true;
     }
     if (INVALID_BODY.contains(status)) {
-      refused.incrementAndGet();
+      rejected.incrementAndGet();
       failed("status " + status + "; dropping the alert, since it does not accept this format");
       return true;
     }
@@ -113,7 +113,7 @@ final class Sender implements AutoCloseable {
     return false;
   }
 
-  /** Never the exception's message, which may quote the URL. */
+  /** Describes a failure without the exception's message, which may contain the URL. */
   private static String describe(Throwable e) {
     if (!(e instanceof IOException)) {
       return "the backend failed with " + e.getClass().getSimpleName();
@@ -130,7 +130,7 @@ final class Sender implements AutoCloseable {
     return e instanceof SocketTimeoutException ? "no response in time" : "no valid response";
   }
 
-  /** Logs the first of equal failures. */
+  /** Counts a failure, and logs it unless it repeats the previous one. */
   private void failed(String failure) {
     failed.incrementAndGet();
     if (!failure.equals(lastFailure)) {
@@ -150,11 +150,11 @@ final class Sender implements AutoCloseable {
         target.toString(),
         delivered.get(),
         failed.get(),
-        refused.get() + outbox.dropped(),
+        rejected.get() + outbox.dropped(),
         outbox.pending());
   }
 
-  /** Waits briefly for a request that is on its way, so that a restart does not repeat it. */
+  /** Waits briefly for a request in flight, so that a restart does not repeat it. */
   @Override
   public void close() {
     thread.interrupt();

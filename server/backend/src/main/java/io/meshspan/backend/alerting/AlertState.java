@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a restart must not forget, so that alerts are resolved with the labels that they fired with.
+ * The state that survives a restart, so that alerts resolve with the labels that they fired with.
  *
  * @param firing by the name of the route
- * @param unsent posts that the webhook has not taken
+ * @param unsent posts that the webhook has not accepted yet
  */
 record AlertState(Map<String, List<AlertGroup>> firing, List<WebhookOutbox.Post> unsent) {
   static final int VERSION = 1;

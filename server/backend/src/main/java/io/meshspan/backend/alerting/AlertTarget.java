@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A URL that takes alerts, with its credentials. Immutable. No message contains a secret. */
+/** The URL and headers of an alert receiver. Immutable. Error messages never contain a secret. */
 public final class AlertTarget {
   private static final Pattern ADDRESS =
       Pattern.compile(
@@ -114,7 +114,7 @@ public final class AlertTarget {
     return path.matches(".*/api/v[12]/alerts/*");
   }
 
-  /** Version 2 of the API of the Alertmanager at this address. */
+  /** Returns the endpoint of Alertmanager's API v2 at this address. */
   AlertTarget alertmanagerApi() {
     String prefix = path.replaceFirst("(/api/v[12](/alerts)?)?/*$", "");
     return new AlertTarget(scheme, hostAndPort, prefix + "/api/v2/alerts", query, headers);
@@ -126,7 +126,7 @@ public final class AlertTarget {
 
   /** Posts JSON, and returns the status. Follows no redirect, which could leak the headers. */
   int post(String json) throws IOException {
-    // Not HttpClient, which refuses the underscores that names of containers often have.
+    // Not HttpClient: it rejects host names with underscores, which containers often have.
     HttpURLConnection connection;
     try {
       connection = (HttpURLConnection) URI.create(uri().toASCIIString()).toURL().openConnection();

@@ -14,16 +14,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The words and links of alerts.
+ * Formats the texts and links of alerts.
  *
- * @param page the URL of the page, without a slash at its end
+ * @param page the URL of the page, without a trailing slash
  */
 record AlertText(FindingKinds kinds, String page) {
   String link(long incident) {
     return page + "/diagnosis?incident=" + incident;
   }
 
-  /** What is known now; the labels say what was known when the alert fired. */
+  /** Annotations describe the finding's current state; labels keep its state at firing. */
   ObjectNode annotations(Finding finding) {
     FindingReport report = finding.report();
     FindingKind kind = kinds.get(report.kind());
@@ -41,7 +41,7 @@ record AlertText(FindingKinds kinds, String page) {
     return details.isEmpty() ? json : json.put("details", details);
   }
 
-  /** Its notes, and the changes just before it. */
+  /** The finding's notes, and the changes just before it. */
   private static List<String> details(Finding finding) {
     return Stream.concat(
             finding.report().notes().stream().map(Note::sentence),
@@ -49,7 +49,7 @@ record AlertText(FindingKinds kinds, String page) {
         .toList();
   }
 
-  /** A message for a chat. */
+  /** The message for a chat tool such as Slack. */
   String message(Notification notification) {
     Finding finding = notification.group().headline();
     FindingReport report = finding.report();

@@ -14,15 +14,15 @@ import java.util.Set;
 
 /**
  * Decides when incidents fire and when they are resolved. An incident fires while it has an open
- * finding that is confident enough and not silenced. Only what has fired is resolved. Not
- * thread-safe.
+ * finding that is confident enough and not silenced. An incident that never fired is never
+ * resolved. Not thread-safe.
  */
 final class AlertTracker {
   /** A partition of a large mesh has hundreds of consequences. */
   private static final int MAX_ALERTS = 20;
 
   /** Open findings before those that have ended, and causes before their consequences. */
-  private static final Comparator<Finding> MOST_TELLING_FIRST =
+  private static final Comparator<Finding> MOST_RELEVANT_FIRST =
       Comparator.comparing((Finding each) -> !each.isOpen())
           .thenComparing(each -> each.cause().isPresent())
           .thenComparingLong(Finding::id);
@@ -47,10 +47,10 @@ final class AlertTracker {
   }
 
   /**
-   * Compares the findings with what has fired.
+   * Compares the findings with the firing alerts.
    *
    * @param silenced ids of findings
-   * @return every incident that fires or is resolved, in the order in which to tell of them
+   * @return every incident that fires or is resolved, in delivery order
    */
   List<Notification> update(List<Finding> findings, Set<Long> silenced) {
     Map<Long, Finding> byId = new HashMap<>();
@@ -62,14 +62,15 @@ final class AlertTracker {
       AlertGroup group = refresh(before, byId);
       Notification next =
           current != null && current.get(0).isOpen()
-              ? proceed(before.headline(), group, current)
+              ? continueFiring(before.headline(), group, current)
               : new Notification(reasonToResolve(group, byId, silenced), group);
       notifications.add(next);
       firing.compute(group.incident(), (id, old) -> next.event().isFiring() ? next.group() : null);
     }
     incidents.forEach(
         (incident, current) -> {
-          AlertGroup group = new AlertGroup(incident, plus(List.of(), current), current.get(0));
+          AlertGroup group =
+              new AlertGroup(incident, withAlertsFor(List.of(), current), current.get(0));
           notifications.add(new Notification(Event.BEGAN, group));
           if (group.headline().isOpen()) {
             firing.put(incident, group);
@@ -80,7 +81,7 @@ final class AlertTracker {
     return notifications;
   }
 
-  /** By incident: open findings, and causes that were over before they could fire. */
+  /** Groups by incident the open findings, and the causes that ended before they could fire. */
   private Map<Long, List<Finding>> toReport(List<Finding> findings, Set<Long> silenced) {
     Map<Long, List<Finding>> incidents = new LinkedHashMap<>();
     Set<Long> below = new HashSet<>();
@@ -97,7 +98,7 @@ final class AlertTracker {
     }
     belowThreshold = below;
     lastId = Math.max(lastId, findings.stream().mapToLong(Finding::id).max().orElse(0));
-    incidents.values().forEach(each -> each.sort(MOST_TELLING_FIRST));
+    incidents.values().forEach(each -> each.sort(MOST_RELEVANT_FIRST));
     return incidents;
   }
 
@@ -113,21 +114,24 @@ final class AlertTracker {
     return new AlertGroup(group.incident(), alerts, isSame ? now : headline);
   }
 
-  /** A consequence that outlasts its cause is no news, so it does not take over the headline. */
-  private static Notification proceed(Finding before, AlertGroup group, List<Finding> current) {
+  /**
+   * Updates a firing incident. A consequence that outlasts its cause does not become the headline.
+   */
+  private static Notification continueFiring(
+      Finding before, AlertGroup group, List<Finding> current) {
     Finding top = current.get(0);
     Finding headline = top.cause().isEmpty() ? top : group.headline();
     boolean isChanged =
         headline.isOpen()
             && (!headline.report().kind().equals(before.report().kind())
                 || headline.report().confidence() != before.report().confidence());
-    List<Alert> alerts = isChanged ? plus(group.alerts(), current) : group.alerts();
+    List<Alert> alerts = isChanged ? withAlertsFor(group.alerts(), current) : group.alerts();
     return new Notification(
         isChanged ? Event.CHANGED : Event.CONTINUES,
         new AlertGroup(group.incident(), alerts, headline));
   }
 
-  private static List<Alert> plus(List<Alert> alerts, List<Finding> findings) {
+  private static List<Alert> withAlertsFor(List<Alert> alerts, List<Finding> findings) {
     List<Alert> all = new ArrayList<>(alerts);
     for (Finding each : findings) {
       if (all.size() < MAX_ALERTS && alerts.stream().noneMatch(alert -> alert.isAbout(each))) {

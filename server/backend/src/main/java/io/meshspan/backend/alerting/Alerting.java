@@ -45,15 +45,15 @@ public final class Alerting implements AutoCloseable {
             thread.setDaemon(true);
             return thread;
           });
-  private Optional<StateStore> file = Optional.empty();
+  private Optional<StateStore> stateStore = Optional.empty();
   private Optional<WebhookOutbox> webhook = Optional.empty();
   private List<WebhookOutbox.Post> savedPosts = List.of();
   private boolean hasFailed;
 
   /** Receivers that get the same alerts. */
-  private record Route(String name, AlertTracker tracker, List<Sender> senders) {}
+  private record Route(String name, AlertTracker tracker, List<AlertSender> senders) {}
 
-  /** To be created before spans arrive: what has ended until then is history. */
+  /** Create this before spans arrive. Findings that have already ended never fire. */
   public Alerting(
       Supplier<List<Finding>> findings, Silences silences, FindingKinds kinds, Clock clock) {
     this.findings = findings;
@@ -78,22 +78,22 @@ public final class Alerting implements AutoCloseable {
     if (config.webhook().isEmpty() && config.alertmanagers().isEmpty()) {
       return;
     }
-    file = state;
+    stateStore = state;
     AlertState stored =
-        file.flatMap(each -> each.read(AlertState::read)).orElse(AlertState.empty());
+        stateStore.flatMap(each -> each.read(AlertState::read)).orElse(AlertState.empty());
     AlertText text =
         new AlertText(kinds, config.externalUrl().orElse(page).toString().replaceAll("/+$", ""));
     if (config.webhook().isPresent()) {
       savedPosts = stored.unsent();
       webhook = Optional.of(new WebhookOutbox(text, clock, savedPosts));
-      Sender sender = new Sender(WEBHOOK, config.webhook().get(), webhook.get());
+      AlertSender sender = new AlertSender(WEBHOOK, config.webhook().get(), webhook.get());
       addRoute(WEBHOOK, config.webhookConfidence(), List.of(sender), stored);
     }
     for (Confidence level : config.alertmanagerConfidences()) {
-      List<Sender> senders = new ArrayList<>();
+      List<AlertSender> senders = new ArrayList<>();
       for (AlertTarget each : config.alertmanagers()) {
         Outbox outbox = new AlertmanagerOutbox(text, clock, level);
-        senders.add(new Sender(ALERTMANAGER, each.alertmanagerApi(), outbox));
+        senders.add(new AlertSender(ALERTMANAGER, each.alertmanagerApi(), outbox));
       }
       addRoute(ALERTMANAGER + " " + level.text(), level, senders, stored);
     }
@@ -101,11 +101,12 @@ public final class Alerting implements AutoCloseable {
         timer.scheduleWithFixedDelay(this::tick, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private void addRoute(String name, Confidence level, List<Sender> senders, AlertState stored) {
+  private void addRoute(
+      String name, Confidence level, List<AlertSender> senders, AlertState stored) {
     if (!senders.isEmpty()) {
       List<AlertGroup> restored = stored.firing().getOrDefault(name, List.of());
       routes.add(new Route(name, new AlertTracker(level, restored, findingsAtStart), senders));
-      senders.forEach(Sender::start);
+      senders.forEach(AlertSender::start);
     }
   }
 
@@ -132,11 +133,11 @@ public final class Alerting implements AutoCloseable {
       route.senders().forEach(sender -> sender.outbox().add(notifications));
       isChanged |= notifications.stream().anyMatch(each -> each.event() != Event.CONTINUES);
     }
-    // Saved first: after a crash, an alert that was sent must be known.
+    // Saved before sending, so that a restart knows each alert that was sent.
     if (isChanged || !posts().equals(savedPosts)) {
       save();
     }
-    routes.forEach(route -> route.senders().forEach(Sender::wakeUp));
+    routes.forEach(route -> route.senders().forEach(AlertSender::wakeUp));
   }
 
   private List<WebhookOutbox.Post> posts() {
@@ -147,15 +148,15 @@ public final class Alerting implements AutoCloseable {
     Map<String, List<AlertGroup>> firing = new LinkedHashMap<>();
     routes.forEach(route -> firing.put(route.name(), route.tracker().firing()));
     savedPosts = posts();
-    file.ifPresent(to -> to.write(new AlertState(firing, savedPosts).toJson()));
+    stateStore.ifPresent(to -> to.write(new AlertState(firing, savedPosts).toJson()));
   }
 
-  /** The counts of each receiver. */
+  /** The delivery counts, one for each receiver. */
   public List<DeliveryCounts> deliveries() {
     Map<List<String>, DeliveryCounts> byReceiver = new LinkedHashMap<>();
     routes.stream()
         .flatMap(route -> route.senders().stream())
-        .map(Sender::counts)
+        .map(AlertSender::counts)
         .forEach(
             each ->
                 byReceiver.merge(
@@ -163,17 +164,17 @@ public final class Alerting implements AutoCloseable {
     return List.copyOf(byReceiver.values());
   }
 
-  /** Stops without another alert or write, since another backend goes on. Idempotent. */
+  /** Stops without sending or saving, since another backend takes over. Idempotent. */
   public void abandon() {
     timer.shutdown();
-    routes.forEach(route -> route.senders().forEach(Sender::close));
+    routes.forEach(route -> route.senders().forEach(AlertSender::close));
   }
 
-  /** Stops. Alerts that fire stay firing. Idempotent. */
+  /** Saves the state and stops. Firing alerts are not resolved. Idempotent. */
   @Override
   public synchronized void close() {
     if (!timer.isShutdown()) {
-      tick(); // a finding that has just ended would be history after a restart
+      tick(); // a finding that has just ended would never fire after a restart
       abandon();
       save();
     }

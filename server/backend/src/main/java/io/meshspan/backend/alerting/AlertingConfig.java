@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who is told about incidents.
+ * The receivers of alerts.
  *
- * @param webhookConfidence the least confidence that the webhook is told about
+ * @param webhookConfidence the minimum confidence of findings that are posted to the webhook
  * @param alertmanagerConfidences an incident has one alert for each of these that it has reached
  * @param externalUrl of the page, for links; empty for the address that the backend listens on
  */

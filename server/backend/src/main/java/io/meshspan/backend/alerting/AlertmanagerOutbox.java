@@ -20,16 +20,18 @@ import java.util.Set;
 
 /**
  * The alerts for one Alertmanager, in version 2 of its API: one for each incident. Alertmanager
- * wants the present state again and again, so nothing is queued but the latest state of each alert.
+ * expects firing alerts to be resent, so only the latest state of each alert is kept.
  */
 final class AlertmanagerOutbox implements Outbox {
-  static final Duration REPEAT = Duration.ofSeconds(30);
+  static final Duration RESEND_INTERVAL = Duration.ofSeconds(30);
 
-  /** An alert ends so long after its last repeat. That outlasts a restart of the backend. */
-  static final Duration LAPSE = Duration.ofMinutes(4);
+  /**
+   * An alert expires this long after it was last sent. Long enough for a restart of the backend.
+   */
+  static final Duration EXPIRY = Duration.ofMinutes(4);
 
-  /** For an incident that was over before it was sent. Longer than the default group_wait. */
-  static final Duration BRIEF = Duration.ofMinutes(1);
+  /** How long an incident fires that ended before it was sent. Exceeds the default group_wait. */
+  static final Duration MIN_FIRING_TIME = Duration.ofMinutes(1);
 
   static final int MAX_RESOLVED = 1_000;
 
@@ -76,14 +78,14 @@ final class AlertmanagerOutbox implements Outbox {
   public synchronized Optional<Request> next() {
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     // The clock may have been set back.
-    boolean isTimeToRepeat = Duration.between(sentAt, now).abs().compareTo(REPEAT) >= 0;
-    if (changes == sentChanges && (firing.isEmpty() || !isTimeToRepeat)) {
+    boolean isResendDue = Duration.between(sentAt, now).abs().compareTo(RESEND_INTERVAL) >= 0;
+    if (changes == sentChanges && (firing.isEmpty() || !isResendDue)) {
       return Optional.empty();
     }
-    // Two incidents may have the same labels. The one that fires wins.
+    // Two incidents may have the same labels. The firing one wins.
     Map<Map<String, String>, ObjectNode> alerts = new LinkedHashMap<>();
     resolved.forEach((key, each) -> put(alerts, each.group(), now, end(key, each, now)));
-    firing.values().forEach(each -> put(alerts, each.group(), now, now.plus(LAPSE)));
+    firing.values().forEach(each -> put(alerts, each.group(), now, now.plus(EXPIRY)));
     ArrayNode body = JsonNodeFactory.instance.arrayNode().addAll(alerts.values());
     Sent sent = new Sent(changes, now, Set.copyOf(firing.keySet()), Map.copyOf(resolved));
     return Optional.of(new Request(body.toString(), () -> complete(sent)));
@@ -92,15 +94,17 @@ final class AlertmanagerOutbox implements Outbox {
   private record Sent(
       long changes, Instant at, Set<String> firing, Map<String, Notification> resolved) {}
 
-  /** Alertmanager notifies nobody of an alert that arrives resolved. */
+  /** Alertmanager sends no notification for an alert that is already resolved when it arrives. */
   private Instant end(String key, Notification notification, Instant now) {
-    return notification.event() == Event.ENDED && neverSent.contains(key) ? now.plus(BRIEF) : now;
+    return notification.event() == Event.ENDED && neverSent.contains(key)
+        ? now.plus(MIN_FIRING_TIME)
+        : now;
   }
 
   private void put(
       Map<Map<String, String>, ObjectNode> alerts, AlertGroup group, Instant now, Instant end) {
-    // Without the incident's number, which another run may give to another fault. Without the
-    // confidence, on which a route would miss that it has risen.
+    // No label has the incident's id, which a later run may reuse. None has the confidence either:
+    // labels are fixed, so a route on it would miss a rise.
     Map<String, String> labels = new LinkedHashMap<>(group.first().labels());
     labels.keySet().removeAll(Set.of("incident", "confidence"));
     labels.put("min_confidence", threshold.text());

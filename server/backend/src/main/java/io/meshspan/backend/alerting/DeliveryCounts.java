@@ -1,14 +1,14 @@
 package io.meshspan.backend.alerting;
 
 /**
- * What has become of the requests to a receiver.
+ * The delivery counters of one receiver.
  *
  * @param receiver {@code webhook} or {@code alertmanager}
  * @param address host and port
  * @param delivered requests that it accepted
  * @param failed requests that it did not answer or accept, each attempt counted
- * @param dropped notifications that were given up: refused as invalid, or too many waited
- * @param pending notifications that wait
+ * @param dropped notifications that were rejected as invalid, or evicted from a full queue
+ * @param pending queued notifications
  */
 public record DeliveryCounts(
     String receiver, String address, long delivered, long failed, long dropped, long pending) {

@@ -5,7 +5,7 @@ record Notification(Event event, AlertGroup group) {
   /** What has happened to the incident. */
   enum Event {
     BEGAN,
-    /** Its kind or confidence is another. */
+    /** Its kind or confidence has changed. */
     CHANGED,
     CONTINUES,
     ENDED,

@@ -3,24 +3,24 @@ package io.meshspan.backend.alerting;
 import java.util.List;
 import java.util.Optional;
 
-/** What one receiver has yet to be told, in its format. Thread-safe. */
+/** The queue of notifications for one receiver, in its format. Thread-safe. */
 interface Outbox {
-  /** Takes the result of an evaluation. */
+  /** Adds the result of an evaluation. */
   void add(List<Notification> notifications);
 
-  /** The request that is due; it stays due until it is completed. */
+  /** Returns the request that is due. It stays in the outbox until it is completed. */
   Optional<Request> next();
 
-  /** The number of notifications that wait. */
+  /** The number of queued notifications. */
   int pending();
 
-  /** The number of notifications that were given up because too many waited. */
+  /** The number of notifications that were evicted because the queue was full. */
   long dropped();
 
   /**
    * A request to the receiver.
    *
-   * @param complete to be run when the receiver has taken it, or never will
+   * @param complete run when the receiver has accepted it, or rejected it permanently
    */
   record Request(String body, Runnable complete) {}
 }

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The posts for a webhook, in order, in version 4 of the payload that Alertmanager sends. */
 final class WebhookOutbox implements Outbox {
-  /** Beyond it, only incidents that are open or that the receiver knows keep their posts. */
+  /** Above this size, incidents that both began and ended within the queue are dropped. */
   static final int MAX_POSTS = 1_000;
 
   private final AlertText text;
@@ -25,7 +25,7 @@ final class WebhookOutbox implements Outbox {
   private final List<Post> queue;
   private long dropped;
 
-  /** A post that waits. */
+  /** A queued post. */
   record Post(String groupKey, Event event, String body) {
     ObjectNode toJson() {
       return JsonNodeFactory.instance
@@ -55,7 +55,7 @@ final class WebhookOutbox implements Outbox {
       if (each.event() != Event.CONTINUES) {
         String key = each.group().key();
         if (each.event() == Event.CHANGED) {
-          dropWaitingUpdate(key);
+          dropQueuedUpdate(key);
         }
         queue.add(new Post(key, each.event(), payload(each).toString()));
       }
@@ -66,23 +66,26 @@ final class WebhookOutbox implements Outbox {
     }
   }
 
-  /** The head may be on its way. */
-  private List<Post> behindHead() {
+  /** The posts that may be dropped: all except the head, which may be in flight. */
+  private List<Post> droppablePosts() {
     return queue.subList(Math.min(1, queue.size()), queue.size());
   }
 
-  /** A newer update says all that the one before it says. */
-  private void dropWaitingUpdate(String groupKey) {
-    List<Post> posts = behindHead();
+  /** Drops a group's queued update, since the newer one supersedes it. */
+  private void dropQueuedUpdate(String groupKey) {
+    List<Post> posts = droppablePosts();
     int last = posts.stream().map(Post::groupKey).toList().lastIndexOf(groupKey);
     if (last >= 0 && posts.get(last).event() == Event.CHANGED) {
       posts.remove(last);
     }
   }
 
-  /** Drops the first incident that began and ended in the queue, so that no post stands alone. */
+  /**
+   * Drops the first incident that began and ended in the queue, so that firing and resolved posts
+   * stay paired.
+   */
   private boolean dropOneIncident() {
-    List<Post> posts = behindHead();
+    List<Post> posts = droppablePosts();
     Map<String, Integer> beginnings = new HashMap<>();
     for (int i = 0; i < posts.size(); i++) {
       Post post = posts.get(i);
@@ -114,7 +117,7 @@ final class WebhookOutbox implements Outbox {
     json.set("commonLabels", labels);
     json.putObject("commonAnnotations");
     ArrayNode alerts = json.putArray("alerts");
-    // Alerts are resolved together: each has then fired before, also one that was over at once.
+    // All alerts share the group's status, so each fires first, even if it ended at once.
     group.alerts().forEach(alert -> alerts.add(alert(alert, isFiring)));
     return json;
   }

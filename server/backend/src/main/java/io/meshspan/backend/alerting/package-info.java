@@ -1,6 +1,6 @@
 /**
- * Alerts: tells a webhook and Alertmanagers about incidents. An alert keeps its labels from firing
- * to resolved. Each receiver has its own thread, so none delays the diagnosis or another receiver.
- * Paths of URLs and headers are secrets, and never logged. See {@code docs/alerts.md}.
+ * Sends alerts about incidents to a webhook and to Alertmanagers. An alert keeps its labels from
+ * firing to resolved. Each receiver has its own thread, so none delays the diagnosis or another
+ * receiver. Paths of URLs and headers are secrets, and never logged. See {@code docs/alerts.md}.
  */
 package io.meshspan.backend.alerting;

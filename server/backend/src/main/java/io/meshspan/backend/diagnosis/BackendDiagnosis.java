@@ -14,16 +14,16 @@ public interface BackendDiagnosis extends AutoCloseable {
 
   Silences silences();
 
-  /** The counts of each receiver of this backend's alerts. */
+  /** The delivery counts of this backend's alerts, one for each receiver. */
   List<DeliveryCounts> deliveries();
 
-  /** Takes spans that this backend has stored. The list must not change afterwards. */
+  /** Receives spans that this backend has stored. The list must not change afterwards. */
   void onStored(List<Span> batch);
 
   /**
-   * To be called once, when the backend accepts spans.
+   * Starts the diagnosis. Call it once, when the backend accepts spans.
    *
-   * @param page where the backend serves its page
+   * @param page the URL of this backend's page
    */
   void start(AlertingConfig alerts, URI page);
 

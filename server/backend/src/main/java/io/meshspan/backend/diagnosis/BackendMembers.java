@@ -11,17 +11,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The backends of a store, as their heartbeats show them at one time. Every backend draws the same
- * conclusions from the same heartbeats.
+ * The backends that share a store, according to one listing of their heartbeats. All backends
+ * derive the same roles from the same listing.
  */
 record BackendMembers(List<Member> all, long now) {
   /** A backend without a heartbeat for this long is dead. */
   static final long TIMEOUT = 8 * SECOND;
 
-  /** After this long without one, its senders may be held up. */
+  /** After this long without a heartbeat, a backend's clients may be unable to send spans. */
   static final long STALE = 3 * SECOND;
 
-  /** How far the rules may run past a heartbeat: half of the least silence that they report. */
+  /** How far the rules may run past a heartbeat: half of the shortest silence that they report. */
   private static final long LOOKAHEAD = 1_500 * MILLI;
 
   private static final int RUNNERS = 2;
@@ -32,10 +32,11 @@ record BackendMembers(List<Member> all, long now) {
   /**
    * A backend's last heartbeat.
    *
-   * @param lastSeenAt when the store took it; from its age, so that no two clocks are compared
+   * @param lastSeenAt when the store received it; computed from its age, so clock skew does not
+   *     matter
    */
   record Member(Heartbeat heartbeat, long lastSeenAt) {
-    /** By how much its clock is behind this backend's. */
+    /** How far its clock is behind this backend's. */
     long skew() {
       return lastSeenAt - heartbeat.sentAt();
     }
@@ -53,14 +54,14 @@ record BackendMembers(List<Member> all, long now) {
     return all.stream().filter(this::isLive).map(Member::heartbeat);
   }
 
-  /** The live backend that speaks or claims to, in the highest term. */
+  /** Returns the live leader or candidate with the highest term. */
   Optional<Member> leader() {
     return all.stream()
         .filter(each -> isLive(each) && each.heartbeat().role() == Role.SPEAKER)
         .max(Comparator.comparingLong(each -> each.heartbeat().term()));
   }
 
-  /** Whether a backend is to run the rules: the speaker and the oldest others do, two in all. */
+  /** Returns true if a backend should run the rules. Two do: the leader first, then the oldest. */
   boolean isRunner(String id) {
     String leader = leader().map(each -> each.heartbeat().id()).orElse("");
     return live()
@@ -72,7 +73,7 @@ record BackendMembers(List<Member> all, long now) {
         .anyMatch(each -> each.id().equals(id));
   }
 
-  /** Whether nobody speaks, and a backend is the oldest that has caught up. */
+  /** Returns true if there is no leader, and this is the oldest backend that has caught up. */
   boolean isSuccessor(String id) {
     return leader().isEmpty()
         && live()
@@ -82,8 +83,8 @@ record BackendMembers(List<Member> all, long now) {
             .isPresent();
   }
 
-  /** Whether another live backend speaks or claims to. */
-  boolean isContested(String id) {
+  /** Returns true if another live backend is the leader or a candidate. */
+  boolean hasOtherCandidate(String id) {
     return live().anyMatch(each -> each.role() == Role.SPEAKER && !each.id().equals(id));
   }
 
@@ -91,7 +92,7 @@ record BackendMembers(List<Member> all, long now) {
     return all.stream().mapToLong(each -> each.heartbeat().term()).max().orElse(0);
   }
 
-  /** The rules' time of the latest published findings. */
+  /** The evaluation time of the latest published findings, on this backend's clock. */
   long evaluatedAt() {
     return all.stream()
         .filter(each -> each.heartbeat().evaluatedAt() != NEVER)
@@ -100,7 +101,7 @@ record BackendMembers(List<Member> all, long now) {
         .orElse(NEVER);
   }
 
-  /** The most shards that another backend reaches. */
+  /** The highest number of shards that any other backend with a recent heartbeat reaches. */
   int mostShardsExcept(String id) {
     return all.stream()
         .filter(each -> isLive(each) && now - each.lastSeenAt() < STALE)
@@ -111,7 +112,7 @@ record BackendMembers(List<Member> all, long now) {
         .orElse(0);
   }
 
-  /** Adds the times in which senders may have had to retry, and then moves the watermark. */
+  /** Adds the intervals in which clients may have had to retry, and then sets the watermark. */
   void addTo(Interruptions interruptions) {
     long watermark = now + LOOKAHEAD;
     long lastOfDead = NEVER;
@@ -121,7 +122,9 @@ record BackendMembers(List<Member> all, long now) {
       long lastSeenAt = each.lastSeenAt();
       heartbeat
           .interruption()
-          .ifPresent(its -> interruptions.add(its.from() + each.skew(), its.until() + each.skew()));
+          .ifPresent(
+              interval ->
+                  interruptions.add(interval.from() + each.skew(), interval.until() + each.skew()));
       if (heartbeat.role() == Role.STOPPED) {
         interruptions.add(lastSeenAt - SECOND, lastSeenAt + STALE);
       } else if (now - lastSeenAt > STALE) {

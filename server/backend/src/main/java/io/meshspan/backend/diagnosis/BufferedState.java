@@ -11,7 +11,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** State that was read from a shared document, and whose last write is kept until it succeeds. */
+/** State in a shared document. A write that fails is buffered until {@link #flush} succeeds. */
 final class BufferedState implements StateStore {
   private static final Logger LOG = LoggerFactory.getLogger(BufferedState.class);
 
@@ -45,7 +45,7 @@ final class BufferedState implements StateStore {
     flush();
   }
 
-  /** Repeats the last write if it has failed. */
+  /** Retries the last write if it failed. */
   synchronized void flush() {
     try {
       unwritten.ifPresent(writer);

@@ -11,29 +11,29 @@ import java.util.Set;
 
 /** Finds the batches of a feed that were not read yet. Not thread-safe. */
 final class FeedCursor {
-  /** For inserts that become visible late. */
+  /** Listings overlap by this much, since inserts can become visible late. */
   private static final long OVERLAP = 10 * SECOND;
 
-  /** For replicas that are behind. It costs more, so only some listings have it. */
+  /** The overlap for replicas that lag. It costs more, so only some listings use it. */
   private static final long LONG_OVERLAP = MINUTE;
 
   private static final int LISTINGS_PER_LONG_OVERLAP = 10;
 
   private final SpanFeed feed;
 
-  /** The arrivals of the batches that were read, by id. */
+  /** The arrival times of the batches that were read, by id. */
   private final Map<Long, Long> read = new HashMap<>();
 
   private long floor;
   private long listings;
 
-  /** A batch, with its arrival by this backend's clock. */
+  /** A batch, with its arrival time on this backend's clock. */
   record Arrival(long id, long at, long spans) {}
 
   /**
    * The batches that were not read, oldest first.
    *
-   * @param shards the names of those that have answered
+   * @param shards the names of the shards that responded
    */
   record Unread(List<Arrival> batches, Set<String> shards) {}
 
@@ -66,10 +66,10 @@ final class FeedCursor {
     batches.forEach(each -> read.put(each.id(), each.at()));
   }
 
-  /** Gives up the batches before a time. */
+  /** Skips all batches that arrived before a time. */
   void skipTo(long time) {
     floor = Math.max(floor, time);
-    // A slow listing makes a batch seem earlier than the next one does.
+    // Arrival times are estimates, and a slow listing makes them too early, so keep a margin.
     read.values().removeIf(at -> at < floor - LONG_OVERLAP);
   }
 }

@@ -8,14 +8,14 @@ import io.meshspan.diagnosis.coverage.CoverageJson;
 import java.util.Optional;
 
 /**
- * What a backend says of itself once a second. Times are by its own clock.
+ * The status that a backend writes once a second. Times are on its own clock.
  *
  * @param isStoring whether it can store spans
- * @param shards how many it reaches
- * @param term the last one in which it spoke or claimed to; 0 if there is none
- * @param interruption the latest time in which it may not have taken spans
- * @param evaluatedAt the rules' time of the findings that it has published; 0 if there are none
- * @param coverage empty unless it speaks
+ * @param shards the number of shards that it reaches
+ * @param term the last term in which it was the leader or a candidate; 0 if there is none
+ * @param interruption the latest interval in which it may not have accepted spans
+ * @param evaluatedAt the evaluation time of the findings that it has published; 0 if there are none
+ * @param coverage empty unless it is the leader
  */
 record Heartbeat(
     String id,
@@ -28,14 +28,15 @@ record Heartbeat(
     Optional<Interruptions.Interval> interruption,
     long evaluatedAt,
     Optional<Coverage> coverage) {
-  /** What a backend does for the diagnosis. */
+  /** A backend's role in the diagnosis. The names are stored in heartbeats. */
   enum Role {
     /** Does not run the rules. */
     RECEIVER,
-    /** Must not run them, since others reach more shards. */
+    /** Must not run the rules, since other backends reach more shards. */
     IMPAIRED,
     CATCHING_UP,
     STANDBY,
+    /** The leader, or a candidate. */
     SPEAKER,
     STOPPED
   }

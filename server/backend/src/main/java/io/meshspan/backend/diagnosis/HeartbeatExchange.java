@@ -18,19 +18,21 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * This backend among the others: writes its heartbeats, reads theirs, and notes when spans may have
- * been held up. Not thread-safe.
+ * Writes this backend's heartbeats, reads those of all backends, and records the intervals in which
+ * spans may have been delayed. Not thread-safe.
  */
 final class HeartbeatExchange {
   private static final String PREFIX = "backend/";
 
-  /** Longer than a replay, which must know when backends were away. */
+  /** Longer than a replay of the feed, which must know when backends were down. */
   private static final Duration RETENTION = Duration.ofMinutes(10);
 
-  /** After an outage of the store, all heartbeats are old, and the next ones come within this. */
+  /**
+   * After an outage of the store all heartbeats are old. Live backends renew them within this time.
+   */
   private static final long RECONNECT_GRACE = 5 * SECOND;
 
-  /** Senders that wait longer for this backend may seem silent beside those of another. */
+  /** With slower writes, this backend's clients may look silent compared to those of another. */
   private static final long SLOW_WRITE = 2 * SECOND;
 
   private final String id = UUID.randomUUID().toString();
@@ -43,7 +45,7 @@ final class HeartbeatExchange {
   private long startedAt = NEVER;
   private long listedAt = NEVER;
   private long reconnectedAt = NEVER;
-  private long reachedAllAt;
+  private long reachedMostShardsAt;
   private int shards;
   private boolean wasStoring = true;
 
@@ -73,12 +75,13 @@ final class HeartbeatExchange {
       interruptions.addChange(now);
     }
     if (wasStoring && !isStoring) {
-      interruptions.addOwn(now, now + BackendMembers.TIMEOUT); // until a load balancer has noticed
+      interruptions.addLocal(
+          now, now + BackendMembers.TIMEOUT); // until a load balancer has noticed
     }
     wasStoring = isStoring;
     long delay = writeDelay.get().toNanos();
     if (delay > SLOW_WRITE) {
-      interruptions.addOwn(now - delay, now + SLOW_WRITE);
+      interruptions.addLocal(now - delay, now + SLOW_WRITE);
     }
     recordGap(now);
     Heartbeat heartbeat =
@@ -90,16 +93,16 @@ final class HeartbeatExchange {
             isStoring,
             shards,
             term,
-            interruptions.latestOwn(),
+            interruptions.latestLocal(),
             evaluatedAt,
             coverage);
     documents.write(PREFIX + id, ++version, JsonDocuments.text(heartbeat.toJson()), RETENTION);
   }
 
-  /** The store was away or slow, or this process stood still. */
+  /** Records a gap since the last listing: the store was down or slow, or this process paused. */
   private void recordGap(long now) {
     if (listedAt != NEVER && now - listedAt > BackendMembers.STALE) {
-      interruptions.addOwn(listedAt, now + SECOND);
+      interruptions.addLocal(listedAt, now + SECOND);
     }
   }
 
@@ -119,7 +122,7 @@ final class HeartbeatExchange {
     return new BackendMembers(all, requestedAt);
   }
 
-  /** Notes the interruptions that a listing shows, and moves the watermark. */
+  /** Records the interruptions that a listing shows, and sets the watermark. */
   void update(BackendMembers members, int reachedShards) {
     long now = clock.getAsLong();
     recordGap(now);
@@ -130,27 +133,27 @@ final class HeartbeatExchange {
       interruptions.addChange(now);
     }
     if (listedAt == NEVER || reachedShards >= members.mostShardsExcept(id)) {
-      reachedAllAt = now;
+      reachedMostShardsAt = now;
     } else if (!isImpaired()) {
       interruptions.add(
-          listedAt, now + BackendMembers.STALE); // others write what this one cannot read
+          listedAt, now + BackendMembers.STALE); // others write to a shard that it cannot read
     }
     shards = reachedShards;
     listedAt = now;
     members.addTo(interruptions);
   }
 
-  /** Whether others have reached more shards for a while. */
+  /** Returns true if other backends have reached more shards for longer than the timeout. */
   boolean isImpaired() {
-    return listedAt - reachedAllAt > BackendMembers.TIMEOUT;
+    return listedAt - reachedMostShardsAt > BackendMembers.TIMEOUT;
   }
 
-  /** Whether a backend without a recent heartbeat is dead, and did not just lack the store. */
+  /** Returns false just after an outage of the store, when live backends still look dead. */
   boolean isSettled() {
     return Math.abs(listedAt - reconnectedAt) >= RECONNECT_GRACE;
   }
 
-  /** Whether the store has answered lately. */
+  /** Returns true if the store has responded within the timeout. */
   boolean isConnected() {
     return clock.getAsLong() - listedAt <= BackendMembers.TIMEOUT;
   }

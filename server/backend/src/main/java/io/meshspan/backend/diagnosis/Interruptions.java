@@ -9,40 +9,41 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The times in which a backend or a shard may not have taken spans, and the watermark: the time up
- * to which these are known. The rules are never evaluated beyond it. Thread-safe.
+ * The intervals in which a backend or a shard may not have accepted spans. The watermark is the
+ * time up to which they are known; a feed's reader never evaluates the rules beyond it.
+ * Thread-safe.
  */
 final class Interruptions {
-  /** Longer than the rules can be behind. */
+  /** Longer than the maximum lag of the rules. */
   private static final long RETENTION = 10 * MINUTE;
 
-  /** A change is noticed this late, and other backends hear of it this much later. */
+  /** A change can be detected this late, and takes this long to reach other backends. */
   private static final long CHANGE_MARGIN = 2 * SECOND;
 
-  /** Ends by beginnings; they do not overlap. */
+  /** Maps the start of each interval to its end. Intervals do not overlap. */
   private final TreeMap<Long, Long> intervals = new TreeMap<>();
 
-  private Optional<Interval> latestOwn = Optional.empty();
+  private Optional<Interval> latestLocal = Optional.empty();
   private long watermark = NEVER;
 
   record Interval(long from, long until) {}
 
-  /** Adds one that only this backend may know of, and that its heartbeat therefore passes on. */
-  synchronized void addOwn(long from, long until) {
+  /** Adds an interval that this backend detected. Its heartbeat reports it to the others. */
+  synchronized void addLocal(long from, long until) {
     add(from, until);
-    latestOwn =
-        latestOwn
+    latestLocal =
+        latestLocal
             .filter(old -> old.until() >= from && old.from() <= until)
             .map(old -> new Interval(Math.min(from, old.from()), Math.max(until, old.until())))
             .or(() -> Optional.of(new Interval(from, until)));
   }
 
-  /** A shard has gone or come back, or this backend has stopped or begun to store spans. */
+  /** Records that a shard, or this backend's ability to store spans, failed or recovered. */
   void addChange(long now) {
-    addOwn(now - CHANGE_MARGIN, now + CHANGE_MARGIN);
+    addLocal(now - CHANGE_MARGIN, now + CHANGE_MARGIN);
   }
 
-  /** Ignores an interval that is empty. */
+  /** Adds an interval unless it is empty, and merges it with those that it overlaps. */
   synchronized void add(long from, long until) {
     if (from >= until) {
       return;
@@ -59,11 +60,11 @@ final class Interruptions {
     intervals.put(start, end);
   }
 
-  synchronized Optional<Interval> latestOwn() {
-    return latestOwn;
+  synchronized Optional<Interval> latestLocal() {
+    return latestLocal;
   }
 
-  /** The part of a short time from the first to the last moment that is interrupted. */
+  /** Returns the smallest interval that covers all interruptions within a range. */
   synchronized Optional<Interval> within(long from, long until) {
     Map.Entry<Long, Long> last = intervals.lowerEntry(until);
     if (last == null || last.getValue() <= from) {

@@ -45,7 +45,7 @@ final class JsonDocuments {
     return store.read(key).flatMap(Document::body).flatMap(body -> parse(key, body, parser));
   }
 
-  /** Parses a listed document; a newer version if the listing lacks its body. */
+  /** Parses a listed document. If the listing omits the body, reads the newest version. */
   <T> Optional<T> read(Document listed, Function<JsonNode, T> parser) {
     return listed.body().isPresent()
         ? parse(listed.key(), listed.body().get(), parser)

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** The speaker's findings as every backend serves them, and whether they are up to date. */
+/** This backend's copy of the leader's findings. Its coverage says if the copy is stale. */
 final class LeaderView implements FindingSource {
   private final JsonDocuments documents;
   private final SharedNodes nodes;
@@ -30,9 +30,9 @@ final class LeaderView implements FindingSource {
   private long readVersion; // for the thread that updates
 
   /**
-   * @param coverage from the speaker's last heartbeat
+   * @param coverage from the leader's last heartbeat
    * @param leaderSeenAt the time of that heartbeat
-   * @param listedAt when the store last answered
+   * @param listedAt when the store last responded
    */
   private record Status(Coverage coverage, long leaderSeenAt, long listedAt, boolean hasLeader) {}
 
@@ -45,7 +45,7 @@ final class LeaderView implements FindingSource {
     this.status = new Status(Coverage.NONE, clock.getAsLong(), clock.getAsLong(), false);
   }
 
-  /** Reads what another speaker has published. For one thread. */
+  /** Reads the leader's status, and its findings if it is another backend. Called by one thread. */
   void update(SharedDocuments.Listing listing, BackendMembers members) {
     Document listed = listing.byKey().get(LeaderTerm.FINDINGS);
     if (listed != null && listed.version() > readVersion && !isSpeaker()) {
@@ -96,7 +96,7 @@ final class LeaderView implements FindingSource {
             .with(Reason.NO_SPEAKER, Math.max(1, (now - last.leaderSeenAt()) / SECOND));
   }
 
-  /** The findings end a second or two later. */
+  /** Asynchronous: the node's findings end a second or two later. */
   @Override
   public boolean forget(MeshId mesh, String node) {
     boolean isKnown = knows(mesh, node);

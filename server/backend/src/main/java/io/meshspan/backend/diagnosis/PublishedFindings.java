@@ -9,10 +9,10 @@ import io.meshspan.diagnosis.support.Times;
 import java.util.List;
 
 /**
- * The findings of the speaker, which every backend serves.
+ * The leader's findings, which every backend serves.
  *
- * @param withdrawn the latest that have left the findings
- * @param evaluatedAt the rules' time
+ * @param withdrawn the findings that were withdrawn most recently
+ * @param evaluatedAt the time of the evaluation, on the rules' clock
  */
 record PublishedFindings(List<Finding> findings, List<Finding> withdrawn, long evaluatedAt) {
   static final PublishedFindings NONE = new PublishedFindings(List.of(), List.of(), Times.NEVER);
@@ -22,7 +22,7 @@ record PublishedFindings(List<Finding> findings, List<Finding> withdrawn, long e
     withdrawn = List.copyOf(withdrawn);
   }
 
-  /** These findings, which are known to have held until a time. */
+  /** Returns these findings, marked as still valid at a later evaluation. */
   PublishedFindings confirmedAt(long time) {
     return new PublishedFindings(findings, withdrawn, Math.max(evaluatedAt, time));
   }

@@ -8,13 +8,13 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Repeats a task on a daemon thread, also after it has failed. */
+/** Runs a task repeatedly on a daemon thread. A failure is logged once, and the task is retried. */
 final class RepeatingTask implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RepeatingTask.class);
   private static final Duration RETRY_DELAY = Duration.ofMillis(500);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
-  /** The store logs its own outages, and the findings say that they are not up to date. */
+  /** A short outage needs no warning here: the store logs it, and the coverage reports it. */
   private static final int STORE_FAILURES_UNTIL_WARNING = 60;
 
   private final Supplier<Duration> task;
@@ -24,7 +24,7 @@ final class RepeatingTask implements AutoCloseable {
   private long storeFailures;
 
   /**
-   * @param task returns the time from its start to its next start
+   * @param task returns the delay from this start to the next
    */
   RepeatingTask(String name, Supplier<Duration> task) {
     this.task = task;
@@ -73,12 +73,12 @@ final class RepeatingTask implements AutoCloseable {
     return closed.getCount() == 0;
   }
 
-  /** Ends the loop after its present run, and does not wait for that. */
+  /** Stops after the current run, without waiting for it. */
   void stop() {
     closed.countDown();
   }
 
-  /** Waits briefly for the present run, and then interrupts it. Idempotent. */
+  /** Stops, waits briefly for the current run, and then interrupts it. Idempotent. */
   @Override
   public void close() {
     stop();

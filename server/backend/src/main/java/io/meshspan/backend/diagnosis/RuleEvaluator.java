@@ -18,13 +18,14 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 
 /**
- * Runs the rules on a clock that follows the arrival of spans, so that it stands still while none
- * can be read, and runs fast while it catches up. Thread-safe.
+ * Evaluates the rules, and keeps a snapshot of the result. With a shared store its clock is event
+ * time, the arrival time of spans: it stops while the store is unreachable, and runs fast during a
+ * catch-up. Thread-safe.
  */
 final class RuleEvaluator {
   private static final long STEP = Diagnosis.INTERVAL.toNanos();
 
-  /** Event streams must hear of these, although they have left the findings. */
+  /** Withdrawn findings are no longer listed, but event streams must still report them. */
   private static final int MAX_WITHDRAWN = 100;
 
   private final Diagnosis diagnosis;
@@ -42,7 +43,8 @@ final class RuleEvaluator {
   /**
    * The state after an evaluation.
    *
-   * @param changes grows when a finding begins, ends, or gets another kind, confidence or incident
+   * @param changes incremented when a finding begins, ends, or changes its kind, confidence or
+   *     incident
    */
   record Snapshot(PublishedFindings findings, long changes, Coverage coverage) {}
 
@@ -58,7 +60,7 @@ final class RuleEvaluator {
     takeSnapshot();
   }
 
-  /** Takes a batch at its time of arrival, or now if that has passed. */
+  /** Observes a batch at its arrival time, or at the current time if the batch is late. */
   synchronized void observe(List<Span> batch, long arrivedAt) {
     advanceTo(arrivedAt);
     diagnosis.observe(batch, clock);
@@ -72,7 +74,7 @@ final class RuleEvaluator {
     clock = Math.max(clock, time);
   }
 
-  /** Sets the clock, and counts the spans that are left out. */
+  /** Sets the clock without evaluating, and records the gap and the skipped spans. */
   synchronized void jumpTo(long time, long skippedSpans) {
     diagnosis.skip(skippedSpans, time);
     diagnosis.interrupt(Math.min(evaluatedAt, time), time);
@@ -115,7 +117,7 @@ final class RuleEvaluator {
     snapshot = new Snapshot(findings, changes, coverage);
   }
 
-  /** Continues the last speaker's findings, with their ids. */
+  /** Continues the previous leader's findings, with their ids. */
   synchronized void adopt(PublishedFindings published) {
     diagnosis.adopt(published.findings(), published.evaluatedAt(), clock);
     withdrawn.clear();

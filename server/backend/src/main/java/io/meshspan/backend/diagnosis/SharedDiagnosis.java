@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The diagnosis of backends that share a store. Two of them run the rules on the store's feed. One
- * of these, the speaker, publishes its findings and sends the alerts; all serve its findings.
+ * of the two is the elected {@link DiagnosisLeader}; all backends serve its findings.
  *
  * <p>Once a second, each backend writes a heartbeat, reads all documents, and takes the role that
  * {@link BackendMembers} gives it.
@@ -65,15 +65,15 @@ public final class SharedDiagnosis implements BackendDiagnosis {
   private Consumer<DiagnosisLeader> startLeader; // null until the start
   private Optional<Runner> runner = Optional.empty();
   private LeaderTerm leaderTerm; // null until this backend first leads
-  private boolean isClaiming;
+  private boolean isCandidate;
   private long term;
   private long evaluatedAt = NEVER;
 
   /**
    * A store that several backends share.
    *
-   * @param canStore whether this backend stores the spans that it is sent
-   * @param writeDelay for how long the oldest spans that are being stored have waited
+   * @param canStore whether this backend can currently store spans
+   * @param writeDelay how long the oldest pending write has waited
    */
   public record Store(
       SpanFeed feed,
@@ -82,17 +82,17 @@ public final class SharedDiagnosis implements BackendDiagnosis {
       Supplier<Duration> writeDelay) {}
 
   /**
-   * What else needs the spans of all backends.
+   * Other consumers of the spans of all backends.
    *
-   * @param allSpans takes the spans that arrive while this backend speaks
+   * @param allSpans receives the spans that arrive while this backend is the leader
    */
   public record Observers(
       NodeDirectory nodes, ServerAddresses addresses, Consumer<List<Span>> allSpans) {}
 
   /**
-   * The rules in this backend.
+   * The rules that run in this backend, and their reader.
    *
-   * @param forgotten the keys of the requests that they have got
+   * @param forgotten the keys of the requests to forget a node that the rules have received
    */
   private record Runner(
       RuleEvaluator evaluator, SpanFeedReader reader, RepeatingTask loop, Set<String> forgotten) {}
@@ -116,7 +116,7 @@ public final class SharedDiagnosis implements BackendDiagnosis {
     this.view = new LeaderView(documents, nodes, () -> leader.isPresent(), scheduler::now);
   }
 
-  /** Reads the present findings, silences and processes, if the store answers. */
+  /** Reads the current findings, silences and processes, if the store responds. */
   public static SharedDiagnosis open(
       Store store, Observers observers, DiagnosisSettings settings, Clock clock) {
     return open(store, observers, settings, new Scheduler(clock));
@@ -176,7 +176,7 @@ public final class SharedDiagnosis implements BackendDiagnosis {
   }
 
   private Role role() {
-    if (leader.isPresent() || isClaiming) {
+    if (leader.isPresent() || isCandidate) {
       return Role.SPEAKER;
     }
     return runner
@@ -231,13 +231,16 @@ public final class SharedDiagnosis implements BackendDiagnosis {
   }
 
   /**
-   * A successor claims a term in one round, and speaks in the next if it sees no other claim. Of
-   * two that claim at once, at least one sees the other.
+   * Runs one step of the election. A candidate claims a term in one round, and becomes the leader
+   * in the next if it sees no other claim. Of two concurrent candidates, at least one sees the
+   * other.
    */
   private Duration elect(BackendMembers members, long highestTerm) {
-    if (isClaiming) {
-      isClaiming = false;
-      if (highestTerm == term && !members.isContested(heartbeats.id()) && runner.isPresent()) {
+    if (isCandidate) {
+      isCandidate = false;
+      if (highestTerm == term
+          && !members.hasOtherCandidate(heartbeats.id())
+          && runner.isPresent()) {
         lead(members);
         return Duration.ZERO;
       }
@@ -247,9 +250,9 @@ public final class SharedDiagnosis implements BackendDiagnosis {
         // Rules that are behind the published findings would report ended faults again.
         && runner.orElseThrow().evaluator().snapshot().findings().evaluatedAt()
             >= members.evaluatedAt()) {
-      // From the time, so that it also exceeds a term that only an absent shard knows.
+      // Based on the time, so that it also exceeds a term stored only on an unreachable shard.
       term = Math.max(highestTerm + 1, scheduler.now() / SECOND);
-      isClaiming = true;
+      isCandidate = true;
       return Duration.ZERO;
     }
     return members.leader().isEmpty() && runner.isPresent() ? INTERVAL_WITHOUT_LEADER : INTERVAL;
@@ -301,7 +304,7 @@ public final class SharedDiagnosis implements BackendDiagnosis {
   @Override
   public void onStored(List<Span> batch) {} // the rules get them from the feed
 
-  /** Hands over to the standby, if the store answers. */
+  /** Stops, and hands over to the standby if the store responds. */
   @Override
   public void close() {
     boolean wasRunning = startLeader != null && !loop.isClosed();

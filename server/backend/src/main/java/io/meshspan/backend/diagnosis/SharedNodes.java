@@ -15,11 +15,11 @@ import java.util.SortedSet;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** Lets any backend ask for the speaker's nodes, and have one forgotten. Thread-safe. */
+/** Lets any backend look up the leader's nodes, and ask the rules to forget one. Thread-safe. */
 final class SharedNodes {
   private static final String FORGET = "forget/";
 
-  /** Longer than a replay, which would bring the node back. */
+  /** Longer than a replay of the feed, which would bring the node back. */
   private static final Duration RETENTION = Duration.ofNanos(3 * SpanFeedReader.REPLAY);
 
   private final JsonDocuments documents;
@@ -48,9 +48,9 @@ final class SharedNodes {
   }
 
   /**
-   * Passes on the requests to forget a node that are new.
+   * Passes each new request to forget a node to the consumer.
    *
-   * @param known the keys of the others; is updated
+   * @param known the keys of the requests seen so far; updated by this method
    */
   void pollForgetRequests(
       SharedDocuments.Listing listing,

@@ -27,10 +27,10 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * The traced processes, with their nodes and addresses. The speaker reads all spans and publishes
- * these, so that every backend names nodes and callees alike, whichever spans it has received.
+ * The traced processes, with their nodes and addresses. The leader reads all spans and publishes
+ * the processes, so that all backends give nodes and callees the same names.
  *
- * <p>One document has all processes, and is written rarely. A second one has the changes since.
+ * <p>A full snapshot is written rarely. A second document has the changes since that snapshot.
  * Thread-safe.
  */
 final class SharedProcesses {
@@ -38,13 +38,13 @@ final class SharedProcesses {
   private static final int MAX_CHANGED = 500;
   private static final int MAX_NODE_IDS = 100;
 
-  /** A server's address may come from a header of the request. */
+  /** Bounded, since a server's address may come from a request header that clients control. */
   private static final int MAX_ADDRESSES = 32;
 
-  /** Nothing that names a node is longer; a command line may be. */
+  /** Longer values, such as command lines, never identify a node and are dropped. */
   private static final int MAX_TEXT = 1_000;
 
-  /** The directory of nodes needs the time of a process's last span to within 15 minutes. */
+  /** The node directory needs the time of a process's last span to within 15 minutes. */
   private static final long REWRITE_EVERY = Duration.ofMinutes(5).toNanos();
 
   private final JsonDocuments documents;
@@ -55,7 +55,7 @@ final class SharedProcesses {
   /** Least recently seen first. */
   private final Map<ProcessIdentity, ProcessRecord> all = new LinkedHashMap<>(16, 0.75f, true);
 
-  /** Those that the document of all processes lacks, or has with fewer nodes or addresses. */
+  /** The processes that are new since the last snapshot, or have new nodes or addresses. */
   private final Set<ProcessRecord> changed = new LinkedHashSet<>();
 
   private final Map<String, Long> readVersions = new HashMap<>(); // for one thread
@@ -112,7 +112,7 @@ final class SharedProcesses {
     this.addresses = addresses;
   }
 
-  /** Takes spans of the feed. */
+  /** Records the processes of a batch from the feed. */
   @SuppressWarnings("ReferenceEquality") // spans of a batch share their resource
   synchronized void observe(List<Span> batch) {
     Resource resource = null;
@@ -140,7 +140,7 @@ final class SharedProcesses {
     return process;
   }
 
-  /** Writes what is due. For the speaker. */
+  /** Writes the snapshot or the changes if either is due. Called by the leader. */
   void publish(LeaderTerm to) {
     boolean isRewrite;
     ObjectNode json;
@@ -167,7 +167,7 @@ final class SharedProcesses {
     }
   }
 
-  /** Makes the next {@link #publish} write all processes, as a new speaker must. */
+  /** Makes the next {@link #publish} write all processes, as a new leader must. */
   synchronized void rewriteSoon() {
     hasSpans = !all.isEmpty();
     rewrittenAt = nanoTime.getAsLong() - REWRITE_EVERY;
@@ -183,7 +183,7 @@ final class SharedProcesses {
     return json;
   }
 
-  /** Learns what the speaker has published since the last call. For one thread. */
+  /** Merges what the leader has published since the last call. Called by one thread. */
   void update(SharedDocuments.Listing listing) {
     List<Document> listed =
         Stream.of(LeaderTerm.PROCESSES, LeaderTerm.NEW_PROCESSES)

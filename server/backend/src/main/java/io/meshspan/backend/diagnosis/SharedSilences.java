@@ -15,21 +15,21 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Silences that hold at all backends. Each is a document of its own, so concurrent changes never
- * overwrite each other. Its second version ends it.
+ * Silences that apply on all backends. Each is a separate document, so concurrent changes never
+ * overwrite each other. Version 1 creates a silence, and version 2 removes it.
  */
 final class SharedSilences implements SilenceStore {
   private static final String PREFIX = "silence/";
   private static final long CREATED = 1;
   private static final long REMOVED = 2;
 
-  /** For clocks that differ. A removal is kept twice as long, so that it expires last. */
+  /** Allows for clock skew. A removal gets twice the margin, so that it expires last. */
   private static final Duration MARGIN = Duration.ofHours(1);
 
   private final JsonDocuments documents;
   private final Clock clock;
 
-  // Both only grow until a silence's end: a listing may be older than this backend's own change.
+  // Entries stay until the silence ends, since a listing may predate this backend's own change.
   private final Map<String, Silence> created = new HashMap<>();
   private final Set<String> removed = new HashSet<>();
 

@@ -16,19 +16,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Does for a feed what a local store does on arrival: drops spans that were sent twice, and holds
- * back Zipkin's fragments until their span has a start and an end. Not thread-safe.
+ * Drops duplicate spans of a feed, and buffers Zipkin fragments until their span has a start and an
+ * end. An embedded store does the same when spans arrive. Not thread-safe.
  */
 final class SpanDeduplicator {
-  /** The rules skip a span that is repeated later than this as too old. */
+  /** A duplicate that arrives later than this is ignored by the rules as too old. */
   private static final long GENERATION = MINUTE;
 
-  /** A generation then takes 16 MB. */
+  /** Limits a generation to 16 MB. */
   private static final int MAX_IDS = 1 << 20;
 
   private static final long MAX_FRAGMENT_BYTES = 16L << 20;
 
-  /** Sides of one call that share their id: a client and its servers. */
+  /** The maximum number of spans that share an id: a client and its servers. */
   private static final int MAX_SIDES = 16;
 
   private LongSet current = new LongSet();
@@ -42,7 +42,7 @@ final class SpanDeduplicator {
 
   private record Key(TraceId trace, SpanId span) {}
 
-  /** Returns the whole spans of a batch that were not returned before. */
+  /** Returns the complete spans of a batch that were not returned before. */
   List<Span> filter(List<Span> batch, long now) {
     if (Math.abs(now - rotatedAt) > GENERATION || current.size() + batch.size() > MAX_IDS) {
       previous = current;

@@ -15,21 +15,21 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Passes the spans of a feed to the rules: each once, in the order of their arrival. */
+/** Reads a shared store's feed, and passes each span to the rules once, in arrival order. */
 final class SpanFeedReader {
-  /** The rules begin this far in the past, to learn what is usual. */
+  /** The rules start this far in the past, to learn their baselines. */
   static final long REPLAY = 2 * MINUTE;
 
-  /** A follower that is no further behind has caught up. */
+  /** A reader with at most this lag has caught up. */
   static final long CAUGHT_UP = 5 * SECOND;
 
-  /** A follower that is further behind skips spans: old findings wake nobody in time. */
+  /** A reader with more lag skips spans, since their findings would be too late to alert on. */
   private static final long MAX_LAG = REPLAY + MINUTE;
 
   /** Skipped spans are counted only this far back. */
   private static final long MAX_LISTED = 10 * MINUTE;
 
-  /** About as many are in memory at a time. */
+  /** Bounds the spans in memory. A single larger batch is still read whole. */
   private static final int SPANS_PER_READ = 20_000;
 
   private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
@@ -47,7 +47,7 @@ final class SpanFeedReader {
   private volatile boolean hasCaughtUp;
 
   /**
-   * @param observer also takes the spans
+   * @param observer also receives the spans
    */
   SpanFeedReader(
       SpanFeed feed,
@@ -64,7 +64,7 @@ final class SpanFeedReader {
     this.cursor = new FeedCursor(feed, evaluator.clock());
   }
 
-  /** Reads what has arrived, and returns the time until the next poll. For one thread. */
+  /** Reads the new batches, and returns the delay until the next poll. Not thread-safe. */
   Duration poll() {
     long now = clock.getAsLong();
     if (now < evaluator.clock() - CAUGHT_UP) { // the machine's clock was set back
@@ -77,7 +77,7 @@ final class SpanFeedReader {
     shards = listing.shards();
     if (!before.isEmpty() && !before.equals(shards)) {
       interruptions.addChange(now);
-      // The last batches of a shard that is back would revive nodes that have died since.
+      // Old batches from a recovered shard would make nodes that have died since look alive.
       cursor.skipTo(evaluator.clock() - SECOND);
       return Duration.ZERO;
     }
@@ -122,7 +122,7 @@ final class SpanFeedReader {
     return parts;
   }
 
-  /** Returns false if a shard has gone since the listing. The next listing notes that. */
+  /** Returns false if a shard has failed since the listing. The next poll records the change. */
   private boolean read(List<Arrival> batches) {
     Map<Long, List<Span>> spans = feed.read(batches.stream().map(Arrival::id).toList());
     if (spans.size() < batches.size()) {
@@ -137,7 +137,7 @@ final class SpanFeedReader {
     return true;
   }
 
-  /** Whether it has caught up once, or has tried for long: late findings are better than none. */
+  /** Returns true once the reader has caught up, or after a minute: late findings beat none. */
   boolean isReady() {
     return hasCaughtUp || clock.getAsLong() - startedAt > MINUTE;
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a file has besides valid spans, counted by cause in bounded memory. */
+/** The problems found in a file of spans, counted by cause in bounded memory. */
 public final class FileReport {
   private static final int MAX_CAUSES = 20;
 
@@ -54,7 +54,7 @@ public final class FileReport {
     return error;
   }
 
-  /** Whether no span can have been lost. */
+  /** Returns true if every span of the file was read. */
   public boolean isComplete() {
     return error.isEmpty()
         && !problems.containsKey(Kind.REJECTED)

@@ -9,7 +9,7 @@ import io.meshspan.backend.http.BackpressuredResponse.Timeouts;
 /**
  * A streamed response to a gRPC call. {@link #send} blocks until the client has read the message.
  *
- * <p>For use by one thread.
+ * <p>Not thread-safe.
  */
 public final class GrpcStreamingResponse {
   private final BackpressuredResponse stream;

@@ -1,5 +1,5 @@
 /**
- * gRPC over HTTP/2 with one request message. Knows no service and no message type.
+ * gRPC over HTTP/2 with one request message. Independent of any service and message type.
  *
  * <p>Source: gRPC over HTTP/2 (PROTOCOL-HTTP2.md).
  */

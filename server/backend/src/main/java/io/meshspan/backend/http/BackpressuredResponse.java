@@ -15,7 +15,7 @@ import java.util.concurrent.TimeoutException;
  * A streamed response that holds no more than one part in memory: {@link #send} blocks until the
  * client has read the part.
  *
- * <p>For use by one thread.
+ * <p>Not thread-safe.
  */
 public final class BackpressuredResponse {
   private final HttpResponseWriter writer = HttpResponse.streaming();

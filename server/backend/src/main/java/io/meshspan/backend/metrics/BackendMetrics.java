@@ -37,26 +37,27 @@ public final class BackendMetrics {
   /** Tempo's default. */
   private static final long PAIRING_TIMEOUT_MILLIS = 10_000;
 
-  /** Each takes about 200 bytes. */
+  /** An unpaired span takes about 200 bytes. */
   private static final int MAX_UNPAIRED = 50_000;
 
   private final SpanStore store;
   private final Clock clock;
   private final SpanMetrics spans = new SpanMetrics(MAX_SERIES);
   private final ServiceGraphEdges edges = new ServiceGraphEdges(MAX_SERIES);
-  private final ServiceGraph graph = new ServiceGraph(edges, PAIRING_TIMEOUT_MILLIS, MAX_UNPAIRED);
+  private final ServiceGraphPairing graph =
+      new ServiceGraphPairing(edges, PAIRING_TIMEOUT_MILLIS, MAX_UNPAIRED);
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final Histogram queries;
 
   /**
    * @param disk only with a data directory
-   * @param trouble what is wrong with the store now
+   * @param problem the store's current problem, if any
    */
   public BackendMetrics(
       SpanStore store,
       StoreLimitMetrics limits,
       Supplier<Optional<DiskStatistics>> disk,
-      Supplier<Optional<String>> trouble,
+      Supplier<Optional<String>> problem,
       Clock clock) {
     this.store = store;
     this.clock = clock;
@@ -69,7 +70,7 @@ public final class BackendMetrics {
             .classicUpperBounds(0.001, 0.005, 0.025, 0.1, 0.25, 0.5, 1, 2.5, 10, 30)
             .withoutExemplars()
             .register(registry);
-    new StoreMetrics(registry).register(store, limits, disk, trouble);
+    new StoreMetrics(registry).register(store, limits, disk, problem);
     registerOverflows();
     registerProcess();
   }
@@ -111,12 +112,12 @@ public final class BackendMetrics {
     ProcessMetrics.builder().register(registry);
   }
 
-  /** Adds the metrics of receivers. To be called once. */
+  /** Adds the metrics of receivers. Call it once. */
   public void addReceivers(Supplier<Map<Protocol, ProtocolCounts>> counts) {
     new ReceiverMetrics(counts, registry).register();
   }
 
-  /** Adds the metrics of the diagnosis. To be called once. */
+  /** Adds the metrics of the diagnosis. Call it once. */
   public void addDiagnosis(
       FindingSource diagnosis, Silences silences, Supplier<List<DeliveryCounts>> deliveries) {
     new DiagnosisMetrics(diagnosis, silences, deliveries, registry).register();
@@ -155,7 +156,7 @@ public final class BackendMetrics {
     graph.expire(clock.millis());
     MetricSnapshots.Builder all = MetricSnapshots.builder();
     registry.scrape().forEach(all::metricSnapshot);
-    // A remote store would be asked once for each of thousands of exemplars.
+    // A remote store would be queried once for each of thousands of exemplars.
     Predicate<TraceId> isStored = store.isRemote() ? id -> true : store::contains;
     spans.snapshots(isStored).forEach(all::metricSnapshot);
     edges.snapshots(isStored).forEach(all::metricSnapshot);

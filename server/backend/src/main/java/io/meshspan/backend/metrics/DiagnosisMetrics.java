@@ -19,8 +19,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * Metrics of the diagnosis, its silences and its alerts. Of several backends, only the speaker has
- * those of findings and coverage, so that a sum over backends counts nothing twice.
+ * Metrics of the diagnosis, its silences and its alerts. Only the leader exports the metrics of
+ * findings and coverage, so that a sum over backends counts nothing twice.
  */
 final class DiagnosisMetrics {
   private static final List<String> FINDING = List.of("kind", "confidence");
@@ -62,17 +62,17 @@ final class DiagnosisMetrics {
         "meshspan_findings",
         "Open findings that are not silenced, and that no other open finding explains.",
         FINDING,
-        ofSpeaker(series -> countCauses(series, /* areSilenced= */ false)));
+        ifLeader(series -> countCauses(series, /* areSilenced= */ false)));
     gauge(
         "meshspan_findings_silenced",
         "Open findings that are silenced, and that no other open finding explains.",
         FINDING,
-        ofSpeaker(series -> countCauses(series, /* areSilenced= */ true)));
+        ifLeader(series -> countCauses(series, /* areSilenced= */ true)));
     gauge(
         "meshspan_silences",
         "Silences that have not ended.",
         List.of(),
-        ofSpeaker(series -> series.set(silences.active().size())));
+        ifLeader(series -> series.set(silences.active().size())));
   }
 
   private void countCauses(Series series, boolean areSilenced) {
@@ -82,7 +82,7 @@ final class DiagnosisMetrics {
         findings.stream().filter(Finding::isOpen).map(Finding::id).collect(Collectors.toSet());
     findings.stream()
         .filter(each -> each.isOpen() && !open.contains(each.cause().orElse(0)))
-        // Alert rules that exclude "likely" must not fire on less.
+        // An alert rule that only excludes "likely" must not fire on "possible".
         .filter(each -> each.report().confidence() != Confidence.POSSIBLE)
         .filter(each -> silencedBy.containsKey(each.id()) == areSilenced)
         .map(each -> List.of(each.report().kind(), each.report().confidence().text()))
@@ -95,17 +95,17 @@ final class DiagnosisMetrics {
         "meshspan_diagnosis_skipped",
         "What the diagnosis left out, such as spans beyond its limits, and its own failures.",
         List.of("reason"),
-        ofSpeaker(series -> countBlindSpots(series, /* areCumulative= */ true)));
+        ifLeader(series -> countBlindSpots(series, /* areCumulative= */ true)));
     gauge(
         "meshspan_diagnosis_blind_spots",
         "What the diagnosis does not watch at present, such as nodes that it is still learning.",
         List.of("reason"),
-        ofSpeaker(series -> countBlindSpots(series, /* areCumulative= */ false)));
+        ifLeader(series -> countBlindSpots(series, /* areCumulative= */ false)));
     gauge(
         "meshspan_diagnosis_rule_healthy",
         "0 if a rule of the diagnosis has failed in the last minute, else 1.",
         List.of("rule"),
-        ofSpeaker(
+        ifLeader(
             series ->
                 diagnosis
                     .coverage()
@@ -115,7 +115,7 @@ final class DiagnosisMetrics {
         "meshspan_diagnosis_rule_failures",
         "Errors in a rule of the diagnosis.",
         List.of("rule"),
-        ofSpeaker(
+        ifLeader(
             series ->
                 diagnosis
                     .coverage()
@@ -155,7 +155,7 @@ final class DiagnosisMetrics {
         byReceiver(DeliveryCounts::pending));
   }
 
-  private Consumer<Series> ofSpeaker(Consumer<Series> values) {
+  private Consumer<Series> ifLeader(Consumer<Series> values) {
     return series -> {
       if (diagnosis.isSpeaker()) {
         values.accept(series);

@@ -5,7 +5,7 @@ import io.meshspan.store.model.TraceId;
 import java.util.Arrays;
 
 /** Counts span durations by bucket, and keeps the newest span of each as exemplar. Thread-safe. */
-final class DurationHistogram {
+final class ExemplarHistogram {
   private static final int SLOTS = 5;
   private static final int TRACE_HIGH = 0;
   private static final int TRACE_LOW = 1;
@@ -17,7 +17,7 @@ final class DurationHistogram {
   private final long[] counts;
 
   // Flat, to avoid an object per span.
-  private final long[] examples;
+  private final long[] exemplarSlots;
 
   // A double, since a few invalid durations of centuries would overflow a long.
   private double sumNanos;
@@ -25,14 +25,14 @@ final class DurationHistogram {
   /**
    * @param bounds upper bounds in nanoseconds, ascending, without infinity; not copied
    */
-  DurationHistogram(long[] bounds) {
+  ExemplarHistogram(long[] bounds) {
     this(bounds, new long[bounds.length + 1], new long[(bounds.length + 1) * SLOTS], 0);
   }
 
-  private DurationHistogram(long[] bounds, long[] counts, long[] examples, double sumNanos) {
+  private ExemplarHistogram(long[] bounds, long[] counts, long[] exemplarSlots, double sumNanos) {
     this.bounds = bounds;
     this.counts = counts;
-    this.examples = examples;
+    this.exemplarSlots = exemplarSlots;
     this.sumNanos = sumNanos;
   }
 
@@ -42,15 +42,15 @@ final class DurationHistogram {
     counts[bucket]++;
     sumNanos += nanos;
     int at = bucket * SLOTS;
-    examples[at + TRACE_HIGH] = trace.high();
-    examples[at + TRACE_LOW] = trace.low();
-    examples[at + SPAN] = spanId;
-    examples[at + NANOS] = nanos;
-    examples[at + MILLIS] = receivedMillis;
+    exemplarSlots[at + TRACE_HIGH] = trace.high();
+    exemplarSlots[at + TRACE_LOW] = trace.low();
+    exemplarSlots[at + SPAN] = spanId;
+    exemplarSlots[at + NANOS] = nanos;
+    exemplarSlots[at + MILLIS] = receivedMillis;
   }
 
-  synchronized DurationHistogram copy() {
-    return new DurationHistogram(bounds, counts.clone(), examples.clone(), sumNanos);
+  synchronized ExemplarHistogram copy() {
+    return new ExemplarHistogram(bounds, counts.clone(), exemplarSlots.clone(), sumNanos);
   }
 
   // The methods below are not synchronized: they are for a copy.
@@ -68,14 +68,14 @@ final class DurationHistogram {
   }
 
   /** The newest span of a bucket that is not empty. */
-  Example example(int bucket) {
+  ExemplarSpan exemplar(int bucket) {
     int at = bucket * SLOTS;
-    return new Example(
-        new TraceId(examples[at + TRACE_HIGH], examples[at + TRACE_LOW]),
-        new SpanId(examples[at + SPAN]),
-        examples[at + NANOS],
-        examples[at + MILLIS]);
+    return new ExemplarSpan(
+        new TraceId(exemplarSlots[at + TRACE_HIGH], exemplarSlots[at + TRACE_LOW]),
+        new SpanId(exemplarSlots[at + SPAN]),
+        exemplarSlots[at + NANOS],
+        exemplarSlots[at + MILLIS]);
   }
 
-  record Example(TraceId trace, SpanId span, long durationNanos, long receivedMillis) {}
+  record ExemplarSpan(TraceId trace, SpanId span, long durationNanos, long receivedMillis) {}
 }

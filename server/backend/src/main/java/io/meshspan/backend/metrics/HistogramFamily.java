@@ -1,6 +1,6 @@
 package io.meshspan.backend.metrics;
 
-import io.meshspan.backend.metrics.DurationHistogram.Example;
+import io.meshspan.backend.metrics.ExemplarHistogram.ExemplarSpan;
 import io.meshspan.store.model.TraceId;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.Exemplar;
@@ -20,33 +20,33 @@ import java.util.function.Predicate;
 final class HistogramFamily {
   private final MetricMetadata metadata;
   private final double nanosPerUnit;
-  private final double[] uppers;
-  private final int[] shownBuckets;
-  private final Function<Example, Labels> exemplarLabels;
+  private final double[] upperBounds;
+  private final int[] exportedBuckets;
+  private final Function<ExemplarSpan, Labels> exemplarLabels;
 
   /**
    * @param counted the bounds of the histograms
-   * @param shown the bounds of the metric, a subset of those of the histograms
+   * @param exported the bounds of the metric, a subset of those of the histograms
    */
   HistogramFamily(
       MetricMetadata metadata,
       long nanosPerUnit,
       long[] counted,
-      long[] shown,
-      Function<Example, Labels> exemplarLabels) {
+      long[] exported,
+      Function<ExemplarSpan, Labels> exemplarLabels) {
     this.metadata = metadata;
     this.nanosPerUnit = nanosPerUnit;
-    this.uppers = new double[shown.length + 1];
-    for (int i = 0; i < shown.length; i++) {
-      uppers[i] = shown[i] / this.nanosPerUnit;
+    this.upperBounds = new double[exported.length + 1];
+    for (int i = 0; i < exported.length; i++) {
+      upperBounds[i] = exported[i] / this.nanosPerUnit;
     }
-    uppers[shown.length] = Double.POSITIVE_INFINITY;
-    this.shownBuckets = new int[counted.length + 1];
+    upperBounds[exported.length] = Double.POSITIVE_INFINITY;
+    this.exportedBuckets = new int[counted.length + 1];
     for (int i = 0; i < counted.length; i++) {
-      int found = Arrays.binarySearch(shown, counted[i]);
-      shownBuckets[i] = found < 0 ? -found - 1 : found;
+      int found = Arrays.binarySearch(exported, counted[i]);
+      exportedBuckets[i] = found < 0 ? -found - 1 : found;
     }
-    shownBuckets[counted.length] = shown.length;
+    exportedBuckets[counted.length] = exported.length;
     this.exemplarLabels = exemplarLabels;
   }
 
@@ -56,31 +56,32 @@ final class HistogramFamily {
 
   /** Converts one series. Exemplars of traces that have been dropped are omitted. */
   HistogramDataPointSnapshot series(
-      Labels labels, DurationHistogram copy, Predicate<TraceId> isStored) {
-    long[] counts = new long[uppers.length];
-    Example[] newest = new Example[uppers.length];
-    for (int i = 0; i < shownBuckets.length; i++) {
+      Labels labels, ExemplarHistogram copy, Predicate<TraceId> isStored) {
+    long[] counts = new long[upperBounds.length];
+    ExemplarSpan[] newest = new ExemplarSpan[upperBounds.length];
+    for (int i = 0; i < exportedBuckets.length; i++) {
       if (copy.count(i) > 0) {
-        int bucket = shownBuckets[i];
+        int bucket = exportedBuckets[i];
         counts[bucket] += copy.count(i);
-        Example example = copy.example(i);
-        if (newest[bucket] == null || newest[bucket].receivedMillis() <= example.receivedMillis()) {
-          newest[bucket] = example;
+        ExemplarSpan exemplar = copy.exemplar(i);
+        if (newest[bucket] == null
+            || newest[bucket].receivedMillis() <= exemplar.receivedMillis()) {
+          newest[bucket] = exemplar;
         }
       }
     }
     return new HistogramDataPointSnapshot(
-        ClassicHistogramBuckets.of(uppers, counts),
+        ClassicHistogramBuckets.of(upperBounds, counts),
         copy.sumNanos() / nanosPerUnit,
         labels,
         exemplars(newest, isStored),
         0);
   }
 
-  private Exemplars exemplars(Example[] newest, Predicate<TraceId> isStored) {
+  private Exemplars exemplars(ExemplarSpan[] newest, Predicate<TraceId> isStored) {
     List<Exemplar> exemplars = new ArrayList<>();
-    for (Example example : newest) {
-      Optional.ofNullable(example)
+    for (ExemplarSpan exemplar : newest) {
+      Optional.ofNullable(exemplar)
           .filter(each -> isStored.test(each.trace()))
           .ifPresent(
               each ->

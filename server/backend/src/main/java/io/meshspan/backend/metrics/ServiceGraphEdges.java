@@ -1,6 +1,6 @@
 package io.meshspan.backend.metrics;
 
-import io.meshspan.backend.metrics.DurationHistogram.Example;
+import io.meshspan.backend.metrics.ExemplarHistogram.ExemplarSpan;
 import io.meshspan.store.model.TraceId;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
@@ -37,11 +37,11 @@ final class ServiceGraphEdges {
     }
   }
 
-  private record Sums(DurationHistogram server, DurationHistogram client, LongAdder failed) {
+  private record Sums(ExemplarHistogram server, ExemplarHistogram client, LongAdder failed) {
     Sums() {
       this(
-          new DurationHistogram(HistogramBounds.GRAPH),
-          new DurationHistogram(HistogramBounds.GRAPH),
+          new ExemplarHistogram(HistogramBounds.GRAPH),
+          new ExemplarHistogram(HistogramBounds.GRAPH),
           new LongAdder());
     }
   }
@@ -57,8 +57,8 @@ final class ServiceGraphEdges {
         ServiceGraphEdges::exemplar);
   }
 
-  private static Labels exemplar(Example example) {
-    return Labels.of("traceID", example.trace().hex());
+  private static Labels exemplar(ExemplarSpan exemplar) {
+    return Labels.of("traceID", exemplar.trace().hex());
   }
 
   void count(Edge edge, RequestSide client, RequestSide server, long receivedMillis) {
@@ -96,7 +96,7 @@ final class ServiceGraphEdges {
     }
 
     void add(Labels labels, Sums sums) {
-      DurationHistogram copy = sums.server().copy();
+      ExemplarHistogram copy = sums.server().copy();
       total.add(new CounterDataPointSnapshot(copy.count(), labels, null, 0));
       // Also when 0: Prometheus measures increases from the first scraped value.
       failed.add(new CounterDataPointSnapshot(sums.failed().sum(), labels, null, 0));

@@ -14,7 +14,7 @@ import java.util.Optional;
  * Pairs the client and the server span of each request, as Tempo's metrics generator does. A client
  * span that stays unpaired counts as a call to the peer service that it names, if any. Thread-safe.
  */
-final class ServiceGraph {
+final class ServiceGraphPairing {
   /** The client of a server span without a parent. */
   private static final String EXTERNAL_CLIENT = "user";
 
@@ -31,13 +31,13 @@ final class ServiceGraph {
    * @param timeoutMillis how long a span waits for the other side
    * @param maxWaiting the number of waiting spans, beyond which spans are dropped
    */
-  ServiceGraph(ServiceGraphEdges edges, long timeoutMillis, int maxWaiting) {
+  ServiceGraphPairing(ServiceGraphEdges edges, long timeoutMillis, int maxWaiting) {
     this.edges = edges;
     this.timeoutMillis = timeoutMillis;
     this.maxWaiting = maxWaiting;
   }
 
-  /** The ids that both sides of a request know. */
+  /** The ids that the client span and the server span share. */
   private record RequestKey(TraceId trace, long clientSpan) {}
 
   /** A span that waits for the other side, reduced to what is needed. */

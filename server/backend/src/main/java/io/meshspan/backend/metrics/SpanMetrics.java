@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * the Collector's connector and Tempo's metrics generator. Thread-safe.
  */
 final class SpanMetrics {
-  private final BoundedSeries<SpanRollups.Key, DurationHistogram> series;
+  private final BoundedSeries<SpanRollups.Key, ExemplarHistogram> series;
   private final List<Family> families =
       List.of(
           new Family(
@@ -31,9 +31,9 @@ final class SpanMetrics {
                   1_000_000,
                   HistogramBounds.COUNTED,
                   HistogramBounds.CONNECTOR,
-                  example ->
+                  exemplar ->
                       Labels.of(
-                          "span_id", example.span().hex(), "trace_id", example.trace().hex())),
+                          "span_id", exemplar.span().hex(), "trace_id", exemplar.trace().hex())),
               key -> labels("service_name", key),
               Labels.of("otel_metric_overflow", "true")),
           new Family(
@@ -45,13 +45,13 @@ final class SpanMetrics {
                   1_000_000_000,
                   HistogramBounds.COUNTED,
                   HistogramBounds.GENERATOR,
-                  example -> Labels.of("traceID", example.trace().hex())),
+                  exemplar -> Labels.of("traceID", exemplar.trace().hex())),
               key -> labels("service", key),
               Labels.of("metric_overflow", "true")));
 
   SpanMetrics(int maxSeries) {
     this.series =
-        new BoundedSeries<>(maxSeries, () -> new DurationHistogram(HistogramBounds.COUNTED));
+        new BoundedSeries<>(maxSeries, () -> new ExemplarHistogram(HistogramBounds.COUNTED));
   }
 
   /** The names of one exporter. */
@@ -95,7 +95,7 @@ final class SpanMetrics {
   List<MetricSnapshot> snapshots(Predicate<TraceId> isStored) {
     List<Row> rows = new ArrayList<>();
     series.forEach((key, durations) -> rows.add(new Row(key, durations.copy())));
-    DurationHistogram overflow = series.overflow().copy();
+    ExemplarHistogram overflow = series.overflow().copy();
     List<MetricSnapshot> snapshots = new ArrayList<>();
     for (Family family : families) {
       List<CounterDataPointSnapshot> calls = new ArrayList<>();
@@ -118,5 +118,5 @@ final class SpanMetrics {
     return snapshots;
   }
 
-  private record Row(SpanRollups.Key key, DurationHistogram copy) {}
+  private record Row(SpanRollups.Key key, ExemplarHistogram copy) {}
 }

@@ -13,15 +13,15 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.stream.DoubleStream;
 
 /**
- * Metrics of what a store holds. They are absent while a part of it does not answer, since a lower
- * value would look like lost spans.
+ * Metrics of a store's content. They are absent while a shard does not respond, since a lower value
+ * would look like lost spans.
  */
-final class StoreContent implements MultiCollector {
+final class StoreContentMetrics implements MultiCollector {
   private static final double NANOS_PER_SECOND = 1e9;
 
   private final SpanStore store;
 
-  StoreContent(SpanStore store) {
+  StoreContentMetrics(SpanStore store) {
     this.store = store;
   }
 
@@ -31,7 +31,7 @@ final class StoreContent implements MultiCollector {
     try {
       MetricSnapshots content = read(store.withWarnings(warnings::add));
       return warnings.isPartial() ? MetricSnapshots.of() : content;
-    } catch (StoreUnavailableException reportedAsTrouble) {
+    } catch (StoreUnavailableException reportedAsProblem) {
       return MetricSnapshots.of();
     }
   }

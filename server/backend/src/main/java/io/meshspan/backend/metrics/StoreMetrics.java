@@ -20,11 +20,11 @@ final class StoreMetrics {
       SpanStore store,
       StoreLimitMetrics limits,
       Supplier<Optional<DiskStatistics>> disk,
-      Supplier<Optional<String>> trouble) {
-    registry.register(new StoreContent(store));
+      Supplier<Optional<String>> problem) {
+    registry.register(new StoreContentMetrics(store));
     registerLimits(limits);
     registerDisk(disk);
-    registerTrouble(trouble);
+    registerProblem(problem);
   }
 
   private void registerLimits(StoreLimitMetrics limits) {
@@ -53,13 +53,13 @@ final class StoreMetrics {
         value -> disk.get().ifPresent(statistics -> value.call((double) statistics.bytes())));
   }
 
-  private void registerTrouble(Supplier<Optional<String>> trouble) {
+  private void registerProblem(Supplier<Optional<String>> problem) {
     GaugeWithCallback.builder()
         .name("meshspan_store_trouble")
         .help("1 while the disk or a server of ClickHouse has an error, with its message.")
         .labelNames("what")
         .callback(
-            value -> trouble.get().ifPresent(what -> value.call(1, LabelValues.truncate(what))))
+            value -> problem.get().ifPresent(what -> value.call(1, LabelValues.truncate(what))))
         .register(registry);
   }
 

@@ -5,7 +5,8 @@
  * beyond the limit are counted in an overflow series. Spans are counted when they are received,
  * since the store drops them later.
  *
- * <p>Hot: {@code SpanMetrics.record} and {@code DurationHistogram.record}, which see every span.
+ * <p>Hot path: {@code SpanMetrics.record} and {@code ExemplarHistogram.record}, which see every
+ * span.
  *
  * <p>Sources of names, labels, units and buckets: the OpenTelemetry Collector's span metrics
  * connector ({@code traces_span_metrics_*}, for Jaeger's Monitor tab) and the metrics generator of

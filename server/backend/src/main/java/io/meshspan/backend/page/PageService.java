@@ -31,7 +31,7 @@ public final class PageService implements HttpService {
   private static final Pattern DEEP_LINK =
       Pattern.compile(
           "/|/index\\.html|/(traces|services?|diagnosis|health|compare|protocols(/[a-z_]*)?|search|dependencies|trace/[^/]*)/?");
-  // Browsers get the page at every other path too: its own table of views says what is there.
+  // Browsers get the page at every other path too: the page's router decides what to show.
   private static final Pattern DOCUMENT = Pattern.compile("/(?!api/)[^.]*");
   private static final Pattern OWN_FILE =
       Pattern.compile("/page/((?:[a-z]+/)?[a-z][a-z-]*\\.(?:js|css))");

@@ -3,7 +3,7 @@ package io.meshspan.backend.page;
 import java.util.regex.Pattern;
 
 /**
- * Where another backend shows a trace.
+ * The URL template of a trace in another tracing backend.
  *
  * @param template an HTTP or HTTPS URL with {@link #PLACEHOLDER} after its host
  */

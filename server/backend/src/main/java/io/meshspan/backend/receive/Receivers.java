@@ -168,7 +168,7 @@ public final class Receivers {
   /**
    * Decodes spans in OTLP/JSON without storing them.
    *
-   * @param problems receives the text on rejected spans and warnings, if there are valid spans
+   * @param problems receives a description of rejected spans and warnings, if some spans are valid
    * @throws IllegalArgumentException when the message or all of its spans are invalid; the message
    *     is for the client
    */

@@ -55,7 +55,7 @@ public final class SamplingApi {
       json.writeEndObject();
     } else if (strategy.sampling() instanceof Sampling.Probabilistic probabilistic) {
       json.writeStringField("strategyType", "PROBABILISTIC");
-      writeShare(probabilistic.share(), json);
+      writeProbability(probabilistic.probability(), json);
     }
     if (strategy.otherOperations().isPresent()) {
       writeOperations(strategy, strategy.otherOperations().getAsDouble(), json);
@@ -63,16 +63,16 @@ public final class SamplingApi {
     json.writeEndObject();
   }
 
-  private static void writeOperations(Strategy strategy, double defaultShare, JsonGenerator json)
-      throws IOException {
+  private static void writeOperations(
+      Strategy strategy, double defaultProbability, JsonGenerator json) throws IOException {
     json.writeObjectFieldStart("operationSampling");
-    json.writeNumberField("defaultSamplingProbability", defaultShare);
+    json.writeNumberField("defaultSamplingProbability", defaultProbability);
     json.writeNumberField("defaultLowerBoundTracesPerSecond", 0);
     json.writeArrayFieldStart("perOperationStrategies");
     for (Operation each : strategy.operations()) {
       json.writeStartObject();
       json.writeStringField("operation", each.name());
-      writeShare(each.share(), json);
+      writeProbability(each.probability(), json);
       json.writeEndObject();
     }
     json.writeEndArray();
@@ -80,9 +80,9 @@ public final class SamplingApi {
     json.writeEndObject();
   }
 
-  private static void writeShare(double share, JsonGenerator json) throws IOException {
+  private static void writeProbability(double probability, JsonGenerator json) throws IOException {
     json.writeObjectFieldStart("probabilisticSampling");
-    json.writeNumberField("samplingRate", share);
+    json.writeNumberField("samplingRate", probability);
     json.writeEndObject();
   }
 }

@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
  * The sampling strategy of a service.
  *
  * @param operations with their own probability, in the order of the response
- * @param defaultShare of all other operations
+ * @param defaultProbability of all other operations
  */
-record Strategy(Sampling sampling, List<Operation> operations, double defaultShare) {
+record Strategy(Sampling sampling, List<Operation> operations, double defaultProbability) {
   static final Strategy ALL = new Strategy(new Sampling.Probabilistic(1), List.of());
 
   /** The default of Jaeger's tracers. */
@@ -27,24 +27,24 @@ record Strategy(Sampling sampling, List<Operation> operations, double defaultSha
         sampling,
         operations,
         sampling instanceof Sampling.Probabilistic probabilistic
-            ? probabilistic.share()
+            ? probabilistic.probability()
             : DEFAULT_PROBABILITY);
   }
 
   sealed interface Sampling {
-    /** Samples a share of traces, from 0 to 1. */
-    record Probabilistic(double share) implements Sampling {}
+    /** Samples traces with a probability from 0 to 1. */
+    record Probabilistic(double probability) implements Sampling {}
 
     /** Samples a maximum number of traces per second. */
     record RateLimiting(int tracesPerSecond) implements Sampling {}
   }
 
-  /** The share of an operation's traces, from 0 to 1. */
-  record Operation(String name, double share) {}
+  /** The sampling probability of an operation, from 0 to 1. */
+  record Operation(String name, double probability) {}
 
-  /** The share of operations that are not listed; empty when none is. */
+  /** The probability for operations that are not listed; empty if the list is empty. */
   OptionalDouble otherOperations() {
-    return operations.isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(defaultShare);
+    return operations.isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(defaultProbability);
   }
 
   /** Adds the default strategy's operations that this one does not name, by Jaeger's rules. */
@@ -52,7 +52,8 @@ record Strategy(Sampling sampling, List<Operation> operations, double defaultSha
     Set<String> own = operations.stream().map(Operation::name).collect(Collectors.toSet());
     List<Operation> all = new ArrayList<>(operations);
     defaults.operations.stream().filter(each -> !own.contains(each.name())).forEach(all::add);
-    boolean inheritsShare = operations.isEmpty() && sampling instanceof Sampling.RateLimiting;
-    return new Strategy(sampling, all, inheritsShare ? defaults.defaultShare : defaultShare);
+    boolean inheritsProbability = operations.isEmpty() && sampling instanceof Sampling.RateLimiting;
+    return new Strategy(
+        sampling, all, inheritsProbability ? defaults.defaultProbability : defaultProbability);
   }
 }

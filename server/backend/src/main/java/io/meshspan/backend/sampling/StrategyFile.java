@@ -71,7 +71,8 @@ record StrategyFile(Strategy defaultStrategy, Map<String, Strategy> byService) {
         throw new IllegalArgumentException(
             ofOperation + ".type: operations support \"probabilistic\" only");
       }
-      operations.add(new Operation(name(each, "operation", ofOperation), probabilistic.share()));
+      operations.add(
+          new Operation(name(each, "operation", ofOperation), probabilistic.probability()));
     }
     return new Strategy(sampling(from, place), operations);
   }

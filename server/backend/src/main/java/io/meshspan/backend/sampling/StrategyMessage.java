@@ -22,7 +22,7 @@ final class StrategyMessage {
                   .setMaxTracesPerSecond(limiting.tracesPerSecond()));
     } else if (strategy.sampling() instanceof Sampling.Probabilistic probabilistic) {
       to.setStrategyType(SamplingStrategyType.PROBABILISTIC)
-          .setProbabilisticSampling(share(probabilistic.share()));
+          .setProbabilisticSampling(probability(probabilistic.probability()));
     }
     if (strategy.otherOperations().isPresent()) {
       PerOperationSamplingStrategies.Builder operations =
@@ -32,14 +32,14 @@ final class StrategyMessage {
         operations.addPerOperationStrategies(
             OperationSamplingStrategy.newBuilder()
                 .setOperation(each.name())
-                .setProbabilisticSampling(share(each.share())));
+                .setProbabilisticSampling(probability(each.probability())));
       }
       to.setOperationSampling(operations);
     }
     return to.build();
   }
 
-  private static ProbabilisticSamplingStrategy share(double share) {
-    return ProbabilisticSamplingStrategy.newBuilder().setSamplingRate(share).build();
+  private static ProbabilisticSamplingStrategy probability(double probability) {
+    return ProbabilisticSamplingStrategy.newBuilder().setSamplingRate(probability).build();
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Jaeger's remote sampling: tracers fetch the strategies that a file defines. Knows no spans.
+ * Jaeger's remote sampling: tracers fetch the strategies that a file defines.
  *
  * <p>Sources: Jaeger's sampling API ({@code sampling.proto}) and its strategies file.
  */

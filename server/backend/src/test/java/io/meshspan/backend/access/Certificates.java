@@ -39,6 +39,8 @@ record Certificates(Path certificate, Path key) {
                     "own",
                     "-keyalg",
                     kind,
+                    "-keysize",
+                    kind.equals("RSA") ? "2048" : "256",
                     "-dname",
                     "CN=" + name,
                     "-ext",

@@ -145,7 +145,7 @@ final class AlertmanagerTest {
               "min_confidence":"likely","subjects":"oslo"}""");
       assertThat(first.path("generatorURL").asText())
           .isEqualTo("https://meshspan.example/diagnosis?incident=1");
-      assertThat(end(first)).isBefore(Instant.now().plus(AlertmanagerOutbox.LAPSE));
+      assertThat(end(first)).isBefore(Instant.now().plus(AlertmanagerOutbox.EXPIRY));
 
       Silence silence =
           silences.add(new FindingMatcher("", "oslo", ""), Instant.now().plusSeconds(600), "");
@@ -160,7 +160,7 @@ final class AlertmanagerTest {
       assertThat(alerts().findValues("fingerprint")).containsExactly(first.path("fingerprint"));
 
       Instant before = end(alerts().get(0));
-      skipped = AlertmanagerOutbox.REPEAT;
+      skipped = AlertmanagerOutbox.RESEND_INTERVAL;
       await().until(() -> !end(alerts().get(0)).isBefore(before.plus(skipped)));
       skipped = Duration.ZERO;
       findings = List.of(ended(killed(oslo)));
@@ -194,7 +194,8 @@ final class AlertmanagerTest {
       await().until(() -> alerting.deliveries().get(0).failed() > 0);
       startAlertmanager();
 
-      assertThat(end(awaitAlerts(1).get(0))).isBefore(Instant.now().plus(AlertmanagerOutbox.BRIEF));
+      assertThat(end(awaitAlerts(1).get(0)))
+          .isBefore(Instant.now().plus(AlertmanagerOutbox.MIN_FIRING_TIME));
       await().until(() -> alerting.deliveries().get(0).pending() == 0);
     }
   }

@@ -55,6 +55,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -240,8 +241,17 @@ final class CancelledQueriesTest {
     return (question.onTempoPort() ? tempo : page).activeLocalPort();
   }
 
+  /**
+   * Armeria cancels a request a second after its HTTP/1 connection closed, so only soak has all.
+   */
+  static List<Query> questionsOverHttp1() {
+    List<Query> all = questions();
+    return Boolean.getBoolean("test.soak") ? all : List.of(all.get(0), all.get(all.size() - 1));
+  }
+
   @ParameterizedTest
-  @MethodSource("questions")
+  @Tag("rounds")
+  @MethodSource("questionsOverHttp1")
   void aScanEndsWhenItsConnectionIsClosed(Query question) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port(question))) {
       socket

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * No route or tool passes off a part of the spans as all of them. One shard dies, then the other.
  */
-@Tag("soak")
+@Tag("clickhouse")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class MissingShardsTest {

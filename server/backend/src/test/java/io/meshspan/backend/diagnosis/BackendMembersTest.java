@@ -51,7 +51,7 @@ final class BackendMembersTest {
   }
 
   @Test
-  void theSpeakerAndTheOldestOtherRunTheRules() {
+  void theLeaderAndTheOldestOtherRunTheRules() {
     BackendMembers members =
         members(
             member("dead", 1, Role.STANDBY, 990),
@@ -67,7 +67,7 @@ final class BackendMembersTest {
   }
 
   @Test
-  void theOldestThatHasCaughtUpSucceedsADeadSpeaker() {
+  void theOldestThatHasCaughtUpSucceedsADeadLeader() {
     BackendMembers members =
         members(
             member("dead", 1, Role.SPEAKER, 992),

@@ -140,7 +140,7 @@ final class SharedDiagnosisTest {
     return new Client(of).json(FINDINGS).path("notWatched").findValuesAsText("reason");
   }
 
-  /** A post may be repeated if the speaker dies before it has recorded the delivery. */
+  /** A post may be repeated if the leader dies before it has recorded the delivery. */
   private static void awaitRecordedDeliveries(ClickHouseOptions options) {
     try (ClickHouseStore store = ClickHouseStore.open(options)) {
       JsonDocuments documents = new JsonDocuments(store.documents());

@@ -10,18 +10,18 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Requests between services, counted like by Tempo's metrics generator. */
-final class ServiceGraphTest {
+final class ServiceGraphPairingTest {
   private static final long PATIENCE = 10_000;
   private static final long NOW = 1_764_000_000_000L;
 
   private final ServiceGraphEdges edges = new ServiceGraphEdges(100);
-  private final ServiceGraph graph = new ServiceGraph(edges, PATIENCE, 3);
+  private final ServiceGraphPairing graph = new ServiceGraphPairing(edges, PATIENCE, 3);
 
   private Map<String, Double> total() {
-    return shown().counter("traces_service_graph_request");
+    return exported().counter("traces_service_graph_request");
   }
 
-  private MetricsReader shown() {
+  private MetricsReader exported() {
     return new MetricsReader(edges.snapshots(trace -> true));
   }
 
@@ -34,9 +34,9 @@ final class ServiceGraphTest {
     graph.record(List.of(server, client), NOW + 5_000);
 
     assertThat(total()).containsExactly(Map.entry("a b", 2.0));
-    assertThat(shown().histogram("traces_service_graph_request_server_seconds").getSum())
+    assertThat(exported().histogram("traces_service_graph_request_server_seconds").getSum())
         .isEqualTo(0.18);
-    assertThat(shown().histogram("traces_service_graph_request_client_seconds").getSum())
+    assertThat(exported().histogram("traces_service_graph_request_client_seconds").getSum())
         .isEqualTo(0.3);
   }
 
@@ -48,7 +48,7 @@ final class ServiceGraphTest {
             TestSpans.failed("b", SpanKind.CONSUMER, 2, 1)),
         NOW);
     assertThat(total()).containsExactly(Map.entry("a messaging_system b", 1.0));
-    assertThat(shown().counter("traces_service_graph_request_failed"))
+    assertThat(exported().counter("traces_service_graph_request_failed"))
         .containsExactly(Map.entry("a messaging_system b", 1.0));
   }
 

@@ -17,7 +17,7 @@ final class SpanMetricsTest {
 
   private final SpanMetrics metrics = new SpanMetrics(2);
 
-  private MetricsReader shown(Predicate<TraceId> isHeld) {
+  private MetricsReader exported(Predicate<TraceId> isHeld) {
     return new MetricsReader(metrics.snapshots(isHeld));
   }
 
@@ -30,11 +30,11 @@ final class SpanMetricsTest {
     metrics.record(List.of(span("a", 2_000_000), span("a", 2_000_001), span("a", 9_000_000)), NOW);
 
     HistogramDataPointSnapshot millis =
-        shown(trace -> true).histogram("traces_span_metrics_duration_milliseconds");
+        exported(trace -> true).histogram("traces_span_metrics_duration_milliseconds");
     assertThat(filled(millis)).containsExactly("1 to 2.0", "1 to 4.0", "1 to 10.0");
     assertThat(millis.getSum()).isEqualTo(13.000001);
     HistogramDataPointSnapshot seconds =
-        shown(trace -> true).histogram("traces_spanmetrics_latency");
+        exported(trace -> true).histogram("traces_spanmetrics_latency");
     assertThat(filled(seconds)).containsExactly("1 to 0.002", "1 to 0.004", "1 to 0.016");
   }
 
@@ -56,12 +56,12 @@ final class SpanMetricsTest {
 
     // Tempo's buckets are wider here: 4 to 8 ms.
     HistogramDataPointSnapshot seconds =
-        shown(trace -> true).histogram("traces_spanmetrics_latency");
+        exported(trace -> true).histogram("traces_spanmetrics_latency");
     assertThat(seconds.getExemplars()).hasSize(1);
     assertThat(seconds.getExemplars().get(0).getValue()).isEqualTo(0.007);
     assertThat(seconds.getExemplars().get(0).getLabels().get("traceID"))
         .isEqualTo(TestSpans.TRACE.hex());
-    assertThat(shown(trace -> false).histogram("traces_spanmetrics_latency").getExemplars())
+    assertThat(exported(trace -> false).histogram("traces_spanmetrics_latency").getExemplars())
         .isEmpty();
   }
 
@@ -71,7 +71,7 @@ final class SpanMetricsTest {
         List.of(span("a", 1), span("b", 1), span("c", 1), span("d", 1), span("a", 1)), NOW);
 
     assertThat(metrics.overflowed()).isEqualTo(2);
-    assertThat(shown(trace -> true).counter("traces_spanmetrics_calls"))
+    assertThat(exported(trace -> true).counter("traces_spanmetrics_calls"))
         .containsExactlyInAnyOrderEntriesOf(
             Map.of(
                 "a SPAN_KIND_SERVER raft.commit STATUS_CODE_UNSET", 2.0,
@@ -84,7 +84,7 @@ final class SpanMetricsTest {
     for (int i = 0; i < 3; i++) {
       metrics.record(List.of(span("a", 7_000_000_000_000_000_000L)), NOW);
     }
-    assertThat(shown(trace -> true).histogram("traces_spanmetrics_latency").getSum())
+    assertThat(exported(trace -> true).histogram("traces_spanmetrics_latency").getSum())
         .isEqualTo(21e9);
   }
 

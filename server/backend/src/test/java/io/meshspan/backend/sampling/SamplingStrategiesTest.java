@@ -35,7 +35,7 @@ final class SamplingStrategiesTest {
       String type,
       String param,
       boolean hasOwn,
-      double share)
+      double probability)
       throws IOException {
     Path file =
         write(
@@ -46,7 +46,7 @@ final class SamplingStrategiesTest {
         """
                 .formatted(
                     defaultType, defaultParam, OPERATION, type, param, hasOwn ? OPERATION : ""));
-    assertThat(SamplingStrategies.ofFile(file).of("shop").otherOperations()).hasValue(share);
+    assertThat(SamplingStrategies.ofFile(file).of("shop").otherOperations()).hasValue(probability);
   }
 
   @Test

@@ -17,7 +17,9 @@ import org.slf4j.LoggerFactory;
 record ApiError(HttpStatus status, GrpcStatusCode code, String message) {
   private static final Logger LOG = LoggerFactory.getLogger(ApiError.class);
 
-  /** As {@link #of(Throwable, ServiceRequestContext)}, after queries with these warnings. */
+  /**
+   * Maps an exception. "Not found" becomes 503 if the warnings say that a shard did not respond.
+   */
   static ApiError of(Throwable thrown, ServiceRequestContext context, StoreWarnings warnings) {
     if (thrown instanceof NotFoundException && warnings.isPartial()) {
       return new ApiError(

@@ -27,7 +27,7 @@ public record ApiRequest(
   /**
    * The path parameter {@code id} as a trace id in hex.
    *
-   * @param error message for another text, which replaces its {@code %s}
+   * @param error the message for an invalid id, with {@code %s} for the id
    */
   public TraceId traceId(String error) {
     String text = path("id");

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Tells whether a page of another origin made a browser send a request. */
+/** Detects cross-origin requests from browsers, to prevent cross-site request forgery. */
 final class RequestOrigin {
   private static final Pattern ORIGIN = Pattern.compile("https?://((.+?)(?::\\d+)?)");
   private static final Pattern FORWARDED_HOST = Pattern.compile("(?i)\\bhost=\"?([^\";,]+)");
@@ -13,7 +13,7 @@ final class RequestOrigin {
   private RequestOrigin() {}
 
   static boolean isForeign(RequestHeaders headers) {
-    // The browser's own verdict holds behind any proxy, but is sent only to HTTPS and localhost.
+    // This header is reliable behind any proxy, but is sent only to HTTPS and localhost.
     String site = headers.get("sec-fetch-site");
     if (site != null) {
       return !site.equals("same-origin") && !site.equals("none");

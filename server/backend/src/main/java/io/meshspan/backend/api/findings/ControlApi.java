@@ -146,7 +146,7 @@ final class ControlApi {
 
   private record Member(MeshId mesh, String name) {}
 
-  /** Takes {@code node-2@eu} too, as findings name a node where there are several meshes. */
+  /** Also accepts {@code node-2@eu}, the form that findings use when there are several meshes. */
   private List<Member> find(MeshId mesh, String node) {
     String suffix = "@" + mesh.name();
     String name = node.endsWith(suffix) ? node.substring(0, node.length() - suffix.length()) : node;
@@ -164,7 +164,10 @@ final class ControlApi {
     }
   }
 
-  /** The body's texts; "" for those that are missing. A mistyped field would widen a silence. */
+  /**
+   * Returns the body's fields; "" if missing. Rejects unknown ones, since a typo would widen a
+   * silence.
+   */
   private static Map<String, String> fields(ApiRequest request, List<String> names) {
     String known = String.join(", ", names);
     JsonNode json =

@@ -17,15 +17,16 @@ import java.util.regex.Pattern;
 /**
  * The latest event of each finding, from which a client catches up. Not thread-safe.
  *
- * <p>An event's id is {@code RUN-SEQUENCE-FLOOR}. Within a run of the backend, the sequence says
- * exactly what a client has missed. For a later run, the floor says that the client knew all
- * findings with lower ids to be over. So nothing needs to be stored, but events may repeat.
+ * <p>An event's id is {@code RUN-SEQUENCE-FLOOR}. Within one run of the backend, the sequence
+ * number identifies the events that a client has missed. After a restart the floor is used: the
+ * client has seen the end of each finding with a lower id. Nothing is stored, but events may
+ * repeat.
  */
 final class EventLog {
   private static final Pattern ID = Pattern.compile("([0-9a-f]{8})-(\\d{1,18})-(\\d{1,18})");
 
-  /** Findings that have left the list, such as withdrawn ones. */
-  private static final int MAX_DEPARTED = 1_000;
+  /** How many events are kept for findings that are no longer listed, such as withdrawn ones. */
+  private static final int MAX_UNLISTED = 1_000;
 
   private final String run = "%08x".formatted(ThreadLocalRandom.current().nextInt());
   private final Map<Long, Event> latest = new LinkedHashMap<>(); // in the order of their sequence
@@ -43,7 +44,7 @@ final class EventLog {
     this.restoredEvents = update(restored, silencedBy).size();
   }
 
-  /** Takes the present findings, and returns the events that they cause. */
+  /** Compares the current findings with the log, and returns the new events. */
   List<Event> update(List<Finding> findings, Map<Long, String> silencedBy) {
     List<Event> events = new ArrayList<>();
     Set<Long> present = new HashSet<>();
@@ -51,7 +52,7 @@ final class EventLog {
       present.add(each.id());
       Optional<String> silence = Optional.ofNullable(silencedBy.get(each.id()));
       Event old = latest.get(each.id());
-      if (old != null && !isNews(old, each, silence)) {
+      if (old != null && !hasChanged(old, each, silence)) {
         latest.put(each.id(), new Event(old.sequence(), old.floor(), each, silence));
       } else {
         Event event = new Event(++sequence, Math.min(floor, each.id()), each, silence);
@@ -61,7 +62,7 @@ final class EventLog {
       }
     }
     Iterator<Long> oldestFirst = latest.keySet().iterator();
-    while (latest.size() > present.size() + MAX_DEPARTED) {
+    while (latest.size() > present.size() + MAX_UNLISTED) {
       if (!present.contains(oldestFirst.next())) {
         oldestFirst.remove();
       }
@@ -75,8 +76,8 @@ final class EventLog {
     return events;
   }
 
-  /** The numbers in a sentence change all the time, and are no news. */
-  private static boolean isNews(Event old, Finding now, Optional<String> silence) {
+  /** Ignores the figures in a finding's text, which change constantly. */
+  private static boolean hasChanged(Event old, Finding now, Optional<String> silence) {
     Finding before = old.finding();
     return !before.until().equals(now.until())
         || before.isWithdrawn() != now.isWithdrawn()
@@ -88,7 +89,7 @@ final class EventLog {
   }
 
   /**
-   * What a client gets first: what it has missed, or the open findings if it is new.
+   * Returns the events that a client has missed, or the open findings for a new client.
    *
    * @param lastEventId "" or anything unknown for a new client
    */

@@ -88,9 +88,9 @@ final class FindingStream implements HttpService, AutoCloseable {
     var unused = thread.scheduleWithFixedDelay(guarded, millis, millis, TimeUnit.MILLISECONDS);
   }
 
-  /** Takes the findings that the diagnosis has changed. Does not block. */
+  /** Receives the findings that the diagnosis has changed. Does not block. */
   void onChange(List<Finding> changed) {
-    // The list of findings has all others.
+    // All other changes are read from the list of findings.
     changed.stream().filter(Finding::isWithdrawn).forEach(withdrawn::add);
     thread.execute(this::publish);
   }
@@ -130,13 +130,13 @@ final class FindingStream implements HttpService, AutoCloseable {
 
   private void publish() {
     Map<Long, Finding> byId = new LinkedHashMap<>();
-    // Before the list is read, which then no longer has them as open.
-    List<Finding> gone = new ArrayList<>();
+    // Drained before the list is read, so the list cannot still have them as open.
+    List<Finding> newlyWithdrawn = new ArrayList<>();
     for (Finding each = withdrawn.poll(); each != null; each = withdrawn.poll()) {
-      gone.add(each);
+      newlyWithdrawn.add(each);
     }
     findings.get().forEach(each -> byId.put(each.id(), each));
-    gone.forEach(each -> byId.put(each.id(), each));
+    newlyWithdrawn.forEach(each -> byId.put(each.id(), each));
     List<Finding> all = List.copyOf(byId.values());
     List<EventLog.Event> events = log.update(all, silences.silencedBy(all));
     if (!events.isEmpty()) {
@@ -144,7 +144,7 @@ final class FindingStream implements HttpService, AutoCloseable {
     }
   }
 
-  /** Ends with an id alone, so that a client can resume also if it has had no event. */
+  /** Ends with an id without data, so that a client can resume even if it received no event. */
   private String text(List<EventLog.Event> events, Optional<String> mesh) {
     StringBuilder text = new StringBuilder();
     for (EventLog.Event each : events) {

@@ -48,7 +48,7 @@ public final class FindingsApi implements AutoCloseable {
       throw new InvalidParameterException("start is after end; both are epoch nanoseconds");
     }
     List<Finding> all = diagnosis.findings();
-    // An incident is shown whole, or not at all.
+    // If one finding of an incident is in the range, all of its findings are returned.
     Set<Long> incidents =
         all.stream()
             .filter(

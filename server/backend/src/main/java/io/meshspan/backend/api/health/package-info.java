@@ -1,5 +1,5 @@
 /**
- * Health checks over gRPC. Knows neither the service nor the reason for its state.
+ * Health checks over gRPC.
  *
  * <p>Source: gRPC Health Checking Protocol (grpc/doc/health-checking.md).
  */

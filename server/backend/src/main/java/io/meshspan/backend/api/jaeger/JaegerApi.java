@@ -81,10 +81,10 @@ public final class JaegerApi {
   }
 
   private ResponseBody operationNames(ApiRequest request) {
-    QueryService asked = queries.askedBy(request);
-    String service = serviceInPath(request.path("service"), asked);
+    QueryService scoped = queries.askedBy(request);
+    String service = serviceInPath(request.path("service"), scoped);
     List<String> names =
-        asked.operations(service).stream().map(Operation::name).distinct().toList();
+        scoped.operations(service).stream().map(Operation::name).distinct().toList();
     JaegerEnvelope envelope = new JaegerEnvelope(request);
     return names.isEmpty() ? envelope.data(JsonGenerator::writeNull) : envelope.strings(names);
   }

@@ -19,7 +19,7 @@ import java.util.Set;
 
 /** Jaeger's tags: attributes, and the kind, status, scope and trace state of a span. */
 public final class JaegerTags {
-  /** The keys of the tags that stand for fields of a span. */
+  /** The keys of the tags that represent fields of a span. */
   public static final Set<String> OF_FIELDS =
       Set.of(
           "error",
@@ -98,17 +98,17 @@ public final class JaegerTags {
     if (value instanceof BoolValue bool) {
       json.writeStringField("type", "bool");
       json.writeBooleanField("value", bool.value());
-    } else if (value instanceof LongValue whole) {
+    } else if (value instanceof LongValue longValue) {
       json.writeStringField("type", "int64");
-      if (Math.abs(whole.value()) <= MAX_SAFE_INTEGER && whole.value() != Long.MIN_VALUE) {
-        json.writeNumberField("value", whole.value());
+      if (Math.abs(longValue.value()) <= MAX_SAFE_INTEGER && longValue.value() != Long.MIN_VALUE) {
+        json.writeNumberField("value", longValue.value());
       } else {
-        json.writeStringField("value", Long.toString(whole.value()));
+        json.writeStringField("value", Long.toString(longValue.value()));
       }
-    } else if (value instanceof DoubleValue real) {
+    } else if (value instanceof DoubleValue doubleValue) {
       json.writeStringField("type", "float64");
       // The generator quotes NaN and the infinities, for which JSON has no number.
-      json.writeNumberField("value", real.value());
+      json.writeNumberField("value", doubleValue.value());
     } else {
       json.writeStringField("type", value instanceof BytesValue ? "binary" : "string");
       json.writeStringField("value", value.text());

@@ -24,9 +24,9 @@ import java.util.stream.Collectors;
  *
  * @param mesh empty for all
  */
-record FindingsText(TimeRange range, Optional<MeshId> mesh, Answer answer) {
+record FindingsText(TimeRange range, Optional<MeshId> mesh, ToolResult answer) {
   /**
-   * Writes whole incidents. What was not watched comes before them, so that it is never cut.
+   * Writes complete incidents. The blind spots come first, so that they are never truncated.
    *
    * @param silenced ids of findings
    */
@@ -41,7 +41,9 @@ record FindingsText(TimeRange range, Optional<MeshId> mesh, Answer answer) {
     incidents.values().removeIf(incident -> incident.stream().noneMatch(this::isSelected));
     answer.line(
         "Incidents from %s to %s, newest first: %d",
-        Answer.time(range.startEpochNanos()), Answer.time(range.endEpochNanos()), incidents.size());
+        ToolResult.time(range.startEpochNanos()),
+        ToolResult.time(range.endEpochNanos()),
+        incidents.size());
     if (mesh.isEmpty()) {
       List<MeshId> meshes = new ArrayList<>(coverage.nodesByMesh().keySet());
       findings.stream().filter(this::isSelected).forEach(each -> meshes.add(each.report().mesh()));
@@ -64,7 +66,7 @@ record FindingsText(TimeRange range, Optional<MeshId> mesh, Answer answer) {
         .forEach(each -> answer.line("At that time%s: %s", meshOf(each), each.sentence()));
   }
 
-  static void writeNotes(FindingReport report, Answer answer) {
+  static void writeNotes(FindingReport report, ToolResult answer) {
     report.notes().forEach(note -> answer.line("    %s: %s", note.type().label(), note.sentence()));
   }
 
@@ -112,10 +114,10 @@ record FindingsText(TimeRange range, Optional<MeshId> mesh, Answer answer) {
         String.join(",", report.subjectTexts()),
         report.confidence().text(),
         isSilenced ? "; silenced by an operator" : "",
-        Answer.time(report.since()),
+        ToolResult.time(report.since()),
         finding.isOpen()
             ? "and still open"
-            : "for " + Answer.duration(finding.until().getAsLong() - report.since()),
+            : "for " + ToolResult.duration(finding.until().getAsLong() - report.since()),
         report.sentence());
     writeNotes(report, answer);
     for (SpanRef span : report.evidence()) {
@@ -128,7 +130,7 @@ record FindingsText(TimeRange range, Optional<MeshId> mesh, Answer answer) {
     for (Change change : finding.changes()) {
       answer.line(
           "    just before, at %s: %s Trace: %s",
-          Answer.time(change.at()), change.sentence(), change.trace().hex());
+          ToolResult.time(change.at()), change.sentence(), change.trace().hex());
     }
     if (isCause) {
       answer.line("    what to check: %s", kinds.get(report.kind()).check());

@@ -149,9 +149,10 @@ final class McpServer {
     StoreWarnings warnings = new StoreWarnings();
     try {
       tool.validate(arguments);
-      Call call =
-          new Call(arguments, queries.askedBy(new CallClient(client, warnings)), clock.instant());
-      Answer answer = new Answer(call.offset());
+      ToolRequest call =
+          new ToolRequest(
+              arguments, queries.askedBy(new CallClient(client, warnings)), clock.instant());
+      ToolResult answer = new ToolResult(call.offset());
       tool.handler().answer(call, answer);
       notes(tool, arguments, warnings).forEach(answer::note);
       return content(answer.toString()).put("isError", false);

@@ -12,7 +12,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The argument {@code mesh}. An unknown name is an error, since its answer would look healthy. */
+/**
+ * The argument {@code mesh}. An unknown name is an error, since an empty result would look healthy.
+ */
 final class MeshArgument {
   static final Tool.Parameter PARAMETER =
       Tool.Parameter.optional(
@@ -25,19 +27,19 @@ final class MeshArgument {
   private MeshArgument() {}
 
   /** The call's queries, restricted to its mesh if it names one. */
-  static QueryService queries(Call call) {
+  static QueryService queries(ToolRequest call) {
     return queries(call, Set.of());
   }
 
   /** Also accepts these meshes, whose spans may no longer be stored. */
-  static QueryService queries(Call call, Set<MeshId> diagnosed) {
+  static QueryService queries(ToolRequest call, Set<MeshId> diagnosed) {
     Optional<MeshId> mesh = call.text(PARAMETER.name()).map(String::strip).map(MeshId::new);
     mesh.filter(each -> !diagnosed.contains(each))
         .ifPresent(each -> requireStored(each, call, diagnosed));
     return mesh.map(call.queries()::inMesh).orElse(call.queries());
   }
 
-  private static void requireStored(MeshId mesh, Call call, Set<MeshId> diagnosed) {
+  private static void requireStored(MeshId mesh, ToolRequest call, Set<MeshId> diagnosed) {
     Set<MeshId> known = new TreeSet<>(diagnosed);
     // The shorter range is faster, and usually enough.
     for (TimeRange range : List.of(call.range(), TimeRange.ALWAYS)) {
@@ -54,7 +56,7 @@ final class MeshArgument {
   }
 
   /** Names the meshes of an answer if there are several. */
-  static void nameSeveral(Collection<MeshId> meshes, Answer answer) {
+  static void nameSeveral(Collection<MeshId> meshes, ToolResult answer) {
     Set<MeshId> distinct = new TreeSet<>(meshes);
     if (distinct.size() > 1) {
       answer.line("Meshes: %s. Give mesh to choose one.", list(distinct));

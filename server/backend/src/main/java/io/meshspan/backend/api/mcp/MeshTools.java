@@ -16,9 +16,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The tools about whole meshes: what is wrong, and who is who. */
+/** The tools {@code findings} and {@code nodes}. */
 final class MeshTools {
-  /** Rules learn what is usual from the minutes before a fault. */
+  /** The rules learn their baselines from the minutes before a fault. */
   private static final long BASELINE = Duration.ofMinutes(3).toNanos();
 
   private static final int MAX_REPLAYED = 200_000;
@@ -52,13 +52,13 @@ final class MeshTools {
             this::nodes));
   }
 
-  private QueryService queries(Call call) {
+  private QueryService queries(ToolRequest call) {
     Set<MeshId> diagnosed = new HashSet<>(live.coverage().nodesByMesh().keySet());
     live.findings().forEach(each -> diagnosed.add(each.report().mesh()));
     return MeshArgument.queries(call, diagnosed);
   }
 
-  private void findings(Call call, Answer answer) {
+  private void findings(ToolRequest call, ToolResult answer) {
     QueryService queries = queries(call);
     FindingsText text = new FindingsText(call.range(), queries.mesh(), answer);
     if (call.arguments().path("replay").asBoolean()) {
@@ -71,7 +71,7 @@ final class MeshTools {
     }
   }
 
-  private Replay replay(QueryService queries, TimeRange range, Answer answer) {
+  private Replay replay(QueryService queries, TimeRange range, ToolResult answer) {
     Replay replay = new Replay(settings);
     queries.scan(
         range,
@@ -90,11 +90,11 @@ final class MeshTools {
     return replay;
   }
 
-  private void nodes(Call call, Answer answer) {
+  private void nodes(ToolRequest call, ToolResult answer) {
     QueryService queries = queries(call);
     long end = call.range().endEpochNanos();
     NodeRoles.Result found = NodeRoles.of(queries, call.range());
-    answer.line("Nodes with recent spans at %s: %d", Answer.time(end), found.nodes().size());
+    answer.line("Nodes with recent spans at %s: %d", ToolResult.time(end), found.nodes().size());
     MeshArgument.nameSeveral(found.nodes().stream().map(NodeRoles::mesh).toList(), answer);
     for (NodeRoles node : found.nodes()) {
       answer.line(
@@ -102,13 +102,13 @@ final class MeshTools {
           answer.value(node.name()),
           node.roles().isEmpty() ? "no known role" : String.join("; ", node.roles()),
           node.hasStopped() ? "announced its stop, last heard at" : "last heard at",
-          Answer.time(node.lastHeard()),
+          ToolResult.time(node.lastHeard()),
           String.join(" ", node.families()));
     }
     answer.cutIf(
         found.isPartial(),
         "not all spans before "
-            + Answer.time(found.readFrom())
+            + ToolResult.time(found.readFrom())
             + " were read, so nodes and roles may be missing. Give an earlier end, a shorter time or a mesh.");
     new FindingsText(new TimeRange(end, end), queries.mesh(), answer)
         .writeSentences(live.findings());

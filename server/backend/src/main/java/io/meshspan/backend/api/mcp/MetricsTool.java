@@ -24,7 +24,7 @@ final class MetricsTool {
 
   private MetricsTool() {}
 
-  static void answer(Call call, Answer answer) {
+  static void answer(ToolRequest call, ToolResult answer) {
     String query = call.required("query");
     long start = call.range().startEpochNanos();
     long end = call.range().endEpochNanos();
@@ -40,7 +40,7 @@ final class MetricsTool {
     SeriesResult result = evaluator.result();
     answer.line(
         "Series: %d. Each value is for the %s until its time (UTC); durations are in seconds.",
-        result.series().size(), Answer.duration(step));
+        result.series().size(), ToolResult.duration(step));
     DateTimeFormatter times =
         DateTimeFormatter.ofPattern(
                 end - start > Duration.ofHours(12).toNanos() ? "MM-dd'T'HH:mm" : "HH:mm:ss",
@@ -79,7 +79,7 @@ final class MetricsTool {
         "the query took too long, so older spans are missing. Ask for a shorter time.");
   }
 
-  /** Whether a result is 0 exactly if the function's is: arithmetic only changes the unit. */
+  /** Returns true if the expression only scales its function, so that 0 stays 0. */
   private static boolean keepsZero(MetricsExpression expression) {
     if (expression instanceof MetricsExpression.Staged staged) {
       return keepsZero(staged.of());

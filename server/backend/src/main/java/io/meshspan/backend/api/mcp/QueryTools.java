@@ -80,7 +80,7 @@ final class QueryTools {
             QueryTools::help));
   }
 
-  private static void search(Call call, Answer answer) throws IOException {
+  private static void search(ToolRequest call, ToolResult answer) throws IOException {
     String query = call.required("query");
     int limit = call.number("limit", 10, MAX_SPANS);
     QueryService queries = MeshArgument.queries(call);
@@ -91,7 +91,7 @@ final class QueryTools {
     for (Span span : found.spans()) {
       answer.line(
           "- %s %s; trace %s span %s; %s",
-          Answer.time(span.startEpochNanos()),
+          ToolResult.time(span.startEpochNanos()),
           answer.span(span, nodeOf),
           span.traceId().hex(),
           span.spanId().hex(),
@@ -123,14 +123,14 @@ final class QueryTools {
     }
   }
 
-  private static void names(Call call, Answer answer) {
+  private static void names(ToolRequest call, ToolResult answer) {
     List<String> found =
         Completion.names(call.queries(), call.range(), call.text("containing").orElse(""));
     list(found, answer);
     answer.cutIf(found.size() >= Completion.LIMIT, "there may be more names. Give containing.");
   }
 
-  private static void values(Call call, Answer answer) {
+  private static void values(ToolRequest call, ToolResult answer) {
     List<String> found =
         Completion.values(MeshArgument.queries(call), call.range(), call.required("name"));
     list(found.stream().map(answer::value).toList(), answer);
@@ -141,12 +141,12 @@ final class QueryTools {
             + " Ask for a shorter time, or search for a value.");
   }
 
-  private static void list(List<String> found, Answer answer) {
+  private static void list(List<String> found, ToolResult answer) {
     answer.line("Found: %d", found.size());
     found.forEach(each -> answer.line("%s", each));
   }
 
-  private static void help(Call call, Answer answer) {
+  private static void help(ToolRequest call, ToolResult answer) {
     JsonNode registry = ConventionRegistry.read();
     List<String> families = registry.path("families").findValuesAsText("id");
     Optional<String> family = call.text("family");

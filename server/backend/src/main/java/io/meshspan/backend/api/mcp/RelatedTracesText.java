@@ -1,6 +1,6 @@
 package io.meshspan.backend.api.mcp;
 
-import static io.meshspan.backend.api.mcp.Answer.duration;
+import static io.meshspan.backend.api.mcp.ToolResult.duration;
 
 import io.meshspan.query.analysis.CommitCandidate;
 import io.meshspan.query.analysis.PartitionCommit;
@@ -20,7 +20,7 @@ final class RelatedTracesText {
 
   private RelatedTracesText() {}
 
-  static void writePauses(List<TracePauses.Found> pauses, Trace trace, Answer answer) {
+  static void writePauses(List<TracePauses.Found> pauses, Trace trace, ToolResult answer) {
     for (TracePauses.Found found : pauses) {
       Pause pause = found.pause();
       long offset = pause.start() - trace.startEpochNanos();
@@ -39,7 +39,7 @@ final class RelatedTracesText {
     }
   }
 
-  private static String causes(Pause pause, Answer answer) {
+  private static String causes(Pause pause, ToolResult answer) {
     String collector =
         Stream.of(pause.collector(), pause.gcCause())
             .flatMap(Optional::stream)
@@ -60,7 +60,7 @@ final class RelatedTracesText {
         .orElse("");
   }
 
-  static void writeSends(List<SendReplications.Found> sends, Answer answer) {
+  static void writeSends(List<SendReplications.Found> sends, ToolResult answer) {
     for (SendReplications.Found found : sends) {
       CommitCandidate candidate = found.candidate();
       PartitionCommit commit = candidate.commit();

@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
 final class ReplicationTool {
   private static final int MAX_LISTED = 5;
 
-  private final Answer answer;
+  private final ToolResult answer;
 
-  private ReplicationTool(Answer answer) {
+  private ReplicationTool(ToolResult answer) {
     this.answer = answer;
   }
 
@@ -39,7 +39,7 @@ final class ReplicationTool {
             (call, answer) -> new ReplicationTool(answer).write(call)));
   }
 
-  private void write(Call call) {
+  private void write(ToolRequest call) {
     Replication found =
         Replication.of(
             MeshArgument.queries(call), call.range(), call.text("topic").orElse("").strip());
@@ -53,9 +53,10 @@ final class ReplicationTool {
     String advice = " were not read. Give an earlier end or a shorter time.";
     answer.cutIf(
         found.readFrom() > start,
-        "states and changes before " + Answer.time(found.readFrom()) + advice);
+        "states and changes before " + ToolResult.time(found.readFrom()) + advice);
     answer.cutIf(
-        found.commitsFrom() > start, "commits before " + Answer.time(found.commitsFrom()) + advice);
+        found.commitsFrom() > start,
+        "commits before " + ToolResult.time(found.commitsFrom()) + advice);
     answer.cutIf(
         found.isPartial(),
         "too many clusters, brokers, partitions or changes. Give a mesh, a topic or a shorter time.");
@@ -69,14 +70,14 @@ final class ReplicationTool {
       answer.line(
           "Cluster %s at its last report, %s: %s",
           mesh,
-          Answer.time(cluster.lastReport().getAsLong()),
+          ToolResult.time(cluster.lastReport().getAsLong()),
           cluster.problems().isEmpty() ? "all partitions are in sync." : "problems:");
     }
     for (Problem problem : cluster.problems()) {
       answer.line(
           "- %s Since %s%s.%s Trace %s",
           problem.sentence(),
-          Answer.time(problem.since()),
+          ToolResult.time(problem.since()),
           problem.isOlder() ? " or earlier" : "",
           problem.suspects().isEmpty()
               ? ""
@@ -97,8 +98,8 @@ final class ReplicationTool {
           "- %s on %s at %s: %s%s%s, trace %s",
           answer.value(commit.partition()),
           answer.value(commit.leader()),
-          Answer.time(commit.at()),
-          Answer.duration(commit.nanos()),
+          ToolResult.time(commit.at()),
+          ToolResult.duration(commit.nanos()),
           commit.outcome().isEmpty() ? "" : ", " + answer.value(commit.outcome()),
           commit.waitedFor().isEmpty() ? "" : ", waited for " + answer.value(commit.waitedFor()),
           commit.trace().hex());
@@ -142,7 +143,9 @@ final class ReplicationTool {
         unusual.subList(Math.max(0, unusual.size() - MAX_LISTED), unusual.size())) {
       answer.line(
           "  %s from %s to %s",
-          answer.value(period.state()), Answer.time(period.from()), Answer.time(period.to()));
+          answer.value(period.state()),
+          ToolResult.time(period.from()),
+          ToolResult.time(period.to()));
     }
   }
 
@@ -190,6 +193,9 @@ final class ReplicationTool {
   }
 
   private static String quantiles(Timing timing) {
-    return "p50 " + Answer.duration(timing.p50()) + ", p99 " + Answer.duration(timing.p99());
+    return "p50 "
+        + ToolResult.duration(timing.p50())
+        + ", p99 "
+        + ToolResult.duration(timing.p99());
   }
 }

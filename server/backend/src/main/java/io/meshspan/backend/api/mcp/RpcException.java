@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/** A JSON-RPC error. Mistakes in a tool's arguments are results instead, which the model reads. */
+/**
+ * A JSON-RPC error. Invalid tool arguments are reported as a tool result instead, so that the model
+ * sees them.
+ */
 final class RpcException extends RuntimeException {
   static final int PARSE_ERROR = -32_700;
   static final int INVALID_REQUEST = -32_600;

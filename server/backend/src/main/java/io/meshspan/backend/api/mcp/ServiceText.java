@@ -17,17 +17,17 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Writes the service map, or one service, into an answer. What matters most comes first. */
-record ServiceText(OpenFindings open, Answer answer) {
+record ServiceText(OpenFindings open, ToolResult answer) {
   private static final int MAX_PARTS = 10;
 
-  /** So many operations come before callers, callees and versions. */
+  /** The number of operations that are listed before callers, callees and versions. */
   private static final int FIRST_OPERATIONS = 10;
 
   void write(ServiceMap map) {
     answer.line(
         "Services and dependencies from %s to %s: %d",
-        Answer.time(map.range().startEpochNanos()),
-        Answer.time(map.range().endEpochNanos()),
+        ToolResult.time(map.range().startEpochNanos()),
+        ToolResult.time(map.range().endEpochNanos()),
         map.nodes().size());
     MeshArgument.nameSeveral(
         map.nodes().stream().map(node -> node.component().mesh()).toList(), answer);
@@ -66,7 +66,7 @@ record ServiceText(OpenFindings open, Answer answer) {
     answer.line(
         "    OPEN INCIDENT, %s, since %s: %s",
         finding.cause().isEmpty() ? "cause" : "consequence",
-        Answer.time(finding.report().since()),
+        ToolResult.time(finding.report().since()),
         finding.report().sentence());
   }
 
@@ -75,9 +75,9 @@ record ServiceText(OpenFindings open, Answer answer) {
         "%s (%s) from %s to %s. \"Now\" begins at %s.",
         answer.value(details.name()),
         details.component().type().text(),
-        Answer.time(details.range().startEpochNanos()),
-        Answer.time(details.range().endEpochNanos()),
-        Answer.time(details.dividingTime()));
+        ToolResult.time(details.range().startEpochNanos()),
+        ToolResult.time(details.range().endEpochNanos()),
+        ToolResult.time(details.dividingTime()));
     for (Finding finding : open.about(details.component())) {
       write(finding);
       FindingsText.writeNotes(finding.report(), answer);
@@ -135,11 +135,11 @@ record ServiceText(OpenFindings open, Answer answer) {
 
   private static String compared(ServiceDetails.Times times, long now, long before) {
     if (times.now().requests() == 0) {
-      return Answer.duration(before) + " before";
+      return ToolResult.duration(before) + " before";
     }
-    return Answer.duration(now)
+    return ToolResult.duration(now)
         + " now"
-        + (times.before().requests() == 0 ? "" : ", " + Answer.duration(before) + " before");
+        + (times.before().requests() == 0 ? "" : ", " + ToolResult.duration(before) + " before");
   }
 
   private String label(TimeBreakdown.Part part) {
@@ -177,8 +177,8 @@ record ServiceText(OpenFindings open, Answer answer) {
           "- %s, replicas: %d, from %s to %s: %s",
           each.version().isEmpty() ? "no version" : answer.value(each.version()),
           each.replicas(),
-          Answer.time(each.firstSeen()),
-          Answer.time(each.lastSeen()),
+          ToolResult.time(each.firstSeen()),
+          ToolResult.time(each.lastSeen()),
           withTraces(each.figures()));
     }
   }
@@ -191,9 +191,9 @@ record ServiceText(OpenFindings open, Answer answer) {
         + "/s, "
         + (figures.errors() == 0 ? "no errors" : rounded(100 * figures.errorShare()) + " % errors")
         + ", p50 "
-        + Answer.duration(figures.p50Nanos())
+        + ToolResult.duration(figures.p50Nanos())
         + ", p95 "
-        + Answer.duration(figures.p95Nanos());
+        + ToolResult.duration(figures.p95Nanos());
   }
 
   private static String withTraces(Figures figures) {

@@ -41,13 +41,13 @@ final class ServiceTools {
             this::service));
   }
 
-  private void map(Call call, Answer answer) {
+  private void map(ToolRequest call, ToolResult answer) {
     TimeRange range = call.range();
     ServiceMap map = ServiceMap.of(MeshArgument.queries(call), range);
     new ServiceText(OpenFindings.at(range.endEpochNanos(), live.findings()), answer).write(map);
   }
 
-  private void service(Call call, Answer answer) {
+  private void service(ToolRequest call, ToolResult answer) {
     QueryService queries = MeshArgument.queries(call);
     TimeRange range = call.range();
     OpenFindings open = OpenFindings.at(range.endEpochNanos(), live.findings());
@@ -68,16 +68,16 @@ final class ServiceTools {
     }
   }
 
-  private static long dividingTime(String text, Call call, TimeRange range) {
+  private static long dividingTime(String text, ToolRequest call, TimeRange range) {
     long now = ChronoUnit.NANOS.between(Instant.EPOCH, call.now());
     long time = TimeArgument.parse("before", text, now, range.endEpochNanos());
     if (!range.contains(time)) {
       throw new InvalidParameterException(
           "before is %s, but must be from start to end: %s to %s. Give a longer range."
               .formatted(
-                  Answer.time(time),
-                  Answer.time(range.startEpochNanos()),
-                  Answer.time(range.endEpochNanos())));
+                  ToolResult.time(time),
+                  ToolResult.time(range.startEpochNanos()),
+                  ToolResult.time(range.endEpochNanos())));
     }
     return time;
   }

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * The answer of {@code span_details}. Exceptions come first, then all short values, then the start
  * of each long value, so that long values never displace short ones.
  */
-final class SpanDetails {
+final class SpanDetailsText {
   /** Characters that the messages and root causes of all exceptions share. */
   private static final int EXCEPTIONS_LENGTH = 3_000;
 
@@ -31,12 +31,12 @@ final class SpanDetails {
   private final Span span;
   private final List<Link> links;
   private final List<IncomingLink> incoming;
-  private final Answer answer;
+  private final ToolResult answer;
 
   /** A value with its key: {@code event.2.} and {@code exception.message}, for example. */
   private record Value(String scope, String key, String text) {}
 
-  SpanDetails(Span span, TraceLinks links, Answer answer) {
+  SpanDetailsText(Span span, TraceLinks links, ToolResult answer) {
     this.span = span;
     this.links = links.from(span);
     this.incoming =
@@ -62,7 +62,7 @@ final class SpanDetails {
           "event %s:%s (at +%s)",
           answer.value(event.name()),
           shortValues(event.attributes()),
-          Answer.duration(event.epochNanos() - span.startEpochNanos()));
+          ToolResult.duration(event.epochNanos() - span.startEpochNanos()));
     }
     for (Link link : links) {
       answer.line(
@@ -138,7 +138,7 @@ final class SpanDetails {
   }
 
   private static int share(int characters, int values) {
-    return Math.max(Answer.SHORT_VALUE, characters / Math.max(1, values));
+    return Math.max(ToolResult.SHORT_VALUE, characters / Math.max(1, values));
   }
 
   private List<Value> values() {
@@ -172,7 +172,7 @@ final class SpanDetails {
   }
 
   private static boolean isShort(String text) {
-    return SafeText.length(text) <= Answer.SHORT_VALUE;
+    return SafeText.length(text) <= ToolResult.SHORT_VALUE;
   }
 
   private static Optional<String> text(List<Attribute> attributes, String key) {

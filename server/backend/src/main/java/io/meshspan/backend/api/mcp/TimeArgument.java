@@ -41,7 +41,7 @@ final class TimeArgument {
       throw new InvalidParameterException(
           name
               + ": \""
-              + SafeText.truncate(text, Answer.SHORT_VALUE)
+              + SafeText.truncate(text, ToolResult.SHORT_VALUE)
               + "\" is not a time with a zone (2026-03-01T14:02:00Z), a time from now (now, now-1h)"
               + " or a duration in s, m, h, d or w (90s, 7d)");
     }

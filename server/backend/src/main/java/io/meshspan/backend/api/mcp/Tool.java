@@ -42,10 +42,10 @@ record Tool(String name, String description, List<Parameter> parameters, Handler
   /** Answers a call. */
   interface Handler {
     /** Throws {@link InvalidParameterException} or {@code NotFoundException} with advice. */
-    void answer(Call call, Answer answer) throws IOException;
+    void answer(ToolRequest call, ToolResult answer) throws IOException;
   }
 
-  /** These parameters, and those of {@link Call#range}. */
+  /** These parameters, and those of {@link ToolRequest#range}. */
   static List<Parameter> withRange(Parameter... others) {
     return Stream.concat(
             Stream.of(others),

@@ -14,8 +14,8 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/** The arguments of a call, which match the tool's schema, and the queries for its client. */
-record Call(JsonNode arguments, QueryService queries, Instant now) {
+/** A tool call: its validated arguments, and the query service for its client. */
+record ToolRequest(JsonNode arguments, QueryService queries, Instant now) {
   Optional<String> text(String name) {
     return Optional.of(arguments.path(name).asText("")).filter(text -> !text.isBlank());
   }
@@ -40,9 +40,9 @@ record Call(JsonNode arguments, QueryService queries, Instant now) {
     if (start >= end) {
       throw new InvalidParameterException(
           "start must be before end, but they are "
-              + Answer.time(start)
+              + ToolResult.time(start)
               + " and "
-              + Answer.time(end));
+              + ToolResult.time(end));
     }
     return new TimeRange(start, end);
   }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** One page of the text that a tool returns. It says what was cut, and how to get the rest. */
-final class Answer {
+final class ToolResult {
   static final int MAX_CHARACTERS = 12_000;
 
   /** Values up to this length are never truncated. */
@@ -34,11 +34,14 @@ final class Answer {
   private int omitted;
 
   /** Starts an answer without its first {@code offset} lines. */
-  Answer(int offset) {
+  ToolResult(int offset) {
     this.offset = offset;
   }
 
-  /** Adds a line, and wraps a long one. Line breaks in the data of spans cannot forge others. */
+  /**
+   * Adds a line, and wraps a long one. Line breaks in span data are replaced, so it cannot forge
+   * lines.
+   */
   @FormatMethod
   void line(String format, Object... values) {
     String line = SafeText.oneLine(String.format(Locale.ROOT, format, values));

@@ -6,7 +6,7 @@ import io.meshspan.store.model.TraceId;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Says where another backend shows the traces that a call is about. */
+/** Notes with links to a tool call's traces in another backend. */
 final class TraceLinkNotes {
   private TraceLinkNotes() {}
 

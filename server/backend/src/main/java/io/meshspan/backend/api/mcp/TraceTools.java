@@ -68,7 +68,8 @@ final class TraceTools {
                 call.trace(
                     "first",
                     first ->
-                        new Call(call.arguments(), call.queries().whileReading(first), call.now())
+                        new ToolRequest(
+                                call.arguments(), call.queries().whileReading(first), call.now())
                             .trace("second", second -> compare(first, second, call, answer)))));
   }
 
@@ -86,14 +87,15 @@ final class TraceTools {
                         + ". trace_topology lists its spans."));
   }
 
-  private static void topology(Trace trace, Call call, Answer answer) {
+  private static void topology(Trace trace, ToolRequest call, ToolResult answer) {
     TraceTree tree = new TraceTree(trace);
     Function<Span, String> nodeOf = NodeNames.of(call.queries(), trace.spans());
     Optional<SpanId> top = call.text("span_id").map(id -> find(trace, id).spanId());
     int levels = call.number("depth", Integer.MAX_VALUE, Integer.MAX_VALUE);
     long start = trace.startEpochNanos();
     answer.line(
-        "Trace %s: %d spans from %s", trace.id().hex(), trace.spans().size(), Answer.time(start));
+        "Trace %s: %d spans from %s",
+        trace.id().hex(), trace.spans().size(), ToolResult.time(start));
     int[] level = new int[tree.size()]; // 0 outside of the subtree
     for (int i : tree.preOrder()) {
       Span span = tree.span(i);
@@ -106,14 +108,15 @@ final class TraceTools {
             "%s%s +%s %s%s",
             " ".repeat(Math.min(level[i] - 1, MAX_INDENT)),
             span.spanId().hex(),
-            Answer.duration(span.startEpochNanos() - start),
+            ToolResult.duration(span.startEpochNanos() - start),
             answer.span(span, nodeOf),
             isRoot && span.parent().isPresent() ? " (its parent is missing)" : "");
       }
     }
   }
 
-  private static void criticalPath(Trace trace, Call call, Answer answer) throws IOException {
+  private static void criticalPath(Trace trace, ToolRequest call, ToolResult answer)
+      throws IOException {
     int limit = call.number("limit", DEFAULT_ON_PATH, Integer.MAX_VALUE);
     CriticalPath path = CriticalPath.of(trace);
     NodeNames nodeOf = NodeNames.of(call.queries(), trace.spans());
@@ -122,7 +125,7 @@ final class TraceTools {
     long total = nanos.values().stream().mapToLong(Long::longValue).sum();
     answer.line(
         "The critical path takes %s. Time in each span itself, for a producer until its message arrives:",
-        Answer.duration(total));
+        ToolResult.duration(total));
     nanos.keySet().stream()
         .sorted(
             Comparator.<Span>comparingLong(span -> -nanos.get(span))
@@ -132,7 +135,7 @@ final class TraceTools {
             span ->
                 answer.line(
                     "- %s (%.0f %%) %sin %s [%s]",
-                    Answer.duration(nanos.get(span)),
+                    ToolResult.duration(nanos.get(span)),
                     100.0 * nanos.get(span) / (double) total,
                     Followers.awaitedIn(span)
                         .map(id -> "waiting for follower " + answer.value(id) + ", ")
@@ -158,21 +161,22 @@ final class TraceTools {
     RelatedTracesText.writeSends(SendReplications.of(trace, call.queries()), answer);
   }
 
-  private static void details(Trace trace, Call call, Answer answer) throws IOException {
+  private static void details(Trace trace, ToolRequest call, ToolResult answer) throws IOException {
     Span span = find(trace, call.required("span_id"));
     answer.line(
         "%s, from %s",
         answer.span(span, NodeNames.of(call.queries(), trace.spans())),
-        Answer.time(span.startEpochNanos()));
+        ToolResult.time(span.startEpochNanos()));
     if (call.text("key").isEmpty()) {
       RelatedTracesText.writeSends(
           SendReplications.of(trace, span::equals, call.queries()), answer);
     }
-    SpanDetails details = new SpanDetails(span, TraceLinks.of(trace, call.queries()), answer);
+    SpanDetailsText details =
+        new SpanDetailsText(span, TraceLinks.of(trace, call.queries()), answer);
     call.text("key").ifPresentOrElse(details::writeValue, details::writeAll);
   }
 
-  private static void compare(Trace first, Trace second, Call call, Answer answer) {
+  private static void compare(Trace first, Trace second, ToolRequest call, ToolResult answer) {
     TraceComparison comparison = TraceComparison.of(first, second);
     Function<Span, String> nodeOf =
         NodeNames.of(
@@ -201,7 +205,7 @@ final class TraceTools {
                 spans.size()
                     + "x, "
                     + (failed > 0 ? failed + " failed, " : "")
-                    + Answer.duration(span.durationNanos())
+                    + ToolResult.duration(span.durationNanos())
                     + " on "
                     + nodeOf.apply(span))
         .orElse("absent");

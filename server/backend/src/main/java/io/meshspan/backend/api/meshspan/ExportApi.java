@@ -30,7 +30,10 @@ import java.util.function.Function;
 final class ExportApi {
   private static final MediaType JSON_LINES = MediaType.create("application", "jsonl");
 
-  /** A part waits longer than {@code meshspan import} retries, since it may read from a pipe. */
+  /**
+   * The client may be piped into {@code meshspan import}, so the timeout exceeds that command's
+   * retries.
+   */
   private static final Timeouts TIMEOUTS = new Timeouts(Duration.ofMinutes(6), Duration.ofDays(30));
 
   private final QueryService queries;
@@ -68,9 +71,9 @@ final class ExportApi {
     }
     List<TraceId> ids =
         request.parameters().all("id").stream().map(TraceApi::traceId).distinct().toList();
-    return (asked, reader) -> {
+    return (scoped, reader) -> {
       for (TraceId id : ids) {
-        asked.trace(id, reader);
+        scoped.trace(id, reader);
       }
     };
   }
@@ -83,7 +86,7 @@ final class ExportApi {
     TraceQuery all =
         TraceQuery.newest((int) Math.min(limit, Integer.MAX_VALUE), ranges.apply(request));
     TraceQuery query = request.parameters().text("service").map(all::ofService).orElse(all);
-    return (asked, reader) -> asked.search(query, reader);
+    return (scoped, reader) -> scoped.search(query, reader);
   }
 
   private void write(Source source, ApiRequest request, JsonGenerator json) throws IOException {
@@ -103,7 +106,7 @@ final class ExportApi {
     requireAllShards(request);
   }
 
-  /** A file cannot say that it lacks spans. */
+  /** Fails if a shard did not respond, since an exported file cannot be marked as partial. */
   private static void requireAllShards(ApiRequest request) {
     if (request.warnings().isPartial()) {
       throw new StoreUnavailableException(

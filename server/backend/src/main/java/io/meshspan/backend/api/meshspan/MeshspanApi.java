@@ -76,10 +76,10 @@ public final class MeshspanApi {
 
   private ResponseBody calls(ApiRequest request) {
     TimeRange range = range(request);
-    QueryService asked = MeshParameter.queriesOf(request, queries);
+    QueryService scoped = MeshParameter.queriesOf(request, queries);
     return MeshspanResponse.of(
         request,
-        json -> StatisticsJson.writeCalls(asked.callsBetweenInstances(range), asked, json));
+        json -> StatisticsJson.writeCalls(scoped.callsBetweenInstances(range), scoped, json));
   }
 
   private ResponseBody status(ApiRequest request) {

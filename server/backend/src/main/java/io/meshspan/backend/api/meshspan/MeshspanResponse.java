@@ -19,7 +19,7 @@ final class MeshspanResponse {
     return JsonResponse.of(json -> object.write(new WarningsAtEnd(json, request.warnings())));
   }
 
-  /** Queries run while a response is streamed, so only its end knows all warnings. */
+  /** Queries run while a response is streamed, so the warnings are complete only at its end. */
   private static final class WarningsAtEnd extends JsonGeneratorDelegate {
     private final StoreWarnings warnings;
 

@@ -12,7 +12,7 @@ import io.meshspan.store.node.MeshId;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Writes who a process is, in the same fields for all routes. */
+/** Writes the identity of a process, with the same fields on all routes. */
 final class ProcessJson {
   private ProcessJson() {}
 

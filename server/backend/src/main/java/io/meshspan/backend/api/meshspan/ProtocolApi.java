@@ -99,11 +99,11 @@ final class ProtocolApi {
     return keys;
   }
 
-  private static int number(QueryParameters parameters, String name, int standard, int most) {
-    long number = parameters.integer(name).orElse(standard);
-    if (number < 1 || number > most) {
+  private static int number(QueryParameters parameters, String name, int defaultValue, int max) {
+    long number = parameters.integer(name).orElse(defaultValue);
+    if (number < 1 || number > max) {
       throw new InvalidParameterException(
-          "param '" + name + "' must be 1 to " + most + ", not " + number);
+          "param '" + name + "' must be 1 to " + max + ", not " + number);
     }
     return (int) number;
   }
@@ -147,9 +147,9 @@ final class ProtocolApi {
     return MeshspanResponse.of(
         request,
         json -> {
-          QueryService asked = queriesOf(request);
-          SpanSearch found = SpanSearch.of(asked, query, filter, ranges.apply(request), limit);
-          ProtocolJson.write(found, NodeNames.of(asked, found.spans()), json);
+          QueryService scoped = queriesOf(request);
+          SpanSearch found = SpanSearch.of(scoped, query, filter, ranges.apply(request), limit);
+          ProtocolJson.write(found, NodeNames.of(scoped, found.spans()), json);
         });
   }
 

@@ -84,7 +84,9 @@ final class SearchResultJson {
     json.writeEndObject();
   }
 
-  /** That of the span that names the trace, else of the earliest span that has the attribute. */
+  /**
+   * The attribute's value on the span that names the trace, else on the earliest span that has it.
+   */
   private static Optional<String> valueOf(String key, Span first, Trace trace) {
     return key.equals("name")
         ? Optional.of(first.name())

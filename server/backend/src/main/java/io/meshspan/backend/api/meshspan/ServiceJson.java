@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 
-/** The answers of {@link ServiceApi}. */
+/** Writes the responses of {@link ServiceApi}. */
 final class ServiceJson {
   private ServiceJson() {}
 

@@ -41,10 +41,10 @@ final class TraceApi {
 
   /** Checks the parameters of a request. */
   private interface Route {
-    Answer to(ApiRequest request);
+    ResponseWriter to(ApiRequest request);
   }
 
-  private interface Answer {
+  private interface ResponseWriter {
     void write(QueryService queries, JsonGenerator json) throws IOException;
   }
 
@@ -71,33 +71,33 @@ final class TraceApi {
                             PlainText::of, request -> fromFile(route.to(request), request))));
   }
 
-  private ResponseBody fromStore(Answer answer, ApiRequest request) {
-    return MeshspanResponse.of(request, json -> answer.write(stored.askedBy(request), json));
+  private ResponseBody fromStore(ResponseWriter writer, ApiRequest request) {
+    return MeshspanResponse.of(request, json -> writer.write(stored.askedBy(request), json));
   }
 
-  private ResponseBody fromFile(Answer answer, ApiRequest request) {
-    return JsonResponse.of(json -> writeFromFile(answer, request, json));
+  private ResponseBody fromFile(ResponseWriter writer, ApiRequest request) {
+    return JsonResponse.of(json -> writeFromFile(writer, request, json));
   }
 
   /** One file at a time, since its spans are held in memory. */
-  private synchronized void writeFromFile(Answer answer, ApiRequest request, JsonGenerator json)
-      throws IOException {
+  private synchronized void writeFromFile(
+      ResponseWriter writer, ApiRequest request, JsonGenerator json) throws IOException {
     SpanFile file = SpanFile.read(request.body().array());
     if (file.queries().counts().spans() == 0) {
       throw new InvalidParameterException(
           "The file has no spans in the JSON of OTLP, Jaeger or Tempo. "
               + String.join(" ", file.problems()));
     }
-    learnNodes(file.queries());
+    registerNodes(file.queries());
     json.writeStartObject();
     ProtocolJson.writeTexts("problems", file.problems(), json);
     json.writeFieldName("answer");
-    answer.write(file.queries().askedBy(request), json);
+    writer.write(file.queries().askedBy(request), json);
     json.writeEndObject();
   }
 
-  /** So that a node has the same name in all traces of a file. */
-  private static void learnNodes(QueryService file) {
+  /** Registers all nodes first, so that a node has the same name in all traces of a file. */
+  private static void registerNodes(QueryService file) {
     file.scan(
         TraceFilter.of(new TimeRange(0, Long.MAX_VALUE)),
         trace -> {
@@ -106,7 +106,7 @@ final class TraceApi {
         });
   }
 
-  private Answer search(ApiRequest request) {
+  private ResponseWriter search(ApiRequest request) {
     QueryParameters parameters = request.parameters();
     TraceQuery query = parameters.traceQuery(ranges.apply(request));
     SpanFilter filter =
@@ -140,7 +140,7 @@ final class TraceApi {
         query.limit());
   }
 
-  private static Answer trace(ApiRequest request) {
+  private static ResponseWriter trace(ApiRequest request) {
     TraceId id = request.traceId(NO_TRACE_ID);
     boolean addsReplications = request.parameters().flag("replications");
     boolean isCompact = request.parameters().flag("compact");
@@ -156,7 +156,7 @@ final class TraceApi {
                     .write(json));
   }
 
-  private static Answer compare(ApiRequest request) {
+  private static ResponseWriter compare(ApiRequest request) {
     TraceId firstId = traceId(request.parameters().required("first"));
     TraceId secondId = traceId(request.parameters().required("second"));
     return (queries, json) ->

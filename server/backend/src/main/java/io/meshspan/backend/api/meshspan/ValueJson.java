@@ -40,20 +40,20 @@ final class ValueJson {
     } else if (value instanceof BoolValue bool) {
       json.writeStringField("type", "bool");
       json.writeBooleanField("value", bool.value());
-    } else if (value instanceof LongValue whole) {
+    } else if (value instanceof LongValue longValue) {
       json.writeStringField("type", "long");
-      json.writeStringField("value", Long.toString(whole.value()));
-    } else if (value instanceof DoubleValue real) {
+      json.writeStringField("value", Long.toString(longValue.value()));
+    } else if (value instanceof DoubleValue doubleValue) {
       json.writeStringField("type", "double");
       // The generator quotes NaN and the infinities, for which JSON has no number.
-      json.writeNumberField("value", real.value());
+      json.writeNumberField("value", doubleValue.value());
     } else if (value instanceof BytesValue bytes) {
       json.writeStringField("type", "bytes");
       json.writeStringField("value", bytes.base64());
-    } else if (value instanceof MapValue group) {
+    } else if (value instanceof MapValue mapValue) {
       json.writeStringField("type", "map");
       json.writeFieldName("value");
-      writeEntries(group.entries(), json);
+      writeEntries(mapValue.entries(), json);
     } else if (value instanceof ArrayValue list) {
       json.writeStringField("type", "array");
       json.writeArrayFieldStart("value");

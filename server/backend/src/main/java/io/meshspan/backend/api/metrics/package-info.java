@@ -1,5 +1,6 @@
 /**
- * The metrics endpoint. Knows the exposition formats, not the metrics.
+ * The metrics endpoint and its exposition formats. The metrics are defined in {@code
+ * backend.metrics}.
  *
  * <p>Sources: Prometheus' text-based exposition format 0.0.4, OpenMetrics 1.0.0.
  */

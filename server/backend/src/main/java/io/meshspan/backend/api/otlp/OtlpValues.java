@@ -28,18 +28,18 @@ public final class OtlpValues {
       to.setStringValue(text.value());
     } else if (from instanceof AttributeValue.BoolValue bool) {
       to.setBoolValue(bool.value());
-    } else if (from instanceof AttributeValue.LongValue whole) {
-      to.setIntValue(whole.value());
-    } else if (from instanceof AttributeValue.DoubleValue real) {
-      to.setDoubleValue(real.value());
+    } else if (from instanceof AttributeValue.LongValue longValue) {
+      to.setIntValue(longValue.value());
+    } else if (from instanceof AttributeValue.DoubleValue doubleValue) {
+      to.setDoubleValue(doubleValue.value());
     } else if (from instanceof AttributeValue.BytesValue bytes) {
       to.setBytesValue(ByteString.copyFrom(Base64.getDecoder().decode(bytes.base64())));
-    } else if (from instanceof AttributeValue.ArrayValue sequence) {
+    } else if (from instanceof AttributeValue.ArrayValue arrayValue) {
       ArrayValue.Builder array = ArrayValue.newBuilder();
-      sequence.values().forEach(each -> array.addValues(value(each)));
+      arrayValue.values().forEach(each -> array.addValues(value(each)));
       to.setArrayValue(array);
-    } else if (from instanceof AttributeValue.MapValue group) {
-      to.setKvlistValue(KeyValueList.newBuilder().addAllValues(attributes(group.entries())));
+    } else if (from instanceof AttributeValue.MapValue mapValue) {
+      to.setKvlistValue(KeyValueList.newBuilder().addAllValues(attributes(mapValue.entries())));
     }
     return to.build();
   }

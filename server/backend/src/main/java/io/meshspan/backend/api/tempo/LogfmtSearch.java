@@ -92,8 +92,8 @@ final class LogfmtSearch {
   }
 
   private static boolean matches(AttributeValue value, Map.Entry<String, String> tag) {
-    if (value instanceof AttributeValue.ArrayValue sequence) {
-      return sequence.values().stream().anyMatch(each -> matches(each, tag));
+    if (value instanceof AttributeValue.ArrayValue arrayValue) {
+      return arrayValue.values().stream().anyMatch(each -> matches(each, tag));
     }
     return MATCHED_BY_SUBSTRING.contains(tag.getKey())
         ? value.text().contains(tag.getValue())

@@ -59,7 +59,7 @@ final class TempoSearch {
   /**
    * What a trace must match.
    *
-   * @param necessary what at least one span of every matching trace passes
+   * @param necessary a predicate that at least one span of each matching trace satisfies
    */
   private record Condition(
       Function<Trace, Optional<MatchedTrace>> match, SpanPredicate necessary) {}

@@ -89,7 +89,7 @@ final class TraceEndpoints {
     void write(Optional<Trace> trace) throws IOException;
   }
 
-  /** Writes the selected spans, and returns why the trace may have others. */
+  /** Writes the selected spans. Returns the reason if the trace is partial. */
   private Optional<String> select(ApiRequest request, TraceWriter writer) throws IOException {
     TraceId id = traceId(request);
     Optional<SpanSelection> selection = SpanSelection.of(request.parameters());

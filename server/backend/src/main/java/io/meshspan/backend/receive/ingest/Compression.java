@@ -10,7 +10,9 @@ import java.util.Locale;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 
-/** The compressions of the OpenTelemetry Collector's exporters, decompressed within a limit. */
+/**
+ * Decompresses the encodings that the OpenTelemetry Collector's exporters use, up to a size limit.
+ */
 public final class Compression {
   /** The value of {@code Accept-Encoding} and {@code grpc-accept-encoding}. */
   public static final String ACCEPTED =

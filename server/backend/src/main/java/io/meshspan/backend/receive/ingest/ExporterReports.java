@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the exporters of Meshspan's SDK have last said of themselves, in a header of their requests:
+ * The latest status of each exporter of Meshspan's SDK. Exporters send it in a request header:
  * {@code id=5f0c9a1e7b3d2468,pending=120,queue_full=3}. Thread-safe.
  */
 public final class ExporterReports {
@@ -38,7 +38,7 @@ public final class ExporterReports {
     this.clock = clock;
   }
 
-  /** Takes the header of a stored batch. Ignores what it cannot read. */
+  /** Records the header of a stored batch. Malformed headers and fields are ignored. */
   void add(String header, List<Span> batch) {
     String[] fields = header.split(", ?", -1);
     Matcher id = ID.matcher(fields[0]);

@@ -21,7 +21,7 @@ import java.io.InputStream;
 
 /**
  * A stream of JSON from a request or a file, with limits and plain error messages. Messages never
- * quote values, which may be confidential. For use by one thread.
+ * quote values, which may be confidential. Not thread-safe.
  */
 public final class JsonInput {
   private static final int MAX_DEPTH = 1_000;
@@ -39,7 +39,7 @@ public final class JsonInput {
       JsonFactory.builder()
           .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
           .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS) // as Python writes NaN
-          // The table of names is shared: one client's names would stay for all requests.
+          // Jackson's table of field names is shared, so one client could fill it for all requests.
           .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
           .streamReadConstraints(
               StreamReadConstraints.builder()
@@ -140,7 +140,7 @@ public final class JsonInput {
     return parser;
   }
 
-  /** The place of the current token. */
+  /** The line and column of the current token. */
   public Place place() {
     return Place.of(parser.currentTokenLocation());
   }
@@ -153,10 +153,10 @@ public final class JsonInput {
   }
 
   /**
-   * Reads the current value, a span or the like, in bounded memory. {@code asText} returns its
-   * numbers as they were written.
+   * Reads the current value, such as a span, in bounded memory. {@code asText} returns its numbers
+   * as they were written.
    *
-   * @throws RejectedSpanException if it is too large or deep; the input is at its end
+   * @throws RejectedSpanException if it is too large or deep; the value is still consumed
    */
   public JsonNode boundedTree() throws IOException, RejectedSpanException {
     valuesLeft = MAX_TREE_VALUES;

@@ -62,11 +62,11 @@ public final class JsonScalars {
       return Optional.empty();
     }
     return Optional.of(number.toBigInteger())
-        .filter(whole -> new BigDecimal(whole).compareTo(number) == 0);
+        .filter(integer -> new BigDecimal(integer).compareTo(number) == 0);
   }
 
   /** A number, NaN or an infinity; the latter also as Go writes it. */
-  public static Optional<Double> real(JsonNode value) {
+  public static Optional<Double> float64(JsonNode value) {
     if (value.isNumber()) {
       return Optional.of(value.doubleValue());
     }

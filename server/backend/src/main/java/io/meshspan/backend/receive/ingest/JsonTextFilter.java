@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * Prepares pasted JSON for the parser: no-break and zero-width spaces between tokens become spaces.
- * Notes the first character that explains a syntax error.
+ * Records the first character that explains a syntax error.
  */
 final class JsonTextFilter extends Reader {
   private static final char ZERO_WIDTH_SPACE = 0x200B;
@@ -28,7 +28,10 @@ final class JsonTextFilter extends Reader {
     return isAtEnd;
   }
 
-  /** The cause and remedy of an error at this position, if a character up to there explains it. */
+  /**
+   * Returns the cause and the fix for an error at this position, if a character up to there
+   * explains it.
+   */
   Optional<String> problemUpTo(long errorPosition) {
     return problemPosition <= errorPosition ? Optional.of(problem) : Optional.empty();
   }
@@ -43,7 +46,8 @@ final class JsonTextFilter extends Reader {
         isInString = isEscaped || c != '"';
         isEscaped = !isEscaped && c == '\\';
         if (c < ' ') {
-          note("a string has a line break or control character; close the string, or escape it");
+          recordProblem(
+              "a string has a line break or control character; close the string, or escape it");
         }
       } else if (c > '~'
           && (Character.isSpaceChar(c) || c == ZERO_WIDTH_SPACE || c == BYTE_ORDER_MARK)) {
@@ -51,11 +55,11 @@ final class JsonTextFilter extends Reader {
       } else {
         switch (c) {
           case '"' -> isInString = true;
-          case '/', '#' -> note("JSON has no comments; remove the comment");
-          case '`' -> note("found a Markdown code fence; remove the lines with ```");
-          case '<' -> note("found HTML or XML; use the JSON response of the API");
+          case '/', '#' -> recordProblem("JSON has no comments; remove the comment");
+          case '`' -> recordProblem("found a Markdown code fence; remove the lines with ```");
+          case '<' -> recordProblem("found HTML or XML; use the JSON response of the API");
           case '\'', '‘', '’', '“', '”', '„' ->
-              note("found a single or typographic quote; use straight double quotes");
+              recordProblem("found a single or typographic quote; use straight double quotes");
           default -> {}
         }
       }
@@ -63,7 +67,7 @@ final class JsonTextFilter extends Reader {
     return count;
   }
 
-  private void note(String found) {
+  private void recordProblem(String found) {
     if (problem.isEmpty()) {
       problem = found;
       problemPosition = position;

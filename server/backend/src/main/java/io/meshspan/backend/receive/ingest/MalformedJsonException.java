@@ -2,7 +2,7 @@ package io.meshspan.backend.receive.ingest;
 
 import java.io.IOException;
 
-/** JSON cannot be read beyond a place. The message has the place, the cause and the remedy. */
+/** JSON that cannot be parsed further. The message has the position, the cause and the fix. */
 public final class MalformedJsonException extends IOException {
   private static final long serialVersionUID = 1L;
 

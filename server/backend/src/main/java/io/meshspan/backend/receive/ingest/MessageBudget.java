@@ -21,7 +21,7 @@ public final class MessageBudget {
     return new Reservation();
   }
 
-  /** The share of one message: the larger of its received and its decompressed size. */
+  /** The bytes reserved for one message: the larger of its received and its decompressed size. */
   public final class Reservation implements AutoCloseable {
     private long reserved;
 
@@ -48,7 +48,7 @@ public final class MessageBudget {
       }
     }
 
-    // Over gRPC, Meshspan's SDK splits a batch on the words "too large".
+    // Keep the words "too large": over gRPC, Meshspan's SDK splits a batch when it sees them.
     RejectedMessageException tooLarge() {
       String limit =
           maxMessageBytes % (1 << 20) == 0

@@ -23,13 +23,13 @@ final class MessageBuffer {
     this.maxBytes = maxBytes;
   }
 
-  /** Saves copies if the content has this length in the end. It is not reserved in advance. */
+  /** Sets the expected final length, to avoid copies. Nothing is reserved in advance. */
   void expect(long length) {
     expectedBytes = length;
   }
 
   void append(ByteBuffer data) throws RejectedMessageException {
-    int length = makeRoom(data.remaining());
+    int length = ensureCapacity(data.remaining());
     data.get(bytes, size, length);
     advance(length);
   }
@@ -37,7 +37,7 @@ final class MessageBuffer {
   void append(InputStream in) throws IOException, RejectedMessageException {
     for (int read = 0; read >= 0; ) {
       advance(read);
-      int room = makeRoom(READ_BYTES);
+      int room = ensureCapacity(READ_BYTES);
       read = in.read(bytes, size, room);
     }
   }
@@ -45,7 +45,7 @@ final class MessageBuffer {
   /** Decompresses a block whose content has at most {@code bound} bytes. */
   void append(Decompressor decompressor, ByteBuffer block, long bound)
       throws RejectedMessageException {
-    int room = makeRoom(Math.max(1, bound));
+    int room = ensureCapacity(Math.max(1, bound));
     try {
       advance(
           decompressor.decompress(
@@ -68,8 +68,11 @@ final class MessageBuffer {
     }
   }
 
-  /** Returns the room made. It ends one byte beyond the limit, which reveals a larger message. */
-  private int makeRoom(long wanted) throws RejectedMessageException {
+  /**
+   * Grows the array and returns the bytes available. One byte beyond the limit is allowed, to
+   * detect a message that is too large.
+   */
+  private int ensureCapacity(long wanted) throws RejectedMessageException {
     int end = (int) Math.min(size + wanted, maxBytes + 1L);
     reservation.growTo(end);
     if (end > bytes.length) {

@@ -3,9 +3,9 @@ package io.meshspan.backend.receive.ingest;
 import java.util.Map;
 
 /**
- * What was received over one protocol.
+ * The counters of one protocol.
  *
- * @param spans stored, including repeated ones
+ * @param spans stored, including duplicates
  * @param rejectedSpans by reason, such as {@code own_parent}; reasons that did not occur have 0
  * @param bytes received over the network
  * @param messages stored completely or in part

@@ -34,7 +34,7 @@ public record ReceiveLimits(int messageBytes, int spanBytes, long inFlightBytes)
     return of(DEFAULT_MESSAGE_BYTES, Runtime.getRuntime().maxMemory());
   }
 
-  /** Limits for a heap. If it is too small for such messages, their limit is lower. */
+  /** Returns the limits for a heap size. The message limit is lowered if the heap is too small. */
   public static ReceiveLimits of(int messageBytes, long heapBytes) {
     long fitting = Math.max(1, (heapBytes / HEAP_PER_MESSAGE_BYTE) >> 20) << 20;
     return new ReceiveLimits(
@@ -43,7 +43,10 @@ public record ReceiveLimits(int messageBytes, int spanBytes, long inFlightBytes)
         Math.max(fitting, heapBytes / HEAP_PER_BYTE_IN_FLIGHT));
   }
 
-  /** The {@code -Xmx} that such messages need, in bytes. Some collectors withhold a part of it. */
+  /**
+   * The {@code -Xmx} that such messages need, in bytes. Some garbage collectors reserve a part of
+   * it.
+   */
   public static long heapFor(int messageBytes) {
     return (HEAP_PER_MESSAGE_BYTE + 1L) * messageBytes;
   }

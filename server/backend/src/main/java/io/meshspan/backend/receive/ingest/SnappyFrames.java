@@ -20,7 +20,7 @@ final class SnappyFrames {
   private static final int FIRST_SKIPPABLE = 0x80;
   private static final int CHECKSUM_MASK = 0xA282EAD8;
 
-  /** Three bytes copy at most 64. */
+  /** A copy instruction of three bytes produces at most 64 bytes. */
   private static final long MAX_RATIO = 22;
 
   private SnappyFrames() {}

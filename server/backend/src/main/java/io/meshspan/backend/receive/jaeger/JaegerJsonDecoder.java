@@ -35,7 +35,7 @@ public final class JaegerJsonDecoder {
     this.warnings = warnings;
   }
 
-  /** Tells Jaeger's spans from those of OTLP. */
+  /** Returns true for a span in Jaeger's format, as opposed to OTLP. */
   public static boolean isSpan(JsonNode json) {
     return json.has("spanID") || json.has("traceID") || json.has("operationName");
   }
@@ -101,7 +101,7 @@ public final class JaegerJsonDecoder {
     }
     JsonNode value = from.field(field);
     return JsonScalars.uint64(value)
-        .or(() -> JsonScalars.real(value).filter(Double::isFinite).map(Double::longValue))
+        .or(() -> JsonScalars.float64(value).filter(Double::isFinite).map(Double::longValue))
         .orElseThrow(() -> from.fieldError(field, "a number of microseconds"));
   }
 
@@ -128,7 +128,7 @@ public final class JaegerJsonDecoder {
         switch (type) {
           case "bool" -> JsonScalars.bool(value).map(AttributeValue.BoolValue::new);
           case "int64" -> JsonScalars.int64(value).map(AttributeValue.LongValue::new);
-          case "float64" -> JsonScalars.real(value).map(AttributeValue.DoubleValue::new);
+          case "float64" -> JsonScalars.float64(value).map(AttributeValue.DoubleValue::new);
           case "binary" -> JsonScalars.base64(value).map(AttributeValue.BytesValue::of);
           default -> Optional.of(new AttributeValue.StringValue(JsonScalars.text(value)));
         };

@@ -93,16 +93,16 @@ final class JaegerSpan {
     }
     references.removeIf(each -> isInThisTrace(each) && each.spanId() == spanId);
     Optional<SpanId> parent = parent();
-    SpanTags taken = new SpanTags(tags);
-    SpanKind kind = taken.take("span.kind", JaegerSpan::kind).orElse(SpanKind.UNSPECIFIED);
+    SpanTags spanTags = new SpanTags(tags);
+    SpanKind kind = spanTags.take("span.kind", JaegerSpan::kind).orElse(SpanKind.UNSPECIFIED);
     Status status =
-        taken.takeStatus(
-            taken
+        spanTags.takeStatus(
+            spanTags
                 .take("error", Optional::of)
                 .filter(JaegerSpan::isError)
                 .map(AttributeValue::text));
-    Scope scope = taken.takeScope();
-    String traceState = taken.take("w3c.tracestate").orElse("");
+    Scope scope = spanTags.takeScope();
+    String traceState = spanTags.take("w3c.tracestate").orElse("");
     return Span.builder(new TraceId(traceIdHigh, traceIdLow), new SpanId(spanId), name)
         .times(
             SpanTags.nanos(startMicros), SpanTags.nanos(startMicros + Math.max(0, durationMicros)))

@@ -33,7 +33,7 @@ public final class JaegerThriftDecoder {
   private static final int MAX_DEPTH = 16;
   private static final byte BINARY_CALL = (byte) 0x80;
 
-  /** The minimal size of a tag, log or reference in a span's size limit. */
+  /** The minimum size that a tag, log or reference counts towards a span's size limit. */
   private static final int ELEMENT_BYTES = 16;
 
   private final ReceiveLimits limits;
@@ -97,7 +97,7 @@ public final class JaegerThriftDecoder {
   private final class Reader {
     private final TProtocol in;
 
-    /** The tags, logs and references that the span may still have; negative if it is too large. */
+    /** How many more tags, logs and references the span may have; negative if it is too large. */
     private long remaining;
 
     Reader(TProtocol in) {

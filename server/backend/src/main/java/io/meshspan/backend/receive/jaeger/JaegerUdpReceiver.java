@@ -33,7 +33,7 @@ public final class JaegerUdpReceiver implements AutoCloseable {
   private final ReceiveCounter counter;
   private final DatagramSocket socket;
 
-  /** While datagrams wait for a remote store, the socket must be read, or the kernel drops some. */
+  /** A remote store is written on other threads: the kernel drops datagrams that are not read. */
   private final Executor storing;
 
   private JaegerUdpReceiver(

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A resource, scope or process, which may come after its spans. For use by one thread. */
+/**
+ * A single-threaded future for a resource, scope or process, which may follow its spans in JSON.
+ */
 final class Deferred<T> {
   private final List<Runnable> waiting = new ArrayList<>();
   private T value; // both are null until one is known

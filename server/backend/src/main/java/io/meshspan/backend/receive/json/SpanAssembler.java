@@ -104,7 +104,9 @@ final class SpanAssembler {
         }
         if (isScopeSpans || !JaegerJsonDecoder.isSpan(json)) {
           Span span = otlp.span(json);
-          scope.then(its -> resource.then(of -> accept(span, its, of, place), reject), reject);
+          scope.then(
+              knownScope -> resource.then(of -> accept(span, knownScope, of, place), reject),
+              reject);
           return;
         }
         format = Format.JAEGER;
@@ -122,7 +124,7 @@ final class SpanAssembler {
       }
     }
 
-    /** Passes on the spans whose scope or resource did not come. */
+    /** Emits the buffered spans, with defaults for a missing scope or resource. */
     void end(Place start) {
       scope.complete(Scope.UNKNOWN);
       if (!isScopeSpans) {

@@ -42,7 +42,7 @@ public final class SpanJsonReader {
   public record Options(
       Function<Consumer<String>, OtlpObjects> otlp, int maxSpanBytes, long maxBufferedChars) {}
 
-  /** Where an object is, and the list that it should have. */
+  /** The nesting level of an object, and the list that is expected there. */
   private enum Level {
     DOCUMENT("\"resourceSpans\" (OTLP), \"data\" (Jaeger) or \"batches\" (Tempo)"),
     RESOURCE_SPANS("\"scopeSpans\""),
@@ -139,7 +139,8 @@ public final class SpanJsonReader {
     } else if (!hasContent && !unknown.isEmpty()) {
       reportNoSpans(unknown, level, start);
     } else if (!hasContent && !metadata.isEmpty() && reportEmptyGroup.isEmpty()) {
-      // Encoders omit empty lists, so this is no mistake next to other spans.
+      // Encoders omit empty lists, so this is an error only if the input has no list of spans at
+      // all.
       reportEmptyGroup = Optional.of(() -> reportNoSpans(metadata, level, start));
     }
   }

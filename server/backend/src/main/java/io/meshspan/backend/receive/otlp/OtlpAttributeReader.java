@@ -1,11 +1,11 @@
 package io.meshspan.backend.receive.otlp;
 
-import static io.meshspan.backend.receive.protobuf.ProtobufReader.BYTES;
-import static io.meshspan.backend.receive.protobuf.ProtobufReader.FIXED64;
-import static io.meshspan.backend.receive.protobuf.ProtobufReader.VARINT;
+import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.BYTES;
+import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.FIXED64;
+import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.VARINT;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.meshspan.backend.receive.protobuf.ProtobufReader;
+import io.meshspan.backend.receive.protobuf.ProtobufWireReader;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.AttributeValue.ArrayValue;
@@ -16,15 +16,15 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Reads attributes. They are pushed on a stack, from which each message pops its own. For use by
- * one thread.
+ * Reads attributes. They are pushed on a stack, from which each message pops its own. Not
+ * thread-safe.
  */
 final class OtlpAttributeReader {
   private static final int MAX_DEPTH = 32;
 
   /**
-   * Limits the copies of lists that are split into several fields, each of which copies the list.
-   * No exporter does this, but a crafted message could occupy a thread for days.
+   * Limits the elements copied to merge a list that is split across several fields. No exporter
+   * does this, but a crafted message could occupy a thread for days.
    */
   private static final int MAX_COPIED = 1 << 20;
 
@@ -32,7 +32,7 @@ final class OtlpAttributeReader {
   private static final AttributeValue.BoolValue TRUE = new AttributeValue.BoolValue(true);
   private static final AttributeValue.BoolValue FALSE = new AttributeValue.BoolValue(false);
 
-  private final ProtobufReader in;
+  private final ProtobufWireReader in;
   private final OtlpInternTables tables;
   private final InternTable.Decoder<Attribute> attributeDecoder = this::decodeAttribute;
   private final InternTable.Decoder<String> textDecoder;
@@ -41,7 +41,7 @@ final class OtlpAttributeReader {
   private boolean tooDeep;
   private int copied;
 
-  OtlpAttributeReader(ProtobufReader in, OtlpInternTables tables) {
+  OtlpAttributeReader(ProtobufWireReader in, OtlpInternTables tables) {
     this.in = in;
     this.tables = tables;
     this.textDecoder = in::text;
@@ -139,8 +139,8 @@ final class OtlpAttributeReader {
         case 3 << 3 | VARINT -> value = new AttributeValue.LongValue(in.varint());
         case 4 << 3 | FIXED64 ->
             value = new AttributeValue.DoubleValue(Double.longBitsToDouble(in.fixed64()));
-        case 5 << 3 | BYTES -> value = sequence(value, depth);
-        case 6 << 3 | BYTES -> value = group(value, depth);
+        case 5 << 3 | BYTES -> value = array(value, depth);
+        case 6 << 3 | BYTES -> value = map(value, depth);
         case 7 << 3 | BYTES -> value = AttributeValue.BytesValue.of(in.copy());
         case 8 << 3 | VARINT -> { // an index into a string table, which traces do not have
           in.varint();
@@ -153,12 +153,12 @@ final class OtlpAttributeReader {
     return value;
   }
 
-  private ArrayValue sequence(AttributeValue previous, int depth)
+  private ArrayValue array(AttributeValue previous, int depth)
       throws InvalidProtocolBufferException {
     List<AttributeValue> values = new ArrayList<>();
-    if (previous instanceof ArrayValue sequence) {
-      checkCopies(sequence.values().size());
-      values.addAll(sequence.values());
+    if (previous instanceof ArrayValue array) {
+      checkCopies(array.values().size());
+      values.addAll(array.values());
     }
     int outer = in.enter();
     for (int tag = in.tag(); tag != 0; tag = in.tag()) {
@@ -172,11 +172,11 @@ final class OtlpAttributeReader {
     return new ArrayValue(values);
   }
 
-  private MapValue group(AttributeValue previous, int depth) throws InvalidProtocolBufferException {
+  private MapValue map(AttributeValue previous, int depth) throws InvalidProtocolBufferException {
     int base = size;
-    if (previous instanceof MapValue group) {
-      checkCopies(group.entries().size());
-      group.entries().forEach(this::push);
+    if (previous instanceof MapValue map) {
+      checkCopies(map.entries().size());
+      map.entries().forEach(this::push);
     }
     int outer = in.enter();
     in.readMessages(1, () -> push(entry(depth - 1)));

@@ -1,6 +1,6 @@
 package io.meshspan.backend.receive.otlp;
 
-import static io.meshspan.backend.receive.protobuf.ProtobufReader.BYTES;
+import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.BYTES;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.meshspan.backend.receive.ingest.DecodedBatch;
@@ -11,7 +11,7 @@ import io.meshspan.backend.receive.ingest.RejectedMessageException;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
 import io.meshspan.backend.receive.json.BatchSink;
 import io.meshspan.backend.receive.json.SpanJsonReader;
-import io.meshspan.backend.receive.protobuf.ProtobufReader;
+import io.meshspan.backend.receive.protobuf.ProtobufWireReader;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Scope;
 import java.io.ByteArrayOutputStream;
@@ -62,13 +62,13 @@ public final class OtlpDecoder {
   }
 
   private final class RequestReader {
-    private final ProtobufReader in;
+    private final ProtobufWireReader in;
     private final OtlpResourceReader resources;
     private final OtlpSpanReader spans;
     private final DecodedBatch batch = new DecodedBatch();
 
     RequestReader(byte[] message) {
-      this.in = new ProtobufReader(message);
+      this.in = new ProtobufWireReader(message);
       OtlpAttributeReader attributes = new OtlpAttributeReader(in, tables);
       this.resources = new OtlpResourceReader(in, attributes);
       this.spans = new OtlpSpanReader(in, attributes);

@@ -10,7 +10,7 @@ import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.ingest.RejectedMessageException;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
 import io.meshspan.backend.receive.json.OtlpObjects;
-import io.meshspan.backend.receive.protobuf.ProtobufReader;
+import io.meshspan.backend.receive.protobuf.ProtobufWireReader;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Scope;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
@@ -93,12 +93,12 @@ final class OtlpJsonDecoder implements OtlpObjects {
 
   /** Reads a message; empty if it is nested too deeply. */
   private interface MessageReader<T> {
-    Optional<T> read(ProtobufReader in, OtlpAttributeReader attributes)
+    Optional<T> read(ProtobufWireReader in, OtlpAttributeReader attributes)
         throws InvalidProtocolBufferException, RejectedSpanException;
   }
 
   private <T> T decode(MessageLite message, MessageReader<T> reader) throws RejectedSpanException {
-    ProtobufReader in = new ProtobufReader(message.toByteArray());
+    ProtobufWireReader in = new ProtobufWireReader(message.toByteArray());
     try {
       return reader
           .read(in, new OtlpAttributeReader(in, tables))

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Converts attributes from OTLP/JSON. An invalid value is kept as text, with a warning: in a
- * resource, rejecting it would cost every span.
+ * Converts attributes from OTLP/JSON. An invalid value is kept as text, with a warning: rejecting a
+ * value of a resource would reject all of its spans.
  */
 final class OtlpJsonValues {
   private final Consumer<String> warnings;
@@ -75,7 +75,7 @@ final class OtlpJsonValues {
           JsonScalars.int64(value)
               .map(to::setIntValue)
               .or(() -> large(value).map(to::setDoubleValue));
-      case "doubleValue" -> JsonScalars.real(value).map(to::setDoubleValue);
+      case "doubleValue" -> JsonScalars.float64(value).map(to::setDoubleValue);
       case "bytesValue" ->
           JsonScalars.base64(value).map(ByteString::copyFrom).map(to::setBytesValue);
       case "arrayValue" -> elements(value).map(list -> to.setArrayValue(array(list)));

@@ -1,13 +1,13 @@
 package io.meshspan.backend.receive.otlp;
 
-import static io.meshspan.backend.receive.protobuf.ProtobufReader.BYTES;
-import static io.meshspan.backend.receive.protobuf.ProtobufReader.VARINT;
+import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.BYTES;
+import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.VARINT;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
 import io.meshspan.backend.receive.protobuf.IdReader;
-import io.meshspan.backend.receive.protobuf.ProtobufReader;
+import io.meshspan.backend.receive.protobuf.ProtobufWireReader;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Link;
 import io.meshspan.store.model.SpanId;
@@ -16,9 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the links of a span. For use by one thread. */
+/** Reads the links of a span. Not thread-safe. */
 final class OtlpLinkReader {
-  private final ProtobufReader in;
+  private final ProtobufWireReader in;
   private final OtlpAttributeReader attributes;
   private final IdReader traceId;
   private final IdReader spanId;
@@ -26,7 +26,7 @@ final class OtlpLinkReader {
   private int invalid;
   private boolean tooDeep;
 
-  OtlpLinkReader(ProtobufReader in, OtlpAttributeReader attributes) {
+  OtlpLinkReader(ProtobufWireReader in, OtlpAttributeReader attributes) {
     this.in = in;
     this.attributes = attributes;
     this.traceId = new IdReader(in);

@@ -1,19 +1,22 @@
 package io.meshspan.backend.receive.otlp;
 
-import static io.meshspan.backend.receive.protobuf.ProtobufReader.BYTES;
+import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.BYTES;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.meshspan.backend.receive.protobuf.ProtobufReader;
+import io.meshspan.backend.receive.protobuf.ProtobufWireReader;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Scope;
 import java.util.Optional;
 
-/** Reads resources and scopes; empty ones exceed the nesting limit. For use by one thread. */
+/**
+ * Reads resources and scopes. The result is empty if one exceeds the nesting limit. Not
+ * thread-safe.
+ */
 final class OtlpResourceReader {
-  private final ProtobufReader in;
+  private final ProtobufWireReader in;
   private final OtlpAttributeReader attributes;
 
-  OtlpResourceReader(ProtobufReader in, OtlpAttributeReader attributes) {
+  OtlpResourceReader(ProtobufWireReader in, OtlpAttributeReader attributes) {
     this.in = in;
     this.attributes = attributes;
   }

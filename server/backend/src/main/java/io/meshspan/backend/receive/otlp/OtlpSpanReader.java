@@ -1,15 +1,15 @@
 package io.meshspan.backend.receive.otlp;
 
-import static io.meshspan.backend.receive.protobuf.ProtobufReader.BYTES;
-import static io.meshspan.backend.receive.protobuf.ProtobufReader.FIXED32;
-import static io.meshspan.backend.receive.protobuf.ProtobufReader.FIXED64;
-import static io.meshspan.backend.receive.protobuf.ProtobufReader.VARINT;
+import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.BYTES;
+import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.FIXED32;
+import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.FIXED64;
+import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.VARINT;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
 import io.meshspan.backend.receive.protobuf.IdReader;
-import io.meshspan.backend.receive.protobuf.ProtobufReader;
+import io.meshspan.backend.receive.protobuf.ProtobufWireReader;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Dropped;
 import io.meshspan.store.model.Event;
@@ -24,9 +24,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads spans one by one, with reused buffers. For use by one thread. */
+/** Reads spans one by one, with reused buffers. Not thread-safe. */
 final class OtlpSpanReader {
-  private final ProtobufReader in;
+  private final ProtobufWireReader in;
   private final OtlpAttributeReader attributeReader;
   private final IdReader traceId;
   private final IdReader spanId;
@@ -49,7 +49,7 @@ final class OtlpSpanReader {
   private int droppedLinks;
   private Optional<RejectReason> eventError = Optional.empty();
 
-  OtlpSpanReader(ProtobufReader in, OtlpAttributeReader attributeReader) {
+  OtlpSpanReader(ProtobufWireReader in, OtlpAttributeReader attributeReader) {
     this.in = in;
     this.attributeReader = attributeReader;
     this.traceId = new IdReader(in);

@@ -7,17 +7,17 @@ import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
 import java.util.Optional;
 
-/** Reads ids of any length without an object for each. For use by one thread. */
+/** Reads ids of any length without allocating. Not thread-safe. */
 public final class IdReader {
   private static final int TRACE_BYTES = 16;
   private static final int SPAN_BYTES = 8;
 
-  private final ProtobufReader in;
+  private final ProtobufWireReader in;
   private int length;
   private long first;
   private long second;
 
-  public IdReader(ProtobufReader in) {
+  public IdReader(ProtobufWireReader in) {
     this.in = in;
   }
 

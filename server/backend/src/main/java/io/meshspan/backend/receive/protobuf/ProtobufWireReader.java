@@ -8,21 +8,21 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads protobuf's wire format without an object for each message. It rejects what protobuf's own
- * {@code CodedInputStream} rejects. For use by one thread.
+ * Reads protobuf's wire format without allocating an object for each message. It rejects what
+ * protobuf's own {@code CodedInputStream} rejects. Not thread-safe.
  *
  * <pre>{@code
  * int outer = in.enter();
  * for (int tag = in.tag(); tag != 0; tag = in.tag()) {
  *   switch (tag) {
- *     case 1 << 3 | ProtobufReader.VARINT -> number = in.varint();
+ *     case 1 << 3 | ProtobufWireReader.VARINT -> number = in.varint();
  *     default -> in.skip(tag);
  *   }
  * }
  * in.leave(outer);
  * }</pre>
  */
-public final class ProtobufReader {
+public final class ProtobufWireReader {
   public static final int VARINT = 0;
   public static final int FIXED64 = 1;
   public static final int BYTES = 2;
@@ -43,7 +43,7 @@ public final class ProtobufReader {
   private int at;
   private int end;
 
-  public ProtobufReader(byte[] bytes) {
+  public ProtobufWireReader(byte[] bytes) {
     this.bytes = bytes;
     this.end = bytes.length;
   }

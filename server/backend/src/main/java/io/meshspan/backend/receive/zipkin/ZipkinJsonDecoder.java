@@ -166,7 +166,7 @@ public final class ZipkinJsonDecoder {
     }
     JsonNode value = from.field(field);
     return JsonScalars.int64(value)
-        .or(() -> JsonScalars.real(value).filter(Double::isFinite).map(Double::longValue))
+        .or(() -> JsonScalars.float64(value).filter(Double::isFinite).map(Double::longValue))
         .orElseThrow(() -> from.fieldError(field, "a number of microseconds"));
   }
 

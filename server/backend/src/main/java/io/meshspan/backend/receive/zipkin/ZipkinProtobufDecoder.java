@@ -1,8 +1,8 @@
 package io.meshspan.backend.receive.zipkin;
 
-import static io.meshspan.backend.receive.protobuf.ProtobufReader.BYTES;
-import static io.meshspan.backend.receive.protobuf.ProtobufReader.FIXED64;
-import static io.meshspan.backend.receive.protobuf.ProtobufReader.VARINT;
+import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.BYTES;
+import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.FIXED64;
+import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.VARINT;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.meshspan.backend.receive.ingest.DecodedBatch;
@@ -11,7 +11,7 @@ import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.ingest.RejectedMessageException;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
 import io.meshspan.backend.receive.protobuf.IdReader;
-import io.meshspan.backend.receive.protobuf.ProtobufReader;
+import io.meshspan.backend.receive.protobuf.ProtobufWireReader;
 import io.meshspan.backend.receive.zipkin.ZipkinSpan.Annotation;
 import io.meshspan.backend.receive.zipkin.ZipkinSpan.Endpoint;
 import io.meshspan.store.model.SpanFragment.Shared;
@@ -33,7 +33,7 @@ public final class ZipkinProtobufDecoder {
 
   public DecodedBatch parse(byte[] body) throws RejectedMessageException {
     DecodedBatch batch = new DecodedBatch();
-    ProtobufReader in = new ProtobufReader(body);
+    ProtobufWireReader in = new ProtobufWireReader(body);
     try {
       in.readMessages(1, () -> addSpan(in, batch));
     } catch (IOException e) {
@@ -42,7 +42,7 @@ public final class ZipkinProtobufDecoder {
     return batch;
   }
 
-  private void addSpan(ProtobufReader in, DecodedBatch batch)
+  private void addSpan(ProtobufWireReader in, DecodedBatch batch)
       throws InvalidProtocolBufferException {
     if (in.remaining() > maxSpanBytes) {
       batch.reject(RejectReason.TOO_LARGE, 1);
@@ -55,7 +55,7 @@ public final class ZipkinProtobufDecoder {
     }
   }
 
-  private static ZipkinSpan span(ProtobufReader in)
+  private static ZipkinSpan span(ProtobufWireReader in)
       throws InvalidProtocolBufferException, RejectedSpanException {
     ZipkinSpan span = new ZipkinSpan().shared(Shared.NO);
     IdReader traceId = new IdReader(in);
@@ -88,7 +88,8 @@ public final class ZipkinProtobufDecoder {
         .remote(remote);
   }
 
-  private static Annotation annotation(ProtobufReader in) throws InvalidProtocolBufferException {
+  private static Annotation annotation(ProtobufWireReader in)
+      throws InvalidProtocolBufferException {
     long timestamp = 0;
     String value = "";
     int outer = in.enter();
@@ -103,7 +104,7 @@ public final class ZipkinProtobufDecoder {
     return new Annotation(signed(timestamp), value);
   }
 
-  private static void addTag(ProtobufReader in, ZipkinSpan span)
+  private static void addTag(ProtobufWireReader in, ZipkinSpan span)
       throws InvalidProtocolBufferException {
     String key = "";
     String value = "";
@@ -119,7 +120,7 @@ public final class ZipkinProtobufDecoder {
     span.tag(key, value);
   }
 
-  private static Endpoint endpoint(ProtobufReader in) throws InvalidProtocolBufferException {
+  private static Endpoint endpoint(ProtobufWireReader in) throws InvalidProtocolBufferException {
     String service = "";
     String ipv4 = "";
     String ipv6 = "";
@@ -139,7 +140,7 @@ public final class ZipkinProtobufDecoder {
   }
 
   /** Replaces bytes that are not UTF-8, as in a truncated tag, rather than rejecting the batch. */
-  private static String text(ProtobufReader in) throws InvalidProtocolBufferException {
+  private static String text(ProtobufWireReader in) throws InvalidProtocolBufferException {
     return new String(in.copy(), StandardCharsets.UTF_8);
   }
 
@@ -153,7 +154,7 @@ public final class ZipkinProtobufDecoder {
     };
   }
 
-  /** Times are unsigned in protobuf: those that exceed a long become the largest. */
+  /** Times are unsigned in protobuf: values that overflow a long are clamped. */
   private static long signed(long micros) {
     return micros < 0 ? Long.MAX_VALUE : micros;
   }

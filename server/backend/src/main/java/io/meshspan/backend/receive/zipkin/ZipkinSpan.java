@@ -132,9 +132,9 @@ final class ZipkinSpan {
     }
     List<Attribute> attributes = new ArrayList<>();
     tags.forEach((key, value) -> attributes.add(Attribute.of(key, value)));
-    SpanTags taken = new SpanTags(attributes);
-    Status status = taken.takeStatus(taken.take("error"));
-    Scope scope = taken.takeScope();
+    SpanTags spanTags = new SpanTags(attributes);
+    Status status = spanTags.takeStatus(spanTags.take("error"));
+    Scope scope = spanTags.takeScope();
     addAddress(local, "network.local", attributes);
     if (!remote.service().isEmpty()) {
       attributes.add(Attribute.of("peer.service", remote.service()));
@@ -166,7 +166,7 @@ final class ZipkinSpan {
               .filter(at -> at > 0)
               .summaryStatistics();
       boolean hasTimes = annotated.getCount() > 0;
-      // A late tag has no time at all. It needs one until its span arrives.
+      // A fragment with only tags has no time. Use the current time until its span arrives.
       start = hasTimes ? annotated.getMin() : System.currentTimeMillis() * 1_000;
       end = hasTimes ? annotated.getMax() : start;
       startSource = hasTimes ? TimeSource.EVENTS : TimeSource.NONE;

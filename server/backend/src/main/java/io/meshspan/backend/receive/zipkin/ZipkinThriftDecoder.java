@@ -34,7 +34,7 @@ import org.apache.thrift.transport.TMemoryInputTransport;
 public final class ZipkinThriftDecoder {
   private static final int MAX_DEPTH = 16;
 
-  /** The minimal size of an annotation in a span's size limit. */
+  /** The minimum size that an annotation counts towards a span's size limit. */
   private static final int ELEMENT_BYTES = 16;
 
   // The values of AnnotationType; all others are text.
@@ -102,7 +102,7 @@ public final class ZipkinThriftDecoder {
   private final class Reader {
     private final TProtocol in;
 
-    /** The annotations that the span may still have; negative if it is too large. */
+    /** How many more annotations the span may have; negative if it is too large. */
     private int remaining;
 
     Reader(TProtocol in) {

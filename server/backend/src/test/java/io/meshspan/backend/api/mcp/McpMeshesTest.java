@@ -153,7 +153,7 @@ final class McpMeshesTest {
   @Test
   void nodesSaysWhenItReadOnlyAPart() throws IOException {
     DiagnosisSettings settings = DiagnosisSettings.DEFAULTS;
-    Answer answer = new Answer(0);
+    ToolResult answer = new ToolResult(0);
     try (SpanStore store = new MemoryStore(new StoreLimits(1_000, 100, 1L << 28));
         LocalDiagnosis diagnosis =
             new LocalDiagnosis(Clock.systemUTC(), Optional.empty(), settings, batch -> {})) {
@@ -162,7 +162,7 @@ final class McpMeshesTest {
           new MeshTools(diagnosis, settings, Silences.open(Clock.systemUTC(), Optional.empty()))
               .tools()
               .get(1);
-      nodes.handler().answer(new Call(Client.parse("{}"), withoutTime, now), answer);
+      nodes.handler().answer(new ToolRequest(Client.parse("{}"), withoutTime, now), answer);
     }
 
     assertThat(answer.toString())

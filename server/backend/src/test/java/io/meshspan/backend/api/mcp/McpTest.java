@@ -220,7 +220,7 @@ final class McpTest {
     String text = textOf(call("search", Map.of("query", "{}", "limit", 100)));
 
     assertThat(text)
-        .hasSizeLessThan(Answer.MAX_CHARACTERS + 300)
+        .hasSizeLessThan(ToolResult.MAX_CHARACTERS + 300)
         .contains("more lines. Ask for less", "[Cut: older spans may match");
   }
 

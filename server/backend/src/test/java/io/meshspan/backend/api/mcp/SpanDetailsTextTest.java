@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-final class SpanDetailsTest {
+final class SpanDetailsTextTest {
   private static final String STACK_TRACE =
       IntStream.range(0, 600)
               .mapToObj(i -> "\tat shop.Layer" + i + ".call(Layer.java)\n")
@@ -53,20 +53,20 @@ final class SpanDetailsTest {
         .build();
   }
 
-  private static String answer(int offset, Consumer<SpanDetails> write) {
+  private static String answer(int offset, Consumer<SpanDetailsText> write) {
     Span span = span();
-    Answer answer = new Answer(offset);
+    ToolResult answer = new ToolResult(offset);
     try (SpanStore store = new MemoryStore(new StoreLimits(1_000, 100, 1L << 28))) {
       Trace trace = new Trace(span.traceId(), List.of(span));
-      write.accept(new SpanDetails(span, TraceLinks.of(trace, QueryService.of(store)), answer));
+      write.accept(new SpanDetailsText(span, TraceLinks.of(trace, QueryService.of(store)), answer));
     }
     return answer.toString();
   }
 
   @Test
   void longValuesDisplaceNeitherTheExceptionNorShortValues() {
-    assertThat(answer(0, SpanDetails::writeAll))
-        .hasSizeLessThan(Answer.MAX_CHARACTERS + 300)
+    assertThat(answer(0, SpanDetailsText::writeAll))
+        .hasSizeLessThan(ToolResult.MAX_CHARACTERS + 300)
         .startsWith(
             """
             exception: shop.NoCredit: limit of 500 reached

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-final class AnswerTest {
+final class ToolResultTest {
   @Test
   void anyTextGivesWholeCharactersAndNoneThatSteerADisplay() {
     Random random = new Random(Long.getLong("test.seed", 20_261_226L));
@@ -21,7 +21,7 @@ final class AnswerTest {
         int[] from = random.nextInt(10) == 0 ? unsafe : other;
         text.appendCodePoint(from[random.nextInt(from.length)]);
       }
-      Answer answer = new Answer(0);
+      ToolResult answer = new ToolResult(0);
       answer.line("%s", answer.value(text.toString()));
       answer.line("%s", text);
       answer.note(text.toString());
@@ -42,7 +42,7 @@ final class AnswerTest {
   @Test
   void aLongLineIsWrappedAndLosesNothing() {
     String text = "x" + "\uD83D\uDE00".repeat(3_000);
-    Answer answer = new Answer(0);
+    ToolResult answer = new ToolResult(0);
     answer.line("%s", text);
 
     assertThat(answer.toString().replace("\n… ", "")).isEqualTo(text + "\n");
@@ -50,7 +50,7 @@ final class AnswerTest {
 
   @Test
   void everyCutIsSaidOnce() {
-    Answer answer = new Answer(0);
+    ToolResult answer = new ToolResult(0);
     answer.cutIf(true, "first");
     answer.cutIf(true, "second");
     answer.cutIf(true, "first");
@@ -60,7 +60,7 @@ final class AnswerTest {
 
   @Test
   void anOffsetBeyondTheEndIsSaid() {
-    Answer answer = new Answer(5);
+    ToolResult answer = new ToolResult(5);
     answer.line("only");
 
     assertThat(answer).hasToString("[No lines after offset 5: the answer has 1.]\n");
@@ -73,7 +73,7 @@ final class AnswerTest {
       attributes.add(Attribute.of("long" + i, "x".repeat(1_000)));
     }
     attributes.add(Attribute.of("status", 503));
-    Answer answer = new Answer(0);
+    ToolResult answer = new ToolResult(0);
 
     assertThat(answer.attributes(attributes)).endsWith("status=503 [17 more cut]");
     assertThat(answer.toString()).contains("span_details");

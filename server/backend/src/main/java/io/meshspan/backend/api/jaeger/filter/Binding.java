@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A span with the events and links that references read: all, or the one that {@code some} binds.
+ * The context in which a filter is evaluated: a span, with all of its events and links, or with the
+ * one that {@code some} binds.
  */
 record Binding(Span span, List<Event> events, List<Link> links) {
   static Binding of(Span span) {

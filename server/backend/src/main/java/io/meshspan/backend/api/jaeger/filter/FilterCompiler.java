@@ -49,8 +49,8 @@ public final class FilterCompiler {
     SOME
   }
 
-  /** A condition, and what the store can check of it. */
-  private record Condition(Predicate<Binding> holds, SpanPredicate required) {}
+  /** A condition, and the weaker predicate that is pushed down to the store. */
+  private record Condition(Predicate<Binding> predicate, SpanPredicate pushdown) {}
 
   /**
    * Compiles a filter.
@@ -59,7 +59,8 @@ public final class FilterCompiler {
    */
   public static SpanFilter compile(Call filter) {
     Condition condition = new FilterCompiler().call(filter, 1);
-    return new SpanFilter(condition.required(), span -> condition.holds().test(Binding.of(span)));
+    return new SpanFilter(
+        condition.pushdown(), span -> condition.predicate().test(Binding.of(span)));
   }
 
   static InvalidParameterException invalid(String why) {
@@ -76,9 +77,10 @@ public final class FilterCompiler {
     Expression first = args.get(0);
     return switch (operator) {
       case AND, OR -> join(operator, args.stream().map(each -> nested(each, depth)).toList());
-      case NOT -> new Condition(nested(first, depth).holds().negate(), SpanPredicate.anything());
+      case NOT ->
+          new Condition(nested(first, depth).predicate().negate(), SpanPredicate.anything());
       case SOME -> some(first, args.get(1), depth);
-      // OTLP does not tell an empty field from a missing one.
+      // OTLP does not distinguish an empty field from a missing one.
       case EXISTS ->
           any(Operand.reference(first), value -> first.hasAttr() || !value.text().isEmpty());
       case REGEX -> regex(Operand.reference(first), args.get(1));
@@ -93,13 +95,13 @@ public final class FilterCompiler {
 
   private static void checkArity(Operator operator, int count) {
     boolean takesMore = operator == Operator.AND || operator == Operator.OR;
-    int least = operator == Operator.NOT || operator == Operator.EXISTS ? 1 : 2;
-    if (count < least || (count > least && !takesMore)) {
+    int minArguments = operator == Operator.NOT || operator == Operator.EXISTS ? 1 : 2;
+    if (count < minArguments || (count > minArguments && !takesMore)) {
       throw invalid(
           "\"%s\" takes %s%s, not %s"
               .formatted(
-                  OperandType.word(operator),
-                  least == 1 ? "one argument" : "two arguments",
+                  OperandType.lowerCaseName(operator),
+                  minArguments == 1 ? "one argument" : "two arguments",
                   takesMore ? " or more" : "",
                   count));
     }
@@ -113,14 +115,14 @@ public final class FilterCompiler {
   }
 
   private static Condition join(Operator operator, List<Condition> parts) {
-    List<SpanPredicate> required = parts.stream().map(Condition::required).toList();
+    List<SpanPredicate> pushdown = parts.stream().map(Condition::pushdown).toList();
     return operator == Operator.AND
         ? new Condition(
-            at -> parts.stream().allMatch(part -> part.holds().test(at)),
-            new SpanPredicate.All(required))
+            at -> parts.stream().allMatch(part -> part.predicate().test(at)),
+            new SpanPredicate.All(pushdown))
         : new Condition(
-            at -> parts.stream().anyMatch(part -> part.holds().test(at)),
-            new SpanPredicate.Any(required));
+            at -> parts.stream().anyMatch(part -> part.predicate().test(at)),
+            new SpanPredicate.Any(pushdown));
   }
 
   private Condition some(Expression collection, Expression condition, int depth) {
@@ -134,7 +136,7 @@ public final class FilterCompiler {
     }
     Condition inner = nested(condition, depth);
     bound.remove(level);
-    return new Condition(at -> at.each(level).anyMatch(inner.holds()), inner.required());
+    return new Condition(at -> at.each(level).anyMatch(inner.predicate()), inner.pushdown());
   }
 
   private Condition regex(Operand subject, Expression pattern) {
@@ -197,14 +199,15 @@ public final class FilterCompiler {
     left.type().checkComparableWith(right.type());
     Condition present =
         join(Operator.AND, List.of(any(left, value -> true), any(right, value -> true)));
-    Predicate<Binding> holds =
+    Predicate<Binding> predicate =
         at ->
             left.values()
                 .apply(at)
                 .anyMatch(
-                    a -> right.values().apply(at).anyMatch(b -> FilterValues.holds(a, b, order)));
+                    a -> right.values().apply(at).anyMatch(b -> FilterValues.compare(a, b, order)));
     return new Condition(
-        operator == Operator.NE ? present.holds().and(holds.negate()) : holds, present.required());
+        operator == Operator.NE ? present.predicate().and(predicate.negate()) : predicate,
+        present.pushdown());
   }
 
   /** A constant has the type of the field that it is compared with, else the declared one. */
@@ -222,6 +225,6 @@ public final class FilterCompiler {
   private static Condition none(Operand subject, Predicate<AttributeValue> accepts) {
     Condition other = any(subject, accepts.negate());
     return new Condition(
-        other.holds().and(any(subject, accepts).holds().negate()), other.required());
+        other.predicate().and(any(subject, accepts).predicate().negate()), other.pushdown());
   }
 }

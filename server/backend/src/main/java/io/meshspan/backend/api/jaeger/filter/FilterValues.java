@@ -28,7 +28,7 @@ final class FilterValues {
     return value ->
         value instanceof BoolValue
             ? bool.equals(Optional.of(value))
-            : holds(value, number, order -> order == 0) || value.text().equals(text);
+            : compare(value, number, order -> order == 0) || value.text().equals(text);
   }
 
   /** A comparison with a constant. A declared type matches only values of that type. */
@@ -37,12 +37,12 @@ final class FilterValues {
     if (type == OperandType.ANY && isNumber(constant)) {
       // Zipkin's tags are all strings, and "9" must not exceed 500.
       return value ->
-          holds(value instanceof StringValue ? type.parse(value.text()) : value, constant, order);
+          compare(value instanceof StringValue ? type.parse(value.text()) : value, constant, order);
     }
-    return value -> value.getClass() == constant.getClass() && holds(value, constant, order);
+    return value -> value.getClass() == constant.getClass() && compare(value, constant, order);
   }
 
-  static boolean holds(AttributeValue left, AttributeValue right, IntPredicate order) {
+  static boolean compare(AttributeValue left, AttributeValue right, IntPredicate order) {
     if (left instanceof LongValue a && right instanceof LongValue b) {
       return order.test(Long.compare(a.value(), b.value()));
     }
@@ -60,7 +60,7 @@ final class FilterValues {
     }
     try {
       return Optional.of(new LongValue(Long.parseLong(text)));
-    } catch (NumberFormatException notWhole) {
+    } catch (NumberFormatException notInteger) {
       return Optional.of(new DoubleValue(Double.parseDouble(text)));
     }
   }
@@ -78,8 +78,8 @@ final class FilterValues {
   }
 
   private static double toDouble(AttributeValue number) {
-    return number instanceof LongValue whole
-        ? (double) whole.value()
+    return number instanceof LongValue longValue
+        ? (double) longValue.value()
         : ((DoubleValue) number).value();
   }
 }

@@ -9,7 +9,7 @@ import static io.meshspan.backend.api.jaeger.filter.OperandType.STATUS;
 import static io.meshspan.backend.api.jaeger.filter.OperandType.STRING;
 import static io.meshspan.backend.api.jaeger.filter.OperandType.TIME;
 import static io.meshspan.backend.api.jaeger.filter.OperandType.TRACE_ID;
-import static io.meshspan.backend.api.jaeger.filter.OperandType.word;
+import static io.meshspan.backend.api.jaeger.filter.OperandType.lowerCaseName;
 
 import io.meshspan.backend.api.jaeger.JaegerTags;
 import io.meshspan.proto.jaeger.expression.Expression;
@@ -53,7 +53,7 @@ record Operand(
     return switch (term.getTermCase()) {
       case ATTR -> attribute(term.getAttr().getLevel(), term.getAttr().getKey());
       case FIELD ->
-          field(word(level(term.getField().getLevel())) + "." + term.getField().getName());
+          field(lowerCaseName(level(term.getField().getLevel())) + "." + term.getField().getName());
       default -> throw invalid("expected \"attr\" or \"field\" as an argument");
     };
   }
@@ -78,7 +78,7 @@ record Operand(
                     List.of(
                         new SpanPredicate.OnAttribute(EnumSet.allOf(Place.class), "error", accepts),
                         new SpanPredicate.OnStatus(
-                            those(
+                            matching(
                                 Status.Code.values(),
                                 code -> accepts.test(new BoolValue(code == Status.Code.ERROR)))))))
         : reference;
@@ -126,17 +126,18 @@ record Operand(
       case "span.traceState" -> text(STRING, Span::traceState);
       case "span.name" -> text(STRING, Span::name).pushedAs(SpanPredicate.OnName::new);
       case "span.kind" ->
-          text(KIND, span -> word(span.kind()))
+          text(KIND, span -> lowerCaseName(span.kind()))
               .pushedAs(
                   accepts ->
                       new SpanPredicate.OnKind(
-                          those(SpanKind.values(), kind -> accepts.test(word(kind)))));
+                          matching(SpanKind.values(), kind -> accepts.test(lowerCaseName(kind)))));
       case "span.status" ->
-          text(STATUS, span -> word(span.status().code()))
+          text(STATUS, span -> lowerCaseName(span.status().code()))
               .pushedAs(
                   accepts ->
                       new SpanPredicate.OnStatus(
-                          those(Status.Code.values(), code -> accepts.test(word(code)))));
+                          matching(
+                              Status.Code.values(), code -> accepts.test(lowerCaseName(code)))));
       case "span.statusMessage" -> text(STRING, span -> span.status().message());
       case "span.startTime" ->
           new Operand(TIME, at -> Stream.of(new LongValue(at.span().startEpochNanos())));
@@ -182,7 +183,7 @@ record Operand(
         type, values, accepts -> predicate.apply(text -> accepts.test(new StringValue(text))));
   }
 
-  private static <T> Set<T> those(T[] all, Predicate<T> accepts) {
+  private static <T> Set<T> matching(T[] all, Predicate<T> accepts) {
     return Stream.of(all).filter(accepts).collect(Collectors.toSet());
   }
 }

@@ -41,26 +41,26 @@ enum OperandType {
 
   /** The constant with this name in lower case. */
   static <T extends Enum<T>> T named(String name, List<T> all) {
-    List<String> names = all.stream().map(OperandType::word).toList();
+    List<String> names = all.stream().map(OperandType::lowerCaseName).toList();
     if (!names.contains(name)) {
       throw invalid("\"" + name + "\" is none of " + names);
     }
     return all.get(names.indexOf(name));
   }
 
-  static String word(Enum<?> constant) {
+  static String lowerCaseName(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT);
   }
 
   void checkComparableWith(OperandType other) {
     if (this != ANY && other != ANY && domain() != other.domain()) {
-      throw invalid("cannot compare " + word(this) + " with " + word(other));
+      throw invalid("cannot compare " + lowerCaseName(this) + " with " + lowerCaseName(other));
     }
   }
 
   void checkOrdered() {
     if (this == BOOL || this == KIND || this == STATUS) {
-      throw invalid("a " + word(this) + " has no order: use eq, ne or in");
+      throw invalid("a " + lowerCaseName(this) + " has no order: use eq, ne or in");
     }
   }
 
@@ -93,11 +93,11 @@ enum OperandType {
                     Duration.between(Instant.EPOCH, OffsetDateTime.parse(text))));
         case TRACE_ID -> new StringValue(TraceId.ofHex(text).map(TraceId::hex).orElse(text));
         case SPAN_ID -> new StringValue(SpanId.ofHex(text).map(SpanId::hex).orElse(text));
-        case KIND -> new StringValue(word(named(text, List.of(SpanKind.values()))));
-        case STATUS -> new StringValue(word(named(text, List.of(Status.Code.values()))));
+        case KIND -> new StringValue(lowerCaseName(named(text, List.of(SpanKind.values()))));
+        case STATUS -> new StringValue(lowerCaseName(named(text, List.of(Status.Code.values()))));
       };
     } catch (NumberFormatException e) {
-      throw invalid("\"" + text + "\" is not of type " + word(this));
+      throw invalid("\"" + text + "\" is not of type " + lowerCaseName(this));
     } catch (DateTimeException e) {
       throw invalid("\"" + text + "\" is not a time like 2026-01-31T12:00:00.5Z");
     }

@@ -10,7 +10,7 @@ import java.util.function.Function;
 
 /** What changed in the spans of one service. */
 final class ServiceChanges {
-  /** A total duration has drifted when it differs by this much, and by a twentieth. */
+  /** A total duration has drifted when it differs by at least this much, and by at least 5 %. */
   private static final long MIN_DRIFT_NANOS = 1_000_000;
 
   final String name;

@@ -93,16 +93,16 @@ record SpanChange(String op, Target target, Object before, Object after) {
   }
 
   private static Object json(AttributeValue value) {
-    if (value instanceof AttributeValue.LongValue whole) {
-      return whole.value();
-    } else if (value instanceof AttributeValue.DoubleValue real) {
-      return json(real.value());
+    if (value instanceof AttributeValue.LongValue longValue) {
+      return longValue.value();
+    } else if (value instanceof AttributeValue.DoubleValue doubleValue) {
+      return json(doubleValue.value());
     } else if (value instanceof AttributeValue.BoolValue bool) {
       return bool.value();
     } else if (value instanceof AttributeValue.ArrayValue list) {
       return list.values().stream().map(SpanChange::json).toList();
-    } else if (value instanceof AttributeValue.MapValue group) {
-      return json(group.entries());
+    } else if (value instanceof AttributeValue.MapValue mapValue) {
+      return json(mapValue.entries());
     }
     return value instanceof AttributeValue.EmptyValue ? null : value.text();
   }
