@@ -15,6 +15,9 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The bill of materials lists what is in the jar. -->
     <includeProvidedScope>false</includeProvidedScope>
+    <runnable.jar>${project.build.directory}/meshspan.jar</runnable.jar>
+    <!-- Written once the jar is complete. -->
+    <runnable.stamp>${project.build.directory}/runnable.stamp</runnable.stamp>
   </properties>
 
   <dependencies>
@@ -56,7 +59,25 @@
       <!-- One runnable jar, target/meshspan.jar. It holds no mesh: that is a jar and a process of its own. -->
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
+        <configuration>
+          <skip>${runnable.isCurrent}</skip>
+          <createDependencyReducedPom>false</createDependencyReducedPom>
+        </configuration>
         <executions>
+          <execution>
+            <!-- Makes Parquet use our Jackson instead of its own copy. A separate step, since a relocation parses every class of its input. -->
+            <id>parquet</id>
+            <phase>package</phase>
+            <goals><goal>shade</goal></goals>
+            <configuration>
+              <outputFile>${project.build.directory}/parquet-hadoop.jar</outputFile>
+              <artifactSet><includes><include>org.apache.parquet:parquet-hadoop</include></includes></artifactSet>
+              <filters><filter><artifact>io.meshspan:*</artifact><excludes><exclude>**</exclude></excludes></filter></filters>
+              <relocations>
+                <relocation><pattern>shaded.parquet.com.fasterxml.jackson</pattern><shadedPattern>com.fasterxml.jackson</shadedPattern></relocation>
+              </relocations>
+            </configuration>
+          </execution>
           <execution>
             <id>runnable-jar</id>
             <phase>package</phase>
@@ -64,13 +85,11 @@
             <configuration>
               <shadedArtifactAttached>true</shadedArtifactAttached>
               <shadedClassifierName>runnable</shadedClassifierName>
-              <outputFile>${project.build.directory}/meshspan.jar</outputFile>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <!-- It brings a copy of Jackson under another name: ours does as well. -->
-              <artifactSet><excludes><exclude>org.apache.parquet:parquet-jackson</exclude></excludes></artifactSet>
-              <relocations>
-                <relocation><pattern>shaded.parquet.com.fasterxml.jackson</pattern><shadedPattern>com.fasterxml.jackson</shadedPattern></relocation>
-              </relocations>
+              <outputFile>${runnable.jar}</outputFile>
+              <artifactSet>
+                <excludes><exclude>org.apache.parquet:parquet-hadoop</exclude><exclude>org.apache.parquet:parquet-jackson</exclude></excludes>
+              </artifactSet>
+              <extraJars><extraJar>${project.build.directory}/parquet-hadoop.jar</extraJar></extraJars>
               <filters>
                 <filter>
                   <!-- the page of a service that documents itself, which none of ours does; constants of Picnic, a signature that no certificate has -->
@@ -134,15 +153,40 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Maven leaves a file alone whose content stays the same; ./meshspan compares its time with that of the sources. -->
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <!-- The shade plugin has no check of its own. -->
+            <id>jar-is-current</id>
+            <phase>prepare-package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <condition property="runnable.isCurrent" else="false">
+                  <and>
+                    <available file="${runnable.jar}"/>
+                    <uptodate targetfile="${runnable.stamp}">
+                      <srcresources>
+                        <path refid="maven.runtime.classpath"/>
+                        <fileset dir="${project.build.outputDirectory}"/>
+                        <filelist dir="." files="pom.xml,../pom.xml"/>
+                      </srcresources>
+                    </uptodate>
+                  </and>
+                </condition>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- ./meshspan compares the jar's time with that of the sources. -->
             <id>jar-time</id>
             <phase>package</phase>
             <goals><goal>run</goal></goals>
-            <configuration><target><touch file="${project.build.directory}/meshspan.jar"/></target></configuration>
+            <configuration>
+              <target><touch file="${runnable.jar}"/><touch file="${runnable.stamp}"/></target>
+            </configuration>
           </execution>
         </executions>
       </plugin>

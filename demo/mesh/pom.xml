@@ -12,11 +12,12 @@
   <description>The reference mesh: real nodes on real libraries.</description>
 
   <properties>
-    <test.forks>3</test.forks>
     <maven.deploy.skip>true</maven.deploy.skip>
     <endive.version>1.2.0</endive.version>
     <!-- newer plugins are not published -->
     <endive-plugin.version>1.0.0</endive-plugin.version>
+    <runnable.jar>${project.build.directory}/meshspan-mesh.jar</runnable.jar>
+    <class.archive>${project.build.directory}/meshspan-mesh.jsa</class.archive>
   </properties>
 
   <dependencies>
@@ -100,7 +101,8 @@
             <configuration>
               <shadedArtifactAttached>true</shadedArtifactAttached>
               <shadedClassifierName>runnable</shadedClassifierName>
-              <outputFile>${project.build.directory}/meshspan-mesh.jar</outputFile>
+              <skip>${runnable.isCurrent}</skip>
+              <outputFile>${runnable.jar}</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <filters>
                 <filter>
@@ -145,15 +147,56 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Maven leaves a file alone whose content stays the same; ./meshspan compares its time with that of the sources. -->
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <!-- The EVM's compiler writes its source anew in every build. With a new time, all of the mesh would be compiled again. -->
+            <id>evm-time</id>
+            <phase>process-sources</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <touch>
+                  <filelist dir="." files="pom.xml"/>
+                  <mergemapper to="${project.build.directory}/generated-sources/endive-compiler/io/meshspan/mesh/evm/RevmModule.java"/>
+                </touch>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Neither the shade plugin nor the class archive has a check of its own. -->
+            <id>jar-is-current</id>
+            <phase>prepare-package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <condition property="runnable.isCurrent" else="false">
+                  <and>
+                    <available file="${runnable.jar}"/>
+                    <uptodate targetfile="${class.archive}">
+                      <srcresources>
+                        <path refid="maven.runtime.classpath"/>
+                        <fileset dir="${project.build.outputDirectory}"/>
+                        <file file="${runnable.jar}"/>
+                        <!-- at least the sources that ./meshspan compares the jar with -->
+                        <fileset dir="../.." excludes="**/target/**,**/src/test/**,bench/**,cli/**,docs/**,integration-tests/**,server/**"/>
+                      </srcresources>
+                    </uptodate>
+                  </and>
+                </condition>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- ./meshspan compares the jar's time with that of the sources. A new time invalidates the class archive. -->
             <id>jar-time</id>
             <phase>package</phase>
             <goals><goal>run</goal></goals>
-            <configuration><target><touch file="${project.build.directory}/meshspan-mesh.jar"/></target></configuration>
+            <configuration>
+              <target unless="${runnable.isCurrent}"><touch file="${runnable.jar}"/></target>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -167,15 +210,16 @@
             <phase>package</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
+              <skip>${runnable.isCurrent}</skip>
               <executable>${java.home}/bin/java</executable>
               <arguments>
-                <argument>-XX:ArchiveClassesAtExit=${project.build.directory}/meshspan-mesh.jsa</argument>
+                <argument>-XX:ArchiveClassesAtExit=${class.archive}</argument>
                 <argument>-Xlog:disable</argument>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-Xmx256m</argument>
                 <argument>-jar</argument>
-                <argument>${project.build.directory}/meshspan-mesh.jar</argument>
+                <argument>${runnable.jar}</argument>
                 <argument>warm-up</argument>
                 <argument>${project.build.directory}/warm-up</argument>
               </arguments>
