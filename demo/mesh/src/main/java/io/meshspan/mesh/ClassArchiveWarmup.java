@@ -11,6 +11,8 @@ import java.io.InputStreamReader;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.io.PrintStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -32,9 +34,6 @@ final class ClassArchiveWarmup {
 
   /** Long enough for each periodic task to run. */
   private static final long RUN_SECONDS = 3;
-
-  /** A closed port: these spans are not exported. */
-  private static final String NO_BACKEND = "http://127.0.0.1:9";
 
   private ClassArchiveWarmup() {}
 
@@ -69,12 +68,15 @@ final class ClassArchiveWarmup {
     String ports = "--port-offset=" + portOffset;
     List<String> identityOptions =
         List.of("--nodes=3", ports, "--data=" + data.resolve("identity"));
-    try (Part identity =
-        new Part((input, out) -> IdentityProcess.run(identityOptions, input, out, out))) {
+    try (Socket noBackend = new Socket();
+        Part identity =
+            new Part((input, out) -> IdentityProcess.run(identityOptions, input, out, out))) {
+      noBackend.bind(new InetSocketAddress("127.0.0.1", 0)); // refuses the spans
+      String otlp = "--otlp=http://127.0.0.1:" + noBackend.getLocalPort();
       String address = "--identity=" + identity.await("ENDPOINT node-1 ");
       String directory = "--data=" + data.resolve("node-1");
       List<String> nodeOptions =
-          List.of("--id=node-1", "--nodes=3", ports, directory, address, "--otlp=" + NO_BACKEND);
+          List.of("--id=node-1", "--nodes=3", ports, directory, address, otlp);
       try (Part node = new Part((input, out) -> NodeProcess.run(nodeOptions, input, out, out))) {
         node.await("READY");
         TimeUnit.SECONDS.sleep(RUN_SECONDS);
