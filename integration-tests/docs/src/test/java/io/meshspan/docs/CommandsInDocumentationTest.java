@@ -1,9 +1,9 @@
 package io.meshspan.docs;
 
+import static io.meshspan.docs.Manual.REPOSITORY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.cli.MeshspanCli;
-import io.meshspan.cli.MeshspanProcess;
 import io.meshspan.demo.launcher.FaultKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +23,6 @@ import picocli.CommandLine.ParameterException;
 
 /** The commands in the documentation are valid. */
 final class CommandsInDocumentationTest {
-  private static final Path REPOSITORY = MeshspanProcess.REPOSITORY;
   private static final Pattern BLOCK = Pattern.compile("(?s)```(\\w*)\n(.*?)```");
   private static final Pattern IN_A_SENTENCE = Pattern.compile("`([^`\n]+)`");
   private static final Pattern OURS =
@@ -142,17 +141,8 @@ final class CommandsInDocumentationTest {
   /** The texts of all pages, except the changelog, which has commands of earlier versions. */
   private static List<String> pages() throws IOException {
     List<String> texts = new ArrayList<>();
-    try (Stream<Path> docs = Files.walk(REPOSITORY.resolve("docs"));
-        Stream<Path> folders = Files.list(REPOSITORY);
-        Stream<Path> libraries = Files.list(REPOSITORY.resolve("instrumentation"))) {
-      List<Path> pages = new ArrayList<>(List.of(REPOSITORY.resolve("README.md")));
-      pages.add(REPOSITORY.resolve("CONTRIBUTING.md"));
-      docs.filter(page -> page.toString().endsWith(".md")).forEach(pages::add);
-      Stream.concat(folders, libraries)
-          .map(folder -> folder.resolve("README.md"))
-          .filter(Files::isRegularFile)
-          .forEach(pages::add);
-      for (Path page : pages) {
+    for (Path page : Manual.pages()) {
+      if (!page.endsWith("CHANGELOG.md")) {
         texts.add(Files.readString(page));
       }
     }

@@ -1,5 +1,6 @@
 package io.meshspan.docs;
 
+import static io.meshspan.docs.Manual.REPOSITORY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.api.catalog.SpanCatalog;
@@ -16,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** Code in the manual is compiled in this repository; quoted artifacts and messages exist. */
 final class GuideTest {
-  private static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
   private static final Path DOCS = REPOSITORY.resolve("docs");
   private static final Path FAMILIES = DOCS.resolve("guide");
 

@@ -1,9 +1,9 @@
 package io.meshspan.docs;
 
+import static io.meshspan.docs.Manual.REPOSITORY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,12 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Links in the documentation point to existing files and headings. */
 final class LinksInDocumentationTest {
-  private static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
   private static final Pattern CODE = Pattern.compile("(?s)```.*?```|`[^`\n]*`");
   private static final Pattern LINK =
       Pattern.compile("\\]\\((?!\\w+:)([^)#\\s]*)(?:#([^)\\s]*))?\\)");
@@ -26,7 +24,7 @@ final class LinksInDocumentationTest {
   void everyRelativeLinkLeadsSomewhere() throws IOException {
     List<String> broken = new ArrayList<>();
     int links = 0;
-    for (Path page : pages()) {
+    for (Path page : Manual.pages()) {
       Matcher link = LINK.matcher(CODE.matcher(Files.readString(page)).replaceAll("code"));
       while (link.find()) {
         links++;
@@ -39,27 +37,6 @@ final class LinksInDocumentationTest {
     }
     assertThat(broken).as("links to what is not there").isEmpty();
     assertThat(links).isGreaterThan(100);
-  }
-
-  /** What people read, module by module; folders of the build are not looked into. */
-  private static List<Path> pages() throws IOException {
-    List<Path> pages = new ArrayList<>();
-    try (Stream<Path> docs = Files.walk(REPOSITORY.resolve("docs"))) {
-      docs.filter(page -> page.toString().endsWith(".md")).forEach(pages::add);
-    }
-    for (String folder : List.of("", "instrumentation")) {
-      Path root = REPOSITORY.resolve(folder);
-      try (DirectoryStream<Path> own = Files.newDirectoryStream(root, "*.md");
-          DirectoryStream<Path> modules = Files.newDirectoryStream(root, Files::isDirectory)) {
-        own.forEach(pages::add);
-        for (Path module : modules) {
-          if (Files.exists(module.resolve("README.md"))) {
-            pages.add(module.resolve("README.md"));
-          }
-        }
-      }
-    }
-    return pages;
   }
 
   /** As GitHub names them in addresses. */

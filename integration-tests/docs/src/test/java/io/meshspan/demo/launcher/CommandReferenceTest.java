@@ -86,7 +86,7 @@ final class CommandReferenceTest {
       Files.writeString(page, expected);
     }
     assertThat(Files.readString(page))
-        .as("update with: ./mvnw -Pquick -pl cli -am verify -Dreference.update=true")
+        .as("update with: ./mvnw -Pquick -pl integration-tests/docs -am verify -Dreference.update=true")
         .isEqualTo(expected);
   }
 }
