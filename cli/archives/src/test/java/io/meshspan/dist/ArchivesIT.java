@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The archives of the command, unpacked and run as their README says. */
 @Timeout(300) // s
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there it is another script: bin\\meshspan.bat")
+@Tag("release")
 final class ArchivesIT {
   @TempDir Path temporary;
   private Path folder;

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The program of docs/start.md in Maven and Gradle builds outside the source folder. */
 @Timeout(900) // s
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "its commands are those of a Unix shell")
+@Tag("release")
 final class LibrariesIT {
   private static final Path PAGE = CommandResult.REPOSITORY.resolve("docs/start.md");
   private static final String DEPENDENCY_PLUGIN =

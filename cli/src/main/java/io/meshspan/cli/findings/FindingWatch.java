@@ -24,20 +24,24 @@ final class FindingWatch {
   /** Three of the backend's heartbeats. */
   static final Duration IDLE_TIMEOUT = Duration.ofSeconds(45);
 
+  static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Duration RETRY = Duration.ofSeconds(1);
   private static final int MAX_REMEMBERED = 5_000;
 
   private final DiagnosisClient client;
   private final Optional<String> mesh;
   private final Duration idleTimeout;
+  private final Duration retryDelay;
   private final Map<String, JsonNode> printed = new LinkedHashMap<>();
   private String lastEventId = "";
 
-  FindingWatch(DiagnosisClient client, Optional<String> mesh, Duration idleTimeout) {
+  FindingWatch(
+      DiagnosisClient client, Optional<String> mesh, Duration idleTimeout, Duration retryDelay) {
     this.client = client;
     this.mesh = mesh;
     this.idleTimeout = idleTimeout;
+    this.retryDelay = retryDelay;
   }
 
   /**
@@ -66,7 +70,7 @@ final class FindingWatch {
         notices.accept(next + "; trying again until Ctrl-C");
       }
       problem = next;
-      TimeUnit.MILLISECONDS.sleep(RETRY.toMillis());
+      TimeUnit.MILLISECONDS.sleep(retryDelay.toMillis());
     }
   }
 

@@ -129,7 +129,8 @@ public final class FindingsCommand implements Callable<Integer> {
       text.notWatched().forEach(out::println);
       out.flush();
     }
-    new FindingWatch(new DiagnosisClient(query.connect()), mesh, FindingWatch.IDLE_TIMEOUT)
+    DiagnosisClient client = new DiagnosisClient(query.connect());
+    new FindingWatch(client, mesh, FindingWatch.IDLE_TIMEOUT, FindingWatch.RETRY_DELAY)
         .run(
             finding -> {
               out.println(isJson ? Printable.json(finding.toString()) : text.of(finding));

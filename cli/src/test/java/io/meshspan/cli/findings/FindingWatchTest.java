@@ -49,7 +49,7 @@ final class FindingWatchTest {
     List<String> printed = new ArrayList<>();
     List<String> notices = new ArrayList<>();
     try {
-      new FindingWatch(client, Optional.empty(), Duration.ofSeconds(1))
+      new FindingWatch(client, Optional.empty(), Duration.ofSeconds(1), Duration.ZERO)
           .run(each -> printed.add(each.toString()) && !each.has("until"), notices::add);
     } finally {
       proxy.stop(0);

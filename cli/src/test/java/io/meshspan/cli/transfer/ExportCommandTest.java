@@ -16,12 +16,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Exports of whole time ranges: complete, or a failure that leaves no file. */
-@Tag("slow")
 final class ExportCommandTest {
   /** More than a search returns. */
   private static final int TRACES = 1_600;

@@ -14,11 +14,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import org.apache.parquet.example.data.Group;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
 final class ParquetTraceFileTest {
   @TempDir Path folder;
 

@@ -17,12 +17,10 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.Tag;
 
 @AnalyzeClasses(
     packagesOf = MeshNode.class,
     importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.HandWritten.class})
-@Tag("slow")
 class ArchitectureTest {
   /** Leaves out the EVM's compiled WebAssembly, which takes a minute to analyse. */
   static final class HandWritten implements ImportOption {

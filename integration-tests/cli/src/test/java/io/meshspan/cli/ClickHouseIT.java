@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The manual's way from a data directory to ClickHouse, with a user who has only the rights that it
  * lists.
  */
+@Tag("clickhouse")
 final class ClickHouseIT {
   private static final Path JAR = MeshspanProcess.JAR;
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the {@code ./meshspan} script of the source folder. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no sh to run these scripts.")
+@Tag("process")
 final class LauncherIT {
   private static final Path SCRIPT = MeshspanProcess.REPOSITORY.resolve("meshspan");
 

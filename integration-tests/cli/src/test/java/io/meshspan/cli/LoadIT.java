@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends load from one process to another. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("process")
 final class LoadIT {
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -62,11 +63,11 @@ final class LoadIT {
     }
     JsonNode said = JSON.readTree(file.toFile());
     assertThat(said.path("created").longValue())
-        .as("1,500 were asked for; the last trace may be a large one, the machine may be busy")
-        .isBetween(1L, 3_000L);
+        .as("1,500 were asked for; the last trace may be a large one")
+        .isBetween(1_000L, 3_000L);
     assertThat(said.path("exported")).isEqualTo(said.path("created"));
     assertThat(said.path("dropped").longValue()).isZero();
-    assertThat(said.path("rate").doubleValue()).isBetween(0.01, 1_000.0);
+    assertThat(said.path("rate").doubleValue()).isBetween(300.0, 1_000.0);
     assertThat(said.path("cpuSeconds").doubleValue()).isPositive();
     JsonNode cost = said.path("spanCostNanos");
     assertThat(cost.path("p50").longValue()).isPositive();
@@ -167,7 +168,6 @@ final class LoadIT {
   }
 
   @Test
-  @Tag("soak")
   void sendsSpooledSpansLater() throws Exception {
     int other = MeshspanProcess.freePortOffset();
     String[] command = {

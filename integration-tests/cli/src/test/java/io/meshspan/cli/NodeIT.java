@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.meshspan.api.OneMeshAtATime;
 import io.meshspan.demo.launcher.DemoApi;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,10 +18,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a mesh with one process per node, as docs/demo.md describes. */
+@Tag("process")
 final class NodeIT {
   private static final Path PAGE = MeshspanProcess.REPOSITORY.resolve("docs/demo.md");
   private static final String SECTION = "\n## Nodes\n";
@@ -41,7 +40,6 @@ final class NodeIT {
 
   @Test
   @Tag("soak")
-  @ExtendWith(OneMeshAtATime.class)
   void runsTheCommandsOfTheDocumentation() throws Exception {
     writeFilesOfNodes();
     for (String command : block("sh").lines().toList()) {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Exports traces from one backend and imports them into another. */
+@Tag("process")
 final class TransferIT {
   private static final JsonMapper JSON = new JsonMapper();
   private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";

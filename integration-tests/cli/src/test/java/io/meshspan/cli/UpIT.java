@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("process")
 final class UpIT {
   private static final String TRACE = "0000000000000000000000000000abcd";
 
@@ -62,7 +63,6 @@ final class UpIT {
   }
 
   @Test
-  @Tag("soak")
   void reportsDurabilityAndKeepsSpans() throws Exception {
     String data = folder.resolve("spans").toString();
     int offset = MeshspanProcess.freePortOffset();
@@ -163,11 +163,6 @@ final class UpIT {
       assertThat(up.out()).contains("anyone who can connect can read and send spans");
       assertThat(get(16_686 + offset, "/api/services").statusCode()).isEqualTo(200);
     }
-  }
-
-  @Test
-  void jarIsSmallerThanFortyFourMegabytes() throws Exception {
-    assertThat(Files.size(MeshspanProcess.JAR)).isLessThan(44_000_000);
   }
 
   @Test

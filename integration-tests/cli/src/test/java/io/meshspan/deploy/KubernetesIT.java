@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.meshspan.api.OneMeshAtATime;
 import io.meshspan.cli.MeshspanProcess;
 import io.meshspan.cli.common.BundledJar;
 import io.meshspan.demo.launcher.DemoApi;
@@ -32,13 +31,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the containers of {@code deploy/kubernetes} as processes, with their arguments and probes
  * but other folders and ports.
  */
+@Tag("process")
 final class KubernetesIT {
   private static final Map<String, String> POD =
       Map.of("metadata.name", "node-1", "metadata.namespace", "tracing", "spec.nodeName", "worker");
@@ -72,7 +71,6 @@ final class KubernetesIT {
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "Elsewhere loopback is 127.0.0.1 alone.")
   @Tag("soak")
-  @ExtendWith(OneMeshAtATime.class)
   void joinedNodesReportTheirPod() throws Exception {
     startBackend();
     JsonNode identity = Manifests.pod("mesh").path("initContainers").path(0);

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Tag("slow")
 @Tag("rounds")
 final class OtlpTargetTest {
   private static final int AT_A_TIME = 4;

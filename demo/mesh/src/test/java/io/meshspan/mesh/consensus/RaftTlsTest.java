@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The TLS contexts that Ratis itself makes of our parameters, and handshakes between them. */
-@Tag("slow")
+@Tag("cluster")
 class RaftTlsTest {
   private static final NodeId ONE = new NodeId(1);
   private static final NodeId TWO = new NodeId(2);

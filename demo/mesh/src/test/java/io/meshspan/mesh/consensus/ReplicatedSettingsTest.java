@@ -49,7 +49,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real Ratis servers over real gRPC and mTLS, with certificates that live two seconds. */
-@Tag("slow")
+@Tag("cluster")
 class ReplicatedSettingsTest {
   @RegisterExtension
   static final OpenTelemetryExtension TELEMETRY = OpenTelemetryExtension.create();

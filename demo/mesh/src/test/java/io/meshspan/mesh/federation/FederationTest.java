@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Three nodes and a post that brings every message on a thread of its own. */
-@Tag("slow")
+/** Three nodes whose rounds have real deadlines. Each message is delivered on its own thread. */
+@Tag("cluster")
 class FederationTest {
   @RegisterExtension
   static final OpenTelemetryExtension TELEMETRY = OpenTelemetryExtension.create();

@@ -1,8 +1,6 @@
 package io.meshspan.mesh.identity;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -50,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A node exports spans with SVIDs that are valid for four seconds, to a backend behind a server
  * that accepts only node 1.
  */
-@Tag("slow")
+@Tag("cluster")
 class ExportWithSvidsTest {
   private static final NodeId ONE = new NodeId(1);
   private static final NodeId TWO = new NodeId(2);
@@ -155,9 +153,8 @@ class ExportWithSvidsTest {
     try (MeshspanSdk sdk = sdk(TWO)) {
       while (shown.size() < 4 && System.nanoTime() < giveUp) {
         sdk.meshspan().raft().leaderElection(++sent, "node-1").run(span -> {});
-        sdk.flush(Duration.ofSeconds(60)); // on a slow machine an SVID may expire before its use
+        assertThat(sdk.flush(Duration.ofSeconds(60))).isEqualTo(new FlushResult.Complete());
       }
-      await().atMost(60, SECONDS).until(() -> sdk.flush(Duration.ofSeconds(60)).isComplete());
     }
     assertThat(shown).hasSizeGreaterThanOrEqualTo(4);
     assertThat(backend.spansReceived()).isEqualTo(sent);

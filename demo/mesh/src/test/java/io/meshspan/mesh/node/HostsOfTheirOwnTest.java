@@ -3,7 +3,6 @@ package io.meshspan.mesh.node;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.awaitility.Awaitility.await;
 
-import io.meshspan.api.OneMeshAtATime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,11 +15,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes that know each other by names, each of which is another address. */
-@ExtendWith(OneMeshAtATime.class)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "Elsewhere loopback is 127.0.0.1 alone.")
 @Tag("soak")
 class HostsOfTheirOwnTest {

@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.api.Meshspan;
-import io.meshspan.api.OneMeshAtATime;
 import io.meshspan.instrumentation.spiffe.SpiffeTracing;
 import io.meshspan.mesh.identity.SpiffeIds;
 import io.meshspan.mesh.identity.service.ForgedIdentity;
@@ -36,12 +35,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes: three nodes and the identity service; a real backend, and real intruders. */
-@ExtendWith(OneMeshAtATime.class)
 @Tag("soak")
 class IdentityInTheMeshTest {
   private static final int NODES = 3;
@@ -66,7 +63,7 @@ class IdentityInTheMeshTest {
     linked = Instant.now();
   }
 
-  /** Which ends of which links were made; on a busy machine one may take a second attempt. */
+  /** The ends of the links whose handshake was accepted. */
   private Set<String> linkEnds() throws Exception {
     Set<String> ends = new TreeSet<>();
     for (JsonNode span : spans("spiffe.mtls_handshake")) {
@@ -86,11 +83,9 @@ class IdentityInTheMeshTest {
     return id.substring(id.lastIndexOf('/') + 1);
   }
 
-  /** But for those that nodes made anew on purpose, where probes were lost on a busy machine. */
   private void assertLinksStood() throws Exception {
-    long madeAnew = nodesThat("mape_k.execute", "reconnect");
     assertThat(spans("spiffe.mtls_handshake"))
-        .filteredOn(span -> begin(span).isAfter(linked) && madeAnew == 0)
+        .filteredOn(span -> begin(span).isAfter(linked))
         .as("links stand while identities change")
         .isEmpty();
   }

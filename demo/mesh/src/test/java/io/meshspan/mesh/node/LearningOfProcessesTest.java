@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.meshspan.api.OneMeshAtATime;
 import io.meshspan.mesh.federation.GlobalModel;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,11 +22,9 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real processes learn together; what their spans say is held against their own files. */
-@ExtendWith(OneMeshAtATime.class)
 @Tag("soak")
 class LearningOfProcessesTest {
   private static final int NODES = 3;

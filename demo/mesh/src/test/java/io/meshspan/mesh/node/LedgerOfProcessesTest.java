@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.api.Meshspan;
-import io.meshspan.api.OneMeshAtATime;
 import io.meshspan.mesh.contract.Account;
 import io.meshspan.mesh.contract.EvmExecution;
 import io.meshspan.mesh.contract.Wallet;
@@ -31,11 +30,9 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real processes that keep a ledger and decide by vote, and what their spans say of it. */
-@ExtendWith(OneMeshAtATime.class)
 @Tag("soak")
 class LedgerOfProcessesTest {
   private static final int NODES = 3;

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real Ratis servers, of which one gets stuck on an entry that it has to apply. */
-@Tag("slow")
+@Tag("cluster")
 class ManagedRaftTest {
   @RegisterExtension final OpenTelemetryExtension telemetry = OpenTelemetryExtension.create();
 

@@ -29,6 +29,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,6 +91,7 @@ class TransportTest {
   }
 
   @Test
+  @Tag("cluster")
   void framesHaveTheEmulatedDelay() throws InterruptedException {
     LinkMonitor monitor =
         new LinkMonitor(List.of(TWO), one::send, Duration.ofSeconds(2), System::nanoTime);

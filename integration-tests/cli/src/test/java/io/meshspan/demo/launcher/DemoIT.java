@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.meshspan.api.OneMeshAtATime;
 import io.meshspan.cli.MeshspanProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -21,14 +21,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code meshspan demo} with real nodes, kills a node, and kills the demo. */
-@ExtendWith(OneMeshAtATime.class)
 @DisabledOnOs(
     value = OS.WINDOWS,
     disabledReason = "Windows does not show the arguments of processes, by which nodes are found.")
+@Tag("cluster")
 final class DemoIT {
   private static final Pattern LEADER =
       Pattern.compile("leader (node-\\d) \\(pid (\\d+)\\) in term (\\d+)");
@@ -45,7 +44,7 @@ final class DemoIT {
   }
 
   @Test
-  void showsTheElectionAfterAKill() throws Exception {
+  void namesAKilledLeaderAndShowsTheElection() throws Exception {
     try (MeshspanProcess demo = demo()) {
       demo.awaitOut("3/3 nodes up · leader");
       assertThat(demo.out())
@@ -54,10 +53,15 @@ final class DemoIT {
           .atMost(MeshspanProcess.PATIENCE)
           .until(() -> textsOf(api.get("/api/services").path("data")).size() == 3);
 
+      // The diagnosis gives a new node 15 s to settle.
+      await()
+          .atMost(MeshspanProcess.PATIENCE)
+          .pollInterval(Duration.ofMillis(500))
+          .until(this::allNodesHaveSettled);
+
       Leader killed = lastLeader(demo).orElseThrow();
       ProcessHandle.of(killed.pid()).orElseThrow().destroyForcibly();
 
-      // Usually takes two seconds, but longer on a busy machine.
       await()
           .atMost(Duration.ofSeconds(30))
           .until(() -> electionsWon().stream().anyMatch(e -> e.term() > killed.term()));
@@ -65,6 +69,10 @@ final class DemoIT {
           electionsWon().stream().max(Comparator.comparingLong(Leader::term)).orElseThrow();
       assertThat(next.node()).isNotEqualTo(killed.node());
       demo.awaitOut(killed.node() + " was restarted as pid");
+      await()
+          .atMost(MeshspanProcess.PATIENCE)
+          .untilAsserted(() -> assertThat(findings()).contains("kill " + killed.node()));
+      assertThat(findings()).filteredOn(each -> each.startsWith("kill ")).hasSize(1);
 
       assertThat(MeshspanProcess.processesBelow(folder)).as("nodes, identity").hasSize(4);
       demo.terminate();
@@ -75,7 +83,6 @@ final class DemoIT {
   }
 
   @Test
-  @Tag("soak")
   void killedDemoLeavesNoProcesses() throws Exception {
     try (MeshspanProcess demo = demo()) {
       await()
@@ -112,6 +119,30 @@ final class DemoIT {
       assertThat(data.find()).isTrue();
       assertThat(Path.of(data.group(1))).as("a temporary folder is removed").doesNotExist();
     }
+  }
+
+  private boolean allNodesHaveSettled() throws IOException, InterruptedException {
+    for (int i = 1; i <= 3; i++) {
+      LongSummaryStatistics micros =
+          api.traces("node-" + i, "mape_k.analyze").findValues("startTime").stream()
+              .mapToLong(JsonNode::asLong)
+              .summaryStatistics();
+      if (micros.getCount() == 0 || micros.getMax() - micros.getMin() < 15_000_000) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** The kind and the subjects of each finding. */
+  private List<String> findings() throws IOException, InterruptedException {
+    return api.get("/api/meshspan/findings")
+        .path("findings")
+        .valueStream()
+        .map(
+            each ->
+                each.path("kind").asText() + " " + String.join(",", textsOf(each.path("subjects"))))
+        .toList();
   }
 
   private static Optional<Leader> lastLeader(MeshspanProcess demo) {

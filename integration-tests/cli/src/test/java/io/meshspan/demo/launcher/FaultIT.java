@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.meshspan.api.OneMeshAtATime;
 import io.meshspan.cli.CommandOutput;
 import io.meshspan.cli.MeshspanProcess;
 import java.io.IOException;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Injected faults are visible in the traces, and end in time. */
@@ -42,7 +40,6 @@ final class FaultIT {
       disabledReason =
           "Windows does not show the arguments of processes, by which nodes are found.")
   @Tag("soak")
-  @ExtendWith(OneMeshAtATime.class)
   void showsEachFaultAndRecovers() throws Exception {
     Path timetable =
         Files.writeString(

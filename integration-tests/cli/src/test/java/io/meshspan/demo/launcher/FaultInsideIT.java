@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.meshspan.api.OneMeshAtATime;
 import io.meshspan.cli.MeshspanProcess;
 import io.meshspan.cli.common.UserErrorException;
 import java.io.IOException;
@@ -22,14 +21,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Faults within a node, whose process and links work, are visible in the traces, and the mesh
  * recovers.
  */
-@ExtendWith(OneMeshAtATime.class)
 @Tag("soak")
 final class FaultInsideIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
@@ -149,10 +146,10 @@ final class FaultInsideIT {
             .count();
     assertThat(messages / seconds)
         .as("messages a second")
-        .isCloseTo(0.8 * RATE, withinPercentage(35));
+        .isCloseTo(0.8 * RATE, withinPercentage(20));
     assertThat(begun("ledger.submit", begin, end).size() / seconds)
         .as("transactions a second")
-        .isCloseTo(0.2 * RATE, withinPercentage(35));
+        .isCloseTo(0.2 * RATE, withinPercentage(20));
   }
 
   /** Returns the first spans of the traces that started in this time. */

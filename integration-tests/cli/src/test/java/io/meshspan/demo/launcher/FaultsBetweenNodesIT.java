@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.meshspan.api.OneMeshAtATime;
 import io.meshspan.cli.MeshspanProcess;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,11 +16,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Faults between nodes (links, trust and clocks) are visible in their traces, and end in time. */
-@ExtendWith(OneMeshAtATime.class)
 @Tag("soak")
 final class FaultsBetweenNodesIT {
   private static final Duration SEEN_WITHIN = Duration.ofSeconds(90);

@@ -21,12 +21,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Tag("slow")
 final class SyntheticMeshTest {
   /** About 200,000 spans. */
   private static final Gathered MESH = Gathered.of(SyntheticMesh.seeded(42), 20_000);
