@@ -38,7 +38,7 @@ final class CommandReferenceTest {
             """);
     appendFaults(FaultKind.ALL, FaultKind::description, FaultKind::symptoms, page);
     page.append("\n## Kafka\n\n");
-    KafkaFaults kafka = new KafkaFaults();
+    KafkaFaults kafka = new KafkaFaults(null); // its texts need no cluster
     appendFaults(kafka.kinds(), kafka::description, kafka::symptoms, page);
     assertUpToDate("faults.md", "FaultKind.java and KafkaFaults.java", page);
   }
