@@ -52,7 +52,8 @@ public final class ExpectedFiles {
             .collect(
                 Collectors.toMap(
                     GeneratedFile::path, GeneratedFile::text, (a, b) -> a, TreeMap::new));
-    String update = "update with: ./mvnw -pl conventions/codegen -am test -D" + updateProperty + "=true";
+    String update =
+        "update with: ./mvnw -pl conventions/codegen -am test -D" + updateProperty + "=true";
     assertThat(expected.keySet()).as("hand-written pages").containsAll(byHand);
     expected.keySet().removeAll(byHand);
     assertThat(expected.keySet()).as(update).isEqualTo(actual.keySet());

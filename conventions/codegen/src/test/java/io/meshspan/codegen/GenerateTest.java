@@ -20,7 +20,8 @@ class GenerateTest {
   @Test
   void anUnknownTargetListsTheValidTargets(@TempDir Path folder) throws IOException {
     assertThat(Generate.run(new String[] {"cobol", folder.toString()}, errors)).isFalse();
-    assertThat(output.toString(StandardCharsets.UTF_8)).contains("docs, java, names, registry-json");
+    assertThat(output.toString(StandardCharsets.UTF_8))
+        .contains("docs, java, names, registry-json");
   }
 
   @Test

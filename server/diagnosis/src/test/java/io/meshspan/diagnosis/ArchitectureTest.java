@@ -18,7 +18,8 @@ final class ArchitectureTest {
       noClasses()
           .should()
           .dependOnClassesThat()
-          .haveNameMatching("(java|javax)\\.net\\..*|io\\.meshspan\\.(query\\..*|store\\.(?!model\\.|node\\.).*)")
+          .haveNameMatching(
+              "(java|javax)\\.net\\..*|io\\.meshspan\\.(query\\..*|store\\.(?!model\\.|node\\.).*)")
           .because("a file and a live backend must give the same findings");
 
   @ArchTest

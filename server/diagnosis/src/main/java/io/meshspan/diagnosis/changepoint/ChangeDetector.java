@@ -22,8 +22,8 @@ public final class ChangeDetector {
   private static final double NOTABLE = 4;
 
   /**
-   * A change needs bad requests in at least this many seconds, spread over
-   * {@link #LASTING_SECONDS}.
+   * A change needs bad requests in at least this many seconds, spread over {@link
+   * #LASTING_SECONDS}.
    */
   private static final int MIN_BAD_SECONDS = 4;
 
@@ -63,7 +63,11 @@ public final class ChangeDetector {
   /** Adds an observation directly to the history, even if it is bad. */
   public void addToHistory(Observation observation) {
     lastObservedAt = Math.max(lastObservedAt, observation.end());
-    history.add(observation.end() / SECOND, 1, observation.weight(), observation.isBad() ? observation.weight() : 0);
+    history.add(
+        observation.end() / SECOND,
+        1,
+        observation.weight(),
+        observation.isBad() ? observation.weight() : 0);
   }
 
   public void add(Observation observation) {
@@ -189,7 +193,8 @@ public final class ChangeDetector {
       if (evidence > changePoint.evidence()) {
         onset = i;
         changePoint =
-            changePointOf(evidence, second, after, usual, allWeight - weightBefore, allBad - badBefore);
+            changePointOf(
+                evidence, second, after, usual, allWeight - weightBefore, allBad - badBefore);
       }
     }
     if (changePoint.evidence() >= THRESHOLD && lasts(policy, onset)) {
@@ -202,8 +207,14 @@ public final class ChangeDetector {
   }
 
   private ChangePoint changePointOf(
-      double evidence, ObservationCounts onset, ObservationCounts after, double usual, double weight, double badWeight) {
-    double expected = history.rate * (double) Math.max(1, lastObservedAt / SECOND - onset.second + 1);
+      double evidence,
+      ObservationCounts onset,
+      ObservationCounts after,
+      double usual,
+      double weight,
+      double badWeight) {
+    double expected =
+        history.rate * (double) Math.max(1, lastObservedAt / SECOND - onset.second + 1);
     boolean hasGrown = history.rate > 0 && weight - expected >= MIN_EXTRA_REQUESTS;
     // Too few requests were expected to tell whether they are still good.
     boolean wasIdle = expected < 3;
@@ -223,12 +234,14 @@ public final class ChangeDetector {
         hasGrown ? weight / expected : 1);
   }
 
-  private static double ratio(ChangePolicy policy, ObservationCounts after, double usualShare, double observationsBefore) {
+  private static double ratio(
+      ChangePolicy policy, ObservationCounts after, double usualShare, double observationsBefore) {
     double share = after.share();
     double before = observationsBefore + policy.priorObservations();
     double usual = Math.max(usualShare * observationsBefore / before, policy.minChance());
     return share * (1 - usual) > policy.minOddsRatio() * usual * (1 - share)
-        ? Binomial.evidence(share, after.observations, usual, Math.min(before, MAX_PAST_OBSERVATIONS))
+        ? Binomial.evidence(
+            share, after.observations, usual, Math.min(before, MAX_PAST_OBSERVATIONS))
         : 0;
   }
 

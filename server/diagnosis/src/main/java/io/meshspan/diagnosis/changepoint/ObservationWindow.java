@@ -47,7 +47,8 @@ final class ObservationWindow {
     int removed = 0;
     for (ObservationCounts oldest : seconds) {
       long age = now / SECOND - oldest.second;
-      boolean isOld = age > (observations - oldest.observations >= MIN_OBSERVATIONS ? SECONDS : MAX_SECONDS);
+      boolean isOld =
+          age > (observations - oldest.observations >= MIN_OBSERVATIONS ? SECONDS : MAX_SECONDS);
       if (!isOld && !(trims && oldest.badObservations == 0)) {
         break;
       }
@@ -75,7 +76,8 @@ final class ObservationWindow {
   ObservationCounts latest(int minSeconds, double minObservations) {
     ObservationCounts sum = new ObservationCounts(0);
     for (int i = seconds.size() - 1; i >= 0; i--) {
-      if (sum.observations >= minObservations && lastSecond() - seconds.get(i).second >= minSeconds) {
+      if (sum.observations >= minObservations
+          && lastSecond() - seconds.get(i).second >= minSeconds) {
         break;
       }
       sum.addSecond(seconds.get(i));

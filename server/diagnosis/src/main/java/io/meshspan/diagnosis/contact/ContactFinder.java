@@ -38,7 +38,8 @@ public final class ContactFinder {
    * @param onServerSpan receives each server span whose parent is an untyped client span, also
    *     within one node
    */
-  public ContactFinder(RecentSpans recent, Consumer<Contact> listener, Consumer<ChildSpan> onServerSpan) {
+  public ContactFinder(
+      RecentSpans recent, Consumer<Contact> listener, Consumer<ChildSpan> onServerSpan) {
     this.onServerSpan = onServerSpan;
     this.recent = recent;
     this.listener = listener;

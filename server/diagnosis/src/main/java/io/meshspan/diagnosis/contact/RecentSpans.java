@@ -41,8 +41,8 @@ public final class RecentSpans {
   private int[] slots = new int[2];
 
   /**
-   * Adds a span under its id, under its trace if it is the root, and under its alias. Call
-   * {@link #prefetch} for its batch first.
+   * Adds a span under its id, under its trace if it is the root, and under its alias. Call {@link
+   * #prefetch} for its batch first.
    *
    * @param tag lets a child recognise its parent: the hash of a received message, else of the
    *     span's name

@@ -12,7 +12,8 @@ public record FindingKey(MeshId mesh, String kind, List<Subject> subjects) {
    * The kinds of a node's absence. {@code silent} becomes {@code kill} or {@code pause} once the
    * cause is known.
    */
-  public static final Set<String> ABSENCE = Set.of(KindNames.SILENT, KindNames.KILL, KindNames.PAUSE);
+  public static final Set<String> ABSENCE =
+      Set.of(KindNames.SILENT, KindNames.KILL, KindNames.PAUSE);
 
   public FindingKey {
     subjects = List.copyOf(subjects);

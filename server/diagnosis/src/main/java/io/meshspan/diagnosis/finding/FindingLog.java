@@ -170,7 +170,8 @@ public final class FindingLog {
   }
 
   private static boolean isSameFault(Finding earlier, FindingReport report) {
-    boolean isCrashLoop = earlier.report().kind().equals(KindNames.KILL) && !report.kind().equals(KindNames.PAUSE);
+    boolean isCrashLoop =
+        earlier.report().kind().equals(KindNames.KILL) && !report.kind().equals(KindNames.PAUSE);
     return earlier.cause().isEmpty()
         && earlier.until().orElse(0) > report.since() - (isCrashLoop ? CRASH_LOOP : MINUTE);
   }
@@ -295,7 +296,8 @@ public final class FindingLog {
     if (effect.cause().isEmpty()
         && cause.cause().isEmpty()
         && effect.incident() < cause.incident()) {
-      cause = cause.inIncident(effect.incident(), OptionalLong.empty()); // the incident keeps its alert
+      cause =
+          cause.inIncident(effect.incident(), OptionalLong.empty()); // the incident keeps its alert
       move(cause);
     }
     move(effect.inIncident(cause.incident(), OptionalLong.of(cause.id())));

@@ -49,7 +49,8 @@ public record FindingReport(
   }
 
   FindingReport with(List<Note> otherNotes) {
-    return new FindingReport(findingKey, namesMesh, title, since, confidence, sentence, evidence, otherNotes);
+    return new FindingReport(
+        findingKey, namesMesh, title, since, confidence, sentence, evidence, otherNotes);
   }
 
   public String kind() {

@@ -3,9 +3,9 @@ package io.meshspan.diagnosis.node;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.MeshId;
@@ -249,9 +249,15 @@ public final class Node {
     if (old.at() <= activity.lastSeenAt()) {
       return newer;
     }
-    ContactFailure kept = old.cause() == ContactFailure.Cause.UNKNOWN && !old.isFromFailureDetector() ? newer : old;
-    ContactFailure.Cause cause = old.cause() == ContactFailure.Cause.UNKNOWN ? newer.cause() : old.cause();
-    return new ContactFailure(kept.at(), cause, old.isFromFailureDetector() || newer.isFromFailureDetector(), kept.span());
+    ContactFailure kept =
+        old.cause() == ContactFailure.Cause.UNKNOWN && !old.isFromFailureDetector() ? newer : old;
+    ContactFailure.Cause cause =
+        old.cause() == ContactFailure.Cause.UNKNOWN ? newer.cause() : old.cause();
+    return new ContactFailure(
+        kept.at(),
+        cause,
+        old.isFromFailureDetector() || newer.isFromFailureDetector(),
+        kept.span());
   }
 
   /**

@@ -106,7 +106,8 @@ public final class NodeActivity {
         resumedAt = lastSeenAt;
       }
       if (wasInterrupted) {
-        wasInterrupted = false; // learning an outage as a normal gap would hide silences of its length
+        wasInterrupted =
+            false; // learning an outage as a normal gap would hide silences of its length
       } else if (state == NodeState.SUSPECTED) {
         // Repeated silences without other evidence gradually become normal.
         count(Math.min(length, 2 * longestGap()));

@@ -1,7 +1,7 @@
 package io.meshspan.diagnosis.node;
 
-import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.Subject;
 import java.util.List;
 import java.util.Set;
 

@@ -3,11 +3,11 @@ package io.meshspan.diagnosis.node;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.model.names.SpanNames;
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.BlindSpots;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.NodeKey;
@@ -218,7 +218,9 @@ public final class Nodes {
     return node.isUp()
         && node.state() != NodeState.IDLE
         && activity.isInGracePeriod(now)
-        && (activity.hasBaseline() ? activity.longestGap() <= MAX_GAP_TO_WAIT_FOR : node.isMember());
+        && (activity.hasBaseline()
+            ? activity.longestGap() <= MAX_GAP_TO_WAIT_FOR
+            : node.isMember());
   }
 
   private static boolean hasAnomaly(Node node) {

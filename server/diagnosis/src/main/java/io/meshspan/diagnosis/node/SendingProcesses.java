@@ -47,7 +47,8 @@ final class SendingProcesses {
       lastSender =
           byIdentity.getOrAdd(
               identities.computeIfAbsent(resource, ProcessIdentity::of),
-              identity -> new SendingProcess(identity, settings.ignoresService(identity.service()), now),
+              identity ->
+                  new SendingProcess(identity, settings.ignoresService(identity.service()), now),
               now);
     }
     lastSender.lastSeenAt = now;

@@ -1,8 +1,8 @@
 package io.meshspan.diagnosis.report;
 
 import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.SpanRef;
 import java.util.List;
 
 /**

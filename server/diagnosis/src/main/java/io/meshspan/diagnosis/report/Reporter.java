@@ -2,15 +2,15 @@ package io.meshspan.diagnosis.report;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
-import io.meshspan.model.names.KindNames;
 import io.meshspan.diagnosis.finding.Change;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingLog;
-import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.node.Node;
+import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.List;
@@ -108,7 +108,11 @@ public final class Reporter {
   public Stream<FindingReport> latestCausesOf(String kind, Node node) {
     return keysOfCauses(kind, node)
         .flatMap(
-            findingKey -> log.findLatest(findingKey).filter(each -> each.findingKey().equals(findingKey)).stream());
+            findingKey ->
+                log
+                    .findLatest(findingKey)
+                    .filter(each -> each.findingKey().equals(findingKey))
+                    .stream());
   }
 
   private Stream<FindingKey> keysOfCauses(String kind, Node node) {

@@ -1,10 +1,10 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.model.names.KindNames;
-import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Gap;
 import io.meshspan.diagnosis.node.Node;
+import io.meshspan.model.names.KindNames;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,7 +6,6 @@ import static io.meshspan.diagnosis.rules.Absence.SILENT;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.model.names.SpanNames;
 import io.meshspan.diagnosis.contact.ChildSpan;
 import io.meshspan.diagnosis.contact.Contact;
 import io.meshspan.diagnosis.finding.Confidence;
@@ -19,10 +18,11 @@ import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.NodeState;
 import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.node.Restart;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
-import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.model.names.SpanNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -227,7 +227,8 @@ final class AbsenceRule implements Rule {
 
   private static Statement statement(Node node, Absence absence, Set<Node> observers) {
     if (observers.isEmpty()) {
-      return (absence.isConfirmedByPeer ? Sentence.SILENT_AND_CALLS_FAIL : Sentence.SILENT).with(node);
+      return (absence.isConfirmedByPeer ? Sentence.SILENT_AND_CALLS_FAIL : Sentence.SILENT)
+          .with(node);
     }
     Sentence sentence =
         switch (absence.kind) {

@@ -4,7 +4,6 @@ import static io.meshspan.diagnosis.support.Times.MILLI;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.model.names.KindNames;
 import io.meshspan.diagnosis.contact.ChildSpan;
 import io.meshspan.diagnosis.contact.Contact;
 import io.meshspan.diagnosis.finding.Confidence;
@@ -12,9 +11,10 @@ import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
-import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.SpanKind;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -259,7 +259,8 @@ final class ClockRule implements Rule {
             (node, age) -> {
               // A Collector would delay the spans of all peers.
               boolean hasPunctualPeer =
-                  node.sampleOfPeers().stream().anyMatch(peer -> !nodes.ageOffsets().containsKey(peer));
+                  node.sampleOfPeers().stream()
+                      .anyMatch(peer -> !nodes.ageOffsets().containsKey(peer));
               if (!provenAt.containsKey(node) && (age < 0 || hasPunctualPeer)) {
                 Sentence sentence = age < 0 ? Sentence.SPANS_FROM_FUTURE : Sentence.SPANS_FROM_PAST;
                 reporter.report(

@@ -2,14 +2,14 @@ package io.meshspan.diagnosis.rules;
 
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.model.names.SpanNames;
-import io.meshspan.model.names.AttributeNames;
 import io.meshspan.diagnosis.contact.RecentSpans;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.Texts;
+import io.meshspan.model.names.AttributeNames;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
@@ -81,7 +81,8 @@ final class ContractCalls implements Rule {
   }
 
   private void onCommit(Span span, Node node, long now) {
-    boolean isReplayed = Attributes.text(span, AttributeNames.LEDGER_TRANSACTION_REPLAYED).equals("true");
+    boolean isReplayed =
+        Attributes.text(span, AttributeNames.LEDGER_TRANSACTION_REPLAYED).equals("true");
     if (isReplayed || span.parent().isEmpty()) {
       commits.put(
           span.spanId().bits(),

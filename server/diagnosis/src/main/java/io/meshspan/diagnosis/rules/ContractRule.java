@@ -2,19 +2,19 @@ package io.meshspan.diagnosis.rules;
 
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.model.names.KindNames;
-import io.meshspan.model.names.EnumValues;
-import io.meshspan.model.names.SpanNames;
-import io.meshspan.model.names.AttributeNames;
 import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.support.RecentValues;
-import io.meshspan.diagnosis.report.Reporter;
-import io.meshspan.diagnosis.report.Sentence;
-import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.model.names.AttributeNames;
+import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,8 +69,10 @@ final class ContractRule implements Rule {
     spans.add(
         SpanNames.DAO_PROPOSAL_EXECUTE,
         (span, node, now) -> {
-          if (Attributes.text(span, AttributeNames.DAO_PROPOSAL_OUTCOME).equals(EnumValues.DAO_PROPOSAL_OUTCOME_EXECUTED)) {
-            String change = ContractCalls.shortened(Attributes.text(span, AttributeNames.DAO_PROPOSAL_CHANGE));
+          if (Attributes.text(span, AttributeNames.DAO_PROPOSAL_OUTCOME)
+              .equals(EnumValues.DAO_PROPOSAL_OUTCOME_EXECUTED)) {
+            String change =
+                ContractCalls.shortened(Attributes.text(span, AttributeNames.DAO_PROPOSAL_CHANGE));
             Sentence sentence =
                 change.isEmpty() ? Sentence.PROPOSAL_EXECUTED : Sentence.PROPOSAL_EXECUTED_WITH;
             // A proposal may change what a contract accepts.

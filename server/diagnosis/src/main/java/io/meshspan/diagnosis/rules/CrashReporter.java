@@ -2,14 +2,14 @@ package io.meshspan.diagnosis.rules;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
-import io.meshspan.model.names.KindNames;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Restart;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
-import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.model.names.KindNames;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -59,7 +59,8 @@ final class CrashReporter {
     }
   }
 
-  private void report(Restart restart, Series series, long since, boolean isConfirmedByPeer, long now) {
+  private void report(
+      Restart restart, Series series, long since, boolean isConfirmedByPeer, long now) {
     Node node = restart.node();
     boolean isLoop = series.count() >= MIN_LOOP;
     boolean isCrash = restart.kind() == Restart.Kind.CRASH;

@@ -3,19 +3,19 @@ package io.meshspan.diagnosis.rules;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.model.names.SpanNames;
-import io.meshspan.model.names.AttributeNames;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.servers.Quorums;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.support.Texts;
-import io.meshspan.diagnosis.report.Reporter;
-import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.raft.RaftGroup;
 import io.meshspan.model.raft.RaftGroup.Claim;
 import io.meshspan.store.model.Span;
@@ -171,7 +171,9 @@ final class ElectionTracker implements Rule {
       GroupElections group = groupOf(span, node, now);
       addClaim(group, span, node, "");
       if (group.servers.size() < 3 || span.failed()) {
-        nodes.find(node, Attributes.text(span, AttributeNames.RAFT_FOLLOWER_ID)).ifPresent(group::addServer);
+        nodes
+            .find(node, Attributes.text(span, AttributeNames.RAFT_FOLLOWER_ID))
+            .ifPresent(group::addServer);
       }
     }
   }

@@ -9,9 +9,9 @@ import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Gap;
 import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
-import io.meshspan.diagnosis.report.Detection;
 import java.time.Duration;
 
 /** Classifies a gap once the node's process is back: a freeze, a silence, or only late spans. */
@@ -56,7 +56,9 @@ final class GapClassifier {
     int indications =
         gap.coveringSpans().size()
             + (gap.delayedCall().isPresent() ? 2 : 0)
-            + (absence.kind.equals(PAUSE) || (absence.isConfirmedByPeer && node.showsRestarts()) ? 2 : 0);
+            + (absence.kind.equals(PAUSE) || (absence.isConfirmedByPeer && node.showsRestarts())
+                ? 2
+                : 0);
     Confidence confidence = indications > 1 ? Confidence.VERY_LIKELY : Confidence.LIKELY;
     absence.isOneOperation = indications == 1;
     if (absence.isOneOperation && absence.followsOperation) {

@@ -3,9 +3,9 @@ package io.meshspan.diagnosis.rules;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;

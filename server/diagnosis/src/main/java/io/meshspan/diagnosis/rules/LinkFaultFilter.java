@@ -1,18 +1,22 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.model.names.KindNames;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.NodePair;
 import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.model.names.KindNames;
 
 /** Distinguishes faults of a link from the effects of a fault of its nodes. */
 record LinkFaultFilter(PartitionRule partitions, Reporter reporter) {
   /** Returns true if a partition or the state of one of its nodes explains the link's failure. */
   boolean isExplained(NodePair link, long now) {
-    return isImpaired(link.low(), now) || isImpaired(link.high(), now) || partitions.separates(link);
+    return isImpaired(link.low(), now)
+        || isImpaired(link.high(), now)
+        || partitions.separates(link);
   }
 
   private boolean isImpaired(Node node, long now) {
-    return !node.isPastStartup(now) || !node.isSending(now) || reporter.hasCauseOf(KindNames.CUT, node);
+    return !node.isPastStartup(now)
+        || !node.isSending(now)
+        || reporter.hasCauseOf(KindNames.CUT, node);
   }
 }

@@ -4,23 +4,23 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.model.names.KindNames;
-import io.meshspan.model.names.EnumValues;
-import io.meshspan.model.names.SpanNames;
-import io.meshspan.model.names.AttributeNames;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.node.NodeActivity;
 import io.meshspan.diagnosis.node.ContactFailure;
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.node.NodeActivity;
 import io.meshspan.diagnosis.node.NodePair;
-import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.support.BoundedMap;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
-import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.support.BoundedMap;
+import io.meshspan.model.names.AttributeNames;
+import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Span;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -33,7 +33,13 @@ import java.util.Map;
  */
 final class LinkStateRule implements Rule {
   private static final Map<String, String> KINDS =
-      Map.of(EnumValues.MESH_LINK_STATE_DOWN, KindNames.CUT, EnumValues.MESH_LINK_STATE_LOSSY, KindNames.DROP, EnumValues.MESH_LINK_STATE_SLOW, KindNames.DELAY);
+      Map.of(
+          EnumValues.MESH_LINK_STATE_DOWN,
+          KindNames.CUT,
+          EnumValues.MESH_LINK_STATE_LOSSY,
+          KindNames.DROP,
+          EnumValues.MESH_LINK_STATE_SLOW,
+          KindNames.DELAY);
 
   /** How long to wait in case one of the two nodes has died. */
   private static final long CONFIRMATION = SECOND;
@@ -78,7 +84,8 @@ final class LinkStateRule implements Rule {
     }
   }
 
-  LinkStateRule(Nodes nodes, Reporter reporter, LinkFaultFilter linkFaults, Runnable onActiveDropped) {
+  LinkStateRule(
+      Nodes nodes, Reporter reporter, LinkFaultFilter linkFaults, Runnable onActiveDropped) {
     this.nodes = nodes;
     this.reporter = reporter;
     this.links = new BoundedMap<>(NodePair.MAX_PAIRS, link -> link.faultyAt, onActiveDropped);
@@ -110,7 +117,10 @@ final class LinkStateRule implements Rule {
     String reason = Attributes.text(span, AttributeNames.MESH_LINK_REASON);
     double value =
         Attributes.number(
-            span, kind.equals(KindNames.DROP) ? AttributeNames.MESH_LINK_LOSS : AttributeNames.MESH_LINK_ROUND_TRIP_TIME);
+            span,
+            kind.equals(KindNames.DROP)
+                ? AttributeNames.MESH_LINK_LOSS
+                : AttributeNames.MESH_LINK_ROUND_TRIP_TIME);
     long since = old != null && old.kind().equals(kind) ? old.since() : now;
     SpanRef evidence = SpanRef.of(span, node.name());
     link.faults.put(
@@ -118,11 +128,15 @@ final class LinkStateRule implements Rule {
     if (reason.equals(EnumValues.MESH_LINK_REASON_IDENTITY)) {
       link.explainedAt = now;
     } else if (!kind.equals(KindNames.DELAY) && !isRepeatedCut(link, old, reason)) {
-      boolean isOpen = kind.equals(KindNames.DROP) || reason.equals(EnumValues.MESH_LINK_REASON_TIMED_OUT);
+      boolean isOpen =
+          kind.equals(KindNames.DROP) || reason.equals(EnumValues.MESH_LINK_REASON_TIMED_OUT);
       peer.onContactFailed(
           node,
           new ContactFailure(
-              now, isOpen ? ContactFailure.Cause.NO_ANSWER : ContactFailure.Cause.CLOSED, false, evidence));
+              now,
+              isOpen ? ContactFailure.Cause.NO_ANSWER : ContactFailure.Cause.CLOSED,
+              false,
+              evidence));
     }
   }
 
@@ -192,7 +206,10 @@ final class LinkStateRule implements Rule {
           new Detection(
               pair.findingKey(kind),
               confidence,
-              clock.spanTime(since) - (ends.get(0).reason().equals(EnumValues.MESH_LINK_REASON_TIMED_OUT) ? MIN_TIMEOUT : 0),
+              clock.spanTime(since)
+                  - (ends.get(0).reason().equals(EnumValues.MESH_LINK_REASON_TIMED_OUT)
+                      ? MIN_TIMEOUT
+                      : 0),
               clock.spanTime(now),
               statement(pair, ends.get(0), link.hadBothEnds),
               ends.stream().map(End::span).toList()),

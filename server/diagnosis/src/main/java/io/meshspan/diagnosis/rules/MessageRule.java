@@ -3,24 +3,24 @@ package io.meshspan.diagnosis.rules;
 import static io.meshspan.diagnosis.support.Times.MILLI;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.model.names.KindNames;
-import io.meshspan.model.names.SpanNames;
-import io.meshspan.model.names.AttributeNames;
 import io.meshspan.diagnosis.contact.Contact;
 import io.meshspan.diagnosis.contact.ContactFinder;
 import io.meshspan.diagnosis.contact.RecentSpans;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.node.NodeActivity;
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.node.NodeActivity;
 import io.meshspan.diagnosis.node.NodePair;
+import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.support.RecentValues;
-import io.meshspan.diagnosis.report.Reporter;
-import io.meshspan.diagnosis.report.Sentence;
-import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.model.names.AttributeNames;
+import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.SpanKind;
@@ -116,7 +116,9 @@ final class MessageRule implements Rule {
    */
   static int tag(Span span) {
     String neighbour =
-        span.kind() == SpanKind.CONSUMER ? AttributeNames.MESH_PREVIOUS_HOP_ID : AttributeNames.MESH_NEXT_HOP_ID;
+        span.kind() == SpanKind.CONSUMER
+            ? AttributeNames.MESH_PREVIOUS_HOP_ID
+            : AttributeNames.MESH_NEXT_HOP_ID;
     return 31 * Attributes.text(span, neighbour).hashCode()
         + Attributes.text(span, AttributeNames.MESSAGING_MESSAGE_ID).hashCode();
   }
@@ -131,7 +133,8 @@ final class MessageRule implements Rule {
     if (span.kind() != SpanKind.PRODUCER || span.failed() || pending.size() >= MAX_PENDING) {
       return;
     }
-    Node next = nodes.find(node, Attributes.text(span, AttributeNames.MESH_NEXT_HOP_ID)).orElse(null);
+    Node next =
+        nodes.find(node, Attributes.text(span, AttributeNames.MESH_NEXT_HOP_ID)).orElse(null);
     if (next != null && !next.equals(node) && next.sampling().keeps(span.traceId())) {
       long parent = span.parent().map(SpanId::bits).orElse(0L);
       Sent sent =
@@ -158,7 +161,8 @@ final class MessageRule implements Rule {
 
   private void onContact(Contact contact) {
     if (contact.child().isHop() && contact.from().mesh().equals(contact.to().mesh())) {
-      measure(traffic(NodePair.of(contact.from(), contact.to()), contact.child().arrivedAt()), contact);
+      measure(
+          traffic(NodePair.of(contact.from(), contact.to()), contact.child().arrivedAt()), contact);
     }
   }
 

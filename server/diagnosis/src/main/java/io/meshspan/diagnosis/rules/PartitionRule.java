@@ -4,24 +4,24 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.model.names.KindNames;
-import io.meshspan.model.names.EnumValues;
-import io.meshspan.model.names.SpanNames;
-import io.meshspan.model.names.AttributeNames;
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.finding.FindingKey;
-import io.meshspan.diagnosis.node.NodeActivity;
 import io.meshspan.diagnosis.node.ContactFailure;
 import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.NodeActivity;
+import io.meshspan.diagnosis.node.NodePair;
 import io.meshspan.diagnosis.node.NodeState;
 import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.node.NodePair;
-import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
-import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.model.names.AttributeNames;
+import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.SpanNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -87,7 +87,8 @@ final class PartitionRule implements Rule {
     spans.add(
         SpanNames.RAFT_PRE_VOTE,
         (span, node, now) -> {
-          if (Attributes.text(span, AttributeNames.RAFT_PRE_VOTE_OUTCOME).equals(EnumValues.RAFT_PRE_VOTE_OUTCOME_UNANSWERED)
+          if (Attributes.text(span, AttributeNames.RAFT_PRE_VOTE_OUTCOME)
+                  .equals(EnumValues.RAFT_PRE_VOTE_OUTCOME_UNANSWERED)
               && !(Attributes.number(span, AttributeNames.RAFT_VOTES_RECEIVED) > 1)) {
             unansweredAt.put(node, now);
           }

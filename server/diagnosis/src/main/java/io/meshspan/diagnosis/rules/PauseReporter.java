@@ -4,19 +4,19 @@ import static io.meshspan.diagnosis.rules.Absence.PAUSE;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.model.names.SpanNames;
-import io.meshspan.model.names.AttributeNames;
 import io.meshspan.diagnosis.finding.Change;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.support.Texts;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
-import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.support.Texts;
+import io.meshspan.model.names.AttributeNames;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Span;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -98,7 +98,8 @@ final class PauseReporter {
     List<Span> series = List.copyOf(recent.get(node));
     long total = series.stream().mapToLong(PauseReporter::lengthOf).sum();
     if (wasMissed || lengthOf(pause) >= minPause) {
-      report(node, wasMissed ? absence.since : pause.startEpochNanos(), paused, List.of(pause), now);
+      report(
+          node, wasMissed ? absence.since : pause.startEpochNanos(), paused, List.of(pause), now);
     } else if (series.size() > 1 && total >= Math.max(minPause, WINDOW / 3)) {
       long since = series.get(0).startEpochNanos();
       Duration within = Duration.ofNanos(series.get(series.size() - 1).endEpochNanos() - since);
@@ -130,7 +131,9 @@ final class PauseReporter {
         pauses.stream().limit(3).map(each -> SpanRef.of(each, node.name())).toList();
     long until = Math.max(since, pauses.get(pauses.size() - 1).endEpochNanos());
     reporter.report(
-        new Detection(node.findingKey(PAUSE), Confidence.CERTAIN, since, until, statement, evidence), now);
+        new Detection(
+            node.findingKey(PAUSE), Confidence.CERTAIN, since, until, statement, evidence),
+        now);
   }
 
   /** Describes the causes that account for at least a tenth of the time. */

@@ -1,16 +1,16 @@
 package io.meshspan.diagnosis.rules;
 
-import io.meshspan.model.names.EnumValues;
-import io.meshspan.model.names.EventNames;
-import io.meshspan.model.names.SpanNames;
-import io.meshspan.model.names.AttributeNames;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.ContactFailure;
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.node.NodePair;
+import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.servers.Quorums;
 import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.model.names.AttributeNames;
+import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.names.EventNames;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Event;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
@@ -39,7 +39,9 @@ final class PeerReports implements Rule {
     spans.add(SpanNames.RAFT_LOG_REPLICATE, this::onReplication);
     spans.add(SpanNames.MESH_LINK_CHANGE, this::onLinkChange);
     for (String name : List.of(SpanNames.SPIFFE_SVID_FETCH, SpanNames.SPIFFE_SVID_RENEWAL)) {
-      spans.add(name, (span, node, now) -> nodes.alias(Attributes.text(span, AttributeNames.SPIFFE_ID), node));
+      spans.add(
+          name,
+          (span, node, now) -> nodes.alias(Attributes.text(span, AttributeNames.SPIFFE_ID), node));
     }
     spans.addContacts(
         contact -> {
@@ -51,7 +53,8 @@ final class PeerReports implements Rule {
 
   /** In an idle cluster, this is the only sign that a partition has healed. */
   private void onLinkChange(Span span, Node node, long now) {
-    if (Attributes.text(span, AttributeNames.MESH_LINK_STATE).equals(EnumValues.MESH_LINK_STATE_UP)) {
+    if (Attributes.text(span, AttributeNames.MESH_LINK_STATE)
+        .equals(EnumValues.MESH_LINK_STATE_UP)) {
       nodes
           .find(node, Attributes.text(span, AttributeNames.MESH_PEER_ID))
           .filter(peer -> !peer.equals(node))
@@ -61,10 +64,12 @@ final class PeerReports implements Rule {
 
   private void onReplication(Span span, Node node, long now) {
     if (span.kind() == SpanKind.CLIENT
-        && Attributes.text(span, AttributeNames.RAFT_REPLICATION_OUTCOME).equals(EnumValues.RAFT_REPLICATION_OUTCOME_UNREACHABLE)
+        && Attributes.text(span, AttributeNames.RAFT_REPLICATION_OUTCOME)
+            .equals(EnumValues.RAFT_REPLICATION_OUTCOME_UNREACHABLE)
         && !Quorums.covers(span)) { // those servers report link changes, which arrive sooner
       ContactFailure failure =
-          new ContactFailure(now, ContactFailure.Cause.UNKNOWN, false, SpanRef.of(span, node.name()));
+          new ContactFailure(
+              now, ContactFailure.Cause.UNKNOWN, false, SpanRef.of(span, node.name()));
       nodes
           .find(node, Attributes.text(span, AttributeNames.RAFT_FOLLOWER_ID))
           .ifPresent(peer -> peer.onContactFailed(node, failure));
@@ -85,7 +90,9 @@ final class PeerReports implements Rule {
     switch (event.name()) {
       case LOST ->
           peer.onContactFailed(
-              node, new ContactFailure(now, ContactFailure.Cause.UNKNOWN, true, SpanRef.of(span, node.name())));
+              node,
+              new ContactFailure(
+                  now, ContactFailure.Cause.UNKNOWN, true, SpanRef.of(span, node.name())));
       case LEFT -> nodes.onLeft(peer, now);
       case DISCOVERED -> {
         if (peer.onReached(node, now)) {

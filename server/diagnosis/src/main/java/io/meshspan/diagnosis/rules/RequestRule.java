@@ -5,6 +5,7 @@ import static io.meshspan.diagnosis.support.Times.NEVER;
 
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.BlindSpots;
+import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.requests.faults.Deployments;
 import io.meshspan.diagnosis.requests.faults.FaultReporter;
 import io.meshspan.diagnosis.requests.graph.RequestGraph;
@@ -12,7 +13,6 @@ import io.meshspan.diagnosis.requests.graph.Signals;
 import io.meshspan.diagnosis.requests.graph.TracedService;
 import io.meshspan.diagnosis.requests.measure.RequestAssembler;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.diagnosis.report.Reporter;
 import java.util.Collection;
 
 /** Compares services, their calls and their queues with their own past. */

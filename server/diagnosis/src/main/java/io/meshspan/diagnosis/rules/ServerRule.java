@@ -9,11 +9,11 @@ import static io.meshspan.model.names.SpanNames.REPLICATION_SLOW_IO;
 import static io.meshspan.model.names.SpanNames.REPLICATION_STATUS;
 
 import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.servers.Quorums;
 import io.meshspan.diagnosis.servers.ReplicatedClusters;
 import io.meshspan.diagnosis.servers.SlowDisks;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.diagnosis.report.Reporter;
 
 /** Finds the faults of servers that report their own state once a second. */
 final class ServerRule implements Rule {

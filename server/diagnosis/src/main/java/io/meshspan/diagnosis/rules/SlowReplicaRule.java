@@ -3,12 +3,12 @@ package io.meshspan.diagnosis.rules;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.model.names.KindNames;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.support.BoundedMap;
+import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

@@ -3,15 +3,15 @@ package io.meshspan.diagnosis.rules;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.model.names.KindNames;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.NodePair;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
-import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -5,14 +5,14 @@ import static io.meshspan.model.names.AttributeNames.REPLICATION_BROKER_ID;
 import static io.meshspan.model.names.AttributeNames.REPLICATION_BROKER_STATE;
 import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_FENCED;
 
-import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.NodeState;
 import io.meshspan.diagnosis.node.Nodes;
+import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.Texts;
-import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.replication.ClusterSnapshot;
 import io.meshspan.model.systems.TracedSystem.ReplicationWords;

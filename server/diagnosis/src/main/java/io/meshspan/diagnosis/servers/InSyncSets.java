@@ -14,15 +14,15 @@ import static io.meshspan.model.names.EnumValues.REPLICATION_IN_SYNC_CHANGE_REMO
 import static io.meshspan.model.replication.PartitionFault.UNDER_REPLICATED;
 
 import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.support.Times;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
-import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.support.Times;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.replication.ClusterSnapshot;
 import io.meshspan.model.replication.ClusterSnapshot.Blame;
@@ -160,7 +160,8 @@ final class InSyncSets {
                 ReceivedStatus.evidence(blame.leaders()).stream())
             .toList();
     outOfSync.accept(
-        new Detection(findingKey(blame.broker()), Confidence.CERTAIN, since, end, statement, evidence),
+        new Detection(
+            findingKey(blame.broker()), Confidence.CERTAIN, since, end, statement, evidence),
         ReceivedStatus.sum(blame.leaders(), UNDER_REPLICATED),
         now);
   }

@@ -8,15 +8,15 @@ import static io.meshspan.model.names.AttributeNames.RAFT_LEADER_ID;
 import static io.meshspan.model.names.AttributeNames.RAFT_VOTERS;
 
 import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
-import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
@@ -209,7 +209,8 @@ final class Quorum {
     long end = leader.span().endEpochNanos();
     Statement statement = Sentence.STALLED_LOG.with(leader.node(), Duration.ofNanos(waited));
     reporter.report(
-        new Detection(findingKey, Confidence.CERTAIN, end - waited, end, statement, List.of(leader.ref())),
+        new Detection(
+            findingKey, Confidence.CERTAIN, end - waited, end, statement, List.of(leader.ref())),
         now);
   }
 }

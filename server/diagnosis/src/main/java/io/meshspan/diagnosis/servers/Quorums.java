@@ -5,15 +5,15 @@ import static io.meshspan.model.names.AttributeNames.RAFT_PROTOCOL;
 import static io.meshspan.model.names.AttributeNames.RAFT_SESSIONS_COUNT;
 
 import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
-import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.systems.TracedSystem.Consensus;
 import io.meshspan.store.model.Span;
@@ -84,7 +84,8 @@ public final class Quorums {
   public void onSessionExpiry(Span span, Node node, long now) {
     Key key = Key.of(span, node);
     ReceivedSpan expiry = new ReceivedSpan(node, span, now);
-    FindingKey findingKey = FindingKey.of(node.mesh(), KindNames.EXPIRED_SESSIONS, Subject.Whole.MESH);
+    FindingKey findingKey =
+        FindingKey.of(node.mesh(), KindNames.EXPIRED_SESSIONS, Subject.Whole.MESH);
     Burst burst =
         bursts.merge(
             key,

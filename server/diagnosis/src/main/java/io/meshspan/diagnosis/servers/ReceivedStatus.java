@@ -13,9 +13,9 @@ import static io.meshspan.model.names.AttributeNames.REPLICATION_UNDER_REPLICATE
 
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.model.replication.BrokerStatus;
 import io.meshspan.model.replication.PartitionFault;
 import java.util.List;

@@ -9,14 +9,14 @@ import static io.meshspan.model.names.EnumValues.REPLICATION_DISK_OPERATION_READ
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.node.NodeActivity;
 import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.NodeActivity;
 import io.meshspan.diagnosis.node.Nodes;
-import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
-import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
 import java.time.Duration;
@@ -264,7 +264,8 @@ public final class SlowDisks {
         evidence.stream().mapToLong(each -> each.span().endEpochNanos()).max().orElseThrow();
     List<SpanRef> spans = evidence.stream().limit(3).map(ReceivedSpan::ref).toList();
     reporter.report(
-        new Detection(node.findingKey(KindNames.SLOW_DISK), confidence, since, until, statement, spans),
+        new Detection(
+            node.findingKey(KindNames.SLOW_DISK), confidence, since, until, statement, spans),
         keepFor,
         now);
   }

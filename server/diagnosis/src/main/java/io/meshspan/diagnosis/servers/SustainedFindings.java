@@ -1,8 +1,8 @@
 package io.meshspan.diagnosis.servers;
 
 import io.meshspan.diagnosis.finding.FindingKey;
-import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.diagnosis.report.Reporter;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
@@ -59,7 +59,8 @@ final class SustainedFindings {
 
   /** Ends the findings that were not passed to {@link #accept} in this evaluation. */
   void endUnseen(long now) {
-    for (Iterator<Map.Entry<FindingKey, Episode>> each = open.entrySet().iterator(); each.hasNext(); ) {
+    for (Iterator<Map.Entry<FindingKey, Episode>> each = open.entrySet().iterator();
+        each.hasNext(); ) {
       Map.Entry<FindingKey, Episode> entry = each.next();
       if (entry.getValue().seenAt != now) {
         reporter.expire(entry.getKey());

@@ -74,8 +74,8 @@ public final class SettingsParser {
   }
 
   /**
-   * Returns the canonical name, ignoring case and separators: {@code minSilence} and
-   * {@code MIN_SILENCE} both match.
+   * Returns the canonical name, ignoring case and separators: {@code minSilence} and {@code
+   * MIN_SILENCE} both match.
    */
   private String known(String what, String name, Collection<String> names, int line) {
     for (String each : names) {

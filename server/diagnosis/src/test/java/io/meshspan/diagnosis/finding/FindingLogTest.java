@@ -20,7 +20,8 @@ final class FindingLogTest {
 
   private void report(String kind, int since, int now) {
     log.report(
-        new FindingReport(findingKey(kind), false, "", since * SECOND, Confidence.LIKELY, "", List.of()),
+        new FindingReport(
+            findingKey(kind), false, "", since * SECOND, Confidence.LIKELY, "", List.of()),
         now * SECOND,
         FindingLog.EXPIRY,
         now * SECOND);

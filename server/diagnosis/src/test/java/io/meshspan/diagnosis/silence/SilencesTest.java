@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.store.node.MeshId;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -33,7 +33,9 @@ public record CallTarget(Type type, String name, String address) {
     DATABASE("db.namespace", "db.name"),
     MESSAGING_SYSTEM("messaging.system.name", "messaging.system"),
     DESTINATION(
-        "messaging.destination.template", AttributeNames.MESSAGING_DESTINATION_NAME, "messaging.destination"),
+        "messaging.destination.template",
+        AttributeNames.MESSAGING_DESTINATION_NAME,
+        "messaging.destination"),
     TEMPORARY("messaging.destination.temporary", "messaging.destination.anonymous"),
     PEER("service.peer.name", "peer.service"),
     HOST("server.address", "net.peer.name", "network.peer.address", "net.sock.peer.addr"),

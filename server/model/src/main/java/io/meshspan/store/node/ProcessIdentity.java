@@ -47,9 +47,16 @@ public record ProcessIdentity(
         namespace.isEmpty() ? shown : namespace + "/" + shown,
         ServiceInstance.label(shown, resource.service()),
         Workload.of(resource),
-        join(resource, "service.instance.id", "host.name", "container.id", AttributeNames.PROCESS_PID) + start,
+        join(
+                resource,
+                "service.instance.id",
+                "host.name",
+                "container.id",
+                AttributeNames.PROCESS_PID)
+            + start,
         // A container's process has the same pid each time.
-        !start.isBlank() || (pod.isEmpty() && !join(resource, AttributeNames.PROCESS_PID).isBlank()),
+        !start.isBlank()
+            || (pod.isEmpty() && !join(resource, AttributeNames.PROCESS_PID).isBlank()),
         ResourceText.of(resource, "k8s.pod.uid"),
         join(resource, "service.version", "container.image.tags", "k8s.pod.uid").strip());
   }

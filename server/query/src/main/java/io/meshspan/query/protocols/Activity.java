@@ -37,7 +37,9 @@ record Activity(
 
   static final long NO_TERM = RaftGroup.NO_TERM;
 
-  private static final Set<String> FAILED = Set.of(EnumValues.RAFT_ELECTION_OUTCOME_TIMED_OUT, EnumValues.RAFT_PRE_VOTE_OUTCOME_UNANSWERED);
+  private static final Set<String> FAILED =
+      Set.of(
+          EnumValues.RAFT_ELECTION_OUTCOME_TIMED_OUT, EnumValues.RAFT_PRE_VOTE_OUTCOME_UNANSWERED);
 
   /**
    * What the spans have in common. Only Raft's have a group, a protocol and a term.
@@ -69,7 +71,8 @@ record Activity(
   }
 
   boolean follows() {
-    return type.state().equals(EnumValues.RAFT_ROLE_FOLLOWER) || (is(REPLICATION) && type.kind() == SpanKind.SERVER);
+    return type.state().equals(EnumValues.RAFT_ROLE_FOLLOWER)
+        || (is(REPLICATION) && type.kind() == SpanKind.SERVER);
   }
 
   /** An election or pre-vote that did not make the node a leader. */

@@ -1,7 +1,7 @@
 package io.meshspan.query.protocols;
 
-import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.AttributeNames;
+import io.meshspan.model.names.EnumValues;
 import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.nodes.ResourcePredicates;
@@ -191,7 +191,8 @@ final class ActivityScan {
           case Activity.PRE_VOTE -> text(span, PRE_VOTE_OUTCOME);
           default -> text(span, ROLE);
         };
-    boolean isReplay = !state.equals(EnumValues.RAFT_ROLE_LEADER) && span.attribute(REPLAYED).isPresent();
+    boolean isReplay =
+        !state.equals(EnumValues.RAFT_ROLE_LEADER) && span.attribute(REPLAYED).isPresent();
     return new Activity.Type(
         name,
         span.series().kind(),

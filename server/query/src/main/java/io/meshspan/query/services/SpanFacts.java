@@ -1,7 +1,7 @@
 package io.meshspan.query.services;
 
-import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.names.AttributeNames;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.SamplingThreshold;
 import io.meshspan.store.model.Span;
@@ -15,7 +15,10 @@ import java.util.Set;
 final class SpanFacts {
   /** Attributes by which typed client spans name the node that they call. */
   static final List<String> PEER_KEYS =
-      List.of(AttributeNames.RAFT_FOLLOWER_ID, AttributeNames.LEDGER_SYNC_PEER, AttributeNames.SPIFFE_SERVER_ID);
+      List.of(
+          AttributeNames.RAFT_FOLLOWER_ID,
+          AttributeNames.LEDGER_SYNC_PEER,
+          AttributeNames.SPIFFE_SERVER_ID);
 
   /** Micrometer's key is the last. */
   private static final List<String> HTTP_STATUS_KEYS =

@@ -3,12 +3,12 @@ package io.meshspan.diagnosis.requests.faults;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.changepoint.ObservationCounts;
-import io.meshspan.diagnosis.requests.graph.GraphComponent;
-import io.meshspan.diagnosis.requests.graph.UntracedDependency;
 import io.meshspan.diagnosis.requests.graph.Edge;
+import io.meshspan.diagnosis.requests.graph.GraphComponent;
 import io.meshspan.diagnosis.requests.graph.Measure;
 import io.meshspan.diagnosis.requests.graph.Signal;
 import io.meshspan.diagnosis.requests.graph.TracedService;
+import io.meshspan.diagnosis.requests.graph.UntracedDependency;
 import io.meshspan.store.node.CallTarget;
 import java.util.Collection;
 
@@ -68,7 +68,8 @@ final class Blame {
     for (Edge edge : edges.stream().limit(MAX_EDGES).toList()) {
       // A producer only hands its messages to a buffer.
       boolean isQueue =
-          edge.callee instanceof UntracedDependency callee && callee.type() == CallTarget.Type.QUEUE;
+          edge.callee instanceof UntracedDependency callee
+              && callee.type() == CallTarget.Type.QUEUE;
       if (!edge.equals(signal.edge) && !isQueue) {
         Signal other = signal.measure == Measure.CALL_TIME ? edge.slow : edge.failures;
         agreeing += agreement(other, signal);
@@ -90,7 +91,8 @@ final class Blame {
   private static double agreement(Signal other, Signal signal) {
     ObservationCounts observations = observations(other, signal);
     // The lower bound keeps noise from matching a small share.
-    return weight(observations) * Math.min(1, observations.share() / Math.max(0.5, signal.changePoint().share()));
+    return weight(observations)
+        * Math.min(1, observations.share() / Math.max(0.5, signal.changePoint().share()));
   }
 
   private static ObservationCounts observations(Signal other, Signal signal) {

@@ -30,9 +30,12 @@ record Degradation(Signal signal, List<BadRequest> examples, double share) {
     Map<Symptom, List<Degradation>> degradations = new HashMap<>();
     suspicious.stream()
         .filter(
-            each -> each.measure == Measure.DEGRADATION && each.changePoint().evidence() >= ChangeDetector.THRESHOLD / 2)
+            each ->
+                each.measure == Measure.DEGRADATION
+                    && each.changePoint().evidence() >= ChangeDetector.THRESHOLD / 2)
         .flatMap(Degradation::split)
-        .forEach(each -> degradations.computeIfAbsent(each.cause(), any -> new ArrayList<>()).add(each));
+        .forEach(
+            each -> degradations.computeIfAbsent(each.cause(), any -> new ArrayList<>()).add(each));
     return degradations;
   }
 
@@ -51,7 +54,10 @@ record Degradation(Signal signal, List<BadRequest> examples, double share) {
             .toList();
     double counted = groups.stream().mapToInt(List::size).sum();
     return groups.stream()
-        .map(each -> new Degradation(signal, each, signal.changePoint().share() * each.size() / counted));
+        .map(
+            each ->
+                new Degradation(
+                    signal, each, signal.changePoint().share() * each.size() / counted));
   }
 
   private static Symptom causeOf(BadRequest request) {

@@ -5,12 +5,12 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Change;
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.requests.graph.UntracedDependency;
-import io.meshspan.diagnosis.requests.graph.RequestGraph;
-import io.meshspan.diagnosis.requests.graph.TracedService;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.requests.graph.RequestGraph;
+import io.meshspan.diagnosis.requests.graph.TracedService;
+import io.meshspan.diagnosis.requests.graph.UntracedDependency;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.HashSet;

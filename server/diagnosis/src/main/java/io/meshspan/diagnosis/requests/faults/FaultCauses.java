@@ -27,7 +27,8 @@ final class FaultCauses {
     List<ServiceFault> strongestFirst =
         impacts.keySet().stream()
             .sorted(
-                Comparator.comparing((ServiceFault each) -> each.kind == ServiceFaultKind.INCOMPLETE_REQUESTS)
+                Comparator.comparing(
+                        (ServiceFault each) -> each.kind == ServiceFaultKind.INCOMPLETE_REQUESTS)
                     .thenComparingDouble(each -> -each.evidence()))
             .toList();
     for (int i = strongestFirst.size() - 1; i >= 0; i--) {
@@ -67,7 +68,8 @@ final class FaultCauses {
     if (effect.kind == ServiceFaultKind.INCOMPLETE_REQUESTS) {
       return Math.abs(cause.since - effect.since) <= REACH && explainsSkippedCalls(cause, effect);
     }
-    if (cause.kind == ServiceFaultKind.INCOMPLETE_REQUESTS || !fitsInTime(cause.since, effect.since)) {
+    if (cause.kind == ServiceFaultKind.INCOMPLETE_REQUESTS
+        || !fitsInTime(cause.since, effect.since)) {
       return false;
     }
     if (cause.faulty.equals(effect.faulty)) {
@@ -82,7 +84,8 @@ final class FaultCauses {
     // Latency between two processes may be due to either, so the stronger fault is the cause.
     if (cause.kind.isSlowness()
         && effect.kind.isSlowness()
-        && (cause.kind == ServiceFaultKind.SLOW_CALLS || effect.kind != ServiceFaultKind.SLOW_SERVICE)) {
+        && (cause.kind == ServiceFaultKind.SLOW_CALLS
+            || effect.kind != ServiceFaultKind.SLOW_SERVICE)) {
       return areNeighbours(cause, effect) && cause.evidence() > effect.evidence();
     }
     return cause.kind != ServiceFaultKind.QUEUE_DELAY && impacts.get(cause).reaches(effect.faulty);

@@ -4,10 +4,10 @@ import io.meshspan.diagnosis.changepoint.ChangeDetector;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.requests.graph.BadRequest;
 import io.meshspan.diagnosis.requests.graph.GraphComponent;
-import io.meshspan.diagnosis.requests.graph.UntracedDependency;
 import io.meshspan.diagnosis.requests.graph.Measure;
 import io.meshspan.diagnosis.requests.graph.Signal;
 import io.meshspan.diagnosis.requests.graph.TracedService;
+import io.meshspan.diagnosis.requests.graph.UntracedDependency;
 import io.meshspan.store.node.CallTarget;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -70,7 +70,9 @@ final class FaultFinder {
         if (!isMoreTraffic(signal)) {
           GraphComponent faulty = Blame.of(signal, blamed.get(signal));
           add(
-              faulty instanceof UntracedDependency ? ServiceFaultKind.SLOW_DEPENDENCY : ServiceFaultKind.SLOW_CALLS,
+              faulty instanceof UntracedDependency
+                  ? ServiceFaultKind.SLOW_DEPENDENCY
+                  : ServiceFaultKind.SLOW_CALLS,
               faulty,
               signal);
         }
@@ -85,7 +87,8 @@ final class FaultFinder {
       case SKIPPED_CALLS -> {
         if (!isMoreTraffic(signal)
             && signal.changePoint().usualShare() < RARE
-            && (signal.changePoint().badObservations() >= MIN_INCOMPLETE || callersEndEarly(signal.service))) {
+            && (signal.changePoint().badObservations() >= MIN_INCOMPLETE
+                || callersEndEarly(signal.service))) {
           add(ServiceFaultKind.INCOMPLETE_REQUESTS, lastCalled(signal), signal);
         }
       }
@@ -105,7 +108,8 @@ final class FaultFinder {
    */
   private static boolean isMoreTraffic(Signal signal) {
     return signal.changePoint().isMoreTraffic()
-        || BadRequests.most(signal.examples(), each -> each.narrowest().changePoint().isMoreTraffic());
+        || BadRequests.most(
+            signal.examples(), each -> each.narrowest().changePoint().isMoreTraffic());
   }
 
   /** A long poll may be recognised only after its first slow requests. */
@@ -131,7 +135,8 @@ final class FaultFinder {
       add(ServiceFaultKind.UNANSWERED_CALLS, Blame.of(signal, blamed.get(signal)), signal);
     } else if (callee instanceof UntracedDependency) {
       add(ServiceFaultKind.FAILING_DEPENDENCY, callee, signal);
-    } else if (!failsRequests(callee)) { // otherwise the calls did arrive, but their server spans were not joined
+    } else if (!failsRequests(
+        callee)) { // otherwise the calls did arrive, but their server spans were not joined
       add(ServiceFaultKind.UNANSWERED_CALLS, callee, signal);
     }
   }
@@ -144,7 +149,8 @@ final class FaultFinder {
 
   /** If the requests of several services end after calling the same one, that one is at fault. */
   private GraphComponent lastCalled(Signal signal) {
-    GraphComponent last = BadRequests.mostFrequent(signal.examples(), BadRequest::blamed).get(0).blamed();
+    GraphComponent last =
+        BadRequests.mostFrequent(signal.examples(), BadRequest::blamed).get(0).blamed();
     return endingAfter(last).anyMatch(each -> !each.service.equals(signal.service))
         ? last
         : signal.service;

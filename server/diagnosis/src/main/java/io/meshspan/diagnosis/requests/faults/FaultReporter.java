@@ -1,19 +1,19 @@
 package io.meshspan.diagnosis.requests.faults;
 
-import io.meshspan.model.names.KindNames;
 import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.finding.Note;
-import io.meshspan.diagnosis.finding.FindingReport;
-import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Note;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.requests.graph.BadRequest;
 import io.meshspan.diagnosis.requests.graph.GraphComponent;
 import io.meshspan.diagnosis.requests.graph.Measure;
 import io.meshspan.diagnosis.requests.graph.Signal;
 import io.meshspan.diagnosis.requests.graph.Signals;
-import io.meshspan.diagnosis.report.Reporter;
-import io.meshspan.diagnosis.report.Sentence;
-import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.model.names.KindNames;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -82,7 +82,9 @@ public final class FaultReporter {
             return;
           }
           if (disproved.contains(old.fault())) {
-            reporter.find(findingKey).ifPresent(open -> reporter.withdraw(findingKey, open.since()));
+            reporter
+                .find(findingKey)
+                .ifPresent(open -> reporter.withdraw(findingKey, open.since()));
           } else {
             end(findingKey, old.signals().stream().anyMatch(newNormals::contains), now);
           }
@@ -158,7 +160,8 @@ public final class FaultReporter {
             .map(each -> each.faulty)
             .collect(Collectors.toSet());
     findingKeys.forEach(
-        (fault, findingKey) -> reportAffected(fault, findingKey, impacts.get(fault), faultyComponents, now));
+        (fault, findingKey) ->
+            reportAffected(fault, findingKey, impacts.get(fault), faultyComponents, now));
   }
 
   /** Reports a fault, and returns the key of its finding. */
@@ -190,13 +193,17 @@ public final class FaultReporter {
    */
   private void report(Detection detection, List<Signal> itsSignals, FindingKey fault, long now) {
     FindingKey findingKey = detection.findingKey();
-    Detection latest = hasNewEvidence(findingKey, detection.lastSeen()) ? detection : before.get(findingKey).detection();
+    Detection latest =
+        hasNewEvidence(findingKey, detection.lastSeen())
+            ? detection
+            : before.get(findingKey).detection();
     reporter.report(latest, now);
     reported.put(findingKey, new Reported(latest, itsSignals, fault));
   }
 
   private boolean hasNewEvidence(FindingKey findingKey, long lastSeen) {
-    return !before.containsKey(findingKey) || lastSeen > before.get(findingKey).detection().lastSeen();
+    return !before.containsKey(findingKey)
+        || lastSeen > before.get(findingKey).detection().lastSeen();
   }
 
   /** Returns the most typical examples first, since the earliest may be bad by chance. */
@@ -209,7 +216,11 @@ public final class FaultReporter {
   }
 
   private void reportAffected(
-      ServiceFault fault, FindingKey cause, Impact impact, Set<GraphComponent> faultyComponents, long now) {
+      ServiceFault fault,
+      FindingKey cause,
+      Impact impact,
+      Set<GraphComponent> faultyComponents,
+      long now) {
     Optional<Confidence> confidence = reporter.find(cause).map(FindingReport::confidence);
     List<Degradation> degradations =
         impact.worstOfEachService().stream()
@@ -228,7 +239,9 @@ public final class FaultReporter {
               Math.max(fault.since, signal.changePoint().since()),
               signal.changePoint().lastBad(),
               Sentence.AFFECTED.with(
-                  signal.service.name(), degradation.cause().at().name(), FaultText.degradation(degradation)),
+                  signal.service.name(),
+                  degradation.cause().at().name(),
+                  FaultText.degradation(degradation)),
               evidence(degradation.examples())),
           List.of(signal),
           cause,

@@ -1,12 +1,12 @@
 package io.meshspan.diagnosis.requests.faults;
 
-import io.meshspan.diagnosis.requests.graph.BadRequest;
-import io.meshspan.diagnosis.requests.graph.GraphComponent;
-import io.meshspan.diagnosis.requests.graph.Edge;
-import io.meshspan.diagnosis.requests.graph.Measure;
-import io.meshspan.diagnosis.requests.graph.Signal;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.requests.graph.BadRequest;
+import io.meshspan.diagnosis.requests.graph.Edge;
+import io.meshspan.diagnosis.requests.graph.GraphComponent;
+import io.meshspan.diagnosis.requests.graph.Measure;
+import io.meshspan.diagnosis.requests.graph.Signal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -86,7 +86,9 @@ final class FaultText {
     long active =
         fault.faulty.incoming().stream()
             .filter(
-                each -> each.failures.detector.since(fault.since).observations() > 0 || edges.contains(each))
+                each ->
+                    each.failures.detector.since(fault.since).observations() > 0
+                        || edges.contains(each))
             .count();
     return count > 2 && count == active
         ? Sentence.ALL_CALLERS.with(count)
@@ -109,7 +111,10 @@ final class FaultText {
         edges.size() > 2 ? Sentence.SERVICES.with(edges.size()) : names(edges, each -> each.caller);
     if (edges.stream().noneMatch(each -> each.callee.equals(fault.faulty))) {
       return Sentence.GETS_NO_ANSWER.with(
-          fault.faulty.name(), names(edges, each -> each.callee), fault.badObservations(), error(most));
+          fault.faulty.name(),
+          names(edges, each -> each.callee),
+          fault.badObservations(),
+          error(most));
     }
     Sentence sentence =
         switch (most.get(0).outcome()) {

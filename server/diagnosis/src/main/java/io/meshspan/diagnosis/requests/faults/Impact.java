@@ -30,7 +30,10 @@ final class Impact {
     fault.edges().stream()
         .filter(edge -> edge.caller.equals(fault.faulty))
         .flatMap(
-            edge -> degradations.getOrDefault(new Degradation.Symptom(edge.callee, false), List.of()).stream())
+            edge ->
+                degradations
+                    .getOrDefault(new Degradation.Symptom(edge.callee, false), List.of())
+                    .stream())
         .filter(each -> each.signal().service.equals(fault.faulty))
         .forEach(next::add);
     reached.add(fault.faulty);

@@ -1,11 +1,11 @@
 package io.meshspan.diagnosis.requests.faults;
 
 import io.meshspan.diagnosis.finding.Note;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.diagnosis.requests.graph.FeatureComparison;
 import io.meshspan.diagnosis.requests.graph.Measure;
 import io.meshspan.diagnosis.requests.graph.Signal;
-import io.meshspan.diagnosis.report.Sentence;
-import io.meshspan.diagnosis.report.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,8 @@ final class Notes {
         .forEach(each -> notes.add(new Note(Note.Type.IMPACT, FaultText.degradation(each).text())));
     // A signal of one replica or operation has no others to compare it with, so try all signals.
     Stream.concat(Stream.of(main), fault.signals.stream())
-        .flatMap(each -> each.comparison().flatMap(comparison -> versions(each, comparison)).stream())
+        .flatMap(
+            each -> each.comparison().flatMap(comparison -> versions(each, comparison)).stream())
         .findFirst()
         .ifPresent(notes::add);
     boolean hasVersions = notes.stream().anyMatch(each -> each.type() == Note.Type.VERSIONS);
@@ -68,10 +69,12 @@ final class Notes {
         : Optional.of(new Note(Note.Type.VERSIONS, statement.text()));
   }
 
-  private static List<Note> common(FeatureComparison comparison, boolean hasVersions, String named) {
+  private static List<Note> common(
+      FeatureComparison comparison, boolean hasVersions, String named) {
     return comparison.distinguishing().stream()
         .filter(each -> !(hasVersions && each.key().equals(FeatureComparison.VERSION)))
-        .filter(each -> !(each.key().equals(FeatureComparison.OPERATION) && each.value().equals(named)))
+        .filter(
+            each -> !(each.key().equals(FeatureComparison.OPERATION) && each.value().equals(named)))
         .limit(MAX_FEATURES)
         .map(
             each ->
@@ -85,10 +88,13 @@ final class Notes {
 
   private static Statement describe(FeatureComparison.Feature feature) {
     return switch (feature.key()) {
-      case FeatureComparison.OPERATION -> Sentence.ARE_OPERATION.with(FaultText.code(feature.value()));
+      case FeatureComparison.OPERATION ->
+          Sentence.ARE_OPERATION.with(FaultText.code(feature.value()));
       case FeatureComparison.REPLICA -> Sentence.ARE_ON_REPLICA.with(feature.value());
-      case FeatureComparison.VERSION -> Sentence.ARE_ON_VERSION.with(FaultText.code(feature.value()));
-      default -> Sentence.HAVE_ATTRIBUTE.with(FaultText.code(feature.key() + "=" + feature.value()));
+      case FeatureComparison.VERSION ->
+          Sentence.ARE_ON_VERSION.with(FaultText.code(feature.value()));
+      default ->
+          Sentence.HAVE_ATTRIBUTE.with(FaultText.code(feature.key() + "=" + feature.value()));
     };
   }
 }

@@ -1,13 +1,13 @@
 package io.meshspan.diagnosis.requests.faults;
 
-import io.meshspan.model.names.KindNames;
-import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.requests.graph.GraphComponent;
 import io.meshspan.diagnosis.requests.graph.ServiceProcess;
 import io.meshspan.diagnosis.requests.graph.TracedService;
-import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.model.names.KindNames;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -46,7 +46,9 @@ final class ReplicaFindings {
         .flatMap(node -> reporter.latestCausesOf(fault.kind.label(), node))
         .filter(each -> FaultCauses.fitsInTime(each.since(), fault.since))
         .filter(
-            each -> reporter.isOpen(each.findingKey()) || FaultCauses.fitsInTime(fault.since, each.since()))
+            each ->
+                reporter.isOpen(each.findingKey())
+                    || FaultCauses.fitsInTime(fault.since, each.since()))
         .map(FindingReport::findingKey);
   }
 

@@ -3,8 +3,8 @@ package io.meshspan.diagnosis.requests.faults;
 import io.meshspan.diagnosis.changepoint.ChangePoint;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.requests.graph.BadRequest;
-import io.meshspan.diagnosis.requests.graph.GraphComponent;
 import io.meshspan.diagnosis.requests.graph.Edge;
+import io.meshspan.diagnosis.requests.graph.GraphComponent;
 import io.meshspan.diagnosis.requests.graph.Signal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -77,14 +77,16 @@ final class ServiceFault {
 
   /** Returns the most representative signal: the widest of those with about the highest share. */
   Signal main() {
-    double highest = signals.stream().mapToDouble(each -> each.changePoint().share()).max().orElse(0);
+    double highest =
+        signals.stream().mapToDouble(each -> each.changePoint().share()).max().orElse(0);
     boolean isOneOperation =
         signals.stream().map(each -> each.label).filter(each -> !each.isEmpty()).distinct().count()
             < 2;
     return signals.stream()
         .filter(
             each ->
-                each.changePoint().share() >= NEARLY * highest || (each.isPooled() && !isOneOperation))
+                each.changePoint().share() >= NEARLY * highest
+                    || (each.isPooled() && !isOneOperation))
         .max(
             Comparator.comparing(Signal::isPooled)
                 .thenComparing(each -> each.process().isEmpty())

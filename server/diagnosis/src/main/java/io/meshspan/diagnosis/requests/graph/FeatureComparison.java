@@ -91,7 +91,9 @@ public final class FeatureComparison {
     count(Attribute.of(OPERATION, request.name()), isBad);
     count(Attribute.of(REPLICA, process.node().name()), isBad);
     process.places.forEach(each -> count(each, isBad));
-    request.attributes().stream().filter(FeatureComparison::isComparable).forEach(each -> count(each, isBad));
+    request.attributes().stream()
+        .filter(FeatureComparison::isComparable)
+        .forEach(each -> count(each, isBad));
   }
 
   /** Whether the value of a request's attribute is short enough to be compared. */
@@ -173,6 +175,9 @@ public final class FeatureComparison {
 
   private double evidence(Feature feature) {
     return Binomial.evidence(
-        (double) feature.bad() / all.bad, all.bad, (double) feature.good() / good(feature), good(feature));
+        (double) feature.bad() / all.bad,
+        all.bad,
+        (double) feature.good() / good(feature),
+        good(feature));
   }
 }

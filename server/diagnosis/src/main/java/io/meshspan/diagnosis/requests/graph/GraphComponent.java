@@ -1,7 +1,7 @@
 package io.meshspan.diagnosis.requests.graph;
 
-import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.store.node.MeshId;
 import java.util.Collection;
 import java.util.LinkedHashMap;

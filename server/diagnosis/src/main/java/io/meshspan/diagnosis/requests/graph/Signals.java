@@ -29,15 +29,18 @@ public final class Signals {
    * Slow requests are rare by definition, hence the prior. Up to a tenth may still be slow
    * normally.
    */
-  private static final ChangePolicy SLOW = new ChangePolicy(0.1, 4, 0.005, 20, 0.25, SLOWDOWN_NORMAL_AFTER);
+  private static final ChangePolicy SLOW =
+      new ChangePolicy(0.1, 4, 0.005, 20, 0.25, SLOWDOWN_NORMAL_AFTER);
 
   /**
    * For a group in which all requests are slow, such as one tenant's. That is not chance, so a
    * smaller share counts.
    */
-  private static final ChangePolicy SLOW_GROUP = new ChangePolicy(0.03, 8, 0.005, 20, 1, SLOWDOWN_NORMAL_AFTER);
+  private static final ChangePolicy SLOW_GROUP =
+      new ChangePolicy(0.03, 8, 0.005, 20, 1, SLOWDOWN_NORMAL_AFTER);
 
-  private static final ChangePolicy SKIPPED = new ChangePolicy(0.01, 4, 0.0005, 0, 0.8, 10 * MINUTE);
+  private static final ChangePolicy SKIPPED =
+      new ChangePolicy(0.01, 4, 0.0005, 0, 0.8, 10 * MINUTE);
 
   private final ChangePolicy failing;
   private final Runnable onDropped;

@@ -2,9 +2,8 @@ package io.meshspan.diagnosis.requests.measure;
 
 import io.meshspan.diagnosis.requests.graph.BadRequest;
 import io.meshspan.diagnosis.requests.graph.CallStats;
-import io.meshspan.diagnosis.requests.graph.GraphComponent;
-import io.meshspan.diagnosis.requests.graph.UntracedDependency;
 import io.meshspan.diagnosis.requests.graph.Edge;
+import io.meshspan.diagnosis.requests.graph.GraphComponent;
 import io.meshspan.diagnosis.requests.graph.Measure;
 import io.meshspan.diagnosis.requests.graph.OperationStats;
 import io.meshspan.diagnosis.requests.graph.Outcome;
@@ -12,6 +11,7 @@ import io.meshspan.diagnosis.requests.graph.RequestGraph;
 import io.meshspan.diagnosis.requests.graph.ServiceProcess;
 import io.meshspan.diagnosis.requests.graph.Signal;
 import io.meshspan.diagnosis.requests.graph.TracedService;
+import io.meshspan.diagnosis.requests.graph.UntracedDependency;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.CallTarget;
 import java.util.Arrays;
@@ -90,7 +90,8 @@ final class CallScorer {
   private Scored scoreWithoutServerSpan(
       Request request, OperationStats operation, Step call, boolean hasFailed, long now) {
     TracedService caller = request.service();
-    TracedService known = call.mayHaveServerSpan() ? caller.serviceAt(call.targetName(), now) : null;
+    TracedService known =
+        call.mayHaveServerSpan() ? caller.serviceAt(call.targetName(), now) : null;
     if (known != null) {
       recordOutcome(request, call, graph.edge(caller, known, now), null, call.outcome.isFailure());
       return new Scored(call, known, null, false);
@@ -123,7 +124,8 @@ final class CallScorer {
     Signal own = narrow == null ? edge.failures : narrow;
     recorder.record(
         request,
-        request.observation(isBad, call.start, call.end, narrow == null ? 0 : narrow.detector.usualShare()),
+        request.observation(
+            isBad, call.start, call.end, narrow == null ? 0 : narrow.detector.usualShare()),
         own,
         narrow == null ? null : edge.failures,
         () -> failed(request, call, edge, own));

@@ -6,12 +6,12 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.requests.graph.BadRequest;
 import io.meshspan.diagnosis.requests.graph.CallStats;
-import io.meshspan.diagnosis.requests.graph.UntracedDependency;
 import io.meshspan.diagnosis.requests.graph.Edge;
 import io.meshspan.diagnosis.requests.graph.Measure;
 import io.meshspan.diagnosis.requests.graph.Outcome;
 import io.meshspan.diagnosis.requests.graph.RequestGraph;
 import io.meshspan.diagnosis.requests.graph.ServiceProcess;
+import io.meshspan.diagnosis.requests.graph.UntracedDependency;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;

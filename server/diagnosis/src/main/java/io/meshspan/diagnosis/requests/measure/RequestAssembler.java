@@ -130,7 +130,8 @@ public final class RequestAssembler {
       if (request.calls == null && now - request.arrivedAt >= REORDERING) {
         collect(request);
       }
-      if (request.calls == null || (now - request.arrivedAt < EXPORT && awaitsServerSpan(request))) {
+      if (request.calls == null
+          || (now - request.arrivedAt < EXPORT && awaitsServerSpan(request))) {
         waiting.add(request);
       } else if (request.span.kind() != SpanKind.CONSUMER) {
         scorer.score(request, now);

@@ -98,7 +98,8 @@ final class RequestScorer {
     if (!request.isIncomplete) {
       recordOutcome(request, operation, blamed.equals(request.service()), () -> example);
     }
-    Observation degradation = request.observation(true, span.startEpochNanos(), span.endEpochNanos(), 0);
+    Observation degradation =
+        request.observation(true, span.startEpochNanos(), span.endEpochNanos(), 0);
     recorder.record(request, degradation, operation.degradation, null, () -> example);
   }
 
@@ -187,7 +188,11 @@ final class RequestScorer {
   }
 
   private static BadRequest slow(
-      Request request, Signal signal, long value, DurationBaseline baseline, GraphComponent blamed) {
+      Request request,
+      Signal signal,
+      long value,
+      DurationBaseline baseline,
+      GraphComponent blamed) {
     return new BadRequest(
         request.ref(),
         request.span.endEpochNanos(),
@@ -231,7 +236,8 @@ final class RequestScorer {
     for (CallPatterns.Entry each : patterns.entries()) {
       Signal signal = each.signal();
       if (signal != null) {
-        Observation observation = request.observation(each.equals(own), span.startEpochNanos(), span.endEpochNanos(), 0);
+        Observation observation =
+            request.observation(each.equals(own), span.startEpochNanos(), span.endEpochNanos(), 0);
         recorder.record(
             request,
             observation,

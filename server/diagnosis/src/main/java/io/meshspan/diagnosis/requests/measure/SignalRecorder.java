@@ -52,13 +52,15 @@ final class SignalRecorder {
       Supplier<BadRequest> example,
       long now) {
     boolean isSlow = baseline.isSlow(timing.value(), timing.margin());
-    long newNormalAt = Math.max(narrow.newNormalAt(), pooled == null ? NEVER : pooled.newNormalAt());
+    long newNormalAt =
+        Math.max(narrow.newNormalAt(), pooled == null ? NEVER : pooled.newNormalAt());
     if (isSlow && now - newNormalAt < RELEARNING && baseline.createdAt() < newNormalAt) {
       baseline.reset();
       narrow.detector.resetHistory(0, 0);
       isSlow = false;
     }
-    Observation observation = request.observation(isSlow, timing.start(), timing.end(), narrow.detector.usualShare());
+    Observation observation =
+        request.observation(isSlow, timing.start(), timing.end(), narrow.detector.usualShare());
     if (!baseline.isKnown() || now - baseline.createdAt() < LEARNING) {
       baseline.learn(timing.value(), now);
       narrow.detector.addToHistory(observation);
@@ -70,12 +72,15 @@ final class SignalRecorder {
     if (!isSlow || timing.isWarm()) {
       record(
           request,
-          baseline.isExtreme(timing.value(), timing.margin()) ? observation.asExtreme() : observation,
+          baseline.isExtreme(timing.value(), timing.margin())
+              ? observation.asExtreme()
+              : observation,
           narrow,
           pooled,
           example);
       if (!isSlow
-          || !(narrow.detector.isSuspicious() || (pooled != null && pooled.detector.isSuspicious()))) {
+          || !(narrow.detector.isSuspicious()
+              || (pooled != null && pooled.detector.isSuspicious()))) {
         baseline.learn(timing.value(), now);
       }
     }
@@ -90,7 +95,11 @@ final class SignalRecorder {
    * null.
    */
   void record(
-      Request request, Observation observation, Signal narrow, Signal pooled, Supplier<BadRequest> example) {
+      Request request,
+      Observation observation,
+      Signal narrow,
+      Signal pooled,
+      Supplier<BadRequest> example) {
     signals.record(narrow, observation, request.span, request.process, example);
     if (pooled != null) {
       signals.record(pooled, observation, request.span, request.process, example);

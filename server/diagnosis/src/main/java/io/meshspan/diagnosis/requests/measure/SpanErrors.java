@@ -43,7 +43,9 @@ final class SpanErrors {
 
   /** Returns the types of the last exception and its causes, separated by spaces. */
   static String types(Span span) {
-    return exception(span).map(SpanErrors::types).orElseGet(() -> Attributes.text(span, "error.type"));
+    return exception(span)
+        .map(SpanErrors::types)
+        .orElseGet(() -> Attributes.text(span, "error.type"));
   }
 
   private static String types(Event exception) {

@@ -35,7 +35,8 @@ public final class SpanReducer {
   private static boolean isRead(Span span, Attribute attribute) {
     return SpanOutcomes.KEYS.contains(attribute.key())
         || switch (span.kind()) {
-          case SERVER, CONSUMER -> FeatureComparison.isComparable(attribute) || CallTarget.reads(attribute.key());
+          case SERVER, CONSUMER ->
+              FeatureComparison.isComparable(attribute) || CallTarget.reads(attribute.key());
           case CLIENT, PRODUCER -> CallTarget.reads(attribute.key());
           default -> false;
         };
