@@ -28,7 +28,7 @@ public interface FindingSource {
   void addListener(Consumer<List<Finding>> listener);
 
   /**
-   * Returns true if this process computes the findings, and false if it copies another backend's.
+   * Returns true if this process computes the findings, and false if it copies the leader's.
    */
-  boolean isSpeaker();
+  boolean isLeader();
 }

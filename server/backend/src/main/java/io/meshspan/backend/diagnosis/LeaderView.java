@@ -48,7 +48,7 @@ final class LeaderView implements FindingSource {
   /** Reads the leader's status, and its findings if it is another backend. Called by one thread. */
   void update(SharedDocuments.Listing listing, BackendMembers members) {
     Document listed = listing.byKey().get(LeaderTerm.FINDINGS);
-    if (listed != null && listed.version() > readVersion && !isSpeaker()) {
+    if (listed != null && listed.version() > readVersion && !isLeader()) {
       documents.read(listed, PublishedFindings::read).ifPresent(this::set);
       readVersion = listed.version();
     }
@@ -117,7 +117,7 @@ final class LeaderView implements FindingSource {
   }
 
   @Override
-  public boolean isSpeaker() {
+  public boolean isLeader() {
     return isLeader.getAsBoolean();
   }
 }

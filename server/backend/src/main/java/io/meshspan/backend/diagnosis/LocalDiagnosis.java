@@ -134,7 +134,7 @@ public final class LocalDiagnosis implements BackendDiagnosis, FindingSource {
   }
 
   @Override
-  public boolean isSpeaker() {
+  public boolean isLeader() {
     return true;
   }
 

@@ -51,7 +51,7 @@ final class DiagnosisMetrics {
         "meshspan_diagnosis_speaker",
         "Whether this backend reports its own findings and sends the alerts: 1 or 0.",
         List.of(),
-        series -> series.set(diagnosis.isSpeaker() ? 1 : 0));
+        series -> series.set(diagnosis.isLeader() ? 1 : 0));
     registerFindings();
     registerCoverage();
     registerDeliveries();
@@ -157,7 +157,7 @@ final class DiagnosisMetrics {
 
   private Consumer<Series> ifLeader(Consumer<Series> values) {
     return series -> {
-      if (diagnosis.isSpeaker()) {
+      if (diagnosis.isLeader()) {
         values.accept(series);
       }
     };

@@ -77,7 +77,7 @@ final class LeaderFailoverTest {
     unreachableForFirst.addAll(Set.of("a", "b"));
     outcomes.put("pune", "failed");
     run(6);
-    assertThat(second.source().isSpeaker()).isFalse();
+    assertThat(second.source().isLeader()).isFalse();
     assertThat(blindSpots(first)).contains(BlindSpot.Reason.STORE_UNREACHABLE);
     assertThat(blindSpots(second)).contains(BlindSpot.Reason.NO_SPEAKER);
     run(6);
@@ -164,7 +164,7 @@ final class LeaderFailoverTest {
   }
 
   private List<SharedDiagnosis> leaders() {
-    return running.stream().filter(each -> each.source().isSpeaker()).toList();
+    return running.stream().filter(each -> each.source().isLeader()).toList();
   }
 
   private static List<String> findings(SharedDiagnosis of) {
