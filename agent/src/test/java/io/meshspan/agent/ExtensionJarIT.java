@@ -61,7 +61,9 @@ final class ExtensionJarIT {
                 assertThat(ServiceLoader.load(InstrumentationModule.class))
                     .filteredOn(
                         module ->
-                            module.instrumentationNames().containsAll(library.instrumentationNames()))
+                            module
+                                .instrumentationNames()
+                                .containsAll(library.instrumentationNames()))
                     .singleElement()
                     .matches(module -> module.instrumentationNames().contains("meshspan")));
   }

@@ -23,8 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests the packaged extension in the real agent, on applications without any tracing code. */
 @Timeout(180) // s
 final class AgentExtensionIT {
-  private static final String LIBRARIES =
-      "opentelemetry-(api|context|common)|slf4j-api|ratis-";
+  private static final String LIBRARIES = "opentelemetry-(api|context|common)|slf4j-api|ratis-";
 
   @AutoClose private final TestBed testBed = TestBed.start();
   @TempDir Path folder;

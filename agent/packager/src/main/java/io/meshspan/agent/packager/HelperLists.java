@@ -15,9 +15,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Writes the lists that {@code BuildLists} reads: the classes that a
- * library's hooks need, superclasses first and named as in the extension's jar, and the classes,
- * methods and fields of the library that these use.
+ * Writes the lists that {@code BuildLists} reads: the classes that a library's hooks need,
+ * superclasses first and named as in the extension's jar, and the classes, methods and fields of
+ * the library that these use.
  */
 final class HelperLists {
   private HelperLists() {}

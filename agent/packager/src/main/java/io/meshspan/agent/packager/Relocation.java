@@ -69,9 +69,7 @@ final class Relocation extends Remapper {
   @Override
   public String map(String internalName) {
     mentioned.add(internalName + ".class");
-    return internalName.equals(LOGGER)
-        ? AGENT_LOGGER
-        : relocated(internalName);
+    return internalName.equals(LOGGER) ? AGENT_LOGGER : relocated(internalName);
   }
 
   @Override
@@ -118,9 +116,7 @@ final class Relocation extends Remapper {
         requireInLogger(method, descriptor);
       }
       boolean readsProperty = owner.equals("java/lang/System") && method.startsWith("getPropert");
-      return readsProperty && SDK.matcher(className).matches()
-          ? AGENT_PROPERTIES
-          : owner;
+      return readsProperty && SDK.matcher(className).matches() ? AGENT_PROPERTIES : owner;
     }
 
     private void requireInLogger(String name, String descriptor) {

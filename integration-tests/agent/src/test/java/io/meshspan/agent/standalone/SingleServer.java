@@ -17,7 +17,10 @@ import java.util.jar.Manifest;
 /** A ZooKeeper ensemble of one server, {@code zookeeper-7}: the real server that starts fastest. */
 record SingleServer(TestBed testBed, Path folder) {
   Application application() {
-    return testBed.application(Coordinator.class).classPath(ClassPaths.libraries("zookeeper|netty-|commons-io|metrics-core|snappy|slf4j-api"));
+    return testBed
+        .application(Coordinator.class)
+        .classPath(
+            ClassPaths.libraries("zookeeper|netty-|commons-io|metrics-core|snappy|slf4j-api"));
   }
 
   /** Adds the watcher of {@link Coordinator} behind the application's agents, and starts it. */

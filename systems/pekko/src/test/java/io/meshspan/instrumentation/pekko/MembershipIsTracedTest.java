@@ -76,9 +76,7 @@ final class MembershipIsTracedTest {
   void theFirstRoundLastsFromTheSystemsStartToTheLastDiscovery() {
     try (PekkoCluster cluster = PekkoCluster.of(2)) {
       PekkoCluster.Node second = cluster.node(2);
-      await()
-          .atMost(PekkoCluster.TIMEOUT)
-          .until(() -> !second.recorded.spans(DISCOVERY).isEmpty());
+      await().atMost(PekkoCluster.TIMEOUT).until(() -> !second.recorded.spans(DISCOVERY).isEmpty());
 
       SpanData joining = second.recorded.spans(DISCOVERY).get(0);
       assertThat(joining.getParentSpanContext().isValid()).isFalse();

@@ -109,9 +109,9 @@ final class PekkoCluster implements AutoCloseable {
           .withFallback(
               ConfigFactory.parseMap(
                   Map.of(
-"pekko.cluster.periodic-tasks-initial-delay", "0s",
-"pekko.cluster.unreachable-nodes-reaper-interval", "200ms",
-"pekko.cluster.distributed-data.gossip-interval", "200ms")))
+                      "pekko.cluster.periodic-tasks-initial-delay", "0s",
+                      "pekko.cluster.unreachable-nodes-reaper-interval", "200ms",
+                      "pekko.cluster.distributed-data.gossip-interval", "200ms")))
           .withFallback(ConfigFactory.load(loader));
     }
 
