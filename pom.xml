@@ -63,6 +63,7 @@
     <test.forkCount>${test.forks}</test.forkCount>
     <!-- Tags of tests: see CONTRIBUTING.md. -->
     <test.soak>false</test.soak>
+    <reference.update>false</reference.update>
     <test.groups/>
     <test.parts>process,cluster,browser,clickhouse,release</test.parts>
     <test.excludedGroups>soak,${test.parts}</test.excludedGroups>
@@ -341,6 +342,7 @@
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
               <test.soak>${test.soak}</test.soak>
+              <reference.update>${reference.update}</reference.update>
               <!-- A backend that closes waits a second for connections that clients keep; Java's would keep theirs. -->
               <jdk.httpclient.keepalive.timeout>0</jdk.httpclient.keepalive.timeout>
               <!-- Java 25 would end those of HTTP/2 by it too, between two requests. Java 17 keeps them. -->
@@ -459,6 +461,14 @@
         <test.forkCount>1</test.forkCount>
         <test.groups>${part}</test.groups>
         <test.excludedGroups>soak</test.excludedGroups>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Writes the generated pages of the manual again, by the tests that compare them. -->
+      <id>reference</id>
+      <properties>
+        <test.groups>reference</test.groups>
+        <reference.update>true</reference.update>
       </properties>
     </profile>
     <profile>

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReferencePagesTest {
@@ -30,6 +31,7 @@ class ReferencePagesTest {
   private final Registry registry = Registry.load();
   private final List<GeneratedFile> pages = ReferencePages.of(registry);
 
+  @Tag("reference")
   @Test
   void thePagesInDocsMatchTheRegistry() throws IOException {
     new ExpectedFiles(Path.of("..", "..", "docs", "reference"), "reference.update", OTHER_PAGES)

@@ -9,12 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
 /** Generates the reference pages of commands and faults, and compares them with the manual. */
 final class CommandReferenceTest {
+  @Tag("reference")
   @Test
   void thePageOfCommandsIsUpToDate() throws IOException {
     StringBuilder page = new StringBuilder("# Reference: commands\n");
@@ -22,6 +24,7 @@ final class CommandReferenceTest {
     assertUpToDate("commands.md", "the help texts in cli", page);
   }
 
+  @Tag("reference")
   @Test
   void thePageOfFaultsIsUpToDate() throws IOException {
     StringBuilder page =
@@ -86,7 +89,7 @@ final class CommandReferenceTest {
       Files.writeString(page, expected);
     }
     assertThat(Files.readString(page))
-        .as("update with: ./mvnw -Pquick -pl integration-tests/docs -am verify -Dreference.update=true")
+        .as("update with: ./mvnw -Pquick,reference -pl integration-tests/docs -am test")
         .isEqualTo(expected);
   }
 }

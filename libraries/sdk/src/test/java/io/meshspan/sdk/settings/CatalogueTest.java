@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -95,13 +96,14 @@ final class CatalogueTest {
             });
   }
 
+  @Tag("reference")
   @Test
   void theReferencePageIsUpToDate() throws IOException {
     if (Boolean.getBoolean("reference.update")) {
       Files.writeString(PAGE, SettingsPage.write());
     }
     assertThat(Files.readString(PAGE))
-        .as("update with: ./mvnw -pl libraries/sdk -am test -Dreference.update=true")
+        .as("update with: ./mvnw -Pquick,reference -pl integration-tests/docs -am test")
         .isEqualTo(SettingsPage.write());
   }
 
