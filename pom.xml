@@ -383,6 +383,8 @@
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.0</version>
+          <!-- With -Dmaven.test.skip a test jar is empty, but Maven must still resolve it. -->
+          <configuration><skip>false</skip></configuration>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>

@@ -120,6 +120,7 @@ final class IncrementalBuild {
             "-am",
             "package",
             "-Pquick",
+            "-DskipTests",
             "-Dmaven.test.skip"));
     Process build =
         new ProcessBuilder(maven).directory(home.toFile()).redirectErrorStream(true).start();

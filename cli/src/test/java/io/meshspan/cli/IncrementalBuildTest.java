@@ -95,7 +95,7 @@ final class IncrementalBuildTest {
     MeshspanProcess build = run("demo");
     assertThat(build.err()).contains("building the command and the mesh", "  2/13 meshspan-api");
     assertThat(build.process().exitValue()).isZero();
-    assertThat(log()).contains("-pl cli,demo/mesh -am package -Pquick -Dmaven.test.skip");
+    assertThat(log()).contains("-pl cli,demo/mesh -am package -Pquick -DskipTests");
   }
 
   @Test
