@@ -35,7 +35,7 @@ import java.util.function.BinaryOperator;
  * A node and its roles at the end of a time range.
  *
  * @param name see {@link NodeNames}
- * @param lastHeard the start of the node's newest span
+ * @param lastSeenAt the start of the node's newest span
  * @param hasStopped whether it announced a stop, and no later start
  * @param isLeader whether it leads a Raft group; see {@link GroupActivity}
  * @param roles such as {@code Raft leader, term 7}
@@ -43,7 +43,7 @@ import java.util.function.BinaryOperator;
 public record NodeRoles(
     String name,
     MeshId mesh,
-    long lastHeard,
+    long lastSeenAt,
     boolean hasStopped,
     boolean isLeader,
     List<String> roles,

@@ -102,7 +102,7 @@ final class MeshTools {
           answer.value(node.name()),
           node.roles().isEmpty() ? "no known role" : String.join("; ", node.roles()),
           node.hasStopped() ? "announced its stop, last heard at" : "last heard at",
-          ToolResult.time(node.lastHeard()),
+          ToolResult.time(node.lastSeenAt()),
           String.join(" ", node.families()));
     }
     answer.cutIf(

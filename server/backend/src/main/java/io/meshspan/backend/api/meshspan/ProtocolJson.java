@@ -120,7 +120,7 @@ final class ProtocolJson {
       json.writeStartObject();
       json.writeStringField("name", node.name());
       json.writeStringField("mesh", node.mesh().name());
-      writeNanos("lastHeardUnixNano", node.lastHeard(), json);
+      writeNanos("lastHeardUnixNano", node.lastSeenAt(), json);
       json.writeBooleanField("stopped", node.hasStopped());
       json.writeBooleanField("leader", node.isLeader());
       writeTexts("roles", node.roles(), json);
