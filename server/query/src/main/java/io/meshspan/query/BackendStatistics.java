@@ -12,8 +12,8 @@ import java.util.Optional;
  * Counters of a backend since its start.
  *
  * @param spansRefused by reason
- * @param disk only with a data directory
- * @param limitBytes on disk, or in memory; ClickHouse has none
+ * @param disk present only with a data directory
+ * @param limitBytes the size limit on disk or in memory; ClickHouse has none
  */
 public record BackendStatistics(
     String version,
@@ -29,14 +29,14 @@ public record BackendStatistics(
     List<Intake> protocols,
     List<QueryTime> queries,
     List<Exporter> exporters) {
-  /** What has arrived over a protocol, and the numbers of refused messages by reason. */
+  /** The spans and bytes received over a protocol, and the refused messages by reason. */
   public record Intake(
       String protocol, long spans, long bytes, Map<String, Long> messagesRefused) {}
 
   /** The queries of a route with one outcome. */
   public record QueryTime(String path, String outcome, long count, long meanNanos) {}
 
-  /** What an application has last reported: the spans that wait, and those lost by reason. */
+  /** The last report of an exporter: its pending spans, and its lost spans by reason. */
   public record Exporter(
       Resource sender, long atEpochNanos, long pending, Map<String, Long> lost) {}
 

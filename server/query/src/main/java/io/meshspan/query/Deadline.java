@@ -16,12 +16,12 @@ public final class Deadline {
     return System.nanoTime() - startedNanos - pausedNanos > nanos;
   }
 
-  /** An action that may throw. */
+  /** An action, such as sending a result, that may throw a checked exception. */
   public interface Sending<E extends Exception> {
     void send() throws E;
   }
 
-  /** Runs an action whose duration does not count, such as sending results to a slow client. */
+  /** Runs an action with the deadline paused, such as sending results to a slow client. */
   public <E extends Exception> void pauseDuring(Sending<E> sending) throws E {
     long since = System.nanoTime();
     sending.send();

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * Calls between services.
  *
- * @param sorted by caller and callee
+ * @param sorted the dependencies, sorted by caller and callee
  */
 public record Dependencies(List<Dependency> sorted, Completeness completeness) {
   public Dependencies {

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The component family of a span: by the prefix of its name for families of the registry, else by
- * attributes of OpenTelemetry's conventions.
+ * Determines a span's family: by the prefix of its name for families of the registry, else by its
+ * OpenTelemetry attributes.
  */
 public final class FamilyClassifier {
   /** Spans without a family. */

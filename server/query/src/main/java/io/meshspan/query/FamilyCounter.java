@@ -23,8 +23,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Counts spans by family. Families of the registry are counted from the store's sums by span name,
- * the others from the attributes of single spans.
+ * Counts spans by family. Families of the registry are counted from the store's rollups by span
+ * name, the others from the attributes of single spans.
  */
 final class FamilyCounter {
   private static final int SPANS_BETWEEN_CHECKS = 256;
@@ -43,7 +43,7 @@ final class FamilyCounter {
    * Counts the spans of each family in a time range. Spans that are not inspected in time count as
    * {@link FamilyClassifier#OTHER}.
    *
-   * @param checking wraps the observer of single spans
+   * @param checking wraps the span observer with cancellation checks
    */
   static FamilyCounts count(
       SpanStore store,

@@ -17,10 +17,10 @@ import java.util.Optional;
 final class InstanceCallCounter implements ServiceCallObserver {
   private final DependencyCounter count;
   private final NodeDirectory directory;
-  private final IdentityHashMap<Resource, String> names = new IdentityHashMap<>();
+  private final IdentityHashMap<Resource, String> namesByIdentity = new IdentityHashMap<>();
 
-  /** Each segment has its own copy of a resource. */
-  private final Map<Resource, String> namesOfEqual = new HashMap<>();
+  /** A second cache by equality, because each segment has its own copy of a resource. */
+  private final Map<Resource, String> namesByEquality = new HashMap<>();
 
   private final Map<String, Resource> instances = new HashMap<>();
 
@@ -31,8 +31,8 @@ final class InstanceCallCounter implements ServiceCallObserver {
 
   @Override
   public String nameOf(Resource resource) {
-    return names.computeIfAbsent(
-        resource, any -> namesOfEqual.computeIfAbsent(any, this::register));
+    return namesByIdentity.computeIfAbsent(
+        resource, any -> namesByEquality.computeIfAbsent(any, this::register));
   }
 
   private String register(Resource resource) {
@@ -53,7 +53,7 @@ final class InstanceCallCounter implements ServiceCallObserver {
     return count.accept(caller, callee, calls);
   }
 
-  /** Without calls within an instance. With a mesh, only calls that begin or end in it. */
+  /** Omits calls within an instance. With a mesh, keeps only calls that begin or end in it. */
   InstanceCalls result(Optional<MeshId> mesh) {
     Dependencies all = count.result();
     return new InstanceCalls(

@@ -12,6 +12,6 @@ public record InstanceCalls(List<Edge> sorted, Completeness completeness) {
     requireNonNull(completeness, "coverage");
   }
 
-  /** Each end is one of the processes of a service on a node. */
+  /** Each end is a service on a node, represented by the resource of one of its processes. */
   public record Edge(Resource caller, Resource callee, long calls) {}
 }

@@ -1,6 +1,6 @@
 package io.meshspan.query;
 
-/** Too many large responses are in progress, and none ended in time. */
+/** Thrown if a query times out while it waits for a memory permit. */
 public final class MemoryLimitException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -14,8 +14,8 @@ public final class MemoryLimiter {
   /** Memory for one query: a trace of 100,000 spans, and one that is being filtered. */
   private static final long QUERY_BYTES = 128L << 20;
 
-  /** Heap for everything else. */
-  private static final long OTHERS_BYTES = 64L << 20;
+  /** The heap that is reserved for everything except these queries. */
+  private static final long RESERVED_BYTES = 64L << 20;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
@@ -46,12 +46,12 @@ public final class MemoryLimiter {
 
   /** Creates a limiter for the maximum heap size of this JVM. */
   public static MemoryLimiter ofThisJvm() {
-    long rest = Runtime.getRuntime().maxMemory() - OTHERS_BYTES;
+    long rest = Runtime.getRuntime().maxMemory() - RESERVED_BYTES;
     int permits = (int) Math.min(rest / QUERY_BYTES, Integer.MAX_VALUE);
     return new MemoryLimiter(Math.max(1, permits), permits, TIMEOUT);
   }
 
-  /** For traces that are in memory anyway. */
+  /** Returns a limiter without a limit, for traces that are already in memory. */
   public static MemoryLimiter unlimited() {
     return of(Integer.MAX_VALUE, TIMEOUT);
   }

@@ -12,7 +12,7 @@ import java.util.function.Function;
 /**
  * The number of spans and errors that a service has on a node, in a trace.
  *
- * @param process one of those that sent the spans
+ * @param process the resource of one of the processes that sent the spans
  */
 public record NodeCount(String node, Resource process, int spans, int errors) {
   /** Sorted by service and node. */

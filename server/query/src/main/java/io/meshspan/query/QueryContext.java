@@ -10,8 +10,8 @@ import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 
 /**
- * State of the queries for one client, on one thread: stops them when the client disconnects, and
- * holds one memory permit however deep they nest.
+ * The state of one client's queries, confined to one thread. It cancels them when the client
+ * disconnects, and holds one reentrant memory permit.
  */
 final class QueryContext {
   private static final int STEPS_BETWEEN_CHECKS = 0xFFF;
@@ -80,7 +80,7 @@ final class QueryContext {
         });
   }
 
-  /** Checks the connection only now and then, since the steps are small. */
+  /** Checks the client only periodically, because a span is a small step. */
   SpanObserver checkingSpans(SpanObserver observer) {
     return SpanObserver.asLongAs(
         () -> isActive() && observer.onIdle() == Next.CONTINUE,

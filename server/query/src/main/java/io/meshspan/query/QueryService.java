@@ -160,7 +160,7 @@ public final class QueryService implements SpanAccess {
         mesh);
   }
 
-  /** What the store has said about the queries of {@link #askedBy} so far. */
+  /** The store's warnings so far, for the client of {@link #askedBy}. */
   public StoreWarnings warnings() {
     return context.map(QueryContext::warnings).orElseGet(StoreWarnings::new);
   }
@@ -182,7 +182,7 @@ public final class QueryService implements SpanAccess {
     return search(query, TraceLimit.newest(query.limit()), reader);
   }
 
-  /** Uses another limit than that of the query. */
+  /** Searches with {@code limit} instead of the query's limit. */
   public Completeness search(TraceQuery query, TraceLimit limit, TraceReader reader)
       throws IOException {
     return search(query, SpanFilter.NONE, limit, reader);
@@ -289,21 +289,21 @@ public final class QueryService implements SpanAccess {
             .filter(all -> all.size() <= most);
   }
 
-  /** The sums of the spans with some names, without their names and kinds. */
+  /** See {@link SpanStore#rollupsByService}. */
   public List<SpanRollup> rollupsByService(TimeRange range, Predicate<String> names) {
     return mesh.isEmpty()
         ? store.rollupsByService(range, names)
         : sumSpans(range, names, SpanRollups.byService(name -> true));
   }
 
-  /** The sums of the spans with some names, without their services and kinds. */
+  /** See {@link SpanStore#rollupsByName}. */
   public List<SpanRollup> rollupsByName(TimeRange range, Predicate<String> names) {
     return mesh.isEmpty()
         ? store.rollupsByName(range, names)
         : sumSpans(range, names, SpanRollups.byName());
   }
 
-  /** The store's sums do not tell meshes apart. */
+  /** Aggregates spans, because the store's rollups do not distinguish meshes. */
   private List<SpanRollup> sumSpans(TimeRange range, Predicate<String> names, SpanRollups sums) {
     sum(
         SpanProjection.of(range, new SpanPredicate.OnName(names)),
@@ -334,7 +334,7 @@ public final class QueryService implements SpanAccess {
     QueryContext current = context();
     current.checkClient();
     if (!current.tryEnter()) {
-      // Small traces, which most are, do not wait for a permit.
+      // Most traces are small and need not wait for a permit.
       Optional<Trace> small = current.readSmall(() -> find(id).filter(QueryService::isSmall));
       if (small.isPresent()) {
         reader.read(small.get());
@@ -346,8 +346,8 @@ public final class QueryService implements SpanAccess {
   }
 
   /**
-   * The service for a {@link TraceReader} that reads one more trace. The reader of a large trace
-   * has a permit, which covers two traces, and must not wait for another.
+   * Returns the service with which a {@link TraceReader} may read one more trace. The reader of a
+   * large trace holds a permit that covers two traces, and must not wait for another.
    */
   public QueryService whileReading(Trace trace) {
     return isSmall(trace) ? this : withLimiter(MemoryLimiter.unlimited());

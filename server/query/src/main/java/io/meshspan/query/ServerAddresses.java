@@ -20,9 +20,9 @@ public final class ServerAddresses {
   private record Keys(String address, String port) {}
 
   /**
-   * Who answers at an address.
+   * The process that serves an address.
    *
-   * @param hasReplicas whether other processes of the service do too
+   * @param hasReplicas whether other processes of the same service also serve it
    */
   public record Server(Resource process, boolean hasReplicas) {}
 
@@ -73,14 +73,14 @@ public final class ServerAddresses {
     return addresses;
   }
 
-  /** Learns that a process answers at one of the addresses that {@link #of} returns. */
+  /** Records that a process serves one of the addresses that {@link #of} returns. */
   public synchronized void register(String address, Resource resource) {
     Optional<Server> known = instances.get(address);
     if (known == null) {
       instances.put(address, Optional.of(new Server(resource, false)));
     } else if (known.isPresent() && !isKnown(resource, known.get())) {
-      // An address with several instances of a service stands for the service. With several
-      // services, it is a proxy and stands for none.
+      // An address that several instances of one service share maps to that service. One that
+      // several services share is a proxy and maps to nothing.
       Resource other = known.get().process();
       boolean isRestart =
           ProcessIdentity.of(other).key().equals(ProcessIdentity.of(resource).key());

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 /**
  * A condition on a span that the store cannot evaluate by itself.
  *
- * @param required what every matching span passes, so that the store can skip traces
+ * @param required a necessary condition, with which the store skips traces
  */
 public record SpanFilter(
     SpanPredicate required, Predicate<Span> matches, Predicate<Trace> matchesTrace) {
@@ -26,7 +26,7 @@ public record SpanFilter(
         query.requiredPredicate(), span -> true, trace -> query.match(trace).isPresent());
   }
 
-  /** With a further condition that the store evaluates. */
+  /** Adds a condition that the store evaluates. */
   public SpanFilter requiring(SpanPredicate other) {
     return new SpanFilter(required.and(other), matches, matchesTrace);
   }

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /** The distinct warnings of the store during one request, in their order. Thread-safe. */
 public final class StoreWarnings {
-  /** They must fit into the headers of a response. */
+  /** Bounds the warnings, which must fit into the headers of a response. */
   private static final int MAX_OF_A_KIND = 4;
 
   private final Set<StoreWarning> warnings = new LinkedHashSet<>();
@@ -23,7 +23,7 @@ public final class StoreWarnings {
     return List.copyOf(warnings);
   }
 
-  /** Whether a part of the store has not answered. */
+  /** Whether spans may be missing from the result. */
   public boolean isPartial() {
     return list().stream().anyMatch(each -> each.kind() == StoreWarning.Kind.PARTIAL);
   }

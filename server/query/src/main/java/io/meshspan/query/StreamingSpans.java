@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Distinguishes streams, which stay open while somebody listens, from requests. The conventions
- * have no attribute for this, so it looks at messages, HTTP status, query string and method name.
+ * Distinguishes long-lived streams, such as watches, from requests. The conventions have no
+ * attribute for this, so it looks at messages, HTTP status, query string and method name.
  */
 final class StreamingSpans {
   private static final Pattern METHOD =

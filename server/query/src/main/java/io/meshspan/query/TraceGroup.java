@@ -6,7 +6,7 @@ import java.util.Set;
 
 /** The sections of a list of traces. */
 public enum TraceGroup {
-  /** Several spans, or a single one of a request. */
+  /** A trace with several spans, or with a single span of a request. */
   REQUEST,
   /** A single span that is not a request, such as a Raft heartbeat. */
   SINGLE,

@@ -4,7 +4,10 @@ import io.meshspan.store.model.Trace;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** Selects the traces to return when a search finds too many. For a single search. */
+/**
+ * Selects the traces to return when a search finds too many. Stateful: use an instance for one
+ * search only.
+ */
 public interface TraceLimit {
   enum Choice {
     SHOW,

@@ -10,7 +10,7 @@ import io.meshspan.store.model.Trace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** One search: passes matching traces to a reader, within the limits of number and time. */
+/** One search: passes matching traces to a reader, within the result limit and the time limit. */
 final class TraceSearch {
   private final TraceQuery query;
   private final SpanFilter filter;

@@ -34,7 +34,7 @@ public final class CallSeries {
     return operation;
   }
 
-  /** Calls a second at each step. */
+  /** Calls per second at each step. */
   public List<Double> rates() {
     double seconds = steps.windowNanos() / NANOS_PER_SECOND;
     return atEachStep((first, end) -> (end - first) / seconds);
@@ -52,8 +52,8 @@ public final class CallSeries {
   }
 
   /**
-   * The quantile of the durations in milliseconds at each step, by the nearest rank; NaN without
-   * calls.
+   * The quantile of the durations in milliseconds at each step, by the nearest-rank method; NaN
+   * without calls.
    *
    * @param share such as 0.99 for the 99th percentile
    */

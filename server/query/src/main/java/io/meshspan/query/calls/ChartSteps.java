@@ -6,7 +6,7 @@ import io.meshspan.store.TimeRange;
  * The points in time of a chart. Each covers a window before it.
  *
  * @param startEpochNanos the first point
- * @param endEpochNanos the last point is at most a step earlier
+ * @param endEpochNanos the end of the chart; the last point is less than a step before it
  * @param stepNanos above zero
  * @param windowNanos length of the windows, above zero. They exclude their start and include their
  *     end

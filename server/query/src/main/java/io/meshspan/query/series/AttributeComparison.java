@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * Counts the values of each attribute within a selection of spans and outside of it, to find what
  * the selection has in common.
  *
- * <p>Not thread-safe. Threads fill one each, which are merged.
+ * <p>Not thread-safe. Give each thread its own instance, and merge them.
  */
 public final class AttributeComparison {
   private static final String TYPE = "__meta_type";
@@ -25,7 +25,7 @@ public final class AttributeComparison {
   private final int top;
   private final TimeGrid grid;
   private final ExemplarSlots slots;
-  private final Map<Side, Map<String, Tally>> sides = new TreeMap<>();
+  private final Map<Side, Map<String, AttributeCounts>> sides = new TreeMap<>();
   private int rows;
   private boolean isPartial;
 
@@ -56,7 +56,7 @@ public final class AttributeComparison {
   }
 
   /** The counts of an attribute. */
-  private record Tally(
+  private record AttributeCounts(
       IntervalValues all, Map<AttributeValue, IntervalValues> byValue, List<Exemplar> exemplars) {}
 
   /** Adds the attributes of a span. Ignores times outside of the grid. */
@@ -68,19 +68,20 @@ public final class AttributeComparison {
     Set<String> counted = new HashSet<>();
     for (Attribute each : attributes) {
       if (counted.add(each.key()) && hasSpaceFor(sides.get(side), each.key())) {
-        Tally tally = tally(side, each.key());
-        tally.all().add(interval, 1, 1);
-        if (hasSpaceFor(tally.byValue(), each.value())) {
-          tally.byValue().computeIfAbsent(each.value(), any -> cells()).add(interval, 1, 1);
+        AttributeCounts counts = counts(side, each.key());
+        counts.all().add(interval, 1, 1);
+        if (hasSpaceFor(counts.byValue(), each.value())) {
+          counts.byValue().computeIfAbsent(each.value(), any -> cells()).add(interval, 1, 1);
         }
       }
     }
   }
 
-  private Tally tally(Side side, String name) {
+  private AttributeCounts counts(Side side, String name) {
     return sides
         .get(side)
-        .computeIfAbsent(name, any -> new Tally(cells(), new HashMap<>(), new ArrayList<>()));
+        .computeIfAbsent(
+            name, any -> new AttributeCounts(cells(), new HashMap<>(), new ArrayList<>()));
   }
 
   private IntervalValues cells() {
@@ -103,9 +104,9 @@ public final class AttributeComparison {
   public void addExemplar(
       Side side, long epochNanos, List<Attribute> labels, List<Attribute> attributes) {
     for (Attribute each : attributes) {
-      Tally tally = sides.get(side).get(each.key());
-      if (tally != null && slots.take(epochNanos)) {
-        tally
+      AttributeCounts counts = sides.get(side).get(each.key());
+      if (counts != null && slots.take(epochNanos)) {
+        counts
             .exemplars()
             .add(new Exemplar(labels, Double.NaN, TimeUnit.NANOSECONDS.toMillis(epochNanos)));
       }
@@ -115,17 +116,17 @@ public final class AttributeComparison {
   /** Adds the counts of another comparison on the same grid. */
   public void merge(AttributeComparison other) {
     other.sides.forEach(
-        (side, tallies) ->
-            tallies.forEach(
+        (side, countsByName) ->
+            countsByName.forEach(
                 (name, from) -> {
                   if (hasSpaceFor(sides.get(side), name)) {
-                    merge(tally(side, name), from);
+                    merge(counts(side, name), from);
                   }
                 }));
     isPartial |= other.isPartial;
   }
 
-  private void merge(Tally to, Tally from) {
+  private void merge(AttributeCounts to, AttributeCounts from) {
     to.all().merge(from.all());
     from.byValue()
         .forEach(
@@ -143,35 +144,36 @@ public final class AttributeComparison {
 
   /** Returns the current series. More spans can be added afterwards. */
   public SeriesSet series() {
-    List<PendingSeries> lines = new ArrayList<>();
+    List<PendingSeries> series = new ArrayList<>();
     sides.forEach(
-        (side, tallies) ->
-            tallies.forEach(
-                (name, tally) -> {
-                  lines.add(
-                      line(
+        (side, countsByName) ->
+            countsByName.forEach(
+                (name, counts) -> {
+                  series.add(
+                      toSeries(
                           side.text + "_total",
                           Attribute.of(name, "nil"),
-                          tally.all(),
-                          tally.exemplars()));
-                  mostFrequent(tally)
+                          counts.all(),
+                          counts.exemplars()));
+                  mostFrequent(counts)
                       .forEach(
                           (value, cells) ->
-                              lines.add(
-                                  line(side.text, new Attribute(name, value), cells, List.of())));
+                              series.add(
+                                  toSeries(
+                                      side.text, new Attribute(name, value), cells, List.of())));
                 }));
-    return new SeriesSet(lines, grid, isPartial);
+    return new SeriesSet(series, grid, isPartial);
   }
 
-  private static PendingSeries line(
+  private static PendingSeries toSeries(
       String type, Attribute attribute, IntervalValues cells, List<Exemplar> exemplars) {
     return new PendingSeries(
         List.of(Attribute.of(TYPE, type), attribute), cells.times(1), exemplars);
   }
 
-  private Map<AttributeValue, IntervalValues> mostFrequent(Tally tally) {
+  private Map<AttributeValue, IntervalValues> mostFrequent(AttributeCounts counts) {
     Map<AttributeValue, IntervalValues> frequent = new HashMap<>();
-    tally.byValue().entrySet().stream()
+    counts.byValue().entrySet().stream()
         .sorted(
             Comparator.<Map.Entry<AttributeValue, IntervalValues>>comparingDouble(
                     each -> -each.getValue().sum())

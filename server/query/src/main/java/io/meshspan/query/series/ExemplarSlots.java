@@ -27,7 +27,7 @@ final class ExemplarSlots {
     return !areFull() && grid.contains(epochNanos) && taken[slotOf(epochNanos)] < PER_SLOT;
   }
 
-  /** Takes a place. Returns false if there is none. */
+  /** Reserves room for an exemplar. Returns false if its slot or the total is full. */
   boolean take(long epochNanos) {
     boolean isFree = isFree(epochNanos);
     if (isFree) {

@@ -25,7 +25,7 @@ final class IntervalValues {
         || function == Aggregation.Function.AVG_OVER_TIME;
   }
 
-  /** Adds a sum of several values. */
+  /** Adds a value that aggregates {@code weight} spans. */
   void add(int interval, double value, double weight) {
     double old = values[interval];
     values[interval] =

@@ -13,7 +13,7 @@ import java.util.function.DoubleUnaryOperator;
 
 /** A series that can still be transformed. Intervals without a value are NaN. */
 final class PendingSeries {
-  private static final long NANOS_CUT_OFF = 999_999;
+  private static final long MAX_TRUNCATED_NANOS = 999_999;
 
   private final List<Attribute> labels;
   private final double[] values;
@@ -80,6 +80,6 @@ final class PendingSeries {
   private static int intervalOf(Exemplar exemplar, TimeGrid grid) {
     long nanos = TimeUnit.MILLISECONDS.toNanos(exemplar.epochMillis());
     int interval = grid.intervalOf(nanos);
-    return interval == TimeGrid.NONE ? grid.intervalOf(nanos + NANOS_CUT_OFF) : interval;
+    return interval == TimeGrid.NONE ? grid.intervalOf(nanos + MAX_TRUNCATED_NANOS) : interval;
   }
 }

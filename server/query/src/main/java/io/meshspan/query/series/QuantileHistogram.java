@@ -20,7 +20,7 @@ final class QuantileHistogram {
   }
 
   /** Returns a quantile, interpolated between powers of two; 0 if the histogram is empty. */
-  static double of(double share, double[] counts) {
+  static double of(double quantile, double[] counts) {
     double all = 0;
     for (double each : counts) {
       all += each;
@@ -28,7 +28,7 @@ final class QuantileHistogram {
     if (all == 0) {
       return 0;
     }
-    double rank = Math.max(1, Math.ceil(share * all));
+    double rank = Math.max(1, Math.ceil(quantile * all));
     double below = 0;
     int before = 0;
     for (int bucket = 0; bucket < counts.length; bucket++) {

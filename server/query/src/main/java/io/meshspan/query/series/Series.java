@@ -17,7 +17,7 @@ public record Series(List<Attribute> labels, List<Sample> samples, List<Exemplar
   }
 
   /**
-   * A value.
+   * The value of one interval.
    *
    * @param epochMillis end of its interval, in milliseconds since 1970
    */
@@ -26,8 +26,8 @@ public record Series(List<Attribute> labels, List<Sample> samples, List<Exemplar
   /**
    * A span that contributed to the series.
    *
-   * @param labels such as its trace id
-   * @param value of the span, or of the interval if the span has none
+   * @param labels labels such as the span's trace id
+   * @param value the span's value, or the interval's if the span has none
    * @param epochMillis start of the span, in milliseconds since 1970
    */
   public record Exemplar(List<Attribute> labels, double value, long epochMillis) {

@@ -19,12 +19,12 @@ public record SeriesLimits(int series, int exemplars) {
     }
   }
 
-  /** The number of rows that fit. */
+  /** The maximum number of rows for a grid. */
   int rows(TimeGrid grid) {
     return Math.min(series, Math.max(1, MAX_CELLS / grid.intervals()));
   }
 
-  /** The number of values that fit, regardless of rows. */
+  /** The maximum number of values in all rows. */
   static int cells() {
     return MAX_CELLS;
   }

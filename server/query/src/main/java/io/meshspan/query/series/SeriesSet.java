@@ -142,7 +142,7 @@ public final class SeriesSet {
     return false;
   }
 
-  // Of equal series, the first in alphabetical order counts as greater.
+  // Breaks ties: the series whose labels come first alphabetically ranks higher.
   private static int compareTied(PendingSeries left, PendingSeries right) {
     for (int i = 0; i < Math.min(left.labels().size(), right.labels().size()); i++) {
       Attribute a = left.labels().get(i);
@@ -162,9 +162,9 @@ public final class SeriesSet {
   }
 
   private static double number(AttributeValue value) {
-    if (value instanceof AttributeValue.LongValue whole) {
-      return whole.value();
+    if (value instanceof AttributeValue.LongValue longValue) {
+      return longValue.value();
     }
-    return value instanceof AttributeValue.DoubleValue real ? real.value() : 0;
+    return value instanceof AttributeValue.DoubleValue doubleValue ? doubleValue.value() : 0;
   }
 }

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * SeriesResult result = table.series().result();
  * }</pre>
  *
- * <p>Not thread-safe. Threads fill a table each, which are merged.
+ * <p>Not thread-safe. Give each thread its own table, and merge them.
  */
 public final class SeriesTable {
   private static final int OMITTED = -1;
@@ -50,14 +50,13 @@ public final class SeriesTable {
     this.maxRows = limits.rows(grid);
     this.slots = new ExemplarSlots(grid, limits.exemplars());
     if (names.isEmpty() && aggregation.function().isCount()) {
-      // Counts are zero without spans.
+      // An ungrouped count has a series of zeros even if no span matches.
       row(groups.get(group(List.of())).rows(), SeriesGroup.ONLY);
     }
   }
 
   /**
-   * Returns the number of a group, which stays the same. Groups beyond the limit share a number
-   * that is ignored.
+   * Returns the stable id of a group. Groups beyond the limit share an id whose values are ignored.
    *
    * @param values a value for each name, {@link AttributeValue.EmptyValue} if missing
    */
@@ -108,8 +107,8 @@ public final class SeriesTable {
   }
 
   /**
-   * Adds a sum of spans with their durations. Ignores times outside of the grid. Does not support
-   * minimum and maximum.
+   * Adds a rollup, whose values are span durations. Ignores times outside of the grid. Does not
+   * support minimum and maximum.
    *
    * @param epochNanos any time in the interval that contains all of them
    */
@@ -121,7 +120,7 @@ public final class SeriesTable {
     if (aggregation.function().isCount()) {
       add(group, SeriesGroup.ONLY, interval, (double) sum.spans());
     } else if (aggregation.function().isBucketed()) {
-      // Bucket i of a rollup is that of 2^i.
+      // Rollups use the same buckets: bucket i has the upper bound 2^i.
       for (int bucket = 1; bucket < sum.durations().size(); bucket++) {
         long spans = sum.durations().get(bucket);
         if (spans > 0) {

@@ -42,7 +42,7 @@ final class TableToSeries {
   private PendingSeries line(SeriesGroup group, int row, double[] values) {
     List<Attribute> labels = labels(group);
     if (aggregation.function() == Function.HISTOGRAM_OVER_TIME) {
-      labels.add(real("__bucket", QuantileHistogram.upperBound(row) / aggregation.unit()));
+      labels.add(doubleLabel("__bucket", QuantileHistogram.upperBound(row) / aggregation.unit()));
     } else if (labels.isEmpty()) {
       labels.add(
           names.isEmpty()
@@ -64,25 +64,25 @@ final class TableToSeries {
     return labels;
   }
 
-  private static Attribute real(String name, double value) {
+  private static Attribute doubleLabel(String name, double value) {
     return new Attribute(name, new AttributeValue.DoubleValue(value));
   }
 
   private List<PendingSeries> quantiles(List<SeriesGroup> groups) {
-    List<Double> shares = aggregation.quantiles();
+    List<Double> quantiles = aggregation.quantiles();
     List<Double> overall = overall(groups);
     List<PendingSeries> lines = new ArrayList<>();
     for (SeriesGroup group : groups) {
       if (group.rows().isEmpty()) {
         continue;
       }
-      for (int q = 0; q < shares.size(); q++) {
+      for (int q = 0; q < quantiles.size(); q++) {
         double[] values = new double[grid.intervals()];
         for (int i = 0; i < values.length; i++) {
-          values[i] = QuantileHistogram.of(shares.get(q), group.counts(i)) / aggregation.unit();
+          values[i] = QuantileHistogram.of(quantiles.get(q), group.counts(i)) / aggregation.unit();
         }
         List<Attribute> labels = labels(group);
-        labels.add(real("p", shares.get(q)));
+        labels.add(doubleLabel("p", quantiles.get(q)));
         int line = q;
         List<Exemplar> exemplars =
             group.exemplars().values().stream()
@@ -107,7 +107,7 @@ final class TableToSeries {
       }
     }
     return aggregation.quantiles().stream()
-        .map(share -> QuantileHistogram.of(share, all) / aggregation.unit())
+        .map(quantile -> QuantileHistogram.of(quantile, all) / aggregation.unit())
         .toList();
   }
 

@@ -24,18 +24,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Gives calls without a server span to the service that usually answers at their address. */
+/** Attributes calls without a server span to the service that usually serves their address. */
 final class CalleeResolver {
-  /** A service that is down for the whole range is looked for in this time before it. */
+  /** How far to look back for a service that was down during the whole range. */
   private static final long LOOKBACK_NANOS = Duration.ofHours(24).toNanos();
 
   private static final int MAX_LOOKBACKS = 20;
   private static final int SPANS_PER_LOOKBACK = 500;
 
-  /** A span's name tells less than an address, so nearly all its answers must agree. */
-  private static final double USUAL_BY_NAME = 0.95;
+  /** The majority needed to attribute by span name, which is weaker evidence than an address. */
+  private static final double MAJORITY_BY_NAME = 0.95;
 
-  private static final double USUAL_BY_ADDRESS = 0.5;
+  private static final double MAJORITY_BY_ADDRESS = 0.5;
 
   /** A host in Compose or Kubernetes: {@code stock:8080}, {@code stock.shop.svc.cluster.local}. */
   private static final Pattern SERVICE_HOST =
@@ -83,19 +83,21 @@ final class CalleeResolver {
     }
   }
 
-  /** The caller's own calls come first: an address such as localhost differs between callers. */
+  /**
+   * Prefers the caller's own calls, because an address such as localhost differs between callers.
+   */
   private Optional<Component> serviceAt(Destination destination) {
     Component server = destination.server();
     if (server.equals(Component.unknown(server.mesh()))) {
-      return usual(traffic.answers.get(destination), USUAL_BY_NAME);
+      return majority(traffic.answers.get(destination), MAJORITY_BY_NAME);
     }
-    return usual(traffic.answers.get(destination), USUAL_BY_ADDRESS)
+    return majority(traffic.answers.get(destination), MAJORITY_BY_ADDRESS)
         .or(() -> byAddress.computeIfAbsent(server, this::serviceAt));
   }
 
   private Optional<Component> serviceAt(Component server) {
     if (answersByAddress.containsKey(server) || server.type() != Component.Type.SERVER) {
-      return usual(answersByAddress.get(server), USUAL_BY_ADDRESS);
+      return majority(answersByAddress.get(server), MAJORITY_BY_ADDRESS);
     }
     Optional<Span> client = Optional.ofNullable(traffic.unanswered.get(server));
     return byName(server)
@@ -143,7 +145,7 @@ final class CalleeResolver {
             addAnswers(destination, counts);
           }
         });
-    return usual(answersByAddress.get(server), USUAL_BY_ADDRESS);
+    return majority(answersByAddress.get(server), MAJORITY_BY_ADDRESS);
   }
 
   private static SpanPredicate successesLike(Span failed, Component server) {
@@ -165,8 +167,11 @@ final class CalleeResolver {
     return test;
   }
 
-  /** The service with more than a share of the answers, which may be null. */
-  private static Optional<Component> usual(Map<Component, Integer> answers, double share) {
+  /**
+   * Returns the service that served more than {@code share} of the calls. {@code answers} may be
+   * null.
+   */
+  private static Optional<Component> majority(Map<Component, Integer> answers, double share) {
     if (answers == null) {
       return Optional.empty();
     }

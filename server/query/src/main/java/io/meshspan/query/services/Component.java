@@ -8,7 +8,7 @@ import java.util.Locale;
  * A service or a dependency.
  *
  * @param mesh for a dependency, that of its callers
- * @param name as in findings
+ * @param name the name that findings also use
  */
 public record Component(Type type, MeshId mesh, String name) {
   public enum Type {
@@ -33,7 +33,7 @@ public record Component(Type type, MeshId mesh, String name) {
     return new Component(type, mesh, target.name());
   }
 
-  /** The callee of client spans that do not say what they call. */
+  /** The callee of client spans that do not identify their target. */
   static Component unknown(MeshId mesh) {
     return new Component(Type.SERVER, mesh, "unknown server");
   }

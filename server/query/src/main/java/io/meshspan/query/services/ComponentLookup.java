@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Finds the component that a user names. */
+/** Resolves a name that a user gives to a component, and suggests similar names. */
 final class ComponentLookup {
   private static final int MAX_SUGGESTIONS = 5;
   private static final int MAX_NAME = 200;
@@ -49,19 +49,19 @@ final class ComponentLookup {
     return named.get(0);
   }
 
-  private static String unknown(String whole, Collection<Component> all, Set<String> services) {
-    String name = whole.length() > MAX_NAME ? whole.substring(0, MAX_NAME) + "…" : whole;
-    if (service(whole, services).isPresent()) {
+  private static String unknown(String fullName, Collection<Component> all, Set<String> services) {
+    String name = fullName.length() > MAX_NAME ? fullName.substring(0, MAX_NAME) + "…" : fullName;
+    if (service(fullName, services).isPresent()) {
       return "The service \""
           + name
           + "\" has no requests or calls in this time range and mesh. Give another start, end or mesh.";
     }
     Set<String> known = new TreeSet<>(services);
     all.forEach(each -> known.add(each.name()));
-    Set<String> wanted = pairs(name);
+    Set<String> wanted = bigrams(name);
     List<String> similar =
         known.stream()
-            .map(each -> Map.entry(each, similarity(wanted, pairs(each))))
+            .map(each -> Map.entry(each, similarity(wanted, bigrams(each))))
             .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
             .limit(MAX_SUGGESTIONS)
             .map(Map.Entry::getKey)
@@ -74,14 +74,14 @@ final class ComponentLookup {
             : "The most similar names: " + String.join(", ", similar) + ".");
   }
 
-  /** The pairs of adjacent letters. */
-  private static Set<String> pairs(String name) {
+  /** The character bigrams of a name. */
+  private static Set<String> bigrams(String name) {
     String text = " " + name.toLowerCase(Locale.ROOT) + " ";
-    Set<String> pairs = new HashSet<>();
+    Set<String> bigrams = new HashSet<>();
     for (int i = 0; i + 2 <= Math.min(text.length(), MAX_NAME); i++) {
-      pairs.add(text.substring(i, i + 2));
+      bigrams.add(text.substring(i, i + 2));
     }
-    return pairs;
+    return bigrams;
   }
 
   /** The Sørensen–Dice coefficient. */

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Names that are unique in one answer: {@code stock@eu} among several meshes, and {@code Redis
- * (queue)} beside a database of that name.
+ * Assigns display names that are unique within a response: {@code stock@eu} if there are several
+ * meshes, and {@code Redis (queue)} if a database has the same name.
  */
 final class ComponentNames {
   private final Map<Component, String> names = new HashMap<>();
@@ -21,8 +21,8 @@ final class ComponentNames {
   /**
    * Names components.
    *
-   * @param home the mesh whose names stay plain; empty to qualify all
-   * @param services all stored ones, which keep their names
+   * @param home the mesh whose names are not qualified; empty to qualify all
+   * @param services the names of all stored services, which are never changed
    */
   ComponentNames(Collection<Component> all, Optional<MeshId> home, Set<String> services) {
     Set<String> taken = new HashSet<>();
@@ -42,7 +42,7 @@ final class ComponentNames {
     }
   }
 
-  /** The chosen mesh, else the only one. */
+  /** Returns the chosen mesh, or else the only mesh of the components. */
   static Optional<MeshId> home(Optional<MeshId> chosen, Collection<Component> all) {
     List<MeshId> meshes = all.stream().map(Component::mesh).distinct().limit(2).toList();
     return chosen.or(() -> meshes.size() == 1 ? Optional.of(meshes.get(0)) : Optional.empty());
@@ -52,7 +52,7 @@ final class ComponentNames {
     return names.get(component);
   }
 
-  /** Whether some answer may have this name for the component. */
+  /** Whether this is one of the display names that the component can have. */
   static boolean isNameOf(Component component, String name) {
     return name.startsWith(component.name())
         && Stream.of(component.name(), typed(component))

@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Rate, errors and duration of requests or calls. Counts are adjusted for sampling, and quantiles
- * are by the nearest rank.
+ * Rate, errors and duration of requests or calls. Counts are adjusted for sampling. Quantiles use
+ * the nearest-rank method.
  *
  * @param rate per second
  * @param p50Nanos 0 without spans, like {@code p95Nanos}
- * @param slowTrace has the span at the 95th percentile
- * @param failedTrace has the newest failed span
+ * @param slowTrace the trace of the span at the 95th percentile
+ * @param failedTrace the trace of the newest failed span
  */
 public record Figures(
     double count,
@@ -25,7 +25,7 @@ public record Figures(
     Optional<TraceId> slowTrace,
     Optional<TraceId> failedTrace) {
 
-  /** Sums of weights are rounded, and must not miss a rank by that. */
+  /** Tolerates floating-point error when a sum of weights is compared with a rank. */
   private static final double ROUNDING = 1 - 1e-9;
 
   static Figures of(Stream<Measurement> measurements, TimeRange range, double scale) {

@@ -3,9 +3,9 @@ package io.meshspan.query.services;
 import io.meshspan.store.model.TraceId;
 
 /**
- * What one span adds to {@link Figures}.
+ * One span's contribution to {@link Figures}.
  *
- * @param weight how many spans it stands for
+ * @param weight its adjusted count: the number of spans that it represents
  */
 record Measurement(
     long startEpochNanos, long durationNanos, boolean failed, TraceId trace, double weight) {

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Follows the links of consumer spans that name no queue. Each link costs a lookup of a trace, so
- * of many messages a random part stands for all.
+ * Follows the links of consumer spans that name no queue. Each link costs a trace lookup, so many
+ * messages are estimated from a random sample.
  */
 final class ProducerResolver {
   private static final int MAX_TRACES = 300;

@@ -25,13 +25,13 @@ final class RemoteSample {
   private final SpanPredicate inMesh;
   private final Predicate<Trace> isWanted;
 
-  private static final class Reading {
+  private static final class Attempt {
     final Traffic traffic = new Traffic();
     long matches;
     boolean isComplete = true;
   }
 
-  /** Traces that are not wanted are read but left out. */
+  /** Traces that fail {@code isWanted} are read but ignored. */
   RemoteSample(QueryService queries, TraceFilter filter, Predicate<Trace> isWanted) {
     this.queries = queries;
     this.filter = filter;
@@ -39,30 +39,33 @@ final class RemoteSample {
     this.isWanted = isWanted;
   }
 
-  /** Larger samples than the first are given up after {@code timeForRare}. */
+  /**
+   * Reads {@code first}, then larger samples while few spans match, for at most {@code
+   * timeForRare}.
+   */
   SampledScan.Result read(TraceIdSample first, Duration timeForRare) {
     TraceIdSample sample = first;
-    Reading reading = read(sample, () -> true);
+    Attempt attempt = read(sample, () -> true);
     Deadline deadline = new Deadline(timeForRare);
-    while (!sample.isAll() && reading.matches < WANTED_MATCHES / 2) {
+    while (!sample.isAll() && attempt.matches < WANTED_MATCHES / 2) {
       TraceIdSample larger =
-          TraceIdSample.within(2L * WANTED_MATCHES, (reading.matches + 1) * sample.oneIn());
-      Reading next = read(larger, () -> !deadline.isExpired());
+          TraceIdSample.within(2L * WANTED_MATCHES, (attempt.matches + 1) * sample.oneIn());
+      Attempt next = read(larger, () -> !deadline.isExpired());
       if (!next.isComplete) {
         break;
       }
       sample = larger;
-      reading = next;
+      attempt = next;
     }
-    return new SampledScan.Result(reading.traffic, 1 / (double) sample.oneIn(), 1);
+    return new SampledScan.Result(attempt.traffic, 1 / (double) sample.oneIn(), 1);
   }
 
-  private Reading read(TraceIdSample sample, BooleanSupplier hasTime) {
-    Reading reading = new Reading();
+  private Attempt read(TraceIdSample sample, BooleanSupplier hasTime) {
+    Attempt attempt = new Attempt();
     BooleanSupplier continues =
         () -> {
-          reading.isComplete &= hasTime.getAsBoolean();
-          return reading.isComplete;
+          attempt.isComplete &= hasTime.getAsBoolean();
+          return attempt.isComplete;
         };
     queries.sample(
         filter,
@@ -70,17 +73,17 @@ final class RemoteSample {
         TraceVisitor.asLongAs(
             continues,
             trace -> {
-              reading.matches +=
+              attempt.matches +=
                   trace.spans().stream()
                       .filter(
                           span ->
                               filter.range().contains(span.startEpochNanos()) && inMesh.test(span))
                       .count();
               if (isWanted.test(trace)) {
-                TraceAnalysis.add(trace, filter.range(), (double) sample.oneIn(), reading.traffic);
+                TraceAnalysis.add(trace, filter.range(), (double) sample.oneIn(), attempt.traffic);
               }
               return Next.CONTINUE;
             }));
-    return reading;
+    return attempt;
   }
 }

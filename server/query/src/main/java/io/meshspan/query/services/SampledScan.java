@@ -21,16 +21,16 @@ import java.util.function.Predicate;
  * Reads the traces with a matching span in a range: all of them if they fit a budget, else a
  * stratified sample.
  *
- * <p>The sample has runs of consecutive traces, since a store reads those fastest. Each step of the
- * range has at least one run, which begins at a random span. A run's weight makes its matching
- * spans add up to their exact count. Steps are read in random order, so those that were read when
- * time runs out stand for all.
+ * <p>The strata are the time steps of the range. Each gets at least one run of consecutive traces,
+ * which a store reads fastest, starting at a random span. A run is weighted so that its matching
+ * spans add up to the step's exact count. Steps are read in random order, so that those read before
+ * the deadline represent all.
  */
 final class SampledScan {
-  /** The runs of all steps together, if each has as many spans. */
+  /** The total number of runs, divided among the steps in proportion to their spans. */
   private static final int RUNS = 60;
 
-  /** Runs consist of whole traces, so large traces exceed the budget; at most by this factor. */
+  /** The factor by which a sample may exceed its budget, because runs consist of whole traces. */
   private static final int MAX_OVERRUN = 3;
 
   private final QueryService queries;
@@ -44,23 +44,24 @@ final class SampledScan {
   private long matchesRead;
 
   /**
-   * Those in the step that was read. A long trace is read in many steps, but kept only in parts.
+   * The spans read that start in their run's step. A long trace is read in many steps, but each
+   * keeps only its part.
    */
   private long spansKept;
 
   /**
-   * What was read.
+   * The result of a scan.
    *
-   * @param share of the matching spans, from 0 to 1
+   * @param share the share of the matching spans that was read, from 0 to 1
    * @param scale the factor for sums over the range; above 1 if some steps were not read
    */
   record Result(Traffic traffic, double share, double scale) {}
 
   /**
-   * Prepares one reading.
+   * Creates a scan, which can be read once.
    *
-   * @param isWanted other traces are read but left out
-   * @param budget in spans; a sample has about half as many
+   * @param isWanted traces that fail it are read but ignored
+   * @param budget the maximum number of spans to read in full; a sample has about half as many
    */
   SampledScan(
       QueryService queries,
@@ -96,7 +97,10 @@ final class SampledScan {
     return SpanCensus.of(queries, steps, part, test, new Deadline(queries.scanTime().dividedBy(4)));
   }
 
-  /** Gives up once the traces, with their spans that do not match, promise to exceed the budget. */
+  /**
+   * Reads all traces. Gives up if they are projected to exceed the budget, counting their
+   * non-matching spans too.
+   */
   private boolean readAll(long matches, Traffic traffic) {
     Deadline ownTime = new Deadline(queries.scanTime().dividedBy(4));
     boolean[] fits = {true};
@@ -117,13 +121,13 @@ final class SampledScan {
     return fits[0];
   }
 
-  private Result readSample(SpanCensus whole) {
+  private Result readSample(SpanCensus overall) {
     List<Integer> order = new ArrayList<>();
     int allRuns = 0;
     for (int step = 0; step < steps.count(); step++) {
-      if (!whole.isComplete() || whole.count(step) > 0) {
+      if (!overall.isComplete() || overall.count(step) > 0) {
         order.add(step);
-        allRuns += runs(whole, step);
+        allRuns += runs(overall, step);
       }
     }
     Collections.shuffle(order, new Random(1));
@@ -134,27 +138,27 @@ final class SampledScan {
     boolean isCounted = true;
     while (done < order.size() && (done == 0 || !isExhausted())) {
       int step = order.get(done++);
-      SpanCensus census = whole.isComplete() ? whole : census(steps.at(step));
+      SpanCensus census = overall.isComplete() ? overall : census(steps.at(step));
       isCounted &= census.isComplete();
       matches += census.count(step);
       if (census.count(step) > 0) {
-        readStep(step, census.randomStarts(step, runs(whole, step)), census, quota, traffic);
+        readStep(step, census.randomStarts(step, runs(overall, step)), census, quota, traffic);
       }
     }
     double scale =
-        whole.isComplete()
-            ? (double) whole.total() / (double) matches
+        overall.isComplete()
+            ? (double) overall.total() / (double) matches
             : (double) order.size() / done;
     double share =
         (matches == 0 ? 1 : Math.min(1, (double) matchesRead / (double) matches)) / scale;
-    // Runs of one step may overlap, so reading as many spans as there are does not prove all read.
+    // Runs of one step may overlap, so the number of spans read does not prove that all were read.
     boolean isExact = isCounted && allRuns == order.size();
     return new Result(traffic, isExact ? share : Math.min(share, 0.99), scale);
   }
 
-  private static int runs(SpanCensus whole, int step) {
-    return whole.isComplete()
-        ? (int) Math.max(1, Math.round((double) RUNS * whole.count(step) / whole.total()))
+  private static int runs(SpanCensus overall, int step) {
+    return overall.isComplete()
+        ? (int) Math.max(1, Math.round((double) RUNS * overall.count(step) / overall.total()))
         : 1;
   }
 
@@ -167,7 +171,7 @@ final class SampledScan {
     for (int i = 0; i < starts.length; i++) {
       long before = matchesRead;
       Map<TraceId, Trace> run = readRun(range, starts[i], quota);
-      // The last run stands for those that are left out.
+      // The last run also takes the weight of the runs that are skipped.
       boolean isLast = isExhausted();
       double share = (isLast ? starts.length - i : 1.0) / starts.length;
       double weight = share * (double) census.count(step) / (double) (matchesRead - before);
@@ -182,7 +186,7 @@ final class SampledScan {
     }
   }
 
-  /** Reads backwards from a time. At the start of the step it continues from its end. */
+  /** Reads backwards from a time. Wraps around from the start of the step to its end. */
   private Map<TraceId, Trace> readRun(TimeRange step, long from, int quota) {
     Map<TraceId, Trace> run = new LinkedHashMap<>();
     long limit = spansRead + quota;

@@ -30,7 +30,7 @@ final class ServiceCall {
     return measurement;
   }
 
-  /** Replaces an address by the service that answers there. */
+  /** Replaces the callee's address with the service that serves it. */
   void resolve(Component service) {
     callee = service;
   }

@@ -9,7 +9,7 @@ import java.util.function.ToLongFunction;
 /**
  * One service with the figures of its requests, or one dependency with those of the calls to it.
  *
- * @param name as on the map
+ * @param name the display name, as on the service map
  * @param dividingTime where "before" ends and "now" begins, in nanoseconds since 1970
  * @param operations the 50 with the most total time, in that order
  * @param moreOperations how many were left out
@@ -31,7 +31,7 @@ public record ServiceDetails(
     Precision precision) {
 
   /**
-   * Some requests or calls.
+   * The figures of a set of requests or calls.
    *
    * @param series without empty steps
    * @param now the figures from the dividing time on, and {@code before} those up to it
@@ -40,10 +40,10 @@ public record ServiceDetails(
   public record Summary(
       Figures figures, List<Step> series, Figures now, Figures before, Optional<Times> time) {}
 
-  /** The step of a series that starts at a time. */
+  /** One point of a series. */
   public record Step(long startEpochNanos, Figures figures) {}
 
-  /** Where the time goes from the dividing time on, and where it went up to it. */
+  /** The time breakdown after and before the dividing time. */
   public record Times(TimeBreakdown now, TimeBreakdown before) {}
 
   /** The requests or calls with one span name. */
@@ -59,9 +59,9 @@ public record ServiceDetails(
   /**
    * Describes a service or dependency.
    *
-   * @param dividingTime for the component that the name stands for; a time outside of the range is
-   *     moved to its nearer end
-   * @throws UnknownComponentException with similar names
+   * @param dividingTime returns the dividing time for the resolved component; it is clamped to the
+   *     range
+   * @throws UnknownComponentException if the name is unknown or ambiguous
    */
   public static ServiceDetails of(
       QueryService queries, String name, TimeRange range, ToLongFunction<Component> dividingTime) {

@@ -25,11 +25,11 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/** Sums traffic up to {@link ServiceDetails}. */
+/** Aggregates traffic into {@link ServiceDetails}. */
 final class ServiceDetailsQuery {
   private static final int MAX_OPERATIONS = 50;
 
-  /** For callers, callees and versions. */
+  /** The maximum number of callers, of callees and of versions. */
   private static final int MAX_LISTED = 1_000;
 
   private final TimeRange range;
@@ -38,7 +38,7 @@ final class ServiceDetailsQuery {
   private final TimeRange now;
   private final double scale;
   private final ComponentNames names;
-  private boolean isCut;
+  private boolean isTruncated;
   private int moreOperations;
 
   private ServiceDetailsQuery(TimeRange range, long dividing, double scale, ComponentNames names) {
@@ -57,8 +57,8 @@ final class ServiceDetailsQuery {
       ToLongFunction<Component> dividingTime,
       int budget) {
     // The map of one mesh names neighbours in others, such as stock@eu.
-    QueryService asked = name.contains("@") ? queries.inAllMeshes() : queries;
-    TrafficReader reader = new TrafficReader(asked, range, budget);
+    QueryService scope = name.contains("@") ? queries.inAllMeshes() : queries;
+    TrafficReader reader = new TrafficReader(scope, range, budget);
     Traffic traffic =
         ComponentLookup.service(name, reader.services())
             .map(reader::readService)
@@ -108,7 +108,7 @@ final class ServiceDetailsQuery {
         callers,
         callees,
         versions,
-        precision.cutIf(isCut));
+        precision.cutIf(isTruncated));
   }
 
   private <T> List<Operation> operations(
@@ -179,16 +179,16 @@ final class ServiceDetailsQuery {
     calls.stream()
         .collect(groupingBy(end))
         .forEach(
-            (other, its) ->
+            (other, group) ->
                 all.add(
                     new Neighbour(
                         names.of(other),
                         other.type(),
-                        Figures.of(its.stream().map(ServiceCall::measurement), range, scale))));
+                        Figures.of(group.stream().map(ServiceCall::measurement), range, scale))));
     all.sort(
         Comparator.comparingDouble((Neighbour each) -> -each.figures().count())
             .thenComparing(Neighbour::name));
-    isCut |= all.size() > MAX_LISTED;
+    isTruncated |= all.size() > MAX_LISTED;
     return all.stream().limit(MAX_LISTED).toList();
   }
 
@@ -197,21 +197,21 @@ final class ServiceDetailsQuery {
     requests.stream()
         .collect(groupingBy(each -> each.replica().version()))
         .forEach(
-            (version, its) -> {
+            (version, group) -> {
               LongSummaryStatistics starts =
-                  its.stream()
+                  group.stream()
                       .mapToLong(each -> each.measurement().startEpochNanos())
                       .summaryStatistics();
               all.add(
                   new Version(
                       version,
-                      ServiceRequest.countReplicas(its),
+                      ServiceRequest.countReplicas(group),
                       starts.getMin(),
                       starts.getMax(),
-                      Figures.of(its.stream().map(ServiceRequest::measurement), range, scale)));
+                      Figures.of(group.stream().map(ServiceRequest::measurement), range, scale)));
             });
     all.sort(Comparator.comparingLong(Version::firstSeen).thenComparing(Version::version));
-    isCut |= all.size() > MAX_LISTED;
+    isTruncated |= all.size() > MAX_LISTED;
     return all.stream().skip(Math.max(0, all.size() - MAX_LISTED)).toList();
   }
 }

@@ -25,7 +25,9 @@ public record ServiceMap(TimeRange range, List<Node> nodes, List<Edge> edges, Pr
   private static final int MAX_NODES = 2_000;
   private static final int MAX_EDGES = 10_000;
 
-  /** Every service gets such requests from outside, so they make none an entry point. */
+  /**
+   * Health checks and scrapes reach every service from outside, so they do not mark an entry point.
+   */
   private static final Pattern PROBE =
       Pattern.compile(
           "(?i)[/.](?:actuator|health|healthz|healthcheck|livez|readyz|ready|metrics|ping)\\b");

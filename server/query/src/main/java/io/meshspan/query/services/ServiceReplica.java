@@ -8,7 +8,7 @@ import io.meshspan.store.node.ProcessIdentity;
 import java.util.stream.Stream;
 
 /**
- * The sender of a span.
+ * The service instance that sent a span.
  *
  * @param version {@code service.version}, else the image's tag, else ""
  */

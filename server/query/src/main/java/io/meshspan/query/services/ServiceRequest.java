@@ -3,9 +3,11 @@ package io.meshspan.query.services;
 import java.util.List;
 
 /**
- * Work that a service was asked for, or began itself.
+ * A unit of work in a service: an incoming request, a consumed message, or work that it started
+ * itself.
  *
- * @param waits do not overlap; the rest of the duration is the service's own time
+ * @param waits the non-overlapping waits for calls; the remaining duration is the service's self
+ *     time
  */
 record ServiceRequest(
     ServiceReplica replica,

@@ -81,7 +81,10 @@ final class SpanCensus implements SpanObserver {
     return counts[step];
   }
 
-  /** The start of a random span from each of so many equally large parts of a step with spans. */
+  /**
+   * Splits a non-empty step into {@code parts} strata with equally many spans, and returns the
+   * start of a random span from each.
+   */
   long[] randomStarts(int step, int parts) {
     long[] sorted = Arrays.copyOf(starts[step], (int) Math.min(RESERVOIR, counts[step]));
     Arrays.sort(sorted);

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a single span says about its request or call. */
+/** Interprets the attributes of a span for the service map. */
 final class SpanFacts {
   /** Attributes by which typed client spans name the node that they call. */
   static final List<String> PEER_KEYS =
@@ -20,7 +20,7 @@ final class SpanFacts {
           AttributeNames.LEDGER_SYNC_PEER,
           AttributeNames.SPIFFE_SERVER_ID);
 
-  /** Micrometer's key is the last. */
+  /** {@code status} is Micrometer's key. */
   private static final List<String> HTTP_STATUS_KEYS =
       List.of("http.response.status_code", "http.status_code", "status");
 
@@ -28,7 +28,7 @@ final class SpanFacts {
       List.of("messaging.operation.type", "messaging.operation");
   private static final Set<String> CONSUMING = Set.of("receive", "process", "settle");
 
-  /** What a server records about itself, whether or not it has clients. */
+  /** Spans with which a server reports its own state, independent of requests. */
   private static final Set<String> REPORTS =
       Set.of(
           SpanNames.RAFT_STATUS,
@@ -44,7 +44,10 @@ final class SpanFacts {
 
   private SpanFacts() {}
 
-  /** Whether it is neither a request nor a call. With raft.protocol, only commits are requests. */
+  /**
+   * Whether the span is a status report rather than a request or call. With raft.protocol, only
+   * commits are requests.
+   */
   static boolean isReport(Span span) {
     String name = span.name();
     return REPORTS.contains(name)
@@ -53,7 +56,7 @@ final class SpanFacts {
             && !first(span, List.of(AttributeNames.RAFT_PROTOCOL)).isEmpty());
   }
 
-  /** An HTTP status of 4xx is no failure, and 5xx is one, whatever the span's status. */
+  /** HTTP 5xx is a failure and 4xx is not, regardless of the span's status. */
   static boolean failed(Span span) {
     String status = first(span, HTTP_STATUS_KEYS);
     boolean isHttp =

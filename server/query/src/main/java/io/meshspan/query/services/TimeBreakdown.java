@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Where the time of the mean request goes.
+ * The mean duration of requests, broken down into self time, calls and network.
  *
  * @param parts the largest first; they add up to {@code meanNanos}
  */
@@ -26,9 +26,9 @@ public record TimeBreakdown(TimeRange range, double requests, long meanNanos, Li
   }
 
   /**
-   * One part.
+   * One component of the duration.
    *
-   * @param trace has the longest such time
+   * @param trace the trace in which this part was longest
    */
   public record Part(Type type, String name, long meanNanos, TraceId trace) {}
 
@@ -73,7 +73,7 @@ public record TimeBreakdown(TimeRange range, double requests, long meanNanos, Li
       parts.add(new Part(key.type(), names.of(key.component()), mean, each.getValue().trace));
     }
     parts.sort(Comparator.comparingLong(Part::meanNanos).reversed());
-    return new TimeBreakdown(range, count * scale, total(parts), withRestAsOne(parts));
+    return new TimeBreakdown(range, count * scale, total(parts), mergeSmallest(parts));
   }
 
   private static Sum sum(Map<Key, Sum> sums, Type type, Component component) {
@@ -84,7 +84,7 @@ public record TimeBreakdown(TimeRange range, double requests, long meanNanos, Li
     return parts.stream().mapToLong(Part::meanNanos).sum();
   }
 
-  private static List<Part> withRestAsOne(List<Part> sorted) {
+  private static List<Part> mergeSmallest(List<Part> sorted) {
     if (sorted.size() <= MAX_PARTS) {
       return List.copyOf(sorted);
     }

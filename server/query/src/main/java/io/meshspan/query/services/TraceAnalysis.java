@@ -13,35 +13,35 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the requests and calls in one trace. Without recursion: a trace may be very deep. */
+/** Finds the requests and calls in one trace. Iterative, because a trace may be very deep. */
 final class TraceAnalysis {
   private final TimeRange range;
   private final double weight;
   private final Traffic traffic;
 
-  /** A span, and its role in the trace. References are null where there is nothing. */
+  /** A span and its role in the trace. Absent references are null. */
   private static final class Node {
     final Span span;
     final ServiceReplica replica;
     Node parent;
 
-    /** The request that it is part of; itself if it is one. */
+    /** The enclosing request, or this node if it is a request. */
     Node request;
 
-    /** The nearest outgoing span of its request that it is in; itself if it is one. */
+    /** The nearest enclosing outgoing span within the request, or this node if it is one. */
     Node outgoing;
 
-    /** Of an outgoing span: the one that it is nested in, and how many are nested in itself. */
+    /** For an outgoing span: the outgoing span that wraps it, and the number that it wraps. */
     Node wrapper;
 
     int nested;
     Optional<CallTarget> target = Optional.empty();
     String operation;
 
-    /** Of an outgoing span: the requests that it caused. */
+    /** For an outgoing span: the requests that it caused. */
     List<Node> answers = List.of();
 
-    /** Of a consumer span: whether it only receives, and its children process. */
+    /** For a consumer span: whether it only receives messages, which its children process. */
     boolean isReceive;
 
     WaitingTime waiting;
@@ -70,7 +70,7 @@ final class TraceAnalysis {
   /**
    * Adds the requests and calls that start in the range.
    *
-   * @param weight how many traces this one stands for
+   * @param weight the number of traces that this one represents
    */
   static void add(Trace trace, TimeRange range, double weight, Traffic traffic) {
     new TraceAnalysis(range, weight, traffic).run(new TraceTree(SharedSpanIds.separate(trace)));
@@ -157,7 +157,10 @@ final class TraceAnalysis {
     }
   }
 
-  /** Of nested client spans the inner ones count, since each is one request on the wire. */
+  /**
+   * Of nested client spans only the innermost count, because each of those is one request on the
+   * wire.
+   */
   private static void beginOutgoing(Node node) {
     Node outer = node.outgoing;
     node.outgoing = node;
@@ -176,14 +179,17 @@ final class TraceAnalysis {
     }
   }
 
-  /** A callback's calls are children too, but start later or go elsewhere. */
+  /**
+   * Whether {@code inner} implements {@code outer}. Calls from a callback are children too, but
+   * start later or have another target.
+   */
   private static boolean wraps(Node outer, Node inner) {
-    boolean goesElsewhere =
+    boolean hasOtherTarget =
         outer.target.isPresent()
             && inner.target.isPresent()
             && !inner.targets(CallTarget.Type.SERVER)
             && inner.target.get().type() != outer.target.get().type();
-    return !goesElsewhere && inner.span.startEpochNanos() < outer.span.endEpochNanos();
+    return !hasOtherTarget && inner.span.startEpochNanos() < outer.span.endEpochNanos();
   }
 
   private void addOutgoing(Node node) {
@@ -191,7 +197,7 @@ final class TraceAnalysis {
     Component target = traffic.dependency(node.target, caller);
     boolean isClient = node.span.kind() == SpanKind.CLIENT;
     if (node.targets(CallTarget.Type.QUEUE) || node.answers.isEmpty()) {
-      // A message without a queue and without a receiver went nowhere that could be drawn.
+      // A message with neither a queue nor a consumer has no target to draw.
       if (isClient || node.target.isPresent()) {
         addClientSpan(node, target, node.span.durationNanos());
         if (target.type() == Component.Type.SERVER) {
@@ -244,7 +250,7 @@ final class TraceAnalysis {
         && !request.targets(CallTarget.Type.QUEUE);
   }
 
-  /** The callee's span stands for the call. */
+  /** Derives the call from the callee's span. */
   private void addCallWithoutClientSpan(Node node) {
     Measurement measurement = measure(node.span, SpanFacts.failed(node.span));
     ServiceCall call =

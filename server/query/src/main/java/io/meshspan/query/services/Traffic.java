@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 
 /** The requests and calls in the traces that one query has read. Not thread-safe. */
 final class Traffic {
-  /** Of other addresses no span is kept, which saves memory if there are very many. */
+  /** The maximum number of addresses for which an example span is kept. */
   private static final int MAX_EXAMPLES = 2_000;
 
   final List<ServiceRequest> requests = new ArrayList<>();
@@ -54,7 +54,7 @@ final class Traffic {
         resource, any -> byEqualResource.computeIfAbsent(resource, ServiceReplica::of));
   }
 
-  /** Returns one instance for equal components, since each call holds one. */
+  /** Interns the component, because each call holds a reference. */
   Component dependency(Optional<CallTarget> target, Component caller) {
     Component found =
         target.isEmpty()
@@ -74,7 +74,7 @@ final class Traffic {
     }
   }
 
-  /** Adds what concerns some components from other traffic. */
+  /** Adds the requests, calls and messages of other traffic that involve a wanted component. */
   void add(Traffic other, Predicate<Component> isWanted) {
     other.requests.stream().filter(each -> isWanted.test(each.service())).forEach(requests::add);
     other.calls.stream()

@@ -20,9 +20,9 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Reads the traffic for one answer, with one of its {@code read} methods. Not thread-safe. */
+/** Reads the traffic for one response, with one of its {@code read} methods. Not thread-safe. */
 final class TrafficReader {
-  /** The spans that are read whole. A page asks every few seconds. */
+  /** The maximum number of spans read as whole traces. The page polls every few seconds. */
   static final int BUDGET = 250_000;
 
   private static final Set<Place> ON_SPAN = Set.of(Place.SPAN);
@@ -94,7 +94,7 @@ final class TrafficReader {
                     .noneMatch(
                         span ->
                             range.contains(span.startEpochNanos()) && span.service().equals(name)),
-            // Mostly there are none, and proving that reads every client span.
+            // Short limit: usually there are none, and proving that reads every client span.
             timeForRare().dividedBy(10)),
         each -> !each.isService());
     return resolved(traffic);
@@ -110,7 +110,10 @@ final class TrafficReader {
     return resolved(traffic);
   }
 
-  /** Passes spans with an attribute, such as a database or a URL, that has a name's last word. */
+  /**
+   * Matches spans whose target attribute, such as a database or URL, contains the last word of the
+   * name.
+   */
   private SpanPredicate mentions(String name) {
     String local = name.replaceFirst("@[^@]*$", "").replaceFirst(" \\(\\w+\\)$", "");
     String word =

@@ -1,6 +1,6 @@
 package io.meshspan.query.services;
 
-/** A name stands for no service or dependency in a range, or for several. */
+/** Thrown if a name matches no service or dependency in the range, or matches several. */
 public final class UnknownComponentException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -14,7 +14,7 @@ final class WaitingTime {
   private final Span request;
   private final List<Timed> calls = new ArrayList<>();
 
-  /** Times count from the start of the request. */
+  /** Times are relative to the start of the request. */
   private record Timed(ServiceCall call, long start, long end, long servedNanos) {}
 
   WaitingTime(Span request) {
@@ -49,8 +49,10 @@ final class WaitingTime {
       long nanos = Math.min(each.end(), cursor) - from;
       if (nanos > 0) {
         long duration = each.end() - each.start();
-        double lost = (double) Math.max(0, duration - each.servedNanos()) / (double) duration;
-        waits.add(new ServiceRequest.Wait(each.call(), nanos, Math.round((double) nanos * lost)));
+        double networkShare =
+            (double) Math.max(0, duration - each.servedNanos()) / (double) duration;
+        waits.add(
+            new ServiceRequest.Wait(each.call(), nanos, Math.round((double) nanos * networkShare)));
         cursor = from;
       }
     }

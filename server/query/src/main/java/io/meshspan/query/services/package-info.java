@@ -3,7 +3,7 @@
  *
  * <p>{@code SampledScan} chooses the traces to read. {@code TraceAnalysis} turns each into requests
  * and calls, which {@code Traffic} holds. {@code CalleeResolver} and {@code ProducerResolver} then
- * name the ends that their traces leave open. Time and memory depend on the size of the sample, not
- * on the number of services or operations.
+ * resolve the callees and producers that are missing from those traces. Time and memory depend on
+ * the size of the sample, not on the number of services or operations.
  */
 package io.meshspan.query.services;

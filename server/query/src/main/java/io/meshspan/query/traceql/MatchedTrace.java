@@ -24,7 +24,7 @@ public record MatchedTrace(Trace trace, Span root, List<Spanset> spansets) {
   /**
    * A set of matching spans.
    *
-   * @param attributes of the set: the values it is grouped by, and aggregates
+   * @param attributes the set's grouping values and aggregates
    * @param spans in order of their start, at least one
    */
   public record Spanset(List<Attribute> attributes, List<MatchedSpan> spans) {

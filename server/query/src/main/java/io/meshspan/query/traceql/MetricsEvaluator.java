@@ -58,19 +58,21 @@ public final class MetricsEvaluator implements TraceVisitor {
     Set<Metric> counted = new LinkedHashSet<>();
     collect(expression, counted);
     // The exemplars are divided between the functions, at least one each.
-    int share = (limits.exemplars() + counted.size() - 1) / counted.size();
+    int exemplarsEach = (limits.exemplars() + counted.size() - 1) / counted.size();
     for (Metric each : counted) {
       accumulators.put(
           each,
-          MetricsAccumulator.of(each.function(), grid, new SeriesLimits(limits.series(), share)));
+          MetricsAccumulator.of(
+              each.function(), grid, new SeriesLimits(limits.series(), exemplarsEach)));
     }
     accumulators.forEach(
-        (of, into) -> ColumnScanPlan.of(of, grid, into).ifPresent(single -> add(of, into, single)));
+        (of, into) ->
+            ColumnScanPlan.of(of, grid, into).ifPresent(columnPlan -> add(of, into, columnPlan)));
   }
 
-  private void add(Metric of, MetricsAccumulator into, ColumnScanPlan single) {
-    columnPlans.add(single);
-    RollupPlan.of(of, grid, into, single).ifPresent(each -> rollupPlans.put(single, each));
+  private void add(Metric of, MetricsAccumulator into, ColumnScanPlan columnPlan) {
+    columnPlans.add(columnPlan);
+    RollupPlan.of(of, grid, into, columnPlan).ifPresent(each -> rollupPlans.put(columnPlan, each));
   }
 
   private static void collect(MetricsExpression from, Set<Metric> to) {
@@ -178,24 +180,24 @@ public final class MetricsEvaluator implements TraceVisitor {
       accumulators.forEach(
           (metric, into) -> {
             for (SpanGroup group : new PipelineEvaluator(index, fields).of(metric.pipeline())) {
-              observe(new TracePart(index, fields, part), group.spans(), into);
+              observe(new TraceInRange(index, fields, part), group.spans(), into);
             }
           });
     }
   }
 
-  /** A trace, and the time range whose spans count. */
-  private record TracePart(TraceTree trace, FieldResolver fields, TimeRange part) {}
+  /** A trace, and the time range in which its spans are counted. */
+  private record TraceInRange(TraceTree trace, FieldResolver fields, TimeRange part) {}
 
-  private static void observe(TracePart tracePart, BitSet spans, MetricsAccumulator into) {
+  private static void observe(TraceInRange slice, BitSet spans, MetricsAccumulator into) {
     boolean isFirst = true;
     for (int i = spans.nextSetBit(0); i >= 0; i = spans.nextSetBit(i + 1)) {
-      Span span = tracePart.trace().span(i);
-      if (tracePart.part().contains(span.startEpochNanos())) {
-        into.observe(tracePart.trace(), tracePart.fields(), i);
+      Span span = slice.trace().span(i);
+      if (slice.part().contains(span.startEpochNanos())) {
+        into.observe(slice.trace(), slice.fields(), i);
         if (isFirst && into.wantsExemplarAt(span.startEpochNanos())) {
           Attribute id = Attribute.of("trace:id", FieldResolver.withoutZeros(span.traceId().hex()));
-          into.addExemplar(tracePart.trace(), tracePart.fields(), i, List.of(id));
+          into.addExemplar(slice.trace(), slice.fields(), i, List.of(id));
         }
         // At most one exemplar for each trace.
         isFirst = false;

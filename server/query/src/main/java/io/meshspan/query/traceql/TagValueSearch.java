@@ -58,7 +58,7 @@ public final class TagValueSearch {
           SpanObserver.asLongAs(
               isActive,
               span -> {
-                see(span);
+                accept(span);
                 return next(isActive);
               }));
       return;
@@ -89,9 +89,9 @@ public final class TagValueSearch {
     return values.size() < limit && isActive.getAsBoolean() ? Next.CONTINUE : Next.STOP;
   }
 
-  private void see(SpanCursor span) {
+  private void accept(SpanCursor span) {
     if (field.spanAttributeKey().isPresent()) {
-      // Avoids repeated conversions.
+      // Converts each distinct value only once.
       span.attribute(0)
           .filter(seenValues::add)
           .ifPresent(value -> TagField.add(FieldResolver.value(value), values));

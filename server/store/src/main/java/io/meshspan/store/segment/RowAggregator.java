@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Aggregates the matching rows of a block range for {@link SpanStore#sum}. High-cardinality
- * values would take as much heap as the spans, so aggregation stops at a limit. The remaining rows
- * are then reported one by one. Not thread-safe.
+ * Aggregates the matching rows of a block range for {@link SpanStore#sum}. High-cardinality values
+ * would take as much heap as the spans, so aggregation stops at a limit. The remaining rows are
+ * then reported one by one. Not thread-safe.
  */
 public final class RowAggregator {
   private static final int MAX_GROUPS = 8_192;
