@@ -31,7 +31,7 @@ final class CommandsInDocumentationTest {
   private static final Pattern MODULES = Pattern.compile("-pl (\\S+)");
 
   /** Parts for the shell: comments and redirections. */
-  private static final Pattern OF_THE_SHELL = Pattern.compile("\\s+(?:#|\\||>|&&).*");
+  private static final Pattern OF_THE_SHELL = Pattern.compile("\\s+(?:#|\\||>|&).*");
 
   /** Placeholders in capitals. */
   private static final Map<String, String> PLACES =
