@@ -50,16 +50,14 @@ public final class MeshspanProcess implements AutoCloseable {
   }
 
   public static MeshspanProcess start(String... arguments) {
-    return start(
-        new ProcessBuilder(command(JAR, List.of(), arguments)));
+    return start(new ProcessBuilder(command(JAR, List.of(), arguments)));
   }
 
   /** Like {@link #start(String...)}, with temporary files and the nodes' data in this folder. */
   public static MeshspanProcess startIn(
       Path folder, Map<String, String> environment, String... arguments) {
     List<String> options = List.of("-Djava.io.tmpdir=" + folder);
-    ProcessBuilder builder =
-        new ProcessBuilder(command(JAR, options, arguments));
+    ProcessBuilder builder = new ProcessBuilder(command(JAR, options, arguments));
     builder.environment().putAll(environment);
     return start(builder);
   }

@@ -11,6 +11,7 @@ import java.io.InputStreamReader;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.io.PrintStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -71,7 +72,7 @@ final class ClassArchiveWarmup {
     try (Socket noBackend = new Socket();
         Part identity =
             new Part((input, out) -> IdentityProcess.run(identityOptions, input, out, out))) {
-      noBackend.bind(new InetSocketAddress("127.0.0.1", 0)); // refuses the spans
+      noBackend.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)); // refuses spans
       String otlp = "--otlp=http://127.0.0.1:" + noBackend.getLocalPort();
       String address = "--identity=" + identity.await("ENDPOINT node-1 ");
       String directory = "--data=" + data.resolve("node-1");
