@@ -16,6 +16,7 @@ import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.requests.graph.RequestGraph;
 import io.meshspan.diagnosis.requests.measure.SpanReducer;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
@@ -74,7 +75,8 @@ public final class Rules {
         "raft", new LeaderlessRule(nodes, groups, reporter, settings.noLeaderFor().toNanos()));
     rules.add("raft", new UnstableLeaderRule(groups, partitions, reporter));
     rules.add("servers", new ServerRule(nodes, reporter, settings));
-    rules.add("slow-replica", new SlowReplicaRule(reporter, minSlowdown, onOperationDropped));
+    rules.add(
+        KindNames.SLOW_REPLICA, new SlowReplicaRule(reporter, minSlowdown, onOperationDropped));
     requests = rules.add("requests", new RequestRule(settings, reporter, blindSpots));
     ContractRule contracts = rules.add("contracts", new ContractRule(reporter, onOperationDropped));
     rules.add("contracts", new ContractCalls(recent, contracts));
