@@ -42,7 +42,10 @@ public final class ClusterFaultBench implements Callable<Integer> {
   private static final int PARTITIONS = 6;
   private static final int WRITES_PER_SECOND = 10;
 
-  /** Longer than the 15 s that the diagnosis gives a new node, and than a fault's grace time. */
+  /** The diagnosis reports no partition in a cluster's first minute, while it forms. */
+  private static final Duration WARM_UP = Duration.ofMinutes(1);
+
+  /** Longer than the 15 s that the diagnosis gives a restarted node, and than a fault's grace. */
   private static final Duration REST = Duration.ofSeconds(20);
 
   private enum Target {
@@ -128,13 +131,13 @@ public final class ClusterFaultBench implements Callable<Integer> {
     Runnable stopLoad = startLoad(cluster);
     try {
       ClusterFaultInjector injector = new ClusterFaultInjector(cluster, options);
+      TimeUnit.SECONDS.sleep(WARM_UP.toSeconds());
       for (int i = 0; i < timetable.size(); i++) {
-        TimeUnit.SECONDS.sleep(REST.toSeconds());
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         out.printf("%s fault %d of %d: %s%n", now, i + 1, timetable.size(), timetable.get(i));
         injected.addAll(injector.inject(timetable.get(i)));
+        TimeUnit.SECONDS.sleep(REST.toSeconds());
       }
-      TimeUnit.SECONDS.sleep(REST.toSeconds());
     } finally {
       stopLoad.run();
     }
