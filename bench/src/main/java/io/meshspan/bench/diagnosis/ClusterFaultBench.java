@@ -35,7 +35,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Injects faults into three nodes of Kafka or ZooKeeper with the agent, and scores the findings. */
+/**
+ * Injects faults into three nodes of Kafka or ZooKeeper with the agent, and scores the findings.
+ */
 @Command(name = "faults")
 public final class ClusterFaultBench implements Callable<Integer> {
   private static final List<Integer> NODES = List.of(1, 2, 3);
@@ -78,11 +80,13 @@ public final class ClusterFaultBench implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     if (rounds < 1) {
-      throw new ParameterException(spec.commandLine(), "--rounds: must be 1 or more, not " + rounds);
+      throw new ParameterException(
+          spec.commandLine(), "--rounds: must be 1 or more, not " + rounds);
     }
     out = spec.commandLine().getOut();
     Path agent = BundledJar.AGENT.find();
-    Path directory = Files.createTempDirectory(Path.of("bench", "target").toAbsolutePath(), "faults-");
+    Path directory =
+        Files.createTempDirectory(Path.of("bench", "target").toAbsolutePath(), "faults-");
     try (Backend backend = Backend.start(BackendConfig.onFreePorts());
         Cluster cluster = create(new Cluster.Layout(directory, Ports.free(), true))) {
       Runtime.getRuntime().addShutdownHook(new Thread(cluster::close)); // also ends a paused node
@@ -90,7 +94,8 @@ public final class ClusterFaultBench implements Callable<Integer> {
       Instant start = Instant.now();
       run(cluster, Cluster.agentOption(agent, backend.otlpHttpPort()));
 
-      URI api = URI.create("http://" + Ports.HOST + ":" + backend.queryPort() + "/api/meshspan/findings");
+      URI api =
+          URI.create("http://" + Ports.HOST + ":" + backend.queryPort() + "/api/meshspan/findings");
       JsonNode findings;
       try (InputStream response = api.toURL().openStream()) {
         findings = new ObjectMapper().readTree(response).required("findings");
@@ -112,16 +117,22 @@ public final class ClusterFaultBench implements Callable<Integer> {
     return switch (target) {
       case KAFKA ->
           new KafkaCluster(
-              KafkaCluster.jarsOf(KafkaCluster.VERSION).fetch(repository, out), layout, NODES, NODES);
+              KafkaCluster.jarsOf(KafkaCluster.VERSION).fetch(repository, out),
+              layout,
+              NODES,
+              NODES);
       case ZOOKEEPER ->
           new ZooKeeperCluster(
-              ZooKeeperCluster.jarsOf(ZooKeeperCluster.VERSION).fetch(repository, out), layout, NODES);
+              ZooKeeperCluster.jarsOf(ZooKeeperCluster.VERSION).fetch(repository, out),
+              layout,
+              NODES);
     };
   }
 
   private void run(Cluster cluster, String agent) throws IOException, InterruptedException {
     List<ClusterFault> timetable = ClusterFault.timetable(supportedFaults(cluster), rounds, seed);
-    List<String> options = List.of("-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", agent);
+    List<String> options =
+        List.of("-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", agent);
     for (int id : NODES) {
       cluster.start(id, options);
     }

@@ -80,8 +80,7 @@ public final class KafkaBench implements Callable<Integer> {
       out.println("starts of a single broker");
       measureStarts(report);
       for (int traced = 1; traced <= schedule.rounds(); traced++) {
-        out.printf(
-            "round %d of %d: kafka-%d has the agent%n", traced, schedule.rounds(), traced);
+        out.printf("round %d of %d: kafka-%d has the agent%n", traced, schedule.rounds(), traced);
         runRound(traced, report);
       }
     }
@@ -176,7 +175,10 @@ public final class KafkaBench implements Callable<Integer> {
 
   private static OrderProducer produce(Brokers brokers, int partitions, int recordsPerSecond) {
     return OrderProducer.start(
-        brokers.cluster.bootstrapServers(), partitions, recordsPerSecond, TracerProvider.noop().get(""));
+        brokers.cluster.bootstrapServers(),
+        partitions,
+        recordsPerSecond,
+        TracerProvider.noop().get(""));
   }
 
   /** Starts a load, and measures once the brokers keep up with it or the warm-up is over. */
