@@ -29,11 +29,16 @@ final class KafkaDemo implements DemoSystem {
   /** A broker's port is this plus its id: the mesh's ports, so that the same offsets are valid. */
   private static final Map<String, Integer> BASE_PORTS =
       Map.of(
-          KafkaCluster.CLIENT, 17_100,
-          Cluster.proxyOf(KafkaCluster.REPLICATION), 17_200,
-          KafkaCluster.REPLICATION, 17_203,
-          Cluster.proxyOf(KafkaCluster.CONTROLLER), 17_300,
-          KafkaCluster.CONTROLLER, 17_303);
+          KafkaCluster.CLIENT,
+          17_100,
+          Cluster.proxyOf(KafkaCluster.REPLICATION),
+          17_200,
+          KafkaCluster.REPLICATION,
+          17_203,
+          Cluster.proxyOf(KafkaCluster.CONTROLLER),
+          17_300,
+          KafkaCluster.CONTROLLER,
+          17_303);
 
   private final Plan plan;
   private final KafkaCluster cluster;
@@ -58,7 +63,8 @@ final class KafkaDemo implements DemoSystem {
   KafkaDemo(Plan plan) {
     this.plan = plan;
     Ports ports = (listener, id) -> BASE_PORTS.get(listener) + id + plan.portOffset();
-    Cluster.Layout layout = new Cluster.Layout(plan.directory().path().toAbsolutePath(), ports, true);
+    Cluster.Layout layout =
+        new Cluster.Layout(plan.directory().path().toAbsolutePath(), ports, true);
     this.cluster = new KafkaCluster(plan.jars(), layout, BROKERS, BROKERS);
   }
 

@@ -10,7 +10,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class KafkaFaultsTest {
   @ParameterizedTest
-  @CsvSource({"CUT, kafka-1--kafka-2, 0, true", "PARTITION, kafka-2, 0, true", "DELAY, kafka-1--kafka-2, 200, false"})
+  @CsvSource({
+    "CUT, kafka-1--kafka-2, 0, true",
+    "PARTITION, kafka-2, 0, true",
+    "DELAY, kafka-1--kafka-2, 200, false"
+  })
   void aFaultAffectsOnlyItsLinks(FaultKind kind, String target, long delayMillis, boolean isCut) {
     List<Fault> active = List.of(Fault.withDefaults(kind, target, Fault.DEFAULT_TIME));
 
