@@ -50,7 +50,9 @@ final class SameAnswersTest {
             StoreCalls.ofTrace(spans.traceIds().get(0)),
             spans.traceIds().stream().skip(1).map(StoreCalls::pageOfTrace),
             Stream.of(ApiCall.get("/api/meshspan/export?start=0")))
-        .flatMap(calls -> calls);
+        .flatMap(calls -> calls)
+        // These return what they find in 200 ms. Tempo's tag values run the same search for longer.
+        .filter(call -> !call.name().matches(".*(completion\\?name=|attribute_values).*"));
   }
 
   @ParameterizedTest(name = "{0}")

@@ -141,7 +141,7 @@ final class ProtocolApi {
   }
 
   private ResponseBody spans(ApiRequest request) {
-    TraceQl query = traceQl(request.parameters().required("q"));
+    TraceQl query = QueryParameters.traceQl(request.parameters().required("q"));
     SpanPredicate filter = filter(request.parameters());
     int limit = number(request.parameters(), "limit", 100, MAX_FOUND_SPANS);
     return MeshspanResponse.of(
@@ -156,19 +156,11 @@ final class ProtocolApi {
   private static SpanPredicate filter(QueryParameters parameters) {
     return parameters
         .text("filter")
-        .map(ProtocolApi::traceQl)
+        .map(QueryParameters::traceQl)
         .map(
             query ->
                 query.exactPredicate().orElseThrow(() -> new InvalidParameterException(NO_FILTER)))
         .orElse(SpanPredicate.anything());
-  }
-
-  static TraceQl traceQl(String text) {
-    try {
-      return TraceQl.parse(text);
-    } catch (TraceQlException e) {
-      throw new InvalidParameterException("invalid TraceQL query: " + e.getMessage());
-    }
   }
 
   private ResponseBody completion(ApiRequest request) {

@@ -110,7 +110,11 @@ final class TraceApi {
     QueryParameters parameters = request.parameters();
     TraceQuery query = parameters.traceQuery(ranges.apply(request));
     SpanFilter filter =
-        parameters.text("q").map(ProtocolApi::traceQl).map(SpanFilter::of).orElse(SpanFilter.NONE);
+        parameters
+            .text("q")
+            .map(QueryParameters::traceQl)
+            .map(SpanFilter::of)
+            .orElse(SpanFilter.NONE);
     TraceLimit limit =
         parameters.flag("grouped")
             ? TraceLimit.newestOfEachGroup(query.limit())

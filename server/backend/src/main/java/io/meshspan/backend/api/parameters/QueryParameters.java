@@ -1,6 +1,8 @@
 package io.meshspan.backend.api.parameters;
 
 import com.linecorp.armeria.common.QueryParams;
+import io.meshspan.query.traceql.TraceQl;
+import io.meshspan.query.traceql.parse.TraceQlException;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceQuery;
 import java.time.Duration;
@@ -148,5 +150,13 @@ public final class QueryParameters {
   /** A duration as Go writes it, in nanoseconds. */
   public long duration(String name, long defaultNanos) {
     return text(name).map(text -> GoDuration.nanos(name, text)).orElse(defaultNanos);
+  }
+
+  public static TraceQl traceQl(String text) {
+    try {
+      return TraceQl.parse(text);
+    } catch (TraceQlException e) {
+      throw new InvalidParameterException("invalid TraceQL query: " + e.getMessage());
+    }
   }
 }

@@ -29,7 +29,7 @@ record SpanSelection(TraceQl query, int ancestors, int descendants) {
         .map(
             text ->
                 new SpanSelection(
-                    TempoParameters.traceQl(text),
+                    QueryParameters.traceQl(text),
                     parameters.flag("keep_hierarchy") ? depth(parameters, "ancestor_depth", -1) : 0,
                     depth(parameters, "match_depth", 0)));
   }

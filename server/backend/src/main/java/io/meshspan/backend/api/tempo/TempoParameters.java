@@ -2,8 +2,6 @@ package io.meshspan.backend.api.tempo;
 
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.api.parameters.QueryParameters;
-import io.meshspan.query.traceql.TraceQl;
-import io.meshspan.query.traceql.parse.TraceQlException;
 import io.meshspan.store.TimeRange;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -52,13 +50,5 @@ final class TempoParameters {
           "invalid " + name + ": " + number + " is not from " + min + " to " + max);
     }
     return (int) number;
-  }
-
-  static TraceQl traceQl(String text) {
-    try {
-      return TraceQl.parse(text);
-    } catch (TraceQlException e) {
-      throw new InvalidParameterException("invalid TraceQL query: " + e.getMessage());
-    }
   }
 }

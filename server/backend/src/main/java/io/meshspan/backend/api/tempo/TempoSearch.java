@@ -76,7 +76,7 @@ final class TempoSearch {
       throw new InvalidParameterException(
           "invalid request: can't specify tags and q in the same query");
     }
-    TraceQl query = TempoParameters.traceQl(text.get());
+    TraceQl query = QueryParameters.traceQl(text.get());
     return new Condition(
         trace -> Optional.of(trace).filter(tagsAndDurations::matches).flatMap(query::match),
         query.requiredPredicate());
