@@ -24,6 +24,7 @@ import io.meshspan.backend.page.TraceLink;
 import io.meshspan.backend.receive.Receivers;
 import io.meshspan.backend.receive.ingest.ReceiveCounts;
 import io.meshspan.backend.sampling.SamplingApi;
+import io.meshspan.backend.task.Scheduler;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.query.BackendStatistics;
@@ -114,7 +115,7 @@ public final class Backend implements AutoCloseable {
         stores.clickHouse().isPresent()
             ? sharedDiagnosis(stores.clickHouse().get())
             : new LocalDiagnosis(
-                clock,
+                new Scheduler(clock),
                 config.data().map(DataDirectory::path),
                 diagnosisSettings,
                 metrics::recordCalls);
@@ -145,7 +146,7 @@ public final class Backend implements AutoCloseable {
             store::writeDelay),
         new SharedDiagnosis.Observers(nodes, addresses, metrics::recordCalls),
         diagnosisSettings,
-        clock);
+        new Scheduler(clock));
   }
 
   /**

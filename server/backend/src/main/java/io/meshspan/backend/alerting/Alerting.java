@@ -1,6 +1,8 @@
 package io.meshspan.backend.alerting;
 
 import io.meshspan.backend.alerting.Notification.Event;
+import io.meshspan.backend.task.RepeatingTask;
+import io.meshspan.backend.task.Scheduler;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
@@ -9,7 +11,6 @@ import io.meshspan.diagnosis.state.StateFile;
 import io.meshspan.diagnosis.state.StateStore;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,16 +19,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Sends alerts about the findings of a diagnosis. Thread-safe. */
 public final class Alerting implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Alerting.class);
+
   private static final Duration INTERVAL = Duration.ofMillis(250);
   private static final String WEBHOOK = "webhook";
   private static final String ALERTMANAGER = "alertmanager";
@@ -36,31 +32,28 @@ public final class Alerting implements AutoCloseable {
   private final List<Finding> findingsAtStart;
   private final Silences silences;
   private final FindingKinds kinds;
-  private final Clock clock;
+  private final Scheduler scheduler;
   private final List<Route> routes = new CopyOnWriteArrayList<>();
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread thread = new Thread(task, "meshspan-alerting");
-            thread.setDaemon(true);
-            return thread;
-          });
+  private final RepeatingTask timer = new RepeatingTask("meshspan-alerting", this::tick);
+
   private Optional<StateStore> stateStore = Optional.empty();
   private Optional<WebhookOutbox> webhook = Optional.empty();
   private List<WebhookOutbox.Post> savedPosts = List.of();
-  private boolean hasFailed;
 
   /** Receivers that get the same alerts. */
   private record Route(String name, AlertTracker tracker, List<AlertSender> senders) {}
 
   /** Create this before spans arrive. Findings that have already ended never fire. */
   public Alerting(
-      Supplier<List<Finding>> findings, Silences silences, FindingKinds kinds, Clock clock) {
+      Supplier<List<Finding>> findings,
+      Silences silences,
+      FindingKinds kinds,
+      Scheduler scheduler) {
     this.findings = findings;
     this.findingsAtStart = findings.get();
     this.silences = silences;
     this.kinds = kinds;
-    this.clock = clock;
+    this.scheduler = scheduler;
   }
 
   /** Returns the store for the state of alerts in a file. */
@@ -85,20 +78,19 @@ public final class Alerting implements AutoCloseable {
         new AlertText(kinds, config.externalUrl().orElse(page).toString().replaceAll("/+$", ""));
     if (config.webhook().isPresent()) {
       savedPosts = stored.unsent();
-      webhook = Optional.of(new WebhookOutbox(text, clock, savedPosts));
+      webhook = Optional.of(new WebhookOutbox(text, scheduler.clock(), savedPosts));
       AlertSender sender = new AlertSender(WEBHOOK, config.webhook().get(), webhook.get());
       addRoute(WEBHOOK, config.webhookConfidence(), List.of(sender), stored);
     }
     for (Confidence level : config.alertmanagerConfidences()) {
       List<AlertSender> senders = new ArrayList<>();
       for (AlertTarget each : config.alertmanagers()) {
-        Outbox outbox = new AlertmanagerOutbox(text, clock, level);
+        Outbox outbox = new AlertmanagerOutbox(text, scheduler.clock(), level);
         senders.add(new AlertSender(ALERTMANAGER, each.alertmanagerApi(), outbox));
       }
       addRoute(ALERTMANAGER + " " + level.text(), level, senders, stored);
     }
-    var unused =
-        timer.scheduleWithFixedDelay(this::tick, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    scheduler.start(timer);
   }
 
   private void addRoute(
@@ -110,18 +102,11 @@ public final class Alerting implements AutoCloseable {
     }
   }
 
-  private synchronized void tick() {
-    try {
-      if (!timer.isShutdown()) {
-        evaluate();
-      }
-    } catch (RuntimeException | OutOfMemoryError e) {
-      // A scheduled task that throws never runs again. A large query may exhaust the heap briefly.
-      if (!hasFailed) {
-        LOG.warn("Alerts may be missing, since their evaluation failed: {}", e.toString(), e);
-      }
-      hasFailed = true;
+  private synchronized Duration tick() {
+    if (!timer.isClosed()) {
+      evaluate();
     }
+    return INTERVAL;
   }
 
   private void evaluate() {
@@ -166,15 +151,16 @@ public final class Alerting implements AutoCloseable {
 
   /** Stops without sending or saving, since another backend takes over. Idempotent. */
   public void abandon() {
-    timer.shutdown();
+    timer.stop();
     routes.forEach(route -> route.senders().forEach(AlertSender::close));
   }
 
   /** Saves the state and stops. Firing alerts are not resolved. Idempotent. */
   @Override
   public synchronized void close() {
-    if (!timer.isShutdown()) {
-      tick(); // a finding that has just ended would never fire after a restart
+    if (!timer.isClosed()) {
+      // A finding that has just ended would never fire after a restart.
+      var unused = timer.runOnce();
       abandon();
       save();
     }

@@ -7,6 +7,8 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import io.meshspan.backend.alerting.Alerting;
 import io.meshspan.backend.alerting.AlertingConfig;
 import io.meshspan.backend.alerting.DeliveryCounts;
+import io.meshspan.backend.task.RepeatingTask;
+import io.meshspan.backend.task.Scheduler;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.silence.Silences;
 import io.meshspan.diagnosis.state.StateStore;
@@ -45,7 +47,9 @@ final class DiagnosisLeader {
   /** Where a leader keeps its state: in files, or in the documents of a shared store. */
   interface Storage {
     /** Returns false if another backend may have become the leader. */
-    boolean hasLease();
+    default boolean hasLease() {
+      return true;
+    }
 
     void writeFindings(PublishedFindings findings);
 
@@ -77,8 +81,7 @@ final class DiagnosisLeader {
     this.publishedAt = scheduler.nanoTime() - MINUTE;
     this.baselinesDueAt = scheduler.nanoTime() + MINUTE;
     this.alerting =
-        new Alerting(
-            () -> this.published.findings(), silences, FindingKinds.ofBuild(), scheduler.clock());
+        new Alerting(() -> this.published.findings(), silences, FindingKinds.ofBuild(), scheduler);
   }
 
   void start(AlertingConfig alerts, URI page) {

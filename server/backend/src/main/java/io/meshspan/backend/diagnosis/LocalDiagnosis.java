@@ -2,6 +2,8 @@ package io.meshspan.backend.diagnosis;
 
 import io.meshspan.backend.alerting.AlertingConfig;
 import io.meshspan.backend.alerting.DeliveryCounts;
+import io.meshspan.backend.task.RepeatingTask;
+import io.meshspan.backend.task.Scheduler;
 import io.meshspan.diagnosis.Diagnosis;
 import io.meshspan.diagnosis.FindingSource;
 import io.meshspan.diagnosis.SpanQueue;
@@ -14,7 +16,6 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -48,14 +49,6 @@ public final class LocalDiagnosis implements BackendDiagnosis, FindingSource {
    * @param allSpans also receives the spans that the diagnosis reads
    */
   public LocalDiagnosis(
-      Clock clock,
-      Optional<Path> directory,
-      DiagnosisSettings settings,
-      Consumer<List<Span>> allSpans) {
-    this(new Scheduler(clock), directory, settings, allSpans);
-  }
-
-  LocalDiagnosis(
       Scheduler scheduler,
       Optional<Path> directory,
       DiagnosisSettings settings,

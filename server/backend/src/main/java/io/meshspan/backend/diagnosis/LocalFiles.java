@@ -47,11 +47,6 @@ final class LocalFiles implements DiagnosisLeader.Storage {
   }
 
   @Override
-  public boolean hasLease() {
-    return true;
-  }
-
-  @Override
   public void writeFindings(PublishedFindings published) {
     writeDue();
   }

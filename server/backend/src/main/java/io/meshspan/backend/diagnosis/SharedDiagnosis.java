@@ -6,6 +6,8 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import io.meshspan.backend.alerting.AlertingConfig;
 import io.meshspan.backend.alerting.DeliveryCounts;
 import io.meshspan.backend.diagnosis.Heartbeat.Role;
+import io.meshspan.backend.task.RepeatingTask;
+import io.meshspan.backend.task.Scheduler;
 import io.meshspan.diagnosis.BaselinesFile;
 import io.meshspan.diagnosis.Diagnosis;
 import io.meshspan.diagnosis.FindingSource;
@@ -21,7 +23,6 @@ import io.meshspan.store.SpanFeed;
 import io.meshspan.store.StoreUnavailableException;
 import io.meshspan.store.model.Span;
 import java.net.URI;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -118,11 +119,6 @@ public final class SharedDiagnosis implements BackendDiagnosis {
 
   /** Reads the current findings, silences and processes, if the store responds. */
   public static SharedDiagnosis open(
-      Store store, Observers observers, DiagnosisSettings settings, Clock clock) {
-    return open(store, observers, settings, new Scheduler(clock));
-  }
-
-  static SharedDiagnosis open(
       Store store, Observers observers, DiagnosisSettings settings, Scheduler scheduler) {
     SharedDiagnosis shared = new SharedDiagnosis(store, observers, settings, scheduler);
     try {

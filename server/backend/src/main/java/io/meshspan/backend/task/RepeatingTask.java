@@ -1,4 +1,4 @@
-package io.meshspan.backend.diagnosis;
+package io.meshspan.backend.task;
 
 import io.meshspan.store.StoreUnavailableException;
 import java.time.Duration;
@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs a task repeatedly on a daemon thread. A failure is logged once, and the task is retried. */
-final class RepeatingTask implements AutoCloseable {
+public final class RepeatingTask implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RepeatingTask.class);
   private static final Duration RETRY_DELAY = Duration.ofMillis(500);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
@@ -26,7 +26,7 @@ final class RepeatingTask implements AutoCloseable {
   /**
    * @param task returns the delay from this start to the next
    */
-  RepeatingTask(String name, Supplier<Duration> task) {
+  public RepeatingTask(String name, Supplier<Duration> task) {
     this.task = task;
     this.thread = new Thread(this::run, name);
   }
@@ -49,7 +49,7 @@ final class RepeatingTask implements AutoCloseable {
   }
 
   /** Runs the task, and returns the time from this start to the next. */
-  Duration runOnce() {
+  public Duration runOnce() {
     try {
       Duration next = task.get();
       storeFailures = 0;
@@ -69,12 +69,12 @@ final class RepeatingTask implements AutoCloseable {
     }
   }
 
-  boolean isClosed() {
+  public boolean isClosed() {
     return closed.getCount() == 0;
   }
 
   /** Stops after the current run, without waiting for it. */
-  void stop() {
+  public void stop() {
     closed.countDown();
   }
 

@@ -1,32 +1,32 @@
-package io.meshspan.backend.diagnosis;
+package io.meshspan.backend.task;
 
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /** The clocks and threads of the diagnosis. Tests override it to run on simulated time. */
-class Scheduler {
+public class Scheduler {
   private final Clock clock;
 
-  Scheduler(Clock clock) {
+  public Scheduler(Clock clock) {
     this.clock = clock;
   }
 
-  Clock clock() {
+  public Clock clock() {
     return clock;
   }
 
   /** The wall-clock time in epoch nanoseconds. */
-  long now() {
+  public long now() {
     return ChronoUnit.NANOS.between(Instant.EPOCH, clock.instant());
   }
 
   /** The monotonic time, for leases and intervals. */
-  long nanoTime() {
+  public long nanoTime() {
     return System.nanoTime();
   }
 
-  void start(RepeatingTask task) {
+  public void start(RepeatingTask task) {
     task.startThread();
   }
 }

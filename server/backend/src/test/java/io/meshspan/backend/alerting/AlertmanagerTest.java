@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.meshspan.backend.task.Scheduler;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
@@ -102,7 +103,8 @@ final class AlertmanagerTest {
   }
 
   private Alerting start(Confidence... levels) {
-    Alerting alerting = new Alerting(() -> findings, silences, FindingKinds.ofBuild(), clock);
+    Alerting alerting =
+        new Alerting(() -> findings, silences, FindingKinds.ofBuild(), new Scheduler(clock));
     alerting.start(
         new AlertingConfig(
             Optional.empty(),

@@ -14,6 +14,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.api.findings.FailedCycle;
+import io.meshspan.backend.task.Scheduler;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
@@ -88,7 +89,8 @@ final class WebhookTest {
   private Alerting start() {
     Clock clock = Clock.systemUTC();
     Silences silences = Silences.open(clock, Optional.empty());
-    Alerting alerting = new Alerting(() -> findings, silences, FindingKinds.ofBuild(), clock);
+    Alerting alerting =
+        new Alerting(() -> findings, silences, FindingKinds.ofBuild(), new Scheduler(clock));
     alerting.start(
         config(),
         URI.create("http://page"),

@@ -1,5 +1,7 @@
 package io.meshspan.backend.diagnosis;
 
+import io.meshspan.backend.task.RepeatingTask;
+import io.meshspan.backend.task.Scheduler;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,12 +46,12 @@ final class SimulatedTime extends Scheduler {
   }
 
   @Override
-  long nanoTime() {
+  public long nanoTime() {
     return now.get();
   }
 
   @Override
-  void start(RepeatingTask task) {
+  public void start(RepeatingTask task) {
     dueAt.put(task, now.get());
   }
 

@@ -8,6 +8,7 @@ import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Client;
 import io.meshspan.backend.diagnosis.LocalDiagnosis;
+import io.meshspan.backend.task.Scheduler;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.silence.Silences;
 import io.meshspan.query.QueryService;
@@ -156,7 +157,8 @@ final class McpMeshesTest {
     ToolResult answer = new ToolResult(0);
     try (SpanStore store = new MemoryStore(new StoreLimits(1_000, 100, 1L << 28));
         LocalDiagnosis diagnosis =
-            new LocalDiagnosis(Clock.systemUTC(), Optional.empty(), settings, batch -> {})) {
+            new LocalDiagnosis(
+                new Scheduler(Clock.systemUTC()), Optional.empty(), settings, batch -> {})) {
       QueryService withoutTime = QueryService.of(store).withScanTime(Duration.ZERO);
       Tool nodes =
           new MeshTools(diagnosis, settings, Silences.open(Clock.systemUTC(), Optional.empty()))
