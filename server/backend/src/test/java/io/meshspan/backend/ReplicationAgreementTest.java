@@ -97,7 +97,8 @@ final class ReplicationAgreementTest {
 
   private Attribute brokers(String key, int... indexes) {
     List<AttributeValue> values = new ArrayList<>();
-    IntStream.of(indexes).forEach(each -> values.add(new AttributeValue.StringValue(ids.get(each))));
+    IntStream.of(indexes)
+        .forEach(each -> values.add(new AttributeValue.StringValue(ids.get(each))));
     return new Attribute("replication." + key, new AttributeValue.ArrayValue(values));
   }
 

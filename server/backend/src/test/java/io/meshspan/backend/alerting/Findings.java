@@ -2,10 +2,10 @@ package io.meshspan.backend.alerting;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.finding.Note;
-import io.meshspan.diagnosis.finding.FindingReport;
-import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Note;
+import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.store.node.MeshId;
 import java.util.List;
 import java.util.OptionalLong;
@@ -24,7 +24,8 @@ public final class Findings {
   static Finding silent(long id, String node, long since) {
     FindingKey topic = FindingKey.of(MeshId.DEFAULT, "silent", new Subject.OfNode(node, true));
     FindingReport report =
-        new FindingReport(topic, false, "Silent", since, Confidence.LIKELY, node + " is mute.", List.of());
+        new FindingReport(
+            topic, false, "Silent", since, Confidence.LIKELY, node + " is mute.", List.of());
     OptionalLong none = OptionalLong.empty();
     return new Finding(id, report, since + 1, none, id, none, List.of(), false);
   }
@@ -52,7 +53,8 @@ public final class Findings {
     FindingReport old = f.report();
     FindingKey topic = new FindingKey(old.mesh(), "kill", old.subjects());
     FindingReport report =
-        new FindingReport(topic, false, "Crashed", old.since(), Confidence.CERTAIN, "Dead.", List.of());
+        new FindingReport(
+            topic, false, "Crashed", old.since(), Confidence.CERTAIN, "Dead.", List.of());
     return new Finding(
         f.id(), report, f.foundAt(), f.until(), f.incident(), f.cause(), List.of(), false);
   }

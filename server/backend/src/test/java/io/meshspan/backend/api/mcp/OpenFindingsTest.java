@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.query.services.Component;
 import io.meshspan.store.node.MeshId;
 import java.util.List;
@@ -25,7 +25,8 @@ final class OpenFindingsTest {
   /** It lasts for 100 ns. */
   private static Finding finding(long since, Subject... subjects) {
     FindingKey topic = new FindingKey(EU, "slow-calls", List.of(subjects));
-    FindingReport report = new FindingReport(topic, false, "Slow", since, Confidence.LIKELY, "Slow.", List.of());
+    FindingReport report =
+        new FindingReport(topic, false, "Slow", since, Confidence.LIKELY, "Slow.", List.of());
     return new Finding(
         since,
         report,
