@@ -82,7 +82,7 @@ final class CommandsInDocumentationTest {
         Stream.concat(inBlocks(MAVENS).stream(), inSentences(MAVENS).stream()).toList()) {
       Matcher named = MODULES.matcher(command);
       if (named.find()) {
-        modules.addAll(List.of(named.group(1).split(",")));
+        modules.addAll(List.of(named.group(1).replace("systems/NAME", "systems/kafka").split(",")));
       }
     }
     assertThat(modules)
