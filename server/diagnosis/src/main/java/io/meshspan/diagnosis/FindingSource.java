@@ -27,8 +27,6 @@ public interface FindingSource {
   /** Adds a listener for findings that begin, change, end or are withdrawn. It must not block. */
   void addListener(Consumer<List<Finding>> listener);
 
-  /**
-   * Returns true if this process computes the findings, and false if it copies the leader's.
-   */
+  /** Returns true if this process computes the findings, and false if it copies the leader's. */
   boolean isLeader();
 }

@@ -68,7 +68,8 @@ final class OpenSpansTest {
     Span span = start("long");
     await()
         .atMost(LONG)
-        .until(() -> open.now(1).spans().get(0).age().compareTo(SWEEP_INTERVAL.multipliedBy(3)) > 0);
+        .until(
+            () -> open.now(1).spans().get(0).age().compareTo(SWEEP_INTERVAL.multipliedBy(3)) > 0);
 
     span.end();
 
@@ -128,7 +129,8 @@ final class OpenSpansTest {
     Span old = start("old");
     await()
         .atMost(LONG)
-        .until(() -> open.now(1).spans().get(0).age().compareTo(SWEEP_INTERVAL.multipliedBy(3)) > 0);
+        .until(
+            () -> open.now(1).spans().get(0).age().compareTo(SWEEP_INTERVAL.multipliedBy(3)) > 0);
     young.end();
     old.end();
     Thread other = new Thread(elsewhere::end);
