@@ -195,7 +195,7 @@ function preVote(cell, lane) {
   return {...cell, lane, tone: TONES[outcome], state: `pre-vote ${outcome}`, detail: counted(cell.count, 'attempt')};
 }
 
-/** @param {Span} span @param {string} lane @param {import('../model/registry.js').System[]} systems @returns {Item} */
+/** @param {Span} span @param {string} lane @param {import('../model/systems.js').System[]} systems @returns {Item} */
 function candidacy({at, href, attributes}, lane, systems) {
   const outcome = String(attributes['raft.election.outcome'] ?? 'held');
   return {
