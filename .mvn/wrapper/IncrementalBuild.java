@@ -31,7 +31,7 @@ final class IncrementalBuild {
   private static final Jar COMMAND =
       new Jar("the command", "cli", "meshspan.jar", List.of("server", "cli", "demo"));
   private static final Jar MESH =
-      new Jar("the mesh", "demo/mesh", "meshspan-mesh.jar", List.of("demo"));
+      new Jar("the mesh", "demo/mesh", "meshspan-mesh.jar", List.of("demo/mesh"));
   private static final Jar AGENT =
       new Jar("the agent", "agent", "meshspan-agent.jar", List.of("agent"));
   private static final Pattern MODULE =

@@ -70,8 +70,6 @@
                 <include>io/meshspan/api/CatalogSpan*.class</include>
                 <include>io/meshspan/api/FilePermissions.class</include>
                 <include>io/meshspan/api/FreePorts.class</include>
-                <include>io/meshspan/api/LockFiles.class</include>
-                <include>io/meshspan/api/OneMeshAtATime.class</include>
                 <include>io/meshspan/api/PropertySeed.class</include>
                 <include>META-INF/services/net.jqwik.*</include>
                 <include>io/meshspan/api/Recorder*.class</include>

@@ -26,10 +26,9 @@
 
   <profiles>
     <profile>
-      <!-- One long test computes, so optimised code pays; another waits meanwhile. -->
+      <!-- One long test computes, so optimised code pays. -->
       <id>soak</id>
       <properties>
-        <test.forks>2</test.forks>
         <test.jvm>-XX:+UseSerialGC</test.jvm>
       </properties>
     </profile>

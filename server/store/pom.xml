@@ -12,6 +12,7 @@
   <description>The embedded trace store.</description>
 
   <properties>
+    <test.forks>2</test.forks>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

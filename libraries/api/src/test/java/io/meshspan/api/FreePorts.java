@@ -7,6 +7,9 @@ import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -26,11 +29,24 @@ public final class FreePorts {
    * Has a byte for each port, locked by the JVM that uses it; the system releases the locks of a
    * killed one.
    */
-  private static final FileChannel LEDGER = LockFiles.open("test-ports.lock");
+  private static final FileChannel LEDGER = openLedger();
 
   private static final Set<FileLock> MINE = ConcurrentHashMap.newKeySet();
 
   private FreePorts() {}
+
+  private static FileChannel openLedger() {
+    Path root = Path.of("").toAbsolutePath();
+    while (!Files.isDirectory(root.resolve(".mvn"))) {
+      root = root.getParent();
+    }
+    try {
+      Path file = Files.createDirectories(root.resolve("target")).resolve("test-ports.lock");
+      return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
   /** Reserves a port. */
   public static int one() {

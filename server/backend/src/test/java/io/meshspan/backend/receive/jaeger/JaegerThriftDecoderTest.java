@@ -39,7 +39,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Spans from Jaeger's own client, and malformed batches. */
-@org.junit.jupiter.api.Tag("slow") // Jaeger has tags, too
 final class JaegerThriftDecoderTest {
 
   private Backend backend;
