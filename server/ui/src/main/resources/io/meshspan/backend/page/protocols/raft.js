@@ -49,7 +49,10 @@ const TONES = {
  */
 export function panels({log, preVotes, elections, statuses, flushes, recoveries}, {registry: {systems}}) {
   const commits = named(log, 'raft.commit');
-  const dialect = dialectOf([...statuses, ...log].map(cell => cell.by['raft.protocol']), systems);
+  const dialect = dialectOf(
+    [...statuses, ...log].map(cell => cell.by['raft.protocol']),
+    systems,
+  );
   // A status says more than the spans of the log, which such servers record only for probes.
   const reporting = new Set(statuses.map(cell => cell.by['raft.protocol']).filter(Boolean));
   const isUnreported = (/** @type {Cell} */ cell) => !reporting.has(cell.by['raft.protocol']);
