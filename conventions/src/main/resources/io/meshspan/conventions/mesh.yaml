@@ -691,7 +691,8 @@ groups:
     explains:
       [split-vote, missed-quorum, straggler, slow-follower, slow-replica, stall, full-buffer,
        routing-loop, unanswered-calls, lost-leader, stalled-log, expired-sessions, fenced-broker,
-       out-of-sync, flapping-in-sync, stalled-partitions, offline-partitions]
+       out-of-sync, flapping-in-sync, stalled-partitions, offline-partitions, lost-quorum,
+       expiring-hints, flapping-node]
 
   - id: finding.kill
     type: finding
@@ -703,7 +704,7 @@ groups:
       [split-vote, no-leader, unstable-leader, missed-quorum, straggler, slow-follower,
        slow-replica, stall, full-buffer, routing-loop, unanswered-calls, lost-leader, stalled-log,
        expired-sessions, fenced-broker, out-of-sync, flapping-in-sync, stalled-partitions,
-       offline-partitions]
+       offline-partitions, lost-quorum, expiring-hints]
 
   - id: finding.pause
     type: finding
@@ -717,7 +718,8 @@ groups:
       [split-vote, no-leader, unstable-leader, missed-quorum, straggler, slow-follower,
        slow-replica, stall, full-buffer, routing-loop, unanswered-calls, slow-calls, slow-service,
        lost-leader, stalled-log, expired-sessions, fenced-broker, out-of-sync, flapping-in-sync,
-       stalled-partitions, offline-partitions, saturated-handlers]
+       stalled-partitions, offline-partitions, saturated-handlers, lost-quorum, expiring-hints,
+       flapping-node]
 
   - id: finding.slow-replica
     type: finding
@@ -725,7 +727,7 @@ groups:
     title: Slow replica
     brief: A replica serves an operation much more slowly than the others and than before.
     check: Compare its traces with another replica's, and check its host.
-    explains: [slow-service, slow-calls, unanswered-calls]
+    explains: [slow-service, slow-calls, unanswered-calls, expiring-hints]
 
   - id: finding.slow-service
     type: finding
@@ -820,7 +822,7 @@ groups:
     explains:
       [kill, silent, no-leader, unstable-leader, lost-leader, stalled-log, expired-sessions,
        fenced-broker, out-of-sync, flapping-in-sync, stalled-partitions, offline-partitions,
-       saturated-handlers, dead-cleaner]
+       saturated-handlers, dead-cleaner, lost-quorum, expiring-hints, slow-replica]
 
   - id: finding.filling-disk
     type: finding
@@ -867,7 +869,8 @@ groups:
     explains:
       [split-vote, no-leader, unstable-leader, missed-quorum, straggler, slow-replica, routing-loop,
        cut, drop, lost-leader, stalled-log, expired-sessions, fenced-broker, out-of-sync,
-       flapping-in-sync, stalled-partitions, offline-partitions]
+       flapping-in-sync, stalled-partitions, offline-partitions, lost-quorum, expiring-hints,
+       flapping-node, schema-disagreement]
 
   - id: finding.cut
     type: finding
@@ -877,7 +880,8 @@ groups:
     check: Check the network between the two nodes.
     explains:
       [routing-loop, drop, unstable-leader, lost-leader, stalled-log, expired-sessions,
-       fenced-broker, out-of-sync, flapping-in-sync, stalled-partitions, offline-partitions]
+       fenced-broker, out-of-sync, flapping-in-sync, stalled-partitions, offline-partitions,
+       expiring-hints]
 
   - id: finding.drop
     type: finding
@@ -908,6 +912,7 @@ groups:
     title: Wrong clock
     brief: Spans are out of order with their parents on other nodes, so a node's clock is wrong.
     check: Check its time synchronisation.
+    explains: [expiring-hints]
 
   - id: finding.failed-login
     type: finding

@@ -596,4 +596,4 @@ groups:
     explains:
       [unstable-leader, no-leader, cut, partition, lost-leader, stalled-log, expired-sessions,
        fenced-broker, out-of-sync, flapping-in-sync, stalled-partitions, offline-partitions,
-       saturated-handlers]
+       saturated-handlers, slow-replica, expiring-hints]

@@ -4,11 +4,14 @@ groups:
     type: attribute_group
     display_name: Partition replication
     stability: development
-    brief: Replication of partitioned logs to an in-sync set, as in Apache Kafka.
+    brief: >-
+      Replication of partitioned data: from a leader to an in-sync set, as in Apache Kafka, or
+      without leaders, as in Apache Cassandra.
     note: >-
-      Each partition has a leader and followers. The in-sync set (ISR) holds the replicas that keep
-      up with the leader. A record is committed once all of them have it, so the slowest one
-      decides.
+      With leaders, each partition has a leader and followers. The in-sync set (ISR) holds the
+      replicas that keep up with the leader. A record is committed once all of them have it, so the
+      slowest one decides. Without leaders, the nodes form a ring: any node sends a request to the
+      replicas of its key, and waits for enough of them.
     source: Wang et al., Building a Replicated Logging System with Apache Kafka, VLDB 2015
     attributes:
       - id: replication.offset.first
@@ -337,6 +340,275 @@ groups:
         examples: [[accounts-0, accounts-3]]
         java: uncleanableNames
         stability: development
+      - id: replication.node.state
+        type:
+          members:
+            - id: joining
+              value: joining
+              brief: The node starts, or receives its share of the data.
+              stability: development
+            - id: normal
+              value: normal
+              brief: The node serves its share of the data.
+              stability: development
+            - id: leaving
+              value: leaving
+              brief: The node hands its data over to others.
+              stability: development
+            - id: left
+              value: left
+              brief: The node is no longer a member.
+              stability: development
+            - id: stopped
+              value: stopped
+              brief: The node has announced a stop, but its process still runs.
+              stability: development
+        brief: State of this node in its ring.
+        examples: [normal]
+        java: nodeState
+        java_enum: RingState
+        stability: development
+      - id: replication.node.address
+        type: string
+        brief: Address at which peers reach this node. It may change while the node's ID stays.
+        examples: ["10.0.3.17:7000"]
+        java: address
+        stability: development
+      - id: replication.datacenter
+        type: string
+        brief: Name of this node's data centre.
+        examples: [eu-west]
+        java: datacenter
+        stability: development
+      - id: replication.rack
+        type: string
+        brief: Name of this node's rack within its data centre.
+        examples: [rack1]
+        java: rack
+        stability: development
+      - id: replication.schema.version
+        type: string
+        brief: Version of this node's schema. Nodes with equal schemas have equal versions.
+        examples: [5e0c7a1b]
+        java: schemaVersion
+        stability: development
+      - id: replication.peers.count
+        type: int
+        brief: Number of other members that this node knows, in any state.
+        unit: "{node}"
+        min: 0
+        examples: [2]
+        java: peerCount
+        stability: development
+      - id: replication.peers.down
+        type: "string[]"
+        brief: IDs of the peers that this node's failure detector has marked down.
+        examples: [[cassandra-3f9a12bc]]
+        java: downPeers
+        stability: development
+      - id: replication.peers.stopped
+        type: "string[]"
+        brief: IDs of the peers that have announced a stop.
+        examples: [[cassandra-3f9a12bc]]
+        java: stoppedPeers
+        stability: development
+      - id: replication.peers.silent
+        type: "string[]"
+        brief: IDs of the peers that are marked up, but do not answer this node.
+        examples: [[cassandra-3f9a12bc]]
+        java: silentPeers
+        stability: development
+      - id: replication.peers.wait
+        type: double
+        brief: >-
+          The lower median of `replication.peer.wait` over the peers that answer, in this node's
+          data centre.
+        unit: s
+        min: 0
+        examples: [0.002]
+        java: usualWait
+        stability: development
+      - id: replication.unavailable.keyspaces
+        type: "string[]"
+        brief: Up to 16 keyspaces with data for which this node cannot reach a quorum of replicas.
+        note: If a keyspace has replicas for each data centre, only those in this node's count.
+        examples: [[shop]]
+        java: unavailableKeyspaces
+        stability: development
+      - id: replication.requests.failed
+        type: int
+        brief: How many of the clients' requests timed out or found too few replicas.
+        unit: "{request}"
+        min: 0
+        examples: [0]
+        java: failedRequests
+        stability: development
+      - id: replication.writes.dropped
+        type: int
+        brief: How many writes this node discarded because they had waited too long.
+        unit: "{write}"
+        min: 0
+        examples: [0]
+        java: droppedWrites
+        stability: development
+      - id: replication.writes.blocked
+        type: int
+        brief: Number of writes that wait for the commit log.
+        unit: "{write}"
+        min: 0
+        examples: [0]
+        java: blockedWrites
+        stability: development
+      - id: replication.log.sync_time
+        type: double
+        brief: Duration of the longest sync of the commit log, including one that has not ended.
+        unit: s
+        min: 0
+        examples: [0.004]
+        java: syncTime
+        stability: development
+      - id: replication.peer.id
+        type: string
+        brief: ID of another node of the ring.
+        examples: [cassandra-3f9a12bc]
+        java: peerId
+        stability: development
+      - id: replication.peer.wait
+        type: double
+        brief: Age of this node's oldest read or write that the peer has not answered.
+        unit: s
+        min: 0
+        examples: [0.002]
+        java: peerWait
+        stability: development
+      - id: replication.peer.pending
+        type: int
+        brief: Number of this node's reads and writes that the peer has not answered.
+        unit: "{request}"
+        min: 0
+        examples: [1]
+        java: pendingRequests
+        stability: development
+      - id: replication.peer.timeouts
+        type: int
+        brief: How many of this node's requests to the peer timed out.
+        unit: "{request}"
+        min: 0
+        examples: [0]
+        java: timeouts
+        stability: development
+      - id: replication.peer.clock_lead
+        type: double
+        brief: >-
+          The peer's clock is at least this far ahead: its message arrived this long before its
+          timestamp.
+        unit: s
+        min: 0
+        examples: [4.5]
+        java: clockLead
+        stability: development
+      - id: replication.hints.created
+        type: int
+        brief: >-
+          How many hints this node stored for the peer. A hint is a write that the peer missed, kept
+          for later delivery.
+        unit: "{hint}"
+        min: 0
+        examples: [0]
+        java: createdHints
+        stability: development
+      - id: replication.hints.age
+        type: double
+        brief: For how long the peer has been missing the writes that this node keeps for it.
+        unit: s
+        min: 0
+        examples: [95.0]
+        java: hintAge
+        stability: development
+      - id: replication.hints.window
+        type: double
+        brief: The age after which this node stores no more hints for the peer.
+        unit: s
+        min: 0
+        examples: [10800.0]
+        java: hintWindow
+        stability: development
+      - id: replication.table.name
+        type: string
+        brief: Name of a table, as keyspace, dot and table.
+        examples: [shop.orders]
+        java: table
+        stability: development
+      - id: replication.tombstones.reads
+        type: int
+        brief: How many reads scanned more tombstones, which mark deleted data, than the limit.
+        unit: "{request}"
+        min: 0
+        examples: [8]
+        java: tombstoneReads
+        stability: development
+      - id: replication.tombstones.limit
+        type: int
+        brief: Number of tombstones in one read above which the node warns.
+        unit: "{tombstone}"
+        min: 0
+        examples: [1000]
+        java: tombstoneLimit
+        stability: development
+      - id: replication.tombstones.aborted
+        type: int
+        brief: How many of the reads over too many tombstones the node aborted.
+        unit: "{request}"
+        min: 0
+        examples: [2]
+        java: abortedReads
+        stability: development
+      - id: replication.hot.token
+        type: string
+        brief: Token of the table's busiest partition. A token is the hash of a key.
+        examples: ["-4069959284402364209"]
+        java: hotToken
+        stability: development
+      - id: replication.hot.rate
+        type: double
+        brief: Reads and writes a second of the busiest partition on this node, from a sample.
+        unit: "{request}/s"
+        min: 0
+        examples: [950.0]
+        java: hotRate
+        stability: development
+      - id: replication.requests.rate
+        type: double
+        brief: Reads and writes a second of all partitions on this node, from a sample.
+        unit: "{request}/s"
+        min: 0
+        examples: [1400.0]
+        java: requestRate
+        stability: development
+      - id: replication.large.size
+        type: int
+        brief: >-
+          Size of the table's largest partition in one file, before compression. It may be an
+          estimate.
+        unit: By
+        min: 0
+        examples: [268435456]
+        java: largeSize
+        stability: development
+      - id: replication.large.token
+        type: string
+        brief: Token of the table's largest partition, if it is known.
+        examples: ["7297452126230313552"]
+        java: largeToken
+        stability: development
+      - id: replication.compactions.pending
+        type: int
+        brief: Estimated number of compactions that the table needs.
+        unit: "{compaction}"
+        min: 0
+        examples: [2]
+        java: pendingCompactions
+        stability: development
 
   - id: span.replication.commit
     type: span
@@ -560,6 +832,112 @@ groups:
       - ref: replication.uncleanable.names
         requirement_level: opt_in
 
+  - id: span.replication.ring_status
+    type: span
+    java: ringStatus
+    span_kind: internal
+    stability: development
+    brief: >-
+      A node's state in a cluster without leaders, and its opinion of its peers. Reported once a
+      second.
+    note: It has no duration. Counts cover the time since the previous status.
+    source: >-
+      DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store, SOSP 2007
+    attributes:
+      - ref: replication.node.state
+        requirement_level: required
+      - ref: replication.datacenter
+        requirement_level: required
+      - ref: replication.rack
+        requirement_level: required
+      - ref: replication.node.address
+        requirement_level: recommended
+      - ref: replication.schema.version
+        requirement_level: recommended
+      - ref: replication.peers.count
+        requirement_level: recommended
+      - ref: replication.peers.wait
+        requirement_level: recommended
+      - ref: replication.requests.failed
+        requirement_level: recommended
+      - ref: replication.writes.dropped
+        requirement_level: recommended
+      - ref: replication.writes.blocked
+        requirement_level: recommended
+      - ref: replication.log.sync_time
+        requirement_level: recommended
+      - ref: replication.peers.down
+        requirement_level: opt_in
+      - ref: replication.peers.stopped
+        requirement_level: opt_in
+      - ref: replication.peers.silent
+        requirement_level: opt_in
+      - ref: replication.unavailable.keyspaces
+        requirement_level: opt_in
+
+  - id: span.replication.peer_status
+    type: span
+    java: peerStatus
+    span_kind: internal
+    stability: development
+    brief: What a node waits for from one peer, and what it keeps for that peer.
+    note: >-
+      A node reports at most four peers a second, and only those with a long wait, timeouts, hints
+      or a clock that is ahead. Waits are reported only within a data centre. Counts cover the time
+      since the peer's previous status.
+    source: >-
+      DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store, SOSP 2007
+    attributes:
+      - ref: replication.peer.id
+        requirement_level: required
+      - ref: replication.peer.wait
+        requirement_level: recommended
+      - ref: replication.peer.pending
+        requirement_level: recommended
+      - ref: replication.peer.timeouts
+        requirement_level: recommended
+      - ref: replication.hints.created
+        requirement_level: recommended
+      - ref: replication.hints.age
+        requirement_level: opt_in
+      - ref: replication.hints.window
+        requirement_level: opt_in
+      - ref: replication.peer.clock_lead
+        requirement_level: opt_in
+
+  - id: span.replication.table_status
+    type: span
+    java: tableStatus
+    span_kind: internal
+    stability: development
+    brief: What makes a table expensive on one node.
+    note: >-
+      A node reports at most eight tables every two seconds, and leaves out healthy ones. Counts
+      cover the time since the table's previous status. Keys are never recorded.
+    source: >-
+      DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store, SOSP 2007
+    attributes:
+      - ref: replication.table.name
+        requirement_level: required
+      - ref: replication.compactions.pending
+        requirement_level: recommended
+      - ref: replication.tombstones.reads
+        requirement_level: opt_in
+      - ref: replication.tombstones.limit
+        requirement_level: opt_in
+      - ref: replication.tombstones.aborted
+        requirement_level: opt_in
+      - ref: replication.hot.token
+        requirement_level: opt_in
+      - ref: replication.hot.rate
+        requirement_level: opt_in
+      - ref: replication.requests.rate
+        requirement_level: opt_in
+      - ref: replication.large.size
+        requirement_level: opt_in
+      - ref: replication.large.token
+        requirement_level: opt_in
+
   - id: finding.fenced-broker
     type: finding
     stability: development
@@ -642,3 +1020,91 @@ groups:
       restart the broker.
     evidence:
       - {span: replication.cleaner_status}
+
+  - id: finding.flapping-node
+    type: finding
+    stability: development
+    title: Membership flaps
+    brief: Most peers have marked a running node down three times in ten minutes.
+    check: Look for long garbage collections, an overloaded host or packet loss on the named node.
+    evidence:
+      - {span: mesh.node_discovery}
+    lag: 15
+
+  - id: finding.lost-quorum
+    type: finding
+    stability: development
+    title: Quorum lost
+    brief: >-
+      For five seconds, most nodes of a data centre have reached too few replicas for a part of some
+      keyspaces. Requests that need a quorum fail.
+    check: Bring one of the named nodes back. Stop no other node until then.
+    evidence:
+      - {span: replication.ring_status}
+
+  - id: finding.expiring-hints
+    type: finding
+    stability: development
+    title: Hint window ends
+    brief: >-
+      A node has missed writes for two thirds of the time for which its peers keep them as hints.
+    check: >-
+      Bring the node back before the window ends. If it is too late, repair the node once it is
+      back.
+    evidence:
+      - {span: replication.peer_status}
+    lag: 15
+
+  - id: finding.schema-disagreement
+    type: finding
+    stability: development
+    title: Schemas disagree
+    brief: A node's schema has differed from that of most nodes for a minute.
+    check: >-
+      Make no further changes of the schema. Read the node's log for errors, and restart the node.
+    evidence:
+      - {span: replication.ring_status}
+    lag: 15
+
+  - id: finding.tombstone-reads
+    type: finding
+    stability: development
+    title: Reads scan tombstones
+    brief: Reads of a table keep scanning many markers of deleted data.
+    check: >-
+      The named nodes log the query. Make it skip the deleted range, or compact the table. Queues
+      and inserts of null are usual causes.
+    evidence:
+      - {span: replication.table_status}
+
+  - id: finding.hot-partition
+    type: finding
+    stability: development
+    title: Hot partition
+    brief: >-
+      One partition gets at least 50 requests a second, and a third of all requests, on a node.
+    check: Look up the key by its token. Cache its reads, or spread it over several partitions.
+    evidence:
+      - {span: replication.table_status}
+
+  - id: finding.large-partition
+    type: finding
+    stability: development
+    title: Large partition
+    brief: >-
+      A partition has more than 100 MiB, which makes reads, compactions and repairs expensive.
+    check: Look up the key by its token. Split the partition, for example by time.
+    evidence:
+      - {span: replication.table_status}
+
+  - id: finding.compaction-backlog
+    type: finding
+    stability: development
+    title: Compactions lag
+    brief: >-
+      A table has needed at least 20 compactions on a node for a minute, and their number does not
+      fall.
+    check: >-
+      Check the limit of the compactions' throughput, the number of their threads, and the disk.
+    evidence:
+      - {span: replication.table_status}
