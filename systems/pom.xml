@@ -17,6 +17,7 @@
   </properties>
 
   <modules>
+    <module>cassandra</module>
     <module>djl</module>
     <module>fixture</module>
     <module>java-spiffe</module>
@@ -37,6 +38,7 @@
 
   <!-- The modules with hooks. Their parent is the root POM, so they do not inherit this list. -->
   <dependencies>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-cassandra</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-djl</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-kafka</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-onnxruntime</artifactId><version>${project.version}</version></dependency>

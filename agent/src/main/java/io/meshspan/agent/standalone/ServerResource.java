@@ -15,17 +15,15 @@ record ServerResource(ServerIdentity identity, Optional<String> version) {
   private static final String ATTRIBUTES = "otel.resource.attributes";
   private static final Pattern NODE_ID_ATTRIBUTE =
       Pattern.compile("(?<=^|,)\\s*mesh\\.node\\.id\\s*=[^,]*");
-  private static final int CLUSTER_ID_LENGTH = 8;
 
   /** Resource attributes that the user may override. */
   Map<String, String> attributes() {
     Map<String, String> attributes = new HashMap<>();
     attributes.put("service.name", identity.system());
     version.ifPresent(number -> attributes.put("service.version", number));
-    String cluster = identity.clusterId();
+    String cluster = identity.clusterName();
     if (!cluster.isEmpty()) {
-      String shortId = cluster.substring(0, Math.min(cluster.length(), CLUSTER_ID_LENGTH));
-      attributes.put("service.namespace", identity.system() + "-" + shortId);
+      attributes.put("service.namespace", identity.system() + "-" + cluster);
     }
     return attributes;
   }

@@ -10,11 +10,24 @@ import java.util.List;
  * @param system the service's name, in lower case
  * @param nodeId the id within the cluster, such as a number or a UUID
  * @param clusterId empty if the system has none
+ * @param clusterName what users see of the cluster, in the name of its mesh
  */
-public record ServerIdentity(String system, String nodeId, String clusterId) {
+public record ServerIdentity(String system, String nodeId, String clusterId, String clusterName) {
+  private static final int SHORT_ID_LENGTH = 8;
+
   /** Sorts numbers by value, and UUIDs alphabetically. */
   private static final Comparator<String> ID_ORDER =
       Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+
+  /** For a cluster that has only a random id. The start of that id is its name. */
+  public ServerIdentity(String system, String nodeId, String clusterId) {
+    this(system, nodeId, clusterId, shortened(clusterId));
+  }
+
+  /** Returns enough of a random id, such as a UUID, to tell it from others. */
+  public static String shortened(String id) {
+    return id.substring(0, Math.min(id.length(), SHORT_ID_LENGTH));
+  }
 
   /** This node's name: the system, a hyphen and the node's id. */
   public String name() {

@@ -1,0 +1,98 @@
+package io.meshspan.instrumentation.cassandra;
+
+import net.bytebuddy.asm.Advice;
+
+/** The code that is inlined into Cassandra's methods. {@link CassandraLibrary} says where. */
+final class CassandraAdvice {
+  private CassandraAdvice() {}
+
+  static final class GossipRound {
+    private GossipRound() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter() {
+      CassandraHooks.onGossipRound();
+    }
+  }
+
+  static final class MarkDead {
+    private MarkDead() {}
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(@Advice.Argument(0) Object address) {
+      CassandraHooks.onMarkedDown(address);
+    }
+  }
+
+  static final class GossipMessage {
+    private GossipMessage() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(@Advice.Argument(0) Object message) {
+      CassandraHooks.onGossip(message);
+    }
+  }
+
+  static final class Sync {
+    private Sync() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter() {
+      CassandraHooks.onSyncStart();
+    }
+
+    @Advice.OnMethodExit(onThrowable = Throwable.class, suppress = Throwable.class)
+    static void onExit() {
+      CassandraHooks.onSyncEnd();
+    }
+  }
+
+  static final class CommitError {
+    private CommitError() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(@Advice.Argument(1) Throwable error) {
+      CassandraHooks.onCommitLogError(error);
+    }
+  }
+
+  static final class DiskError {
+    private DiskError() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(@Advice.Argument(0) Throwable error) {
+      CassandraHooks.onDiskError(error);
+    }
+  }
+
+  static final class Read {
+    private Read() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(@Advice.This Object command) {
+      CassandraHooks.onRead(command);
+    }
+  }
+
+  static final class Write {
+    private Write() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(@Advice.Argument(0) Object update) {
+      CassandraHooks.onWrite(update);
+    }
+  }
+
+  static final class PartitionEnd {
+    private PartitionEnd() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(
+        @Advice.This Object writer,
+        @Advice.Argument(0) Object guardrail,
+        @Advice.Argument(1) Object key,
+        @Advice.Argument(2) long size) {
+      CassandraHooks.onPartitionWritten(writer, guardrail, key, size);
+    }
+  }
+}

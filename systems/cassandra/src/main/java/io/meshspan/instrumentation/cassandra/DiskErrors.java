@@ -1,0 +1,68 @@
+package io.meshspan.instrumentation.cassandra;
+
+import io.meshspan.instrumentation.common.server.DataDirectories;
+import io.meshspan.instrumentation.common.server.SpanReporter;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.cassandra.config.Config;
+import org.apache.cassandra.config.DatabaseDescriptor;
+import org.apache.cassandra.io.FSError;
+
+/** Reports the node's directories, and the errors after which it gives one up. Thread-safe. */
+final class DiskErrors {
+  private final DataDirectories reports;
+  private final File commitLog = new File(DatabaseDescriptor.getCommitLogLocation());
+  private final List<File> directories = new ArrayList<>();
+
+  DiskErrors(SpanReporter reporter) {
+    reports = new DataDirectories(reporter);
+    for (String path : DatabaseDescriptor.getNonLocalSystemKeyspacesDataFileLocations()) {
+      directories.add(new File(path));
+    }
+    directories.add(commitLog);
+    directories.add(new File(DatabaseDescriptor.getHintsDirectory().path()));
+    directories.forEach(reports::watch);
+  }
+
+  void onCommitLogError(Throwable error) {
+    Config.CommitFailurePolicy policy = DatabaseDescriptor.getCommitFailurePolicy();
+    if (policy != Config.CommitFailurePolicy.ignore) {
+      failed(commitLog, error, policy == Config.CommitFailurePolicy.die);
+    }
+  }
+
+  /** If no data directory has room, the error has no path. It then counts for the first. */
+  void onDiskError(Throwable error) {
+    Config.DiskFailurePolicy policy = DatabaseDescriptor.getDiskFailurePolicy();
+    if (policy != Config.DiskFailurePolicy.ignore) {
+      Path file = Path.of(((FSError) error).path).toAbsolutePath().normalize();
+      File directory =
+          directories.stream()
+              .filter(each -> file.startsWith(each.toPath().toAbsolutePath().normalize()))
+              .max(Comparator.comparingInt(each -> each.getPath().length()))
+              .orElse(directories.get(0));
+      failed(directory, error, policy == Config.DiskFailurePolicy.die);
+    }
+  }
+
+  /** Only an I/O error's message is recorded. Another one might quote data. */
+  private void failed(File directory, Throwable error, boolean isFatal) {
+    IOException cause =
+        Stream.iterate(error, Objects::nonNull, Throwable::getCause)
+            .limit(8)
+            .filter(IOException.class::isInstance)
+            .map(IOException.class::cast)
+            .findFirst()
+            .orElseGet(() -> new IOException(error.getClass().getSimpleName()));
+    reports.failed(directory, cause);
+    if (isFatal) {
+      reports.sendFailuresBeforeHalt();
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package io.meshspan.instrumentation.cassandra;
+
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
+import org.apache.cassandra.locator.InetAddressAndPort;
+import org.apache.cassandra.metrics.InternodeOutboundMetrics;
+import org.apache.cassandra.net.InboundMessageHandlers;
+import org.apache.cassandra.net.MessagingService;
+import org.apache.cassandra.net.OutboundConnection;
+import org.apache.cassandra.net.OutboundConnections;
+import org.apache.cassandra.net.RequestCallbacks;
+import org.apache.cassandra.service.AbstractWriteResponseHandler;
+import org.apache.cassandra.service.reads.ReadCallback;
+
+/** Reads the node's connections and unanswered requests. Takes no lock. */
+final class MessagingReader {
+  /** Bounds the work on an overloaded node. The requests are in the order of their hashes. */
+  private static final int MAX_REQUESTS = 4096;
+
+  private MessagingReader() {}
+
+  /**
+   * Returns the clients' reads and writes by the peer's address. Hints and repairs may take long.
+   */
+  static Map<Object, PeerReading.Waits> waits(long now) {
+    Map<Object, PeerReading.Waits> waits = new HashMap<>();
+    Iterator<?> requests =
+        ((Map<?, ?>) CassandraAccessors.CALLBACKS.get(MessagingService.instance().callbacks))
+            .values()
+            .iterator();
+    for (int i = 0; i < MAX_REQUESTS && requests.hasNext(); i++) {
+      RequestCallbacks.CallbackInfo request = (RequestCallbacks.CallbackInfo) requests.next();
+      if (request.callback instanceof ReadCallback
+          || request.callback instanceof AbstractWriteResponseHandler) {
+        long age = Math.max(0, now - CassandraAccessors.CALLBACK_CREATED_AT.getLong(request));
+        waits.merge(
+            CassandraAccessors.CALLBACK_PEER.get(request),
+            new PeerReading.Waits(1, age),
+            PeerReading.Waits::plus);
+      }
+    }
+    return waits;
+  }
+
+  static PeerReading.Traffic traffic(InetAddressAndPort peer) {
+    InboundMessageHandlers in = MessagingService.instance().messageHandlers.get(peer);
+    OutboundConnections out = MessagingService.instance().channelManagers.get(peer);
+    long received = in == null ? 0 : in.receivedCount();
+    boolean hasInbound = in != null && in.count() > 0;
+    if (out == null) {
+      return new PeerReading.Traffic(received, 0, 0, 0, false, hasInbound);
+    }
+    long urgent = out.urgent.submittedCount();
+    return new PeerReading.Traffic(
+        received,
+        urgent + out.small.submittedCount() + out.large.submittedCount(),
+        urgent,
+        CassandraAccessors.OUTBOUND_METRICS.get(out) instanceof InternodeOutboundMetrics metrics
+            ? metrics.expiredCallbacks.getCount()
+            : 0,
+        isConnecting(out.urgent) || isConnecting(out.small),
+        hasInbound);
+  }
+
+  private static boolean isConnecting(OutboundConnection connection) {
+    return connection.pendingCount() > 0 && !connection.isConnected();
+  }
+}

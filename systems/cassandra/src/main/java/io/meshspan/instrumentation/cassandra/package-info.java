@@ -1,0 +1,2 @@
+/** The agent's hooks for Apache Cassandra. Internal. */
+package io.meshspan.instrumentation.cassandra;

@@ -1,0 +1,2 @@
+# The neutral words of replication without leaders fit Cassandra. The build adds this to the registry.
+display_name: Cassandra
