@@ -46,7 +46,7 @@ public record FindingKey(MeshId mesh, String kind, List<Subject> subjects) {
             || nodes().anyMatch(node -> other.nodes().anyMatch(node::equals)));
   }
 
-  Stream<String> nodes() {
+  public Stream<String> nodes() {
     return subjects.stream().flatMap(subject -> subject.nodes().stream());
   }
 }

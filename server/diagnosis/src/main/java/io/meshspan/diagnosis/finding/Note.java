@@ -8,13 +8,13 @@ public record Note(Type type, String sentence) {
   private static final int MAX_SENTENCE = 500;
 
   public enum Type {
-    /** How requests at an entry point are affected. */
+    /** How requests are affected. */
     IMPACT,
     /** What distinguishes the bad requests from the good ones. */
     COMMON,
     /** The versions of a service that run side by side. */
     VERSIONS,
-    /** Which members of a consumer group are affected, or what their own spans show. */
+    /** Which members of a group or cluster are affected, or what their own spans show. */
     MEMBER,
     /** Why the finding ended although its fault continues. */
     ENDING;

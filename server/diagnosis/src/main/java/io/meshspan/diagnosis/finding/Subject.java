@@ -86,6 +86,12 @@ public sealed interface Subject {
   /** A producer's transaction, by the ID that the producer chose. */
   record OfTransaction(String text) implements Subject {}
 
+  /** A table of a database, such as {@code shop.orders}. */
+  record OfTable(String text) implements Subject {}
+
+  /** The nodes of one data centre. */
+  record OfDatacenter(String text) implements Subject {}
+
   /** The mesh as a whole. */
   enum Whole implements Subject {
     MESH;

@@ -22,6 +22,8 @@ final class SubjectJson {
           Map.entry(Subject.Whole.class, "mesh"),
           Map.entry(Subject.OfConsumerGroup.class, "consumer-group"),
           Map.entry(Subject.OfClient.class, "client"),
+          Map.entry(Subject.OfTable.class, "table"),
+          Map.entry(Subject.OfDatacenter.class, "datacenter"),
           Map.entry(Subject.OfTopic.class, "topic"),
           Map.entry(Subject.OfTransaction.class, "transaction"));
 
@@ -63,6 +65,8 @@ final class SubjectJson {
       case "resource" -> new Subject.OfResource(name);
       case "consumer-group" -> new Subject.OfConsumerGroup(name);
       case "client" -> new Subject.OfClient(name);
+      case "table" -> new Subject.OfTable(name);
+      case "datacenter" -> new Subject.OfDatacenter(name);
       case "topic" -> new Subject.OfTopic(name);
       case "transaction" -> new Subject.OfTransaction(name);
       case "mesh" -> Subject.Whole.MESH;

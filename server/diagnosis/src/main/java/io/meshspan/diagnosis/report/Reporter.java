@@ -13,6 +13,7 @@ import io.meshspan.diagnosis.node.Node;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -87,6 +88,19 @@ public final class Reporter {
   /** Returns the open finding with this key. */
   public Optional<FindingReport> find(FindingKey findingKey) {
     return log.find(findingKey);
+  }
+
+  /** Returns the open findings of a mesh, oldest first. */
+  public List<FindingReport> openIn(MeshId mesh) {
+    return log.open()
+        .filter(each -> each.mesh().equals(mesh))
+        .sorted(Comparator.comparingLong(FindingReport::since))
+        .toList();
+  }
+
+  /** Whether the registry lists a kind among the possible consequences of a finding. */
+  public boolean mayCause(FindingReport cause, String kind) {
+    return kinds.get(cause.kind()).explains().contains(kind);
   }
 
   /** Replaces the notes of a finding, if it is open. */

@@ -215,6 +215,28 @@ public enum Sentence {
       "Transaction {1} of {0} offers a fee of {2}; the market fee is {3}. It blocks the later ones of its account."),
   FEE_REJECTED("The node keeps rejecting the transactions of {0}: their fee is too low."),
   STUCK_TRANSACTION("{0} has waited at least {2} for the receipt of transaction {1}."),
+
+  SYNC_STALLS("The commit log of {0} stalls: a sync takes at least {1}."),
+  SYNC_BLOCKS_WRITES("Writes on {0} wait for its commit log: a sync takes up to {1}."),
+  SLOW_PEER(
+      "{0} is up but slow: requests from {1} wait about {2} for it, and {3} for other nodes."),
+  SLOW_PEER_LINK(
+      "The link between {0} is slow: their requests wait about {1} for each other, and {2} for other nodes."),
+  FLAPPING("{0} keeps running, but was marked down {1} times within {2} by {3}."),
+  LOST_QUORUM("In {0}, requests that need a quorum fail for data of {1}: {2} cannot reach {3}."),
+  HINTS_EXPIRE(
+      "{0} has been missing writes for {1}. In {2}, {3} will store no more hints for it, and it will need a repair."),
+  HINTS_EXPIRED(
+      "{0} has been missing writes for {1}. After {2}, {3} stored no more hints for it, so it needs a repair."),
+  SCHEMA_DIFFERS("{0} has schema version {1}, while it is {2} on {3}."),
+  TOMBSTONE_READS("Reads of {0} scan more than {1} tombstones each, on {2}."),
+  TOMBSTONE_READS_ABORTED("Reads of {0} scan so many tombstones that they are aborted, on {1}."),
+  HOT_PARTITION("One partition of {0}{1} gets about {2} requests a second, {3} of all on {4}."),
+  LARGE_PARTITION("One partition of {0}{1} has at least {2} MiB, on {3}."),
+  COMPACTION_BACKLOG("{0} needs {1} compactions on {2}; {3} earlier it needed {4}."),
+  NODE_LOCATION("{0} is {1}, in {2} of {3}."),
+  RING_IMPACT("Counted since this was found: {0}."),
+
   PROPOSAL_EXECUTED("A proposal was executed."),
   PROPOSAL_EXECUTED_WITH("A proposal was executed: {0}.");
 

@@ -91,6 +91,7 @@ public final class Rules {
     rules.add("clients", new ClientRule(reporter));
     rules.add("controllers", new ReconcileRule(reporter));
     rules.add("servers", new ServerRule(nodes, reporter, settings));
+    rules.add("servers", new RingRule(reporter, settings, onOperationDropped));
     rules.add(
         KindNames.SLOW_REPLICA, new SlowReplicaRule(reporter, minSlowdown, onOperationDropped));
     rules.add("models", new ModelRule(reporter, onOperationDropped));

@@ -6,6 +6,7 @@ import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.Times;
+import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.store.model.Span;
 import java.util.List;
 
@@ -14,17 +15,17 @@ import java.util.List;
  *
  * @param at when it arrived, by the backend's clock
  */
-record ReceivedSpan(Node node, Span span, long at) {
+public record ReceivedSpan(Node node, Span span, long at) {
   /** Allows for an exporter that sends every five seconds. */
   private static final long MAX_AGE = 8 * SECOND;
 
   /** Whether it is recent, and from the node's running process. */
-  boolean isCurrent(long now) {
+  public boolean isCurrent(long now) {
     return now - at <= MAX_AGE && node.isSending(now) && at >= node.startedAt() - SECOND;
   }
 
   /** Whether a span that arrives now is older than this one. Batches are not sorted. */
-  boolean isNewerThan(Span other, long now) {
+  public boolean isNewerThan(Span other, long now) {
     return span.endEpochNanos() > other.endEpochNanos() && now - at <= MAX_AGE;
   }
 
@@ -42,7 +43,16 @@ record ReceivedSpan(Node node, Span span, long at) {
     return Attributes.texts(span, key);
   }
 
-  SpanRef ref() {
+  public SpanRef ref() {
     return SpanRef.of(span, node.name());
+  }
+
+  public SpanFields fields() {
+    return key -> Attributes.find(span.attributes(), key);
+  }
+
+  /** The span's end, by its node's clock. */
+  public long end() {
+    return span.endEpochNanos();
   }
 }

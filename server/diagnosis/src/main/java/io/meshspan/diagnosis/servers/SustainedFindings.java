@@ -11,7 +11,7 @@ import java.util.Map;
  * The findings of one kind that stay open while a condition holds. A finding is reported once the
  * condition has held for a minimum duration, and keeps the sentence of its worst evaluation.
  */
-final class SustainedFindings {
+public final class SustainedFindings {
   private final Reporter reporter;
   private final long minDuration;
   private final Map<FindingKey, Episode> open = new HashMap<>();
@@ -23,7 +23,7 @@ final class SustainedFindings {
     Detection worst;
   }
 
-  SustainedFindings(Reporter reporter, long minDuration) {
+  public SustainedFindings(Reporter reporter, long minDuration) {
     this.reporter = reporter;
     this.minDuration = minDuration;
   }
@@ -33,7 +33,7 @@ final class SustainedFindings {
    *
    * @param size the severity, such as the number of partitions
    */
-  void accept(Detection detection, long size, long now) {
+  public void accept(Detection detection, long size, long now) {
     Episode episode = open.computeIfAbsent(detection.findingKey(), any -> new Episode());
     Detection first = episode.worst == null ? detection : episode.worst;
     Detection worst = size >= episode.size ? detection : episode.worst;
@@ -58,7 +58,7 @@ final class SustainedFindings {
   }
 
   /** Ends the findings that were not passed to {@link #accept} in this evaluation. */
-  void endUnseen(long now) {
+  public void endUnseen(long now) {
     for (Iterator<Map.Entry<FindingKey, Episode>> each = open.entrySet().iterator();
         each.hasNext(); ) {
       Map.Entry<FindingKey, Episode> entry = each.next();

@@ -1,0 +1,26 @@
+package io.meshspan.diagnosis.ring;
+
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.servers.ReceivedSpan;
+import io.meshspan.model.ring.PeerStatus;
+import java.util.Collection;
+import java.util.List;
+
+/** A {@code replication.peer_status}, and the state of its sender at that time. */
+record PeerReport(RingNode observer, ReceivedSpan span, PeerStatus status) {
+  String peer() {
+    return status.peer();
+  }
+
+  ObserverAndPeer pair() {
+    return new ObserverAndPeer(observer.name(), peer());
+  }
+
+  static List<String> observers(Collection<PeerReport> reports) {
+    return reports.stream().map(each -> each.observer.name()).toList();
+  }
+
+  static List<SpanRef> evidence(Collection<PeerReport> reports) {
+    return reports.stream().limit(3).map(each -> each.span.ref()).toList();
+  }
+}

@@ -1,0 +1,75 @@
+package io.meshspan.diagnosis.ring;
+
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.servers.ReceivedSpan;
+import io.meshspan.model.ring.PeerStatus;
+import io.meshspan.store.node.MeshId;
+import java.util.Optional;
+
+/** Passes the spans of one ring to its detectors. */
+public final class RingFaults {
+  private final Ring ring;
+  private final CommitLogs commitLogs;
+  private final PeerClocks clocks;
+  private final SlowPeers slowPeers;
+  private final FlappingNodes flaps;
+  private final ExpiringHints hints;
+  private final Schemas schemas;
+  private final LostQuorums quorums;
+  private final RingNotes notes;
+
+  public RingFaults(MeshId mesh, Reporter reporter, TableFaults tables, long clockTolerance) {
+    ring = new Ring(mesh);
+    commitLogs = new CommitLogs(reporter);
+    clocks = new PeerClocks(ring, reporter, clockTolerance);
+    slowPeers = new SlowPeers(ring, reporter, tables);
+    flaps = new FlappingNodes(ring, reporter);
+    hints = new ExpiringHints(ring, reporter);
+    schemas = new Schemas(ring, reporter);
+    quorums = new LostQuorums(ring, reporter);
+    notes = new RingNotes(ring, reporter);
+  }
+
+  public void onStatus(ReceivedSpan span) {
+    ring.update(span)
+        .ifPresent(
+            node -> {
+              commitLogs.onStatus(node);
+              notes.onStatus(node);
+            });
+  }
+
+  public void onPeerStatus(ReceivedSpan span) {
+    PeerStatus status = PeerStatus.of(span.fields());
+    Optional<RingNode> observer = ring.find(span.node().name());
+    if (observer.isPresent()
+        && !status.peer().isEmpty()
+        && !status.peer().equals(span.node().name())) {
+      PeerReport report = new PeerReport(observer.get(), span, status);
+      clocks.add(report);
+      slowPeers.add(report);
+      hints.add(report);
+      notes.add(report);
+    }
+  }
+
+  public void onDiscovery(ReceivedSpan span) {
+    flaps.onDiscovery(span);
+  }
+
+  public void evaluate(long now) {
+    ring.removeRetired();
+    commitLogs.expire(now);
+    clocks.evaluate(now);
+    slowPeers.evaluate(now);
+    flaps.evaluate(now);
+    hints.evaluate(now);
+    schemas.evaluate(now);
+    quorums.evaluate(now);
+    notes.evaluate();
+  }
+
+  public boolean isEmpty() {
+    return ring.isEmpty();
+  }
+}

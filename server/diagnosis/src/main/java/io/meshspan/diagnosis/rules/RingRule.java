@@ -1,0 +1,66 @@
+package io.meshspan.diagnosis.rules;
+
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.ring.RingFaults;
+import io.meshspan.diagnosis.ring.TableFaults;
+import io.meshspan.diagnosis.servers.ReceivedSpan;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.model.names.SpanNames;
+import io.meshspan.store.node.MeshId;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/**
+ * Finds the faults of clusters without leaders. Their crashes, pauses and cut links are found by
+ * the rules for any mesh.
+ */
+final class RingRule implements Rule {
+  private final Reporter reporter;
+  private final long clockTolerance;
+  private final TableFaults tables;
+  private final Map<MeshId, RingFaults> rings = new LinkedHashMap<>();
+
+  RingRule(Reporter reporter, DiagnosisSettings settings, Runnable onTableDropped) {
+    this.reporter = reporter;
+    clockTolerance = settings.clockTolerance().toNanos();
+    tables = new TableFaults(reporter, onTableDropped);
+  }
+
+  @Override
+  public void subscribe(Subscriptions spans) {
+    spans.add(
+        SpanNames.REPLICATION_RING_STATUS,
+        (span, node, now) ->
+            rings
+                .computeIfAbsent(
+                    node.mesh(), mesh -> new RingFaults(mesh, reporter, tables, clockTolerance))
+                .onStatus(new ReceivedSpan(node, span, now)));
+    spans.add(SpanNames.REPLICATION_PEER_STATUS, inKnownRing(RingFaults::onPeerStatus));
+    spans.add(SpanNames.MESH_NODE_DISCOVERY, inKnownRing(RingFaults::onDiscovery));
+    spans.add(
+        SpanNames.REPLICATION_TABLE_STATUS,
+        (span, node, now) -> tables.onStatus(new ReceivedSpan(node, span, now)));
+  }
+
+  private Handler inKnownRing(BiConsumer<RingFaults, ReceivedSpan> handler) {
+    return (span, node, now) -> {
+      RingFaults ring = rings.get(node.mesh());
+      if (ring != null) {
+        handler.accept(ring, new ReceivedSpan(node, span, now));
+      }
+    };
+  }
+
+  @Override
+  public boolean comparesNodes() {
+    return true;
+  }
+
+  @Override
+  public void evaluate(long now) {
+    tables.evaluate(now);
+    rings.values().forEach(ring -> ring.evaluate(now));
+    rings.values().removeIf(RingFaults::isEmpty);
+  }
+}
