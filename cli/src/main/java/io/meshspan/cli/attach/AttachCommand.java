@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 /** {@code meshspan attach}: adds the agent to a running JVM. */
 @Command(
     name = "attach",
-    header = "Traces a running Kafka or ZooKeeper server, without a restart.",
+    header = "Traces a running server, such as Kafka, without a restart.",
     description = {
       "Run it on the server's machine, as the server's user. The server is slower for a moment,"
           + " so attach to one node at a time."

@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 /** {@code meshspan detach}: takes the agent out of a running JVM. */
 @Command(
     name = "detach",
-    header = "Takes the agent out of a running Kafka or ZooKeeper server.",
+    header = "Takes the agent out of a running server, such as Kafka.",
     description = {
       "The server gets its original code back, and the backend is told that its silence is no"
           + " fault. This also works for an agent that was started with -javaagent."
