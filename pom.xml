@@ -123,6 +123,7 @@
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <web3j.version>4.12.3</web3j.version>
     <zookeeper.version>3.9.7</zookeeper.version>
+    <cassandra-driver.version>4.19.3</cassandra-driver.version>
     <javac.onWarnings>-Werror</javac.onWarnings>
     <!-- true in modules whose classes are internal: no library that others build on. -->
     <maven.deploy.skip>false</maven.deploy.skip>
@@ -146,6 +147,7 @@
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-fixture</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-kafka-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-zookeeper-cluster</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-cassandra-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-pekko</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-java-spiffe</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-model</artifactId><version>${project.version}</version></dependency>

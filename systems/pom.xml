@@ -19,6 +19,7 @@
   <modules>
     <module>cassandra</module>
     <module>djl</module>
+    <module>cassandra/cluster</module>
     <module>fixture</module>
     <module>java-spiffe</module>
     <module>kafka</module>

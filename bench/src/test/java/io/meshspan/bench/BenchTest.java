@@ -25,10 +25,12 @@ class BenchTest {
     "kafka --rate 500, 'above the light load of 1000'",
     "kafka --partitions 2, '--partitions: must be 3 or more'",
     "kafka --baseline nowhere.jar, 'nowhere.jar is not a file'",
-    "faults, 'specify kafka, kafka-clients or zookeeper'",
+    "faults, 'specify cassandra, kafka, kafka-clients or zookeeper'",
     "faults kafka-clients --kafka 3.9, '--kafka: must be 3.9.2 or'",
     "faults kafka-clients --healthy 5, '\"5\" is not a time'",
     "faults --seed 2 kafka-clients, 'before all options'",
+    "faults cassandra --only fire, '--only'",
+    "faults cassandra --only cut --healthy 1h, 'either --healthy or --only'",
     "pears, pears"
   })
   void reportsInvalidArguments(String arguments, String message) {

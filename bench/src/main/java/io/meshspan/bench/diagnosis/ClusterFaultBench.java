@@ -2,6 +2,7 @@ package io.meshspan.bench.diagnosis;
 
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
+import io.meshspan.bench.cassandra.CassandraFaultBench;
 import io.meshspan.bench.kafkaclients.ClientFaultBench;
 import io.meshspan.bench.process.FaultRuns;
 import io.meshspan.cli.common.BundledJar;
@@ -34,17 +35,13 @@ import picocli.CommandLine.Spec;
 /**
  * Injects faults into three nodes of Kafka or ZooKeeper with the agent, and scores the findings.
  */
-@Command(name = "faults", subcommands = ClientFaultBench.class)
+@Command(
+    name = "faults",
+    subcommands = {CassandraFaultBench.class, ClientFaultBench.class})
 public final class ClusterFaultBench implements Callable<Integer> {
   private static final List<Integer> NODES = FaultRuns.NODES;
   private static final int PARTITIONS = 6;
   private static final int WRITES_PER_SECOND = 10;
-
-  /** The diagnosis reports no partition in a cluster's first minute, while it forms. */
-  private static final Duration WARM_UP = Duration.ofMinutes(1);
-
-  /** Longer than the 15 s that the diagnosis gives a restarted node, and than a fault's grace. */
-  private static final Duration REST = Duration.ofSeconds(20);
 
   private enum Target {
     KAFKA,
@@ -76,7 +73,8 @@ public final class ClusterFaultBench implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     if (target == null) {
-      throw new ParameterException(spec.commandLine(), "specify kafka, kafka-clients or zookeeper");
+      throw new ParameterException(
+          spec.commandLine(), "specify cassandra, kafka, kafka-clients or zookeeper");
     }
     if (rounds < 1) {
       throw new ParameterException(
@@ -126,12 +124,12 @@ public final class ClusterFaultBench implements Callable<Integer> {
     Runnable stopLoad = startLoad(cluster);
     try {
       ClusterFaultInjector injector = new ClusterFaultInjector(cluster, options);
-      TimeUnit.SECONDS.sleep(WARM_UP.toSeconds());
+      TimeUnit.SECONDS.sleep(FaultRuns.WARM_UP.toSeconds());
       for (int i = 0; i < timetable.size(); i++) {
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         out.printf("%s fault %d of %d: %s%n", now, i + 1, timetable.size(), timetable.get(i));
         injected.addAll(injector.inject(timetable.get(i)));
-        TimeUnit.SECONDS.sleep(REST.toSeconds());
+        TimeUnit.SECONDS.sleep(FaultRuns.REST.toSeconds());
       }
     } finally {
       stopLoad.run();
@@ -141,7 +139,7 @@ public final class ClusterFaultBench implements Callable<Integer> {
   private List<ClusterFault> supportedFaults(Cluster cluster) {
     try {
       if (faults.stream().anyMatch(ClusterFault::needsSlowDisk)) {
-        cluster.enableSlowDisks();
+        cluster.enableHostFaults();
       }
       return faults;
     } catch (FixtureException e) {

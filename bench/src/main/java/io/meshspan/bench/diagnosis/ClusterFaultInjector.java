@@ -81,9 +81,9 @@ record ClusterFaultInjector(Cluster cluster, List<String> jvmOptions) {
   private List<InjectedFault> slowDisk(int id, Duration write)
       throws IOException, InterruptedException {
     Instant begin = Instant.now();
-    cluster.setDiskDelays(id, SLOW_FLUSH, write);
+    cluster.hostOf(id).setDiskDelays(SLOW_FLUSH, write);
     TimeUnit.SECONDS.sleep(20);
-    cluster.setDiskDelays(id, Duration.ZERO, Duration.ZERO);
+    cluster.hostOf(id).setDiskDelays(Duration.ZERO, Duration.ZERO);
     return List.of(ended("slow-disk", cluster.nameOf(id), begin));
   }
 

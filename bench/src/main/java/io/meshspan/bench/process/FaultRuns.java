@@ -10,11 +10,18 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** The steps that the benchmarks of {@code bench/run faults} share. */
 public final class FaultRuns {
   public static final List<Integer> NODES = List.of(1, 2, 3);
+
+  /** The diagnosis reports no partition in a cluster's first minute, while it forms. */
+  public static final Duration WARM_UP = Duration.ofMinutes(1);
+
+  /** Longer than the 15 s that the diagnosis gives a restarted node, and than a fault's grace. */
+  public static final Duration REST = Duration.ofSeconds(20);
 
   private FaultRuns() {}
 
@@ -28,13 +35,19 @@ public final class FaultRuns {
       throws IOException, InterruptedException {
     List<String> options =
         List.of("-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", agentOption);
-    for (int id : NODES) {
+    start(cluster, NODES, options);
+    return options;
+  }
+
+  /** Starts nodes together, and waits until they serve. */
+  public static void start(Cluster cluster, List<Integer> ids, List<String> options)
+      throws IOException, InterruptedException {
+    for (int id : ids) {
       cluster.start(id, options);
     }
-    for (int id : NODES) {
+    for (int id : ids) {
       cluster.awaitServing(id);
     }
-    return options;
   }
 
   /** Writes the backend's findings to {@code findings.json}, and returns them. */
