@@ -5,6 +5,7 @@ import io.meshspan.bench.backend.BackendBench;
 import io.meshspan.bench.backend.DiskBench;
 import io.meshspan.bench.backend.ScaleBench;
 import io.meshspan.bench.backend.StartBench;
+import io.meshspan.bench.cassandra.CassandraBench;
 import io.meshspan.bench.diagnosis.ClusterFaultBench;
 import io.meshspan.bench.diagnosis.DiagnosisBench;
 import io.meshspan.bench.diagnosis.DiagnosisCost;
@@ -45,6 +46,7 @@ import picocli.CommandLine.Parameters;
       BackendBench.class,
       ScaleBench.class,
       StartBench.class,
+      CassandraBench.class,
       ClusterFaultBench.class,
       DayOfSpans.class,
       DiagnosisBench.class,

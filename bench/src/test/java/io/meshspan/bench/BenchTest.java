@@ -25,6 +25,7 @@ class BenchTest {
     "kafka --rate 500, 'above the light load of 1000'",
     "kafka --partitions 2, '--partitions: must be 3 or more'",
     "kafka --baseline nowhere.jar, 'nowhere.jar is not a file'",
+    "cassandra --rate 9, '--rate: must be 10 or more'",
     "faults, 'specify cassandra, kafka, kafka-clients or zookeeper'",
     "faults kafka-clients --kafka 3.9, '--kafka: must be 3.9.2 or'",
     "faults kafka-clients --healthy 5, '\"5\" is not a time'",

@@ -2,8 +2,13 @@ package io.meshspan.bench.kafka;
 
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
+import io.meshspan.bench.cost.Flow;
+import io.meshspan.bench.cost.MeasuredCluster;
+import io.meshspan.bench.cost.Round;
+import io.meshspan.bench.cost.Usage;
 import io.meshspan.cli.common.BundledJar;
 import io.meshspan.fixture.Cluster;
+import io.meshspan.fixture.Ports;
 import io.meshspan.fixture.kafka.KafkaCluster;
 import io.meshspan.fixture.kafka.client.SteadyProducer;
 import io.meshspan.fixture.kafka.client.TopicAdmin;
@@ -37,6 +42,14 @@ public final class KafkaBench implements Callable<Integer> {
   private static final int MANY_PARTITIONS = 1_000;
   private static final int LIGHT_RATE = 1_000;
   private static final int MAX_CREATION_SECONDS = 120;
+
+  /** As in Kafka's own script. */
+  private static final List<String> JVM_OPTIONS =
+      List.of(
+          "-XX:+UseG1GC",
+          "-XX:MaxGCPauseMillis=20",
+          "-XX:InitiatingHeapOccupancyPercent=35",
+          "-XX:MaxInlineLevel=15");
 
   private static final Duration STEP = Duration.ofSeconds(2);
 
@@ -120,7 +133,7 @@ public final class KafkaBench implements Callable<Integer> {
     for (int traced = 1; traced <= schedule.rounds(); traced++) {
       // The baseline sends elsewhere, so that its spans are not counted.
       try (Backend other = Backend.start(BackendConfig.onFreePorts());
-          Brokers brokers = new Brokers(BROKERS, jars)) {
+          MeasuredCluster<KafkaCluster> brokers = createBrokers(BROKERS)) {
         startRound(
             brokers,
             traced,
@@ -143,7 +156,8 @@ public final class KafkaBench implements Callable<Integer> {
     return new LoadReport(rate, baseline.isPresent(), rounds, idleGroups);
   }
 
-  private void startRound(Brokers brokers, int traced, List<String> optionsOfOthers)
+  private void startRound(
+      MeasuredCluster<KafkaCluster> brokers, int traced, List<String> optionsOfOthers)
       throws IOException, InterruptedException {
     out.printf("round %d of %d: kafka-%d has the agent%n", traced, schedule.rounds(), traced);
     for (int id = 1; id <= BROKERS; id++) {
@@ -156,7 +170,7 @@ public final class KafkaBench implements Callable<Integer> {
 
   /** A cluster of one, since brokers that start together compete, and wait for each other. */
   private void measureStarts(Report report) throws IOException, InterruptedException {
-    try (Brokers brokers = new Brokers(1, jars)) {
+    try (MeasuredCluster<KafkaCluster> brokers = createBrokers(1)) {
       long spans = backend.spansReceived();
       var unused = startAndStop(brokers, agent); // fills the file cache and the metadata log
       if (backend.spansReceived() == spans) {
@@ -169,7 +183,8 @@ public final class KafkaBench implements Callable<Integer> {
     }
   }
 
-  private static Report.Start startAndStop(Brokers brokers, List<String> options)
+  private static Report.Start startAndStop(
+      MeasuredCluster<KafkaCluster> brokers, List<String> options)
       throws IOException, InterruptedException {
     long start = System.nanoTime();
     brokers.start(1, options);
@@ -184,10 +199,10 @@ public final class KafkaBench implements Callable<Integer> {
   /** All brokers start anew, so that their compiled code is equally old. */
   private void runRound(int traced, Report report)
       throws IOException, InterruptedException, ExecutionException {
-    try (Brokers brokers = new Brokers(BROKERS, jars)) {
+    try (MeasuredCluster<KafkaCluster> brokers = createBrokers(BROKERS)) {
       startRound(brokers, traced, List.of());
       try (TopicAdmin topics = TopicAdmin.connect(brokers.cluster.bootstrapServers())) {
-        Report.Flow heavy;
+        Flow heavy;
         try (SteadyProducer producer =
             produce(brokers, topics.growTo(TopicAdmin.ORDERS, FEW_PARTITIONS), rate)) {
           long start = System.nanoTime();
@@ -206,18 +221,23 @@ public final class KafkaBench implements Callable<Integer> {
   }
 
   private Round measure(
-      Brokers brokers, TopicAdmin topics, SteadyProducer producer, int traced, Duration window)
+      MeasuredCluster<KafkaCluster> brokers,
+      TopicAdmin topics,
+      SteadyProducer producer,
+      int traced,
+      Duration window)
       throws IOException, InterruptedException, ExecutionException {
     List<Usage> before = brokers.usage();
     long start = System.nanoTime();
-    Report.Flow flow = flow(producer, window);
-    List<Usage> plain = new ArrayList<>(since(before, brokers));
+    Flow flow = flow(producer, window);
+    List<Usage> plain = new ArrayList<>(brokers.usageSince(before));
     double seconds = secondsSince(start);
     Usage withAgent = plain.remove(traced - 1);
     return new Round(withAgent, plain, seconds, flow, topics.isBalanced());
   }
 
-  private void countSpans(Brokers brokers, TopicAdmin topics, Report.Flow heavy, Report report)
+  private void countSpans(
+      MeasuredCluster<KafkaCluster> brokers, TopicAdmin topics, Flow heavy, Report report)
       throws InterruptedException {
     report
         .volumes()
@@ -234,18 +254,16 @@ public final class KafkaBench implements Callable<Integer> {
                 many.size(), flow(brokers, many, LIGHT_RATE), flow(brokers, many, rate)));
   }
 
-  private static List<Usage> since(List<Usage> before, Brokers brokers) throws IOException {
-    List<Usage> now = brokers.usage();
-    return IntStream.range(0, now.size()).mapToObj(i -> now.get(i).since(before.get(i))).toList();
-  }
-
   private static SteadyProducer produce(
-      Brokers brokers, List<TopicPartition> partitions, int recordsPerSecond) {
+      MeasuredCluster<KafkaCluster> brokers,
+      List<TopicPartition> partitions,
+      int recordsPerSecond) {
     return SteadyProducer.start(brokers.cluster.bootstrapServers(), partitions, recordsPerSecond);
   }
 
   /** Starts a load, and measures once the brokers keep up with it or the warm-up is over. */
-  private Report.Flow flow(Brokers brokers, List<TopicPartition> partitions, int recordsPerSecond)
+  private Flow flow(
+      MeasuredCluster<KafkaCluster> brokers, List<TopicPartition> partitions, int recordsPerSecond)
       throws InterruptedException {
     try (SteadyProducer producer = produce(brokers, partitions, recordsPerSecond)) {
       long start = System.nanoTime();
@@ -257,34 +275,22 @@ public final class KafkaBench implements Callable<Integer> {
       long end = System.nanoTime() + schedule.spans().start().toNanos();
       double reached;
       do {
-        reached = flow(producer, STEP).records() / recordsPerSecond;
+        reached = flow(producer, STEP).operations() / recordsPerSecond;
       } while (Math.abs(reached - 1) > 0.05 && System.nanoTime() < end);
       return flow(producer, schedule.spans().length());
     }
   }
 
-  /** Counts from one export to another, since spans arrive in batches. */
-  private Report.Flow flow(SteadyProducer producer, Duration window) throws InterruptedException {
-    long spans = awaitExport();
-    long records = producer.acknowledged();
-    long start = System.nanoTime();
-    sleep(window);
-    long spansAtEnd = awaitExport();
-    double seconds = secondsSince(start);
-    return new Report.Flow(
-        (producer.acknowledged() - records) / seconds, (spansAtEnd - spans) / seconds);
+  private Flow flow(SteadyProducer producer, Duration window) throws InterruptedException {
+    return Flow.measure(backend, producer::acknowledged, window);
   }
 
-  private long awaitExport() throws InterruptedException {
-    long before = backend.spansReceived();
-    long start = System.nanoTime();
-    while (backend.spansReceived() == before) {
-      if (secondsSince(start) > 60) {
-        throw new IllegalStateException("the broker with the agent has sent no span for a minute");
-      }
-      sleep(Duration.ofMillis(10));
-    }
-    return backend.spansReceived();
+  private MeasuredCluster<KafkaCluster> createBrokers(int size) throws IOException {
+    List<Integer> ids = IntStream.rangeClosed(1, size).boxed().toList();
+    return new MeasuredCluster<>(
+        JVM_OPTIONS,
+        directory ->
+            new KafkaCluster(jars, new Cluster.Layout(directory, Ports.free(), false), ids, ids));
   }
 
   private static double secondsSince(long nanoTime) {

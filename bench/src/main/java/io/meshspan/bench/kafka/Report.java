@@ -1,9 +1,19 @@
 package io.meshspan.bench.kafka;
 
+import static io.meshspan.bench.cost.Rounds.MAX_CPU_RATIO;
+import static io.meshspan.bench.cost.Rounds.MAX_SPAN_GROWTH;
+import static io.meshspan.bench.cost.Rounds.cpuVerdict;
+import static io.meshspan.bench.cost.Rounds.each;
+import static io.meshspan.bench.cost.Rounds.format;
+import static io.meshspan.bench.cost.Rounds.meanRatio;
+import static io.meshspan.bench.cost.Rounds.over;
+import static io.meshspan.bench.cost.Rounds.verdict;
+
+import io.meshspan.bench.cost.Flow;
+import io.meshspan.bench.cost.Round;
+import io.meshspan.bench.cost.Usage;
 import java.util.ArrayList;
-import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
@@ -24,12 +34,9 @@ record Report(
     List<Start> plainStarts,
     List<Start> tracedStarts,
     List<Volume> volumes) {
-  static final double MAX_CPU_RATIO = 1.02;
   private static final double MAX_MORE_MEGABYTES = 50;
   private static final double MAX_MORE_START_SECONDS = 2;
   static final double MAX_SPANS_PER_SECOND = 100;
-  private static final double MAX_SPAN_GROWTH = 1.1; // probes and exports vary between windows
-  private static final double MIN_SHARE_OF_RATE = 0.98;
   private static final double MIN_SHARE_OF_HEAVY_LOAD = 0.5; // enough to see spans grow
 
   /** A report without results. */
@@ -46,9 +53,6 @@ record Report(
 
   /** The start of a broker, in seconds. */
   record Start(double wall, double cpu) {}
-
-  /** What a second brought: acknowledged records, and spans of the traced broker. */
-  record Flow(double records, double spans) {}
 
   record Volume(int partitions, Flow light, Flow heavy) {}
 
@@ -71,11 +75,6 @@ record Report(
     return String.join("\n", lines) + "\n";
   }
 
-  /** Each broker has the agent once, so the geometric mean cancels what differs between them. */
-  static double meanRatio(List<Round> rounds, ToDoubleFunction<Usage> value) {
-    return Math.exp(over(rounds, round -> Math.log(round.ratio(value))).getAverage());
-  }
-
   private String processorTime(List<Round> rounds, Schedule.Window window) {
     double ratio = meanRatio(rounds, Usage::cpuSeconds);
     return format(
@@ -89,18 +88,6 @@ record Report(
         ratio,
         rate,
         cpuVerdict(rounds, rate, MAX_CPU_RATIO));
-  }
-
-  static String cpuVerdict(List<Round> rounds, int rate, double maxRatio) {
-    if (over(rounds, Round::rate).getMin() < MIN_SHARE_OF_RATE * rate) {
-      return "NOT MEASURED: rate not reached";
-    }
-    if (!rounds.stream().allMatch(Round::isBalanced)) {
-      return "NOT MEASURED: leaders or replicas moved";
-    }
-    double ratio = meanRatio(rounds, Usage::cpuSeconds);
-    boolean isClose = Math.abs(ratio - maxRatio) < over(rounds, Round::noise).getAverage() - 1;
-    return verdict(ratio <= maxRatio) + (isClose ? ", by less than the noise" : "");
   }
 
   private String memory() {
@@ -132,16 +119,17 @@ record Report(
   private String spans(Volume volume) {
     Flow light = volume.light();
     Flow heavy = volume.heavy();
-    boolean isLoaded = light.records() > 0 && heavy.records() >= MIN_SHARE_OF_HEAVY_LOAD * rate;
+    boolean isLoaded =
+        light.operations() > 0 && heavy.operations() >= MIN_SHARE_OF_HEAVY_LOAD * rate;
     double growth = heavy.spans() / light.spans();
     return format(
         "| %,d | %.1f at %,.0f records/s | %.1f at %,.0f records/s | %.2fx | under 100, at most 1.1x"
             + " | %s |",
         volume.partitions(),
         light.spans(),
-        light.records(),
+        light.operations(),
         heavy.spans(),
-        heavy.records(),
+        heavy.operations(),
         growth,
         isLoaded
             ? verdict(
@@ -180,16 +168,6 @@ record Report(
                 .collect(Collectors.joining(", "))));
   }
 
-  static DoubleSummaryStatistics over(List<Round> rounds, ToDoubleFunction<Round> value) {
-    return rounds.stream().mapToDouble(value).summaryStatistics();
-  }
-
-  static String each(List<Round> rounds, String pattern, ToDoubleFunction<Round> value) {
-    return rounds.stream()
-        .map(round -> String.format(Locale.ROOT, pattern, value.applyAsDouble(round)))
-        .collect(Collectors.joining(", "));
-  }
-
   private static double median(List<Start> starts, ToDoubleFunction<Start> value) {
     return starts.stream()
         .mapToDouble(value)
@@ -197,14 +175,5 @@ record Report(
         .skip(starts.size() / 2)
         .findFirst()
         .orElseThrow();
-  }
-
-  static String verdict(boolean isMet) {
-    return isMet ? "met" : "MISSED";
-  }
-
-  @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
-  static String format(String pattern, Object... values) {
-    return String.format(Locale.ROOT, pattern, values);
   }
 }

@@ -2,6 +2,9 @@ package io.meshspan.bench.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.bench.cost.Flow;
+import io.meshspan.bench.cost.Round;
+import io.meshspan.bench.cost.Usage;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -13,7 +16,7 @@ class LoadReportTest {
 
   private static String report(long idleGroups) {
     List<Usage> baseline = List.of(usage(9.9, 0.1), usage(10.1, 0.1));
-    Round round = new Round(usage(10.1, 0.13), baseline, 50, new Report.Flow(500, 31), true);
+    Round round = new Round(usage(10.1, 0.13), baseline, 50, new Flow(500, 31), true);
     return new LoadReport(500, true, List.of(round), idleGroups).text();
   }
 

@@ -2,6 +2,9 @@ package io.meshspan.bench.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.bench.cost.Flow;
+import io.meshspan.bench.cost.Round;
+import io.meshspan.bench.cost.Usage;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -20,8 +23,7 @@ class ReportTest {
                 i -> new Usage(SECONDS.get(i), Map.of("handler", SECONDS.get(i)), 700_000_000))
             .toList();
     Map<String, Double> threads = Map.of("handler", 0.995 * seconds, "reporter", 0.005 * seconds);
-    return new Round(
-        new Usage(seconds, threads, 760_000_000), plain, 25, new Report.Flow(rate, 20), true);
+    return new Round(new Usage(seconds, threads, 760_000_000), plain, 25, new Flow(rate, 20), true);
   }
 
   private static String report(double cost, double rate, double heavySpans) {
@@ -32,9 +34,7 @@ class ReportTest {
             IntStream.range(0, 3).mapToObj(traced -> round(traced, cost, rate)).toList(),
             List.of(new Report.Start(3, 5), new Report.Start(9, 9), new Report.Start(4, 6)),
             List.of(new Report.Start(5, 8.5)),
-            List.of(
-                new Report.Volume(
-                    6, new Report.Flow(1_000, 20), new Report.Flow(rate, heavySpans))))
+            List.of(new Report.Volume(6, new Flow(1_000, 20), new Flow(rate, heavySpans))))
         .text();
   }
 

@@ -1,4 +1,4 @@
-package io.meshspan.bench.kafka;
+package io.meshspan.bench.cost;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,14 +16,14 @@ import java.util.stream.Stream;
  * @param cpuSeconds of the whole process, including threads that have ended
  * @param threadSeconds by the first 15 characters of the threads' names, without numbers
  */
-record Usage(double cpuSeconds, Map<String, Double> threadSeconds, long residentBytes) {
+public record Usage(double cpuSeconds, Map<String, Double> threadSeconds, long residentBytes) {
   private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s+(\\d+) kB");
 
-  static boolean isSupported() {
+  public static boolean isSupported() {
     return Files.isReadable(Path.of("/proc/self/schedstat"));
   }
 
-  static Usage of(Process process) throws IOException {
+  public static Usage of(Process process) throws IOException {
     Path folder = Path.of("/proc", String.valueOf(process.pid()));
     Matcher resident = RESIDENT.matcher(Files.readString(folder.resolve("status")));
     if (!resident.find()) {
@@ -50,26 +50,26 @@ record Usage(double cpuSeconds, Map<String, Double> threadSeconds, long resident
   }
 
   /** The processor time since an earlier reading, and the memory now. */
-  Usage since(Usage earlier) {
+  public Usage since(Usage earlier) {
     Map<String, Double> threads = new HashMap<>(threadSeconds);
     threads.replaceAll(
         (name, seconds) -> Math.max(0, seconds - earlier.threadSeconds.getOrDefault(name, 0.0)));
     return new Usage(cpuSeconds - earlier.cpuSeconds, threads, residentBytes);
   }
 
-  double seconds(Predicate<String> threadName) {
+  public double seconds(Predicate<String> threadName) {
     return threadSeconds.entrySet().stream()
         .filter(each -> threadName.test(each.getKey()))
         .mapToDouble(Map.Entry::getValue)
         .sum();
   }
 
-  /** Without the hooks, which run on Kafka's threads. */
-  double agentSeconds() {
+  /** Without the hooks, which run on the server's threads. */
+  public double agentSeconds() {
     return seconds(name -> name.matches("(meshspan|OkHttp|Okio).*"));
   }
 
-  double compilerSeconds() {
+  public double compilerSeconds() {
     return seconds(name -> name.contains("CompilerThre"));
   }
 }

@@ -1,25 +1,21 @@
-package io.meshspan.bench.kafka;
+package io.meshspan.bench.cost;
 
 import io.meshspan.bench.process.TemporaryDirectory;
 import io.meshspan.fixture.Cluster;
-import io.meshspan.fixture.Ports;
-import io.meshspan.fixture.kafka.KafkaCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Kafka brokers in a temporary folder, connected directly, with the JVM options of a server. */
-final class Brokers implements AutoCloseable {
+/** A cluster in a temporary folder, with JVM options that make its nodes comparable. */
+public final class MeasuredCluster<C extends Cluster> implements AutoCloseable {
   private static final List<String> JVM_OPTIONS =
       List.of(
-          // as Kafka's own script
-          "-XX:+UseG1GC",
-          "-XX:MaxGCPauseMillis=20",
-          "-XX:InitiatingHeapOccupancyPercent=35",
-          "-XX:MaxInlineLevel=15",
           // so that resident memory does not depend on how far the heap has grown
           "-Xms512m",
           "-Xmx512m",
@@ -27,27 +23,29 @@ final class Brokers implements AutoCloseable {
           // so that the compilers' time can be read from threads that never end
           "-XX:-UseDynamicNumberOfCompilerThreads");
 
-  final KafkaCluster cluster;
+  public final C cluster;
 
-  private final List<Integer> ids;
+  private final List<String> systemOptions;
+  private final Set<Integer> ids = new TreeSet<>();
   private final TemporaryDirectory directory;
   private boolean isClosed; // guarded by this
 
-  /** Starts no broker. */
-  Brokers(int size, List<Path> jars) throws IOException {
-    ids = IntStream.rangeClosed(1, size).boxed().toList();
+  /** Starts no node. The factory gets the cluster's folder. */
+  public MeasuredCluster(List<String> systemOptions, Function<Path, C> factory) throws IOException {
+    this.systemOptions = systemOptions;
     directory = TemporaryDirectory.create(Path.of(System.getProperty("java.io.tmpdir")));
-    Cluster.Layout layout = new Cluster.Layout(directory.path(), Ports.free(), false);
-    cluster = new KafkaCluster(jars, layout, ids, ids);
+    cluster = factory.apply(directory.path());
     Runtime.getRuntime().addShutdownHook(new Thread(this::close));
   }
 
-  void start(int id, List<String> moreOptions) throws IOException {
-    cluster.start(id, Stream.concat(JVM_OPTIONS.stream(), moreOptions.stream()).toList());
+  public void start(int id, List<String> moreOptions) throws IOException {
+    cluster.start(
+        id, Stream.of(JVM_OPTIONS, systemOptions, moreOptions).flatMap(List::stream).toList());
+    ids.add(id);
   }
 
   /** In the order of the ids. */
-  List<Usage> usage() throws IOException {
+  public List<Usage> usage() throws IOException {
     List<Usage> all = new ArrayList<>();
     for (int id : ids) {
       all.add(Usage.of(cluster.process(id)));
@@ -55,7 +53,12 @@ final class Brokers implements AutoCloseable {
     return all;
   }
 
-  /** Kills the brokers and deletes their folders. Idempotent. */
+  public List<Usage> usageSince(List<Usage> before) throws IOException {
+    List<Usage> now = usage();
+    return IntStream.range(0, now.size()).mapToObj(i -> now.get(i).since(before.get(i))).toList();
+  }
+
+  /** Kills the nodes and deletes their folders. Idempotent. */
   @Override
   public synchronized void close() {
     if (isClosed) {

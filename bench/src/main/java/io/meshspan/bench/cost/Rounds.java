@@ -1,0 +1,95 @@
+package io.meshspan.bench.cost;
+
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+
+/** Summarises the rounds of a benchmark, and compares them with the targets. */
+public final class Rounds {
+  public static final double MAX_CPU_RATIO = 1.02;
+  public static final double MAX_SPAN_GROWTH = 1.1; // probes and exports vary between windows
+  private static final double MIN_SHARE_OF_RATE = 0.98;
+
+  private Rounds() {}
+
+  /** Each node has the agent once, so the geometric mean cancels what differs between them. */
+  public static double meanRatio(List<Round> rounds, ToDoubleFunction<Usage> value) {
+    return Math.exp(over(rounds, round -> Math.log(round.ratio(value))).getAverage());
+  }
+
+  public static String cpuVerdict(List<Round> rounds, int rate, double maxRatio) {
+    if (over(rounds, Round::rate).getMin() < MIN_SHARE_OF_RATE * rate) {
+      return "NOT MEASURED: rate not reached";
+    }
+    if (!rounds.stream().allMatch(Round::isBalanced)) {
+      return "NOT MEASURED: the work was uneven, or replicas fell behind";
+    }
+    double ratio = meanRatio(rounds, Usage::cpuSeconds);
+    boolean isClose = Math.abs(ratio - maxRatio) < over(rounds, Round::noise).getAverage() - 1;
+    return verdict(ratio <= maxRatio) + (isClose ? ", by less than the noise" : "");
+  }
+
+  public static DoubleSummaryStatistics over(List<Round> rounds, ToDoubleFunction<Round> value) {
+    return rounds.stream().mapToDouble(value).summaryStatistics();
+  }
+
+  public static String each(List<Round> rounds, String pattern, ToDoubleFunction<Round> value) {
+    return rounds.stream()
+        .map(round -> String.format(Locale.ROOT, pattern, value.applyAsDouble(round)))
+        .collect(Collectors.joining(", "));
+  }
+
+  public static String verdict(boolean isMet) {
+    return isMet ? "met" : "MISSED";
+  }
+
+  @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
+  public static String format(String pattern, Object... values) {
+    return String.format(Locale.ROOT, pattern, values);
+  }
+
+  /** The lines of a Markdown table of processor time. {@code others} titles the controls. */
+  public static List<String> table(List<Round> rounds, String others) {
+    return List.of(
+        "| a node's processor time | %s | this agent | difference | in each round | noise |"
+            .formatted(others),
+        "|---|---|---|---|---|---|",
+        row(rounds, "all threads", Usage::cpuSeconds),
+        row(
+            rounds,
+            "without the JIT compilers",
+            usage -> usage.cpuSeconds() - usage.compilerSeconds()),
+        row(rounds, "the agent's own threads", Usage::agentSeconds),
+        "",
+        "Percentages are of the whole processor time of the other two nodes.",
+        "Noise is the difference between those two.");
+  }
+
+  private static String row(List<Round> rounds, String title, ToDoubleFunction<Usage> seconds) {
+    ToDoubleFunction<Round> difference =
+        round ->
+            percent(round, seconds.applyAsDouble(round.traced()) - round.withoutAgent(seconds));
+    ToDoubleFunction<Round> noise =
+        round ->
+            percent(
+                round,
+                Math.abs(
+                    seconds.applyAsDouble(round.plain().get(0))
+                        - seconds.applyAsDouble(round.plain().get(1))));
+    return format(
+        "| %s | %.1f ms/s | %.1f ms/s | %+.2f %% | %s | %.2f %% |",
+        title,
+        over(rounds, round -> 1e3 * round.withoutAgent(seconds) / round.seconds()).getAverage(),
+        over(rounds, round -> 1e3 * seconds.applyAsDouble(round.traced()) / round.seconds())
+            .getAverage(),
+        over(rounds, difference).getAverage(),
+        each(rounds, "%+.2f", difference),
+        over(rounds, noise).getAverage());
+  }
+
+  private static double percent(Round round, double seconds) {
+    return 100 * seconds / round.withoutAgent(Usage::cpuSeconds);
+  }
+}
