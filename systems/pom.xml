@@ -18,8 +18,8 @@
 
   <modules>
     <module>cassandra</module>
-    <module>djl</module>
     <module>cassandra/cluster</module>
+    <module>djl</module>
     <module>fixture</module>
     <module>java-spiffe</module>
     <module>kafka</module>

@@ -43,6 +43,7 @@
       <properties><maven.test.skip>false</maven.test.skip></properties>
       <dependencies>
         <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-fixture</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-cassandra</artifactId><version>${project.version}</version><scope>test</scope></dependency>
         <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-agent-testing</artifactId><scope>test</scope></dependency>
         <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-agent-extension</artifactId><classifier>classes</classifier><scope>test</scope></dependency>
       </dependencies>
