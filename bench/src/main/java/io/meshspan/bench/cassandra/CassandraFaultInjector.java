@@ -96,7 +96,7 @@ final class CassandraFaultInjector {
   }
 
   private ActiveFault kill(List<Integer> ids, Callable<Long> counter) {
-    ids.forEach(cluster::kill);
+    ids.forEach(id -> cluster.process(id).destroyForcibly()); // time counts from the signal
     return new ActiveFault(grows(counter, 1), () -> FaultRuns.start(cluster, ids, jvmOptions));
   }
 
