@@ -188,6 +188,11 @@ public final class CassandraFaultBench implements Callable<Integer> {
     for (int id : nodes) {
       boolean moves = id == nodes.get(1);
       log("restart of node " + id + (moves ? " at a new address" : ""));
+      if (id == nodes.get(0)) {
+        cluster.admin(id).drain();
+        log("node " + id + " is drained");
+        TimeUnit.SECONDS.sleep(5);
+      }
       cluster.stop(id);
       if (moves) {
         cluster.changeAddress(id);
