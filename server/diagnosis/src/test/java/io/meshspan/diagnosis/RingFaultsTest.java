@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 final class RingFaultsTest {
   private final SimulatedRing ring = new SimulatedRing(3);
 
-  private void slowForAll(int from, int to, String node) {
-    ring.peersOf(node).forEach(peer -> ring.peerStatus(from, to, peer, node, "peer.wait", 0.3));
+  private void slowForAll(int from, int to, String peer) {
+    ring.peersOf(peer).forEach(node -> ring.peerStatus(from, to, node, peer, "peer.wait", 0.3));
   }
 
   private static List<String> causes(List<Finding> findings) {
@@ -25,6 +25,7 @@ final class RingFaultsTest {
   @Test
   void aNodeThatAllPeersWaitForIsSlowAndItsAddressIsShown() {
     slowForAll(80, 100, "n2");
+    ring.peerStatus(100, 108, "n1", "n2", "peer.wait", 0.3);
     List<Finding> findings = ring.run(130);
     assertThat(sentences(findings))
         .containsExactly(

@@ -95,6 +95,13 @@ final class SlowPeers {
           now);
     } else {
       FindingKey key = ring.keyOf(KindNames.SLOW_REPLICA, peer);
+      if (reports.size() == 1
+          && reporter
+              .find(key)
+              .filter(open -> open.confidence() != Confidence.POSSIBLE)
+              .isPresent()) {
+        return; // one witness alone does not keep an alert firing
+      }
       report(
           key,
           reports.size() > 1 ? Confidence.VERY_LIKELY : Confidence.POSSIBLE,

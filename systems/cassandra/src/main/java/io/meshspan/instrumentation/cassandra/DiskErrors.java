@@ -4,15 +4,19 @@ import io.meshspan.instrumentation.common.server.DataDirectories;
 import io.meshspan.instrumentation.common.server.SpanReporter;
 import java.io.File;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.cassandra.config.Config;
 import org.apache.cassandra.config.DatabaseDescriptor;
 import org.apache.cassandra.io.FSError;
+import org.apache.cassandra.service.StorageService;
 
 /** Reports the node's directories, and the errors after which it gives one up. Thread-safe. */
 final class DiskErrors {
@@ -51,18 +55,34 @@ final class DiskErrors {
     }
   }
 
-  /** Only an I/O error's message is recorded. Another one might quote data. */
   private void failed(File directory, Throwable error, boolean isFatal) {
-    IOException cause =
-        Stream.iterate(error, Objects::nonNull, Throwable::getCause)
-            .limit(8)
-            .filter(IOException.class::isInstance)
-            .map(IOException.class::cast)
-            .findFirst()
-            .orElseGet(() -> new IOException(error.getClass().getSimpleName()));
-    reports.failed(directory, cause);
+    if (!StorageService.instance.isShutdown()) {
+      ioErrorOf(error).ifPresent(cause -> reports.failed(directory, cause));
+    }
     if (isFatal) {
       reports.sendFailuresBeforeHalt();
     }
+  }
+
+  /**
+   * Returns empty for an interrupt or a closed file: a drain causes those, and Cassandra passes
+   * them to the same handlers. Only an I/O error keeps its message, since another might quote data.
+   */
+  static Optional<IOException> ioErrorOf(Throwable error) {
+    List<Throwable> causes =
+        Stream.iterate(error, Objects::nonNull, Throwable::getCause).limit(8).toList();
+    if (causes.stream()
+        .anyMatch(
+            each ->
+                each instanceof InterruptedException
+                    || each instanceof InterruptedIOException
+                    || each instanceof ClosedChannelException)) {
+      return Optional.empty();
+    }
+    return causes.stream()
+        .filter(IOException.class::isInstance)
+        .map(IOException.class::cast)
+        .findFirst()
+        .or(() -> Optional.of(new IOException(error.getClass().getSimpleName())));
   }
 }
