@@ -18,6 +18,7 @@
 
   <modules>
     <module>cassandra</module>
+    <module>cassandra/cluster</module>
     <module>djl</module>
     <module>fixture</module>
     <module>java-spiffe</module>
