@@ -35,6 +35,7 @@ final class SystemCatalogSource {
     return call(
         "new TracedSystem",
         quote(system.id()),
+        String.valueOf(system.isNoSqlDatabase()),
         optional(system.raft().map(SystemCatalogSource::raft)),
         optional(system.replication().map(SystemCatalogSource::replication)),
         optional(system.messaging().map(SystemCatalogSource::messaging)));

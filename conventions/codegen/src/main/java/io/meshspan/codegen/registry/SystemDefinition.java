@@ -13,6 +13,7 @@ public record SystemDefinition(
     String id,
     String displayName,
     List<String> demoFamilies,
+    boolean isNoSqlDatabase,
     Optional<Raft> raft,
     Optional<Replication> replication,
     Optional<Messaging> messaging) {

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 final class SystemReader {
   private static final Pattern PATH = Pattern.compile("systems/([^/]+)/(.+/)?system\\.yaml");
   private static final List<String> KEYS =
-      YamlMap.keys("display_name demo_families raft replication messaging");
+      YamlMap.keys("display_name demo_families nosql_database raft replication messaging");
 
   private final Problems problems;
   private final List<String> families;
@@ -59,6 +59,7 @@ final class SystemReader {
         id,
         root.required("display_name"),
         texts(root, "demo_families"),
+        root.flag("nosql_database"),
         section(root, "raft", "protocol display_name brief group term index_restarts_each_term")
             .map(this::raft),
         section(root, "replication", "node controller in_sync_sets replicated_writes")

@@ -11,6 +11,7 @@ import java.util.Optional;
  */
 public record TracedSystem(
     String id,
+    boolean isNoSqlDatabase,
     Optional<Consensus> consensus,
     Optional<ReplicationWords> replication,
     Optional<Messaging> messaging) {
@@ -21,6 +22,14 @@ public record TracedSystem(
         .filter(
             each -> each.messaging.filter(own -> own.system.equalsIgnoreCase(value)).isPresent())
         .findFirst();
+  }
+
+  /** Returns the IDs of the databases that clients do not reach through JDBC. */
+  public static List<String> noSqlDatabases() {
+    return SystemCatalog.ALL.stream()
+        .filter(TracedSystem::isNoSqlDatabase)
+        .map(TracedSystem::id)
+        .toList();
   }
 
   /** Returns the attributes in which the clients of any system name their cluster. */

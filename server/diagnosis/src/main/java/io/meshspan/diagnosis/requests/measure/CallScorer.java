@@ -13,12 +13,15 @@ import io.meshspan.diagnosis.requests.graph.Signal;
 import io.meshspan.diagnosis.requests.graph.TracedService;
 import io.meshspan.diagnosis.requests.graph.UntracedDependency;
 import io.meshspan.diagnosis.requests.profile.Place;
+import io.meshspan.model.systems.TracedSystem;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.CallTarget;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Measures the calls of a request. */
 final class CallScorer {
@@ -32,7 +35,10 @@ final class CallScorer {
   private static final Pattern REDIS = Pattern.compile("^(Redis|Valkey)\\b");
   private static final Pattern NOT_SQL =
       Pattern.compile(
-          "^(Redis|Valkey|Memcached|MongoDB|Cassandra|Elasticsearch|OpenSearch|DynamoDB)\\b");
+          Stream.concat(
+                  Stream.of("Redis|Valkey|Memcached|MongoDB|Elasticsearch|OpenSearch|DynamoDB"),
+                  TracedSystem.noSqlDatabases().stream())
+              .collect(Collectors.joining("|", "(?i)^(", ")\\b")));
 
   private final RequestGraph graph;
   private final SignalRecorder recorder;
