@@ -18,11 +18,12 @@ import org.openqa.selenium.Keys;
 class ClusterPagesTest {
   private final PageUnderTest page = PageUnderTest.ofNothing();
   private final Person person;
+  private final ClusterFaults recording;
   private final String range;
 
   ClusterPagesTest(Chromium chromium) {
     this.person = new Person(page::url, chromium);
-    ClusterFaults recording = ClusterFaults.sendTo(page.backend());
+    this.recording = ClusterFaults.sendTo(page.backend());
     this.range = "?from=" + recording.start() + "&to=" + recording.end();
   }
 
@@ -95,6 +96,26 @@ class ClusterPagesTest {
     person.seesMark("zookeeper-3", "700 ms. The longest flush");
     person.sees("zookeeper-2 12 sessions expired");
     person.sees("zookeeper-1 caught up with zookeeper-2 by snapshot 400 ms");
+    seesThatTheFrozenLeaderIsBehind();
+  }
+
+  /** Steps start at multiples of their length, so the end of the range decides what is in each. */
+  @Test
+  void aSilentServerIsBehindFromTheFirstStepOfANewEpoch() {
+    long firstReportOfTheEpoch = recording.start() + 26_100_000_000L;
+    long step = 2_050_000_000L;
+    while (firstReportOfTheEpoch % step >= 40_000_000) {
+      step++;
+    }
+    // One step has seconds 26 to 28. In the next, zookeeper-1 is back.
+    long from = recording.start() + 1_000_000_000L;
+    person.opens("/protocols/raft?from=" + from + "&to=" + (from + 28 * (step - 1)));
+
+    person.seesMark("zookeeper-2", "leader. epoch 2");
+    seesThatTheFrozenLeaderIsBehind();
+  }
+
+  private void seesThatTheFrozenLeaderIsBehind() {
     assertThat(
             person.ask(
                 "[...new Set(all(document, 'mark-chart').filter(chart => chart.label.startsWith('Entries behind'))"

@@ -84,7 +84,9 @@ export function reportedLag(indexes, systems) {
       return [...servers.values()]
         .filter(cell => cell.from === step[0].from || at - cell.at > BATCH_MILLIS)
         .map(cell => {
-          const [newest, epochs] = before ? [before.value ?? 0, epochOf(before) - epochOf(cell)] : [0, 0];
+          // A silent server has missed this step too.
+          const ahead = cell.from === step[0].from ? before : leader;
+          const [newest, epochs] = ahead ? [ahead.value ?? 0, epochOf(ahead) - epochOf(cell)] : [0, 0];
           if (epochs > 0)
             return {...cell, at, value: newest, detail: `At least; it is in an earlier ${dialect(cell).term}`};
           return {...cell, at, value: epochs < 0 ? 0 : Math.max(0, newest - (cell.value ?? 0))};
