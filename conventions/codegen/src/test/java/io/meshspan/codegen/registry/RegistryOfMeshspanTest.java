@@ -30,7 +30,7 @@ class RegistryOfMeshspanTest {
                 Map.entry("ebpf", 4),
                 Map.entry("fl", 4),
                 Map.entry("raft", 9),
-                Map.entry("replication", 10),
+                Map.entry("replication", 13),
                 Map.entry("crdt", 2),
                 Map.entry("contract", 2)));
     assertThat(registry.spans()).hasSizeGreaterThanOrEqualTo(38);

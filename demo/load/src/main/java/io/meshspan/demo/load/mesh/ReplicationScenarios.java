@@ -8,6 +8,7 @@ import io.meshspan.api.replication.FetchSpan;
 import io.meshspan.api.replication.InSyncChange;
 import io.meshspan.api.replication.ReplicaRole;
 import io.meshspan.api.replication.ReplicationSpans;
+import io.meshspan.api.replication.RingState;
 import io.meshspan.api.replication.Trigger;
 import io.meshspan.api.replication.WaitOutcome;
 import java.util.List;
@@ -18,6 +19,7 @@ final class ReplicationScenarios extends Scenarios {
   private static final List<String> TOPICS = List.of("orders", "payments", "clicks");
   private static final int PARTITIONS_OF_A_TOPIC = 8;
   private static final int FOLLOWERS = 2;
+  private static final int NODES_OF_A_DATACENTER = 50;
 
   private long offset = 4_100;
 
@@ -65,6 +67,43 @@ final class ReplicationScenarios extends Scenarios {
         .underReplicated(0)
         .stalled(0)
         .offline(0)
+        .run(span -> context.take(node, 5));
+  }
+
+  /** Each node reports as a member of a healthy ring. One has kept a hint, and compacts a table. */
+  void ringStatus() {
+    Partition partition = anyPartition();
+    SimulatedNode node = partition.leader();
+    context.atOnce(context.nodes(), this::reportRing);
+    spans(node)
+        .peerStatus(partition.followers().get(0).name())
+        .peerWait(random.between(2, 20) / 1e3)
+        .pendingRequests(1)
+        .timeouts(0)
+        .createdHints(1)
+        .run(span -> context.take(node, 5));
+    spans(node)
+        .tableStatus("shop." + partition.topic())
+        .pendingCompactions(random.between(1, 4))
+        .run(span -> context.take(node, 5));
+  }
+
+  private void reportRing(SimulatedNode node) {
+    int index = context.nodes().indexOf(node);
+    spans(node)
+        .ringStatus(
+            RingState.NORMAL,
+            "dc" + (1 + index / NODES_OF_A_DATACENTER),
+            "rack" + (1 + index % (FOLLOWERS + 1)))
+        .address(
+            "10.0."
+                + index / NODES_OF_A_DATACENTER
+                + "."
+                + (1 + index % NODES_OF_A_DATACENTER)
+                + ":7000")
+        .schemaVersion("5e0c7a1b")
+        .peerCount(context.nodes().size() - 1L)
+        .usualWait(0.002)
         .run(span -> context.take(node, 5));
   }
 

@@ -82,6 +82,7 @@ final class ScenarioMix {
     mix.add(Family.REPLICATION, 3, replication::commit);
     mix.add(Family.REPLICATION, 0.04, replication::oversizedBatch);
     mix.add(Family.REPLICATION, 0.1, replication::status);
+    mix.add(Family.REPLICATION, 0.05, replication::ringStatus);
     mix.add(Family.REPLICATION, 0.04, replication::lag);
     mix.add(Family.REPLICATION, 0.04, replication::restart);
     mix.add(Family.CONSUMER_GROUP, 0.05, consumers::status);
