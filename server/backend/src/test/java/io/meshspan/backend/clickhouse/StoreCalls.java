@@ -3,6 +3,7 @@ package io.meshspan.backend.clickhouse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.Timestamp;
+import io.meshspan.backend.page.ScriptedRing;
 import io.meshspan.proto.jaeger.FindTraceSummariesRequest;
 import io.meshspan.proto.jaeger.FindTracesRequest;
 import io.meshspan.proto.jaeger.GetDependenciesRequest;
@@ -86,6 +87,7 @@ final class StoreCalls {
             "nodes?mesh=zookeeper",
             "replication?",
             "replication?topic=payments",
+            "rings?node=" + ScriptedRing.id(0),
             "consumers?",
             "consumers?group=billing",
             "topics?",

@@ -34,6 +34,7 @@ public final class AllRecordings {
         .isEqualTo(200);
     RecordedFaults.sendTo(backend);
     ClusterFaults.sendTo(backend);
+    ScriptedRing.sendTo(backend, 3);
     ConsumerFaults.inThePast(3).sendTo(backend);
     TwoMeshes.sendTo(backend);
     new Shop().sendTo(backend);

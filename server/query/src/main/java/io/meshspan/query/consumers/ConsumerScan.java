@@ -17,7 +17,6 @@ import io.meshspan.query.replication.TimeSteps;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanProjection;
-import io.meshspan.store.SpanRollup;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.model.TraceId;
@@ -132,7 +131,7 @@ final class ConsumerScan {
   }
 
   private void read(TimeRange time, Predicate<String> frequent, List<SpanPredicate> predicates) {
-    for (TimeRange each : windowsOf(time, frequent)) {
+    for (TimeRange each : ScanBudget.windowsOf(queries, time, frequent, SPANS_OF_A_WINDOW)) {
       predicates.forEach(
           predicate -> queries.observe(new SpanProjection(each, predicate, KEYS), this::add));
       window.sort(ORDER);
@@ -140,32 +139,6 @@ final class ConsumerScan {
       window.clear();
       entries = 0;
     }
-  }
-
-  /** Divides a time at whole minutes, by the store's counts of the spans with these names. */
-  private List<TimeRange> windowsOf(TimeRange time, Predicate<String> names) {
-    Map<Long, Long> byMinute = new TreeMap<>();
-    queries
-        .inAllMeshes()
-        .forEachRollupByName(
-            time,
-            names,
-            each ->
-                byMinute.merge(
-                    each.epochMinute() * SpanRollup.MINUTE_NANOS, each.spans(), Long::sum));
-    List<TimeRange> windows = new ArrayList<>();
-    long from = time.startEpochNanos();
-    long spans = 0;
-    for (Map.Entry<Long, Long> minute : byMinute.entrySet()) {
-      if (spans > 0 && spans + minute.getValue() > SPANS_OF_A_WINDOW && minute.getKey() > from) {
-        windows.add(new TimeRange(from, minute.getKey() - 1));
-        from = minute.getKey();
-        spans = 0;
-      }
-      spans += minute.getValue();
-    }
-    windows.add(new TimeRange(from, time.endEpochNanos()));
-    return windows;
   }
 
   private Next add(SpanCursor span) {

@@ -5,7 +5,9 @@ import static io.meshspan.store.SpanRollup.MINUTE_NANOS;
 import io.meshspan.query.QueryService;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.TimeRange;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -64,6 +66,31 @@ public final class ScanBudget {
       end = from - 1;
     }
     return start;
+  }
+
+  /** Divides a time at whole minutes, by the store's counts of the spans with these names. */
+  public static List<TimeRange> windowsOf(
+      QueryService queries, TimeRange time, Predicate<String> names, long spansOfAWindow) {
+    Map<Long, Long> byMinute = new TreeMap<>();
+    queries
+        .inAllMeshes()
+        .forEachRollupByName(
+            time,
+            names,
+            each -> byMinute.merge(each.epochMinute() * MINUTE_NANOS, each.spans(), Long::sum));
+    List<TimeRange> windows = new ArrayList<>();
+    long from = time.startEpochNanos();
+    long spans = 0;
+    for (Map.Entry<Long, Long> minute : byMinute.entrySet()) {
+      if (spans > 0 && spans + minute.getValue() > spansOfAWindow && minute.getKey() > from) {
+        windows.add(new TimeRange(from, minute.getKey() - 1));
+        from = minute.getKey();
+        spans = 0;
+      }
+      spans += minute.getValue();
+    }
+    windows.add(new TimeRange(from, time.endEpochNanos()));
+    return windows;
   }
 
   /** The minutes that have wanted spans. */

@@ -7,6 +7,8 @@ import io.meshspan.query.replication.Partitions;
 import io.meshspan.query.replication.Problem;
 import io.meshspan.query.replication.Replication;
 import io.meshspan.query.replication.Timing;
+import io.meshspan.query.ring.RingSnapshot;
+import io.meshspan.query.ring.Rings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,8 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The tool about brokers and their partitions. */
+/** The tool about brokers and their partitions, and about rings. */
 final class ReplicationTool {
   private static final int MAX_LISTED = 5;
 
@@ -29,13 +32,17 @@ final class ReplicationTool {
     return List.of(
         new Tool(
             "replication",
-            "Brokers and partitions of clusters that replicate partitioned logs: which partitions are offline, stalled or under-replicated at the end of a time range, which broker causes it, and since when. Also each broker's states, commit times, slow disk and changes, and the worst topics and partitions.",
+            "Brokers and partitions of clusters that replicate partitioned logs: which partitions are offline, stalled or under-replicated at the end of a time range, which broker causes it, and since when. Also each broker's states, commit times, slow disk and changes, and the worst topics and partitions. For a ring (a cluster without leaders): nodes by data centre and rack, which are down, silent or slow for which peers, lost quorums, differing schemas and expensive tables.",
             Tool.withRange(
                 MeshArgument.PARAMETER,
                 Tool.Parameter.optional(
                     "topic",
                     "string",
-                    "Narrows times and changes to a topic, or to a partition such as orders-3.")),
+                    "Narrows times and changes to a topic, or to a partition such as orders-3."),
+                Tool.Parameter.optional(
+                    "node",
+                    "string",
+                    "The ID of a node of a ring. Lists the opinions, waits, timeouts and hints between it and its peers.")),
             (call, answer) -> new ReplicationTool(answer).write(call)));
   }
 
@@ -43,12 +50,22 @@ final class ReplicationTool {
     Replication found =
         Replication.of(
             MeshArgument.queries(call), call.range(), call.text("topic").orElse("").strip());
-    if (found.clusters().isEmpty()) {
+    String node = call.text("node").orElse("").strip();
+    Rings rings = Rings.of(MeshArgument.queries(call), call.range(), node);
+    if (found.clusters().isEmpty() && rings.rings().isEmpty()) {
       answer.line("No spans of the family replication in this time range.");
     }
-    MeshArgument.nameSeveral(found.clusters().stream().map(Cluster::mesh).toList(), answer);
+    MeshArgument.nameSeveral(
+        Stream.concat(
+                found.clusters().stream().map(Cluster::mesh),
+                rings.rings().stream().map(RingSnapshot::mesh))
+            .distinct()
+            .toList(),
+        answer);
     found.clusters().forEach(this::problems);
+    rings.rings().forEach(ring -> new RingText(ring, answer).problems());
     found.clusters().forEach(this::details);
+    rings.rings().forEach(ring -> new RingText(ring, answer).details(node));
     long start = call.range().startEpochNanos();
     String advice = " were not read. Give an earlier end or a shorter time.";
     answer.cutIf(
@@ -57,6 +74,11 @@ final class ReplicationTool {
     answer.cutIf(
         found.commitsFrom() > start,
         "commits before " + ToolResult.time(found.commitsFrom()) + advice);
+    answer.cutIf(
+        rings.readFrom() > start,
+        "reports of rings before " + ToolResult.time(rings.readFrom()) + advice);
+    answer.cutIf(
+        rings.isPartial(), "too many rings, nodes or opinions. Give a mesh or a shorter time.");
     answer.cutIf(
         found.isPartial(),
         "too many clusters, brokers, partitions or changes. Give a mesh, a topic or a shorter time.");

@@ -20,6 +20,7 @@ import io.meshspan.query.protocols.SpanSums;
 import io.meshspan.query.protocols.SumsQuery;
 import io.meshspan.query.replication.BrokerRoles;
 import io.meshspan.query.replication.Replication;
+import io.meshspan.query.ring.Rings;
 import io.meshspan.query.topics.Topics;
 import io.meshspan.query.traceql.TraceQl;
 import io.meshspan.query.traceql.parse.TraceQlException;
@@ -59,6 +60,8 @@ final class ProtocolApi {
             this::nodes,
             "replication",
             this::replication,
+            "rings",
+            this::rings,
             "consumers",
             this::consumers,
             "meshes",
@@ -142,6 +145,12 @@ final class ProtocolApi {
     String topic = request.parameters().text("topic").orElse("").strip();
     Replication found = Replication.of(queriesOf(request), range, topic);
     return MeshspanResponse.of(request, json -> ReplicationJson.write(found, range, json));
+  }
+
+  private ResponseBody rings(ApiRequest request) {
+    TimeRange range = ranges.apply(request);
+    Rings found = Rings.of(queriesOf(request), range, request.parameters().text("node").orElse(""));
+    return MeshspanResponse.of(request, json -> RingsJson.write(found, range, json));
   }
 
   private ResponseBody consumers(ApiRequest request) {

@@ -7,6 +7,7 @@ import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Client;
 import io.meshspan.backend.page.ClusterFaults;
+import io.meshspan.backend.page.ScriptedRing;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.time.Instant;
@@ -14,7 +15,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** The route and the MCP tool {@code replication}, over {@link ClusterFaults}. */
+/**
+ * The route and the MCP tool {@code replication}, over {@link ClusterFaults}; and those of rings.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ReplicationApiTest {
   private final Backend backend = Backend.start(BackendConfig.onFreePorts());
@@ -28,6 +31,10 @@ final class ReplicationApiTest {
   }
 
   private String tool(String arguments) {
+    return tool(backend, arguments);
+  }
+
+  private static String tool(Backend backend, String arguments) {
     String call =
         "{'jsonrpc':'2.0','id':1,'method':'tools/call','params':{'name':'replication','arguments':{%s}}}"
             .formatted(arguments);
@@ -36,7 +43,9 @@ final class ReplicationApiTest {
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofString(call.replace('\'', '"')))
             .build();
-    return Client.parse(client.send(request).body()).at("/result/content/0/text").asText();
+    return Client.parse(new Client(backend).send(request).body())
+        .at("/result/content/0/text")
+        .asText();
   }
 
   @Test
@@ -79,6 +88,42 @@ final class ReplicationApiTest {
             "under_replicated; commit p50 321.0 ms");
     assertThat(tool("'topic':'orders-3'")).contains("Worst partitions, 1 of 1:");
     assertThat(tool("'mesh':'zookeeper'")).startsWith("No spans of the family replication");
+  }
+
+  @Test
+  void theRouteOfRingsAndTheToolShowACutLink() {
+    try (Backend other = Backend.start(BackendConfig.onFreePorts())) {
+      ScriptedRing faults = ScriptedRing.sendTo(other, 3);
+      Client reader = new Client(other);
+      String node = ScriptedRing.id(0);
+      String peer = ScriptedRing.id(1);
+      String sentence =
+          peer + " (10.0.0.2:7000) is marked up but silent for " + node + " (10.0.0.1:7000) only.";
+
+      JsonNode ring = reader.json("/api/meshspan/rings?node=" + node).at("/rings/0");
+      assertThat(ring.path("problems").findValuesAsText("sentence")).contains(sentence);
+      assertThat(ring.path("nodes").findValuesAsText("rack"))
+          .containsExactly("rack1", "rack1", "rack1");
+      assertThat(ring.path("nodes").findValues("blockedWrites")).as("not reported").isEmpty();
+      assertThat(ring.path("relations").findValuesAsText("timeouts"))
+          .containsExactly("1200", "1200");
+      assertThat(
+              reader
+                  .json(
+                      "/api/meshspan/rings?start=" + faults.timeOf(0) + "&end=" + faults.timeOf(9))
+                  .at("/rings/0/summary")
+                  .asText())
+          .endsWith("no node reports a problem.");
+      assertThat(reader.json("/api/meshspan/rings?mesh=kafka").path("rings")).isEmpty();
+
+      assertThat(tool(other, ""))
+          .startsWith("Ring main")
+          .containsSubsequence(
+              sentence, "- silent: first near", "- eu-west/rack1, normal: " + peer);
+      assertThat(tool(other, "'node':'" + node + "'"))
+          .contains(peer + " is silent for " + node + "; timeouts 1200, hints 900, wait 2.00 s");
+      assertThat(tool(other, "'node':'other'")).contains("has no node other");
+    }
   }
 
   @Test
