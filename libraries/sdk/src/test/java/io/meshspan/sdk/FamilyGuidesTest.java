@@ -18,6 +18,7 @@ import io.meshspan.examples.MeshSpans;
 import io.meshspan.examples.MlSpans;
 import io.meshspan.examples.OffsetSpans;
 import io.meshspan.examples.PartitionSpans;
+import io.meshspan.examples.RingSpans;
 import io.opentelemetry.api.GlobalOpenTelemetry;
 import java.io.IOException;
 import java.net.URI;
@@ -136,6 +137,22 @@ final class FamilyGuidesTest {
   }
 
   @Test
+  void theReportsOfARingGiveItsProblems() throws Exception {
+    run(RingSpans::main);
+
+    URI route = URI.create("http://127.0.0.1:" + backend.queryPort() + "/api/meshspan/rings");
+    await()
+        .atMost(Duration.ofSeconds(20))
+        .untilAsserted(
+            () -> {
+              try (var answer = route.toURL().openStream()) {
+                assertThat(JSON.readTree(answer).at("/rings/0/problems").findValuesAsText("kind"))
+                    .containsExactly("silent", "compactions");
+              }
+            });
+  }
+
+  @Test
   void theReportsOfAGroupAndItsLogsGiveItsLag() throws Exception {
     run(OffsetSpans::main, "consumer_group");
 
@@ -146,11 +163,15 @@ final class FamilyGuidesTest {
     }
   }
 
-  /** Runs a family's program, and waits until each query of its page has a result. */
-  private void run(Consumer<String[]> program, String family) throws IOException {
+  private void run(Consumer<String[]> program) {
     GlobalOpenTelemetry.resetForTest();
     properties.set("otel.exporter.otlp.endpoint", "http://127.0.0.1:" + backend.otlpHttpPort());
     program.accept(new String[0]);
+  }
+
+  /** Runs a family's program, and waits until each query of its page has a result. */
+  private void run(Consumer<String[]> program, String family) throws IOException {
+    run(program);
 
     String page =
         Files.readString(Path.of("..", "..", "docs", "applications", "guide", family + ".md"));

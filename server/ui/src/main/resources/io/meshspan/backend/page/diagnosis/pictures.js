@@ -2,7 +2,8 @@
 // Which chart shows a finding: a panel of its family's view, or one that compares its nodes with their peers.
 import {curves} from '../charts/curves.js';
 import {selectionOf} from '../model/consumers.js';
-import {GONE, PROTOCOLS, familyOf} from '../model/protocols.js';
+import {GONE, PROTOCOLS, familyOf, isOfRing} from '../model/protocols.js';
+import {pathTo} from '../model/route.js';
 import {counted, figure, groups, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
 import {moduleOf} from '../protocols/sources.js';
@@ -43,6 +44,7 @@ export async function picturesOf(finding, registry, isOfBrokers) {
   const activity = comparison('Spans a second', [], (cells, frame, title) =>
     curves(title, perSecond(cells, subjects, frame), frame),
   );
+  if (isOfRing(finding)) return [await panelOf('replication', finding, registry), activity];
   if (GONE.includes(kind)) return [activity];
   const operation = finding.evidence.find(each => each.span)?.span ?? '';
   const family = familyOf(finding, registry);
@@ -82,6 +84,8 @@ async function panelOf(family, finding, registry) {
   const {kind, about} = finding;
   const consumers = family === 'consumer_group' ? selectionOf(finding) : {group: '', topic: ''};
   const module = await moduleOf(family);
+  const pathWith = (/** @type {Record<string, string>} */ change) =>
+    pathTo(`/protocols/${family}`, {...change, mesh: finding.mesh});
   const group = about.find(subject => subject.type === 'group')?.names[0];
   return {
     sources: module.sources,
@@ -89,7 +93,7 @@ async function panelOf(family, finding, registry) {
     group: consumers.group,
     panel(data) {
       /** @type {Panel[]} */
-      const all = module.panels(data, {route: '', topic: '', pathWith: () => `/protocols/${family}`, registry});
+      const all = module.panels(data, {route: '', topic: '', pathWith, registry});
       return all.find(panel => panel.shows?.includes(kind)) ?? all.find(panel => !panel.isSummary) ?? all[0];
     },
   };

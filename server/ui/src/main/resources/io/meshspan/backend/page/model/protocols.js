@@ -3,7 +3,7 @@
 import {selectionOf} from './consumers.js';
 import {namedMesh} from './meshes.js';
 import {pathTo, tracePath} from './route.js';
-import {servicesOf} from './service-findings.js';
+import {nodesOf, servicesOf} from './service-findings.js';
 import {servicePath} from './services.js';
 import {epochNanos} from './sums.js';
 
@@ -41,14 +41,21 @@ const WITHOUT_VIEW = [
   'saturated-handlers',
 ];
 
+/** Only rings and consumer groups have members. @param {Finding} finding */
+export const isOfRing = ({about, notes = [], evidence}) =>
+  (notes.some(({type}) => type === 'member') && about.every(({type}) => type !== 'consumer-group')) ||
+  evidence.some(({span}) => /^replication\.(ring|peer|table)_status/.test(span));
+
 /**
  * Whether a finding is about a family, or may cause one that is.
  * @param {Finding} finding
  * @param {string} family
  * @param {import('./registry.js').Registry} registry
  */
-export function concerns({kind}, family, {findings}) {
+export function concerns(finding, family, {findings}) {
+  const {kind} = finding;
   return (
+    (family === 'replication' && isOfRing(finding)) ||
     GONE.includes(kind) ||
     kind === 'partition' ||
     [kind, ...(findings.get(kind)?.explains ?? [])].some(each => findings.get(each)?.family === family)
@@ -75,6 +82,17 @@ export function pictureOf(finding, registry) {
   const family = familyOf(finding, registry);
   const [service] = servicesOf(finding);
   if (service !== undefined) return pageOf(service, finding);
+  if (isOfRing(finding)) {
+    // The view shows the end of its range, and a finding outlasts its fault.
+    const {since, until} = finding;
+    const to = until === null ? '' : `${epochNanos(Math.min(Date.parse(since) + 6000, Date.parse(until)))}`;
+    return pathTo('/protocols/replication', {
+      ...rangeAround(finding, 60_000),
+      to,
+      node: nodesOf(finding)[0] ?? '',
+      mesh: namedMesh(finding),
+    });
+  }
   if (!Object.hasOwn(PROTOCOLS, family) || WITHOUT_VIEW.includes(kind))
     return traces.length > 0 ? tracePath(traces[traces.length - 1]) : '/diagnosis';
   const selection = family === 'consumer_group' ? selectionOf(finding) : {};

@@ -46,7 +46,10 @@ export function readClusters(answer) {
 /** After this time without any report, the last one may not describe the present. */
 const STALE_MILLIS = 30_000;
 
-/** Whether all brokers fell silent well before a time. @param {Cluster} cluster @param {number} time in epoch milliseconds */
+/**
+ * Whether all nodes fell silent well before a time.
+ * @param {{lastReportUnixNano?: string}} cluster @param {number} time in epoch milliseconds
+ */
 export const isStale = ({lastReportUnixNano = '0'}, time) =>
   Math.min(time, Date.now()) - millis(lastReportUnixNano) > STALE_MILLIS;
 

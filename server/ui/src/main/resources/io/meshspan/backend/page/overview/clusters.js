@@ -1,11 +1,13 @@
 // @ts-check
 // Loads what the overview shows of servers that report their status: clusters with partitions, and who follows whom.
+import {html} from 'lit';
 import * as api from '../api.js';
 import {topicOf} from '../model/cluster-graph.js';
 import {meshesOf, namingAmong} from '../model/meshes.js';
 import {readTopics} from '../model/producers.js';
 import {isOpenAt} from '../model/protocols.js';
 import {isStale, readClusters} from '../model/replication.js';
+import {pathTo} from '../model/route.js';
 import {groups, last, millis, readSpans, readSums} from '../model/sums.js';
 import {clusterPanels} from './cluster-panel.js';
 
@@ -32,9 +34,10 @@ export async function clustersOf({nodes, servers, findings, registry, range}, ti
   const heard = servers.map(node => BigInt(node.lastHeardUnixNano)).reduce((a, b) => (a > b ? a : b));
   const recent = (/** @type {bigint} */ nanos) => (heard - nanos > time.start ? {...time, start: heard - nanos} : time);
   const open = findings.filter(finding => isOpenAt(finding, millis(time.end)));
-  const [statuses, replication, topics, consumers, writers] = await Promise.all([
+  const [statuses, replication, {rings}, topics, consumers, writers] = await Promise.all([
     api.within('sums', {name: 'raft.status', by: ['raft.leader.id', 'raft.role']}, recent(SERVER_NANOS), signal),
     api.within('replication', {}, recent(SERVER_NANOS), signal),
+    api.within('rings', {}, recent(SERVER_NANOS), signal),
     api.within('topics', {}, recent(CLIENT_NANOS), signal).then(readTopics),
     api.within('consumers', {}, recent(CLIENT_NANOS), signal),
     writersOf(open, recent(SERVER_NANOS), signal),
@@ -60,7 +63,17 @@ export async function clustersOf({nodes, servers, findings, registry, range}, ti
     };
   });
   const undrawn = servers.filter(({mesh}) => !meshesOf(clusters).includes(mesh)).map(node => node.name);
-  return {links, undrawn, panels: clusterPanels(facts)};
+  const ringPanels = rings.map(
+    (/** @type {import('../model/rings.js').Ring} */ ring) =>
+      html`<section class="panel">
+        <h2>Ring <bdi>${ring.mesh}</bdi></h2>
+        <p>
+          ${isStale(ring, millis(time.end)) ? 'No node reports any more.' : ring.summary}
+          <a href=${pathTo('/protocols/replication', {mesh: ring.mesh})}>Nodes by data centre and rack</a>
+        </p>
+      </section>`,
+  );
+  return {links, undrawn, panels: [...clusterPanels(facts), ...ringPanels]};
 }
 
 /**

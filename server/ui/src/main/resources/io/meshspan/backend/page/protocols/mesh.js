@@ -26,7 +26,7 @@ export const sources = {
     steps: 1,
   },
   failures: {q: '{ name = "mesh.message_forward" && status = error }', limit: 30},
-  statuses: {name: ['raft.status', 'replication.status'], shortestStep: 2000},
+  statuses: {name: ['raft.status', 'replication.status', 'replication.ring_status'], shortestStep: 2000},
   pauses: {q: '{ name = "mesh.node_pause" }', limit: 200},
 };
 

@@ -18,6 +18,7 @@ import {lastSegment, pathTo, readState} from '../model/route.js';
 import {counted, epochNanos, millis} from '../model/sums.js';
 import {interval, isLive, stored, timeProblems} from '../model/time-range.js';
 import {findingsAbove, firstSpan} from './notices.js';
+import {ringStyles} from './ring-styles.js';
 import {itemsOf, loadSources, moduleOf} from './sources.js';
 
 /**
@@ -27,11 +28,11 @@ import {itemsOf, loadSources, moduleOf} from './sources.js';
  * @property {boolean} [isSummary] it is about the end of the time range, and no chart of a finding
  * @property {(frame: import('../charts/frame.js').Frame, title: string) => unknown} draw null where there is nothing to
  *   show
- * @typedef {{route: string, topic: string, group?: string, showsAll?: boolean,
+ * @typedef {{route: string, topic: string, group?: string, node?: string, showsAll?: boolean,
  *   pathWith: (change: Record<string, string>) => string}} Selection
  */
 
-const DEFAULTS = Object.freeze({route: '', filter: '', topic: '', group: '', rows: ''});
+const DEFAULTS = Object.freeze({route: '', filter: '', topic: '', group: '', node: '', rows: ''});
 
 /** Without a chosen mesh, each has its own panels. */
 const MOST_MESHES = 4;
@@ -46,6 +47,7 @@ class ProtocolView extends LitElement {
     base,
     marks,
     panels,
+    ringStyles,
     css`
       query-line,
       .topic {
@@ -101,6 +103,8 @@ class ProtocolView extends LitElement {
     /** @type {any} */
     this.state = DEFAULTS;
     this.isHeld = false;
+    /** The selected node at the last rendering. @type {string | undefined} */
+    this.shownNode = undefined;
     this.loader = new Loader(
       this,
       signal => this.load(signal),
@@ -131,6 +135,11 @@ class ProtocolView extends LitElement {
     return this.family === 'replication' || this.family === 'consumer_group';
   }
 
+  get hasOnlyRings() {
+    const {rings, clusters} = this.loader.value?.sources ?? {};
+    return rings?.items.length > 0 && clusters.items.length === 0;
+  }
+
   /** @param {Map<string, unknown>} changed */
   willUpdate(changed) {
     if (!changed.has('state')) return;
@@ -141,17 +150,25 @@ class ProtocolView extends LitElement {
     this.loader.run();
   }
 
+  /** Scrolls to a node that the reader has just selected. */
+  updated() {
+    const node = this.loader.value?.node;
+    if (this.shownNode !== undefined && node !== this.shownNode)
+      this.renderRoot.querySelector('.selected')?.scrollIntoView({block: 'nearest'});
+    this.shownNode = node;
+  }
+
   /** @param {AbortSignal} signal */
   async load(signal) {
     const {family} = this;
-    const {mesh, group} = this.state;
+    const {mesh, group, node} = this.state;
     const filter = this.hasTopics ? this.state.topic : this.state.filter;
     const [module, status, registry] = await Promise.all([moduleOf(family), api.status(signal), api.registry()]);
     const time = {...stored(interval(this.state, Date.now()), status), mesh};
     const [{findings}, rates, sources] = await Promise.all([
       api.findings(time, signal),
       api.within('rates', {family}, time, signal),
-      loadSources(module.sources, filter, time, signal, group),
+      loadSources(module.sources, filter, time, signal, group, node),
     ]);
     const overlaps = (/** @type {any} */ {since, until}) =>
       Date.parse(since) <= millis(time.end) && (until === null || Date.parse(until) >= millis(time.start));
@@ -161,6 +178,7 @@ class ProtocolView extends LitElement {
       rates,
       filter,
       group,
+      node,
       sources,
       frame: {
         from: millis(time.start),
@@ -200,7 +218,7 @@ class ProtocolView extends LitElement {
       </nav>
       <div class="top">
         <h1>${isKnown ? PROTOCOLS[this.family] : 'Protocols'}</h1>
-        ${this.filterField()}
+        ${this.hasOnlyRings && !this.state.topic ? '' : this.filterField()}
         <mesh-chooser .state=${this.state} @state-change=${detail(change => this.write(change))}></mesh-chooser>
         <time-range
           .time=${this.state}
@@ -242,11 +260,12 @@ class ProtocolView extends LitElement {
   }
 
   /** @param {Awaited<ReturnType<ProtocolView['load']>>} loaded */
-  content({module, registry, rates, filter, group, sources, frame}) {
+  content({module, registry, rates, filter, group, node, sources, frame}) {
     const selection = {
       route: this.state.route,
       topic: this.hasTopics ? filter : '',
       group,
+      node,
       showsAll: this.state.rows === 'all',
       pathWith: this.pathWith.bind(this),
       registry,
@@ -300,7 +319,8 @@ class ProtocolView extends LitElement {
             )}
           </section>`}
       <p class="muted small">
-        A mark opens its trace. Drag over a chart to select a time.
+        ${this.hasOnlyRings ? 'A mark shows the ring at its time.' : 'A mark opens its trace.'} Drag over a chart to
+        select a time.
         <a href=${pathTo('/traces', {q: `{ name =~ "${this.family}[.].*" }`})}>Search these traces</a>
       </p>`;
   }

@@ -18,6 +18,7 @@ import {
   problems,
   topicTable,
 } from './replication-tables.js';
+import {ringPanels} from './ring.js';
 
 /**
  * @typedef {import('../model/replication.js').Cluster} Cluster
@@ -45,9 +46,17 @@ const NO_MATCH = html`<p>
   have probes; try a longer time.
 </p>`;
 
-/** @param {{clusters: Cluster[]}} data @param {import('./protocol-view.js').Selection} selection @returns {Panel[]} */
-export function panels({clusters: [cluster]}, {topic, pathWith}) {
-  if (!cluster) return [{title: 'Brokers', source: 'clusters', draw: () => null}];
+/**
+ * @param {{clusters: Cluster[], rings: import('../model/rings.js').Ring[]}} data
+ * @param {import('./protocol-view.js').Selection} selection @returns {Panel[]}
+ */
+export function panels({clusters: [cluster], rings: [ring]}, selection) {
+  if (!cluster && !ring) return [{title: 'Brokers', source: 'clusters', draw: () => null}];
+  return [...(cluster ? brokerPanels(cluster, selection) : []), ...(ring ? ringPanels(ring, selection) : [])];
+}
+
+/** @param {Cluster} cluster @param {import('./protocol-view.js').Selection} selection @returns {Panel[]} */
+function brokerPanels(cluster, {topic, pathWith}) {
   const of = topic ? ` of ${topic}` : '';
   const kinds = [...PROBLEMS].filter(([kind]) => cluster.counts.some(step => step[kind] > 0));
   return [

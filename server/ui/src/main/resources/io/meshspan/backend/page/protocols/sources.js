@@ -4,6 +4,7 @@ import * as api from '../api.js';
 import {readConsumers} from '../model/consumers.js';
 import {localName} from '../model/meshes.js';
 import {readClusters} from '../model/replication.js';
+import {readRings} from '../model/rings.js';
 import {millis, readSpans, readSums} from '../model/sums.js';
 
 /**
@@ -27,13 +28,14 @@ export const moduleOf = family => import(`./${family.replace('_', '-')}.js`);
  * @param {api.Scope} scope
  * @param {AbortSignal} signal
  * @param {string} [group] the only consumer group to load
+ * @param {string} [node] the selected node of a ring
  * @returns {Promise<Record<string, Loaded>>}
  */
-export async function loadSources(sources, filter, scope, signal, group = '') {
+export async function loadSources(sources, filter, scope, signal, group = '', node = '') {
   const loaded = await Promise.all(
     Object.entries(sources).map(async ([name, source]) =>
       'replication' in source
-        ? loadClusters(name, filter, scope, signal)
+        ? loadClusters(name, filter, node, scope, signal)
         : 'consumers' in source
           ? {[name]: await loadConsumers({group, filter}, scope, signal)}
           : {[name]: await load({...source, filter}, scope, signal)},
@@ -43,13 +45,18 @@ export async function loadSources(sources, filter, scope, signal, group = '') {
 }
 
 /**
- * Also gives the source `commits`, since these are read for a shorter time.
- * @param {string} name @param {string} topic @param {api.Scope} scope @param {AbortSignal} signal
+ * Also gives the source `commits`, since these are read for a shorter time, and `rings`.
+ * @param {string} name @param {string} topic @param {string} node
+ * @param {api.Scope} scope @param {AbortSignal} signal
  */
-async function loadClusters(name, topic, scope, signal) {
-  const answer = await api.within('replication', {topic}, scope, signal);
+async function loadClusters(name, topic, node, scope, signal) {
+  const [answer, rings] = await Promise.all([
+    api.within('replication', {topic}, scope, signal),
+    api.within('rings', {node}, scope, signal),
+  ]);
   return {
     [name]: {items: readClusters(answer), readFrom: millis(answer.readFromUnixNano ?? '0'), isPartial: answer.partial},
+    rings: {items: readRings(rings), readFrom: millis(rings.readFromUnixNano ?? '0'), isPartial: rings.partial},
     commits: {items: [], readFrom: millis(answer.commitsFromUnixNano ?? '0'), isPartial: false},
   };
 }
