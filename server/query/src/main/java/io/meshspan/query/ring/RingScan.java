@@ -1,5 +1,4 @@
 package io.meshspan.query.ring;
-import java.util.stream.Collectors;
 
 import static io.meshspan.model.names.SpanNames.REPLICATION_PEER_STATUS;
 import static io.meshspan.model.names.SpanNames.REPLICATION_RING_STATUS;
@@ -29,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,7 +39,8 @@ final class RingScan {
   private static final Set<String> NAMES =
       Set.of(REPLICATION_RING_STATUS, REPLICATION_PEER_STATUS, REPLICATION_TABLE_STATUS);
   private static final List<String> KEYS = keys();
-private static final Map<String, Integer> COLUMNS = KEYS.stream().collect(Collectors.toUnmodifiableMap(key -> key, KEYS::indexOf));
+  private static final Map<String, Integer> COLUMNS =
+      KEYS.stream().collect(Collectors.toUnmodifiableMap(key -> key, KEYS::indexOf));
 
   private static final long MAX_REPORTS = 20_000;
   private static final long MAX_PASSED = 15_000_000;
