@@ -20,6 +20,11 @@ public final class Completion {
 
   private static final Duration TIME = Duration.ofMillis(200);
 
+  /** So few spans are read in full, also by a backend that is busy or has just started. */
+  private static final long FEW_SPANS = 20_000;
+
+  private static final Duration TIME_FOR_FEW = Duration.ofSeconds(10);
+
   private Completion() {}
 
   /** Such as {@code duration} and {@code span.raft.term}, sorted. */
@@ -47,7 +52,9 @@ public final class Completion {
   public static List<String> values(QueryService queries, TimeRange range, String name) {
     TagValueSearch search =
         new TagValueSearch(TagField.parse(name), TraceQl.parse("{}"), range, LIMIT);
-    Deadline deadline = new Deadline(TIME);
+    boolean hasFewSpans =
+        ScanBudget.readFrom(queries, range, any -> true, FEW_SPANS) == range.startEpochNanos();
+    Deadline deadline = new Deadline(hasFewSpans ? TIME_FOR_FEW : TIME);
     search.run(queries, () -> !deadline.isExpired());
     return search.values().stream()
         .map(value -> value.type().equals("string") ? quoted(value.text()) : value.text())
