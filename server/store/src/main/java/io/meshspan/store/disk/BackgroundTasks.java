@@ -9,10 +9,10 @@ import java.util.concurrent.TimeUnit;
 
 /** The background threads of a store, started on demand. */
 final class BackgroundTasks implements AutoCloseable {
-  // One each for syncs, flushes and merges, so that none waits for another.
+  // One each for syncs, flushes, merges and sidecars, so that none waits for another.
   private final ScheduledThreadPoolExecutor threads =
       new ScheduledThreadPoolExecutor(
-          3,
+          4,
           task -> {
             Thread thread = new Thread(task, "meshspan-store");
             thread.setDaemon(true);

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -96,14 +97,15 @@ final class Compaction {
     try {
       Instant oldest = clock.instant().minus(retention.age());
       List<Segment> segments = snapshot.get().segments();
-      long bytes = segments.stream().mapToLong(Segment::bytes).sum();
+      long[] sizes = segments.stream().mapToLong(files::bytes).toArray();
+      long bytes = Arrays.stream(sizes).sum();
       List<Segment> expired = new ArrayList<>();
       for (Segment segment : segments) {
         if (bytes <= retention.bytes() && !StoreFiles.endOfHour(segment.path()).isBefore(oldest)) {
           break;
         }
+        bytes -= sizes[expired.size()];
         expired.add(segment);
-        bytes -= segment.bytes();
       }
       replace(expired, List.of());
     } finally {

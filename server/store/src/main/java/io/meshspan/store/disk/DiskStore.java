@@ -11,6 +11,7 @@ import io.meshspan.store.disk.Recovery.Skipped;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.segment.Segment;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -44,8 +45,10 @@ public final class DiskStore extends SnapshotQueries {
   private static final Duration MAX_FLUSH_WAIT = Duration.ofSeconds(2);
 
   private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration SIDECAR_INTERVAL = Duration.ofSeconds(1);
 
   final Compaction compaction;
+  final SidecarBuilder sidecarBuilder;
   private final DirectoryLock lock;
   private final PendingDeletes deletes;
   private final StoreFiles files;
@@ -71,7 +74,12 @@ public final class DiskStore extends SnapshotQueries {
     segments = new SegmentFiles(files, disk, deletes, clock);
     List<Skipped> skipped = new ArrayList<>();
     List<Segment> found = segments.openAll(skipped);
-    snapshot.set(Snapshot.of(new MemTable(options.spansPerTrace()), found));
+    snapshot.set(
+        Snapshot.of(
+            new MemTable(options.spansPerTrace()),
+            found,
+            SegmentOverlaps.read(found, segments.sidecars)));
+    sidecarBuilder = new SidecarBuilder(snapshot, segments.sidecars);
     List<Long> logs = files.logs();
     for (long log : logs) {
       skipped.addAll(LogReader.replay(files.log(log), batch -> snapshot.get().append(batch)));
@@ -119,6 +127,7 @@ public final class DiskStore extends SnapshotQueries {
         store.tasks.repeat("syncing the log", interval.every(), store.commits::sync);
       }
       store.tasks.repeat("maintenance", MAINTENANCE_INTERVAL, store::maintain);
+      store.tasks.repeat("indexing segments", SIDECAR_INTERVAL, store.sidecarBuilder::run);
       store.commits.freezeIfFull();
       return store;
     } catch (IOException | RuntimeException | Error e) {
@@ -173,9 +182,9 @@ public final class DiskStore extends SnapshotQueries {
     return deletes.warning().or(tasks::error);
   }
 
-  /** The size of all segments in bytes, without the logs. */
+  /** The size of all segments and their sidecars in bytes, without the logs. */
   public long segmentBytes() {
-    return snapshot().segments().stream().mapToLong(Segment::bytes).sum();
+    return snapshot().segments().stream().mapToLong(segments::bytes).sum();
   }
 
   /**
@@ -255,8 +264,14 @@ public final class DiskStore extends SnapshotQueries {
   @Override
   public void close() {
     compaction.stop(); // first, because a flush triggers merges
+    sidecarBuilder.stop();
     if (commits.close()) {
       tasks.close();
+      try {
+        sidecarBuilder.writeOverlaps();
+      } catch (UncheckedIOException e) {
+        // They are computed again after the next start.
+      }
       try {
         lock.close();
       } catch (IOException e) {

@@ -221,6 +221,14 @@ final class MemTable implements TraceSource {
     return spans == 0;
   }
 
+  /** The traces that began in another source. */
+  List<TraceId> continuedTraces() {
+    return byId.values().stream()
+        .filter(each -> each.spansElsewhere() > 0)
+        .map(MemTableTrace::id)
+        .toList();
+  }
+
   /** Must be called only after the memtable is frozen. */
   List<TraceId> revisedTraces() {
     return List.copyOf(revisedTraces);

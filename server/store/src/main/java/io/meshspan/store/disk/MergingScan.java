@@ -1,5 +1,6 @@
 package io.meshspan.store.disk;
 
+import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.model.Span;
@@ -7,14 +8,19 @@ import io.meshspan.store.model.SpanVersions;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.BlockCache;
+import io.meshspan.store.segment.Segment;
+import io.meshspan.store.segment.TraceMatcher;
 import io.meshspan.store.segment.TracePart;
 import io.meshspan.store.segment.TraceSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
@@ -38,7 +44,13 @@ final class MergingScan {
   private final BlockCache cache = new BlockCache();
   private final Set<TraceId> mayRepeat = new HashSet<>();
 
-  private MergingScan(Snapshot snapshot) {
+  private final Map<Segment, TraceMatcher> relatives = new HashMap<>();
+
+  /** The caller needs only traces with a span that matches this. */
+  private final Optional<SpanPredicate> relative;
+
+  private MergingScan(Snapshot snapshot, SpanPredicate predicate) {
+    this.relative = relativeOf(predicate);
     this.active = snapshot.active();
     this.locator = new TraceLocator(snapshot);
     this.unopened =
@@ -48,7 +60,16 @@ final class MergingScan {
   }
 
   static void run(Snapshot snapshot, TraceFilter filter, TraceVisitor visitor) {
-    new MergingScan(snapshot).run(filter, visitor);
+    new MergingScan(snapshot, filter.predicate()).run(filter, visitor);
+  }
+
+  private static Optional<SpanPredicate> relativeOf(SpanPredicate predicate) {
+    if (predicate instanceof SpanPredicate.All all) {
+      return all.of().stream().flatMap(each -> relativeOf(each).stream()).findFirst();
+    }
+    return predicate instanceof SpanPredicate.WithRelative hint
+        ? Optional.of(hint.relative())
+        : Optional.empty();
   }
 
   /**
@@ -95,7 +116,7 @@ final class MergingScan {
       }
       advance(cursor.rest, cursor.source);
       TracePart part = cursor.part;
-      if (mayRepeat.contains(part.id())) {
+      if (mayRepeat.contains(part.id()) || lacksRelative(part.id(), cursor.source)) {
         continue;
       }
       List<Span> all = complete(cursor);
@@ -107,6 +128,22 @@ final class MergingScan {
         return;
       }
     }
+  }
+
+  /** A block cannot decide this for a split trace, and building the trace costs far more. */
+  private boolean lacksRelative(TraceId id, TraceSource here) {
+    return relative.isPresent()
+        && isElsewhere(id, here)
+        && locator.sourcesOf(id, here).stream()
+            .noneMatch(source -> source.partsOf(id) > 0 && hasRelative(source, id));
+  }
+
+  private boolean hasRelative(TraceSource source, TraceId id) {
+    return source instanceof Segment segment
+        ? relatives
+            .computeIfAbsent(segment, any -> new TraceMatcher(segment, relative.get()))
+            .matches(id)
+        : source.spansOf(id).stream().anyMatch(relative.get()::test);
   }
 
   private List<Span> complete(Cursor cursor) {

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Opens, writes and deletes the files of segments. Thread-safe. */
 final class SegmentFiles {
+  final Sidecars sidecars;
   private final StoreFiles files;
   private final FileOperations disk;
   private final PendingDeletes deletes;
@@ -30,6 +31,7 @@ final class SegmentFiles {
     this.disk = disk;
     this.deletes = deletes;
     this.clock = clock;
+    this.sidecars = new Sidecars(disk, deletes);
     this.lastNumber = new AtomicLong(files.lastNumber());
   }
 
@@ -53,6 +55,7 @@ final class SegmentFiles {
     }
     all.stream().filter(segment -> replaced.contains(segment.number())).forEach(this::delete);
     all.removeIf(segment -> replaced.contains(segment.number()));
+    sidecars.open(all, files.inHours());
     return all;
   }
 
@@ -80,7 +83,9 @@ final class SegmentFiles {
         output.sync();
       }
       StoreFiles.publish(path);
-      return Segment.open(path, number);
+      Segment segment = Segment.open(path, number);
+      sidecars.register(segment);
+      return segment;
     } catch (IOException | RuntimeException | Error e) {
       deletes.delete(unfinished);
       deletes.delete(path); // its spans will be written again
@@ -93,7 +98,13 @@ final class SegmentFiles {
     SegmentLineage writeTo(SegmentWriter writer) throws IOException;
   }
 
+  /** The size of a segment with its sidecars. */
+  long bytes(Segment segment) {
+    return segment.bytes() + sidecars.bytes(segment);
+  }
+
   void delete(Segment segment) {
+    sidecars.delete(segment);
     deletes.delete(segment.path());
   }
 }

@@ -23,15 +23,21 @@ import java.util.stream.Stream;
  * @param segments by hour and number, which is the order in which they expire
  * @param spansDropped the number of spans in expired segments, since the store was opened
  */
-record Snapshot(MemTable active, List<MemTable> frozen, List<Segment> segments, long spansDropped) {
+record Snapshot(
+    MemTable active,
+    List<MemTable> frozen,
+    List<Segment> segments,
+    SegmentOverlaps overlaps,
+    long spansDropped) {
   Snapshot {
     frozen = List.copyOf(frozen);
     segments = segments.stream().sorted(Comparator.comparing(Segment::path)).toList();
   }
 
   /** The sources of a store that was just opened. */
-  static Snapshot of(MemTable empty, List<Segment> segments) {
-    return new Snapshot(empty, List.of(), segments, 0).hidingReplaced(revisedTraces(segments));
+  static Snapshot of(MemTable empty, List<Segment> segments, SegmentOverlaps overlaps) {
+    return new Snapshot(empty, List.of(), segments, overlaps, 0)
+        .hidingReplaced(revisedTraces(segments));
   }
 
   static Stream<TraceId> revisedTraces(List<Segment> segments) {
@@ -51,35 +57,62 @@ record Snapshot(MemTable active, List<MemTable> frozen, List<Segment> segments, 
   }
 
   Snapshot freeze(MemTable next) {
-    return new Snapshot(next, List.of(active), segments, spansDropped);
+    return new Snapshot(next, List.of(active), segments, overlaps, spansDropped);
   }
 
-  /** Returns the snapshot in which these segments replace the frozen memtable. */
+  /** Returns the snapshot in which one segment, or none, replaces the frozen memtable. */
   Snapshot flushed(List<Segment> written) {
     List<Segment> all = new ArrayList<>(segments);
     all.addAll(written);
-    return new Snapshot(active, List.of(), all, spansDropped)
+    List<TraceId> continued = frozen.get(0).continuedTraces();
+    List<Segment> overlapping =
+        segments.stream().filter(each -> each.hasAny(continued.stream())).toList();
+    SegmentOverlaps next =
+        written.isEmpty() ? overlaps : overlaps.with(written.get(0), overlapping);
+    return new Snapshot(active, List.of(), all, next, spansDropped)
         .hidingReplaced(frozen.stream().flatMap(each -> each.tracesWithHiddenSpans().stream()));
   }
 
+  /** Replaces segments with the one that they were merged into, or with none. */
   Snapshot replace(List<Segment> replaced, List<Segment> replacements) {
     List<Segment> all = new ArrayList<>(segments);
     all.removeAll(replaced);
-    all.addAll(replacements);
     if (replacements.isEmpty()) {
       // A span's new version may expire before the old one.
-      return new Snapshot(active, frozen, all, spansDropped + spans(replaced))
+      return new Snapshot(
+              active, frozen, all, overlaps.without(replaced), spansDropped + spans(replaced))
           .hidingReplaced(revisedTraces(replaced));
     }
-    return new Snapshot(active, frozen, all, spansDropped)
+    SegmentOverlaps next = overlaps.merged(replaced, replacements.get(0), all);
+    all.addAll(replacements);
+    return new Snapshot(active, frozen, all, next, spansDropped)
         .hidingReplaced(replaced.stream().flatMap(each -> each.tracesWithHiddenSpans().stream()));
+  }
+
+  /** Records what a segment overlaps, unless it has been removed. */
+  Snapshot withOverlaps(Segment segment, List<Segment> overlapping) {
+    return segments.contains(segment)
+        ? new Snapshot(active, frozen, segments, overlaps.with(segment, overlapping), spansDropped)
+        : this;
+  }
+
+  /** The segments that may have parts of a segment's traces, including itself. */
+  List<Segment> overlapping(Segment segment) {
+    return segments.stream()
+        .filter(each -> each.equals(segment) || overlaps.mayOverlap(segment, each))
+        .toList();
   }
 
   /** All sources, newest first. */
   List<TraceSource> sources() {
+    return withMemTables(segments);
+  }
+
+  /** The memtables and some of the segments, newest first. */
+  List<TraceSource> withMemTables(List<Segment> some) {
     List<TraceSource> all = new ArrayList<>(memTables());
-    for (int i = segments.size() - 1; i >= 0; i--) {
-      all.add(segments.get(i));
+    for (int i = some.size() - 1; i >= 0; i--) {
+      all.add(some.get(i));
     }
     return all;
   }

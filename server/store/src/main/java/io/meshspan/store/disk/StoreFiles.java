@@ -62,11 +62,7 @@ final class StoreFiles {
 
   /** All segments, by hour and number. */
   List<Path> segments() throws IOException {
-    List<Path> all = new ArrayList<>();
-    for (Path hour : hours()) {
-      numbers(hour, SEGMENT).forEach(number -> all.add(hour.resolve(name(number) + SEGMENT)));
-    }
-    return all;
+    return inHours().stream().filter(file -> file.toString().endsWith(SEGMENT)).toList();
   }
 
   /** The end of the hour in which the spans of a segment arrived. */
@@ -92,7 +88,25 @@ final class StoreFiles {
 
   /** The path of a segment while it is written. */
   static Path unfinished(Path segment) {
-    return segment.resolveSibling(name(number(segment)) + UNFINISHED);
+    return withSuffix(segment, UNFINISHED);
+  }
+
+  /** The file with the same directory and number, and this suffix. */
+  static Path withSuffix(Path file, String suffix) {
+    return file.resolveSibling(String.valueOf(file.getFileName()).substring(0, 20) + suffix);
+  }
+
+  /** The numbered files in the directories of hours, without those that are marked as deleted. */
+  List<Path> inHours() throws IOException {
+    List<Path> all = new ArrayList<>();
+    for (Path hour : hours()) {
+      Set<String> names = names(hour);
+      names.stream()
+          .filter(name -> !names.contains(name + PendingDeletes.MARKER))
+          .sorted()
+          .forEach(name -> all.add(hour.resolve(name)));
+    }
+    return all;
   }
 
   /** Renames a finished segment to its final name and syncs the directory. */

@@ -9,18 +9,17 @@ import java.util.stream.Collectors;
 /** The sources in which one query looks up the parents of spans. Thread-safe. */
 public final class CallerSources {
   private final List<? extends TraceSource> all;
-  private final List<Segment> segments;
+
   private final Set<Long> segmentNumbers;
-  private long probesLeft;
-  private SplitTraces split;
+  private final SplitTraces.Lazy split;
 
   /** Wraps all segments and memtables of a store. */
   public CallerSources(List<? extends TraceSource> all) {
     this.all = all;
-    this.segments =
+    List<Segment> segments =
         all.stream().filter(Segment.class::isInstance).map(Segment.class::cast).toList();
     this.segmentNumbers = segments.stream().map(Segment::number).collect(Collectors.toSet());
-    this.probesLeft = segments.stream().mapToLong(Segment::parts).sum();
+    this.split = new SplitTraces.Lazy(segments);
   }
 
   List<? extends TraceSource> all() {
@@ -31,17 +30,8 @@ public final class CallerSources {
     return segmentNumbers;
   }
 
-  /**
-   * Returns a test that passes every trace with several parts in the segments. It passes all traces
-   * until probing the segments has cost more than building {@link SplitTraces}.
-   *
-   * @param probes the number of segment lookups that the caller needs without the test
-   */
-  synchronized Predicate<TraceId> mayBeSplit(long probes) {
-    probesLeft -= probes;
-    if (split == null && probesLeft < 0) {
-      split = SplitTraces.of(segments);
-    }
-    return split == null ? id -> true : split::mayContain;
+  /** See {@link SplitTraces.Lazy#test}. */
+  Predicate<TraceId> mayBeSplit(long lookups) {
+    return split.test(lookups);
   }
 }

@@ -6,6 +6,7 @@ import io.meshspan.store.SpanPredicate.Place;
 import io.meshspan.store.ValueBound;
 import io.meshspan.store.model.AttributeValue;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
@@ -113,18 +114,20 @@ interface CompiledPredicate {
   record ShapePredicate(BitSet shapes, int of) implements CompiledPredicate {
     @Override
     public BitSet rows(Block block) {
-      BitSet rows = new BitSet(block.rows());
-      if (shapes.cardinality() == of) {
+      if (shapes.nextClearBit(0) == of) {
+        BitSet rows = new BitSet(block.rows());
         rows.set(0, block.rows());
         return rows;
       }
       long[] rowShapes = block.numbers(Section.SHAPES);
+      long[] accepted = Arrays.copyOf(shapes.toLongArray(), of / Long.SIZE + 1);
+      long[] rows = new long[rowShapes.length / Long.SIZE + 1];
+      // Without a branch, which the processor could not predict.
       for (int row = 0; row < rowShapes.length; row++) {
-        if (shapes.get((int) rowShapes[row])) {
-          rows.set(row);
-        }
+        int shape = (int) rowShapes[row];
+        rows[row >>> 6] |= (accepted[shape >>> 6] >>> shape & 1) << row;
       }
-      return rows;
+      return BitSet.valueOf(rows);
     }
 
     @Override

@@ -35,6 +35,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * An immutable, memory-mapped file of spans. The heap holds only its block index and, behind a soft
@@ -121,6 +123,11 @@ public final class Segment implements TraceSource {
   /** The size of its file. */
   public long bytes() {
     return bytes.limit();
+  }
+
+  /** The checksum of the footer, which depends on the whole file. */
+  public int checksum() {
+    return bytes.getInt(bytes.limit() - 2 * Integer.BYTES);
   }
 
   /** The number of spans that are not hidden. */
@@ -242,6 +249,15 @@ public final class Segment implements TraceSource {
   /** The number of trace parts. */
   public int parts() {
     return index.parts();
+  }
+
+  /** The trace of each part. */
+  public Stream<TraceId> traceIds() {
+    return IntStream.range(0, parts()).mapToObj(parts::idOf);
+  }
+
+  List<Integer> partNumbers(TraceId id) {
+    return parts.of(id);
   }
 
   TraceId traceId(int part) {

@@ -2,6 +2,7 @@ package io.meshspan.store.segment;
 
 import io.meshspan.store.model.TraceId;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * A Bloom filter of the traces that have several parts in a set of segments. It is built in one
@@ -17,7 +18,35 @@ public final class SplitTraces {
     this.seenAgain = seenAgain;
   }
 
-  public static SplitTraces of(List<Segment> segments) {
+  /** Builds the filter once lookups without it have cost as much as building it. Thread-safe. */
+  public static final class Lazy {
+    /** Adding a part to the filter takes about as long as this many lookups. */
+    private static final int LOOKUPS_PER_PART = 4;
+
+    private final List<Segment> segments;
+    private long lookupsLeft;
+    private Predicate<TraceId> test = id -> true;
+
+    public Lazy(List<Segment> segments) {
+      this.segments = segments;
+      this.lookupsLeft = LOOKUPS_PER_PART * segments.stream().mapToLong(Segment::parts).sum();
+    }
+
+    /**
+     * Returns a test that passes every trace with several parts, and possibly others.
+     *
+     * @param lookups the number of segment lookups that the caller needs without the filter
+     */
+    public synchronized Predicate<TraceId> test(long lookups) {
+      if (lookupsLeft >= 0 && lookups > lookupsLeft) {
+        test = of(segments)::mayContain;
+      }
+      lookupsLeft -= lookups;
+      return test;
+    }
+  }
+
+  private static SplitTraces of(List<Segment> segments) {
     long parts = segments.stream().mapToLong(Segment::parts).sum();
     long[] seen = new long[(int) Math.min(MAX_WORDS, parts / TraceIdBloomFilter.IDS_PER_WORD + 1)];
     long[] seenAgain = new long[seen.length / 4 + 1];
@@ -31,7 +60,7 @@ public final class SplitTraces {
   }
 
   /** False if the segments have at most one part of this trace. */
-  public boolean mayContain(TraceId id) {
+  private boolean mayContain(TraceId id) {
     return contains(seenAgain, hash(id));
   }
 

@@ -12,11 +12,17 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A segment or memtable. A trace may have parts in several sources. */
 public interface TraceSource {
   /** The number of parts of this trace; 0 if the source has none. */
   int partsOf(TraceId id);
+
+  /** Whether it has a part of any of these traces. */
+  default boolean hasAny(Stream<TraceId> ids) {
+    return ids.anyMatch(id -> partsOf(id) > 0);
+  }
 
   /** The spans of this trace in this source, including hidden ones, in the order of their start. */
   List<Span> spansOf(TraceId id);

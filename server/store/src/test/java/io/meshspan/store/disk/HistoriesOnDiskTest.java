@@ -56,6 +56,9 @@ final class HistoriesOnDiskTest {
           assertThat(store.recovery().skipped()).isEmpty();
         }
         SameAnswers.assertSameHistory(store, model, history, 1);
+        if (step % 3 == 0) {
+          store.sidecarBuilder.run();
+        }
       }
     } finally {
       store.close();

@@ -20,6 +20,7 @@ import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanBuilder;
 import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.Segment;
 import java.io.IOException;
@@ -163,6 +164,25 @@ final class ManySegmentsTest {
           .containsEntry("front -> back", 100)
           .isEqualTo(SameAnswers.calls(model, TimeRange.ALWAYS));
       assertThat(store.linksTo(Set.of(LINKED))).hasSize(1).isEqualTo(model.linksTo(Set.of(LINKED)));
+    }
+  }
+
+  @Test
+  void aStructuralScanSkipsOnlyTheSplitTracesThatLackTheRelative() throws IOException {
+    List<List<Span>> segments = withSplitTraces();
+    segments.get(7).add(span(10, 3, "deep").build());
+    storeOf(segments).close();
+    SpanPredicate above =
+        new SpanPredicate.WithRelative(
+            new SpanPredicate.OnService("front"::equals),
+            SpanPredicate.Relation.DESCENDANT,
+            new SpanPredicate.OnService("deep"::equals));
+    try (DiskStore store = TestStores.open(directory, DiskStoreOptions.standard())) {
+      store.append(List.of(span(20, 3, "deep").build(), span(30, 3, "other").build()));
+
+      assertThat(SameAnswers.visited(store, TraceFilter.of(TimeRange.ALWAYS).having(above)))
+          .extracting(Trace::id)
+          .containsExactly(new TraceId(1, 21), new TraceId(1, 11));
     }
   }
 

@@ -47,6 +47,7 @@ final class RefusedDeletesTest {
     for (int opening = 0; opening < 2; opening++) {
       try (DiskStore store = open()) {
         assertHoldsAll(store);
+        store.sidecarBuilder.run();
         assertThat(store.bytes()).isEqualTo(bytes());
       }
     }
@@ -153,6 +154,7 @@ final class RefusedDeletesTest {
       append(store, MERGED - 1);
       await().until(() -> store.snapshot().segments().size() == 1);
       store.compaction.expire(); // waits for the compaction, which still holds the segments
+      store.sidecarBuilder.run(); // likewise
       clock.advance(LATER);
       await()
           .until(
@@ -205,7 +207,8 @@ final class RefusedDeletesTest {
   }
 
   private long bytes() {
-    return Stream.concat(files(".segment").stream(), files(".log").stream())
+    return files("").stream()
+        .filter(file -> file.getFileName().toString().matches("\\d{20}\\..*"))
         .mapToLong(file -> file.toFile().length())
         .sum();
   }

@@ -83,7 +83,7 @@ final class SplitCallsTest {
         .isSameAs(first);
   }
 
-  /** With more lookups than the segments have traces, only split traces are looked up. */
+  /** With far more lookups than the segments have traces, only split traces are looked up. */
   @Test
   void amongManyMissingParentsASplitAndASharedOneAreFound() throws IOException {
     List<List<Span>> traces = new ArrayList<>();
@@ -97,7 +97,11 @@ final class SplitCallsTest {
             span(200, 2, "back").build()));
     callees = TestSegments.open(++numbers, TestSegments.write(traces));
 
-    assertThat(callersWith(front)).containsExactlyInAnyOrder("front", "client", "server");
+    Segment[] others = new Segment[8];
+    for (int i = 0; i < others.length; i++) {
+      others[i] = i == 0 ? front : segmentOf(span(300 + i, 1, "other").build());
+    }
+    assertThat(callersWith(others)).containsExactlyInAnyOrder("front", "client", "server");
   }
 
   @Test

@@ -1,0 +1,74 @@
+package io.meshspan.store.disk;
+
+import io.meshspan.store.model.TraceId;
+import io.meshspan.store.segment.Segment;
+import io.meshspan.store.segment.SplitTraces;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Computes and writes missing {@link Sidecars}, in the background. Thread-safe. */
+final class SidecarBuilder {
+  private final AtomicReference<Snapshot> snapshot;
+  private final Sidecars sidecars;
+  private volatile boolean isStopped;
+
+  SidecarBuilder(AtomicReference<Snapshot> snapshot, Sidecars sidecars) {
+    this.snapshot = snapshot;
+    this.sidecars = sidecars;
+  }
+
+  /** Ends a run after the current segment. */
+  void stop() {
+    isStopped = true;
+  }
+
+  synchronized void run() {
+    Snapshot start = snapshot.get();
+    SplitTraces.Lazy split = new SplitTraces.Lazy(start.segments());
+    for (Segment segment : start.segments()) {
+      if (!isStopped && !start.overlaps().hasEntry(segment)) {
+        findOverlaps(segment, start.segments(), split);
+      }
+    }
+    writeOverlaps();
+  }
+
+  /** Writes the overlaps that are known but not stored yet. */
+  void writeOverlaps() {
+    Snapshot now = snapshot.get();
+    for (Segment segment : now.segments()) {
+      if (now.overlaps().hasEntry(segment) && !sidecars.has(segment, Sidecars.Type.OVERLAPS)) {
+        sidecars.write(segment, Sidecars.Type.OVERLAPS, now.overlaps().encode(segment));
+      }
+    }
+  }
+
+  /** Looks up a segment's traces in all segments, including those that are added meanwhile. */
+  private void findOverlaps(Segment segment, List<Segment> all, SplitTraces.Lazy split) {
+    List<TraceId> candidates =
+        segment.traceIds().filter(split.test((long) segment.parts() * (all.size() - 1))).toList();
+    List<Segment> found = new ArrayList<>(all);
+    found.removeIf(other -> other.equals(segment) || !other.hasAny(candidates.stream()));
+    Set<Segment> searched = new HashSet<>(all);
+    while (!tryPublish(segment, searched, found)) {
+      for (Segment other : snapshot.get().segments()) {
+        if (searched.add(other) && other.hasAny(segment.traceIds())) {
+          found.add(other);
+        }
+      }
+    }
+  }
+
+  private boolean tryPublish(Segment segment, Set<Segment> searched, List<Segment> found) {
+    synchronized (snapshot) {
+      boolean isComplete = searched.containsAll(snapshot.get().segments());
+      if (isComplete) {
+        snapshot.updateAndGet(current -> current.withOverlaps(segment, found));
+      }
+      return isComplete;
+    }
+  }
+}
