@@ -53,6 +53,7 @@ public final class DiskStore extends SnapshotQueries {
   private final PendingDeletes deletes;
   private final StoreFiles files;
   private final SegmentFiles segments;
+  private final StoredCalls storedCalls;
   private final AtomicReference<Snapshot> snapshot = new AtomicReference<>();
   private final GroupCommit commits;
   private final Recovery recovery;
@@ -79,7 +80,8 @@ public final class DiskStore extends SnapshotQueries {
             new MemTable(options.spansPerTrace()),
             found,
             SegmentOverlaps.read(found, segments.sidecars)));
-    sidecarBuilder = new SidecarBuilder(snapshot, segments.sidecars);
+    storedCalls = new StoredCalls(segments.sidecars);
+    sidecarBuilder = new SidecarBuilder(snapshot, segments.sidecars, storedCalls);
     List<Long> logs = files.logs();
     for (long log : logs) {
       skipped.addAll(LogReader.replay(files.log(log), batch -> snapshot.get().append(batch)));
@@ -204,6 +206,11 @@ public final class DiskStore extends SnapshotQueries {
   @Override
   Snapshot snapshot() {
     return snapshot.get();
+  }
+
+  @Override
+  StoredCalls storedCalls() {
+    return storedCalls;
   }
 
   @Override

@@ -1,23 +1,34 @@
 package io.meshspan.store.disk;
 
 import io.meshspan.store.model.TraceId;
+import io.meshspan.store.segment.DamagedSegmentException;
 import io.meshspan.store.segment.Segment;
 import io.meshspan.store.segment.SplitTraces;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Computes and writes missing {@link Sidecars}, in the background. Thread-safe. */
+/** Computes and writes missing and outdated {@link Sidecars}, in the background. Thread-safe. */
 final class SidecarBuilder {
+  /** Segments with larger tables have too many distinct spans for sums to pay. */
+  private static final long MAX_TABLES_HEAP_BYTES = 64L << 20;
+
   private final AtomicReference<Snapshot> snapshot;
   private final Sidecars sidecars;
+  private final StoredCalls calls;
   private volatile boolean isStopped;
+  private State built;
 
-  SidecarBuilder(AtomicReference<Snapshot> snapshot, Sidecars sidecars) {
+  /** Changes with the set of segments, and when a sidecar is lost. */
+  private record State(SegmentOverlaps overlaps, long deletions) {}
+
+  SidecarBuilder(AtomicReference<Snapshot> snapshot, Sidecars sidecars, StoredCalls calls) {
     this.snapshot = snapshot;
     this.sidecars = sidecars;
+    this.calls = calls;
   }
 
   /** Ends a run after the current segment. */
@@ -27,6 +38,10 @@ final class SidecarBuilder {
 
   synchronized void run() {
     Snapshot start = snapshot.get();
+    State state = new State(start.overlaps(), sidecars.deletions());
+    if (state.equals(built)) {
+      return;
+    }
     SplitTraces.Lazy split = new SplitTraces.Lazy(start.segments());
     for (Segment segment : start.segments()) {
       if (!isStopped && !start.overlaps().hasEntry(segment)) {
@@ -34,6 +49,29 @@ final class SidecarBuilder {
       }
     }
     writeOverlaps();
+    Snapshot now = snapshot.get();
+    // A merge of segments without known overlaps needs another run first.
+    if (now.segments().stream().allMatch(now.overlaps()::hasEntry)) {
+      List<TraceId> continued = now.continuedTraces();
+      for (int i = now.segments().size() - 1; i >= 0 && !isStopped; i--) {
+        writeSums(now.segments().get(i), now, continued);
+      }
+    }
+    built = state;
+  }
+
+  private void writeSums(Segment segment, Snapshot now, List<TraceId> continued) {
+    if (segment.tablesHeapBytes() > MAX_TABLES_HEAP_BYTES) {
+      return;
+    }
+    try {
+      calls.update(segment, now, continued);
+    } catch (UncheckedIOException e) {
+      // Queries report an invalid segment. The others still get their sums.
+      if (!(e.getCause() instanceof DamagedSegmentException)) {
+        throw e;
+      }
+    }
   }
 
   /** Writes the overlaps that are known but not stored yet. */

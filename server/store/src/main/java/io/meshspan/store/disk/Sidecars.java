@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
 
@@ -25,12 +26,13 @@ import java.util.zip.CRC32C;
  */
 final class Sidecars {
   /** Bounds the memory for reading a sidecar. */
-  private static final int MAX_BYTES = 64 << 20;
+  private static final int MAX_BYTES = 8 << 20;
 
   private static final int VERSION = 1;
 
   enum Type {
-    OVERLAPS;
+    OVERLAPS,
+    CALLS;
 
     Path beside(Path segment) {
       return StoreFiles.withSuffix(segment, "." + name().toLowerCase(Locale.ROOT));
@@ -42,6 +44,8 @@ final class Sidecars {
 
   /** The sizes of the existing sidecars, for the number of each open segment. */
   private final Map<Long, Map<Type, Long>> sizes = new ConcurrentHashMap<>();
+
+  private final AtomicLong deletions = new AtomicLong();
 
   Sidecars(FileOperations disk, PendingDeletes deletes) {
     this.disk = disk;
@@ -60,6 +64,16 @@ final class Sidecars {
         }
       }
     }
+  }
+
+  /** The size up to which sums are worth storing beside a segment. */
+  static int maxBytes(Segment segment) {
+    return (int) Math.min(MAX_BYTES / 2, 4_096 + segment.bytes() / 16);
+  }
+
+  /** Increases whenever a sidecar is deleted. */
+  long deletions() {
+    return deletions.get();
   }
 
   void register(Segment segment) {
@@ -133,6 +147,7 @@ final class Sidecars {
   private synchronized void delete(Segment segment, Type type) {
     if (has(segment, type)) {
       sizes.get(segment.number()).remove(type);
+      deletions.incrementAndGet();
       deletes.delete(type.beside(segment.path()));
     }
   }

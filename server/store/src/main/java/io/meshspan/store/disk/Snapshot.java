@@ -1,6 +1,7 @@
 package io.meshspan.store.disk;
 
 import io.meshspan.store.AppendOutcome;
+import io.meshspan.store.TimeRange;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.Segment;
@@ -100,6 +101,18 @@ record Snapshot(
   List<Segment> overlapping(Segment segment) {
     return segments.stream()
         .filter(each -> each.equals(segment) || overlaps.mayOverlap(segment, each))
+        .toList();
+  }
+
+  /** The traces of memtables that may also have parts in segments. */
+  List<TraceId> continuedTraces() {
+    return memTables().stream().flatMap(each -> each.continuedTraces().stream()).toList();
+  }
+
+  /** The segments that may have spans that start in the range. */
+  List<Segment> segmentsIn(TimeRange range) {
+    return segments.stream()
+        .filter(each -> each.starts().map(range::overlaps).orElse(false))
         .toList();
   }
 

@@ -21,6 +21,7 @@ import io.meshspan.store.segment.CallCount;
 import io.meshspan.store.segment.CallerSources;
 import io.meshspan.store.segment.RowAggregator;
 import io.meshspan.store.segment.Segment;
+import io.meshspan.store.segment.SplitTraces;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,6 +41,8 @@ abstract class SnapshotQueries implements SpanStore {
   private final OperationCatalog operations = new OperationCatalog();
 
   abstract Snapshot snapshot();
+
+  abstract StoredCalls storedCalls();
 
   @Override
   public Optional<Trace> trace(TraceId id) {
@@ -106,10 +109,18 @@ abstract class SnapshotQueries implements SpanStore {
         return;
       }
     }
-    CallerSources sources = new CallerSources(now.sources());
+    SplitTraces.Lazy split = new SplitTraces.Lazy(now.segments());
+    List<TraceId> continued = now.continuedTraces();
     OrderedTasks.run(
-        now.segments(),
-        segment -> CallAggregator.tasks(segment, range, sources),
+        now.segmentsIn(range),
+        segment -> {
+          List<Segment> overlapping = now.overlapping(segment);
+          return CallAggregator.tasks(
+              segment,
+              range,
+              new CallerSources(now.withMemTables(overlapping), split),
+              storedCalls().of(segment, overlapping, continued));
+        },
         sums -> CallCount.report(sums, observer));
   }
 
@@ -118,9 +129,7 @@ abstract class SnapshotQueries implements SpanStore {
     Snapshot now = snapshot();
     Set<AttributeKey> keys = new HashSet<>();
     now.memTables().forEach(memTable -> memTable.addKeys(range, keys));
-    now.segments().stream()
-        .filter(segment -> segment.starts().map(range::overlaps).orElse(false))
-        .forEach(segment -> segment.addKeys(range, keys));
+    now.segmentsIn(range).forEach(segment -> segment.addKeys(range, keys));
     return keys;
   }
 

@@ -30,6 +30,20 @@ record BlockRange(int from, int to) {
     return ranges;
   }
 
+  /** Its position among the block ranges of a segment. */
+  int number() {
+    return from / MAX_BLOCKS;
+  }
+
+  boolean isWithin(BlockIndex index, TimeRange range) {
+    for (int block = from; block < to; block++) {
+      if (!index.entries().get(block).bounds().isWithin(range)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   Stream<BlockBounds> bounds(BlockIndex index) {
     return index.entries().subList(from, to).stream().map(BlockIndex.Entry::bounds);
   }

@@ -19,14 +19,39 @@ public final class CallAggregator {
     this.split = new SplitCalls(segment);
   }
 
-  /** Returns a task for each block range that overlaps the time range. Any thread may run them. */
+  /**
+   * Returns tasks for the block ranges that overlap the time range. Any thread may run them.
+   *
+   * @param stored replaces the reading of block ranges that lie wholly in the time range
+   */
   public static List<Supplier<List<CallCount>>> tasks(
-      Segment segment, TimeRange range, CallerSources sources) {
-    return BlockRange.of(segment.index(), range).stream()
-        .<Supplier<List<CallCount>>>map(
-            run ->
-                () -> segment.corruptionDetector().get(() -> of(segment, run, range)).all(sources))
-        .toList();
+      Segment segment, TimeRange range, CallerSources sources, CallSums stored) {
+    List<Supplier<List<CallCount>>> tasks = new ArrayList<>();
+    List<CallCount> known = new ArrayList<>();
+    for (BlockRange run : BlockRange.of(segment.index(), range)) {
+      stored
+          .of(run)
+          .filter(sums -> run.isWithin(segment.index(), range))
+          .ifPresentOrElse(
+              known::addAll,
+              () ->
+                  tasks.add(
+                      () ->
+                          segment
+                              .corruptionDetector()
+                              .get(() -> of(segment, run, range))
+                              .all(sources)));
+    }
+    tasks.add(() -> known);
+    return tasks;
+  }
+
+  /** Counts all calls of a block range, and caches nothing. */
+  static List<CallCount> count(Segment segment, BlockRange run, CallerSources sources) {
+    return segment
+        .corruptionDetector()
+        .get(() -> new CallAggregator(segment).read(run, TimeRange.ALWAYS))
+        .all(sources);
   }
 
   private List<CallCount> all(CallerSources sources) {
@@ -40,7 +65,7 @@ public final class CallAggregator {
    * ends of its time range change.
    */
   private static CallAggregator of(Segment segment, BlockRange run, TimeRange range) {
-    boolean isCovered = run.bounds(segment.index()).allMatch(bounds -> bounds.isWithin(range));
+    boolean isCovered = run.isWithin(segment.index(), range);
     Supplier<CallAggregator> loader = () -> new CallAggregator(segment).read(run, range);
     return isCovered ? segment.callCache().get(run, loader) : loader.get();
   }

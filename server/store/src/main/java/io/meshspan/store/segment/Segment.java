@@ -158,6 +158,13 @@ public final class Segment implements TraceSource {
     return Optional.of(new TimeRange(least, most));
   }
 
+  /** Whether no span is hidden, and no damaged block was found so far. */
+  public boolean isIntact() {
+    synchronized (verified) {
+      return hidden.count() == 0 && damaged.isEmpty();
+    }
+  }
+
   /** The damaged blocks that were found so far. */
   public List<DamagedBlock> damagedBlocks() {
     List<DamagedBlock> all = new ArrayList<>();

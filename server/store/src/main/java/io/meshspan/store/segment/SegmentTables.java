@@ -110,7 +110,7 @@ record SegmentTables(
     return StringTable.read(in, in.upTo(heapBytes / 16), codec);
   }
 
-  private static AttributeValue.MapValue parseMap(String text) {
+  static AttributeValue.MapValue parseMap(String text) {
     if (NestedValue.read(text) instanceof AttributeValue.MapValue parseMap) {
       return parseMap;
     }

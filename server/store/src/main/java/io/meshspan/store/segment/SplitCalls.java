@@ -71,14 +71,14 @@ final class SplitCalls {
     List<TraceId> traces = traces();
     long unsearched =
         sources.segmentNumbers().stream().filter(each -> !known.searched.contains(each)).count();
-    Predicate<TraceId> mayBeSplit = sources.mayBeSplit(unsearched * traces.size());
+    Predicate<TraceId> mayBeSplit = sources.split().test(unsearched * traces.size());
     List<TraceId> split = traces.stream().filter(mayBeSplit).toList();
     List<TraceSource> holders = new ArrayList<>();
     for (TraceSource source : sources.all()) {
       if (source.equals(segment)
           || known.includes(source)
           || (!known.excludes(source)
-              && hasAny(source, source instanceof Segment ? split : traces))) {
+              && source.hasAny((source instanceof Segment ? split : traces).stream()))) {
         holders.add(source);
       }
     }
@@ -97,8 +97,14 @@ final class SplitCalls {
     return sums;
   }
 
-  private static boolean hasAny(TraceSource source, List<TraceId> traces) {
-    return traces.stream().anyMatch(id -> source.partsOf(id) > 0);
+  private boolean hasOtherPart(int part, TraceId id, List<TraceSource> holders) {
+    for (TraceSource holder : holders) {
+      if (!holder.equals(segment) && holder.partsOf(id) > 0) {
+        return true;
+      }
+    }
+    return (part > 0 && segment.traceId(part - 1).equals(id))
+        || (part + 1 < segment.parts() && segment.traceId(part + 1).equals(id));
   }
 
   private List<TraceId> traces() {
@@ -117,8 +123,11 @@ final class SplitCalls {
     Map<SpanId, Set<Resource>> spans = new HashMap<>();
     TraceId trace = null;
     for (int i = 0; i < callees.size(); i++) {
-      TraceId next = segment.traceId((int) parts.get(i));
-      if (!withParentInPart.get(i) && !mayBeSplit.test(next)) {
+      int part = (int) parts.get(i);
+      TraceId next = segment.traceId(part);
+      if (!withParentInPart.get(i)
+          && !next.equals(trace)
+          && !(mayBeSplit.test(next) && hasOtherPart(part, next, holders))) {
         continue; // its parent is missing
       }
       // The parts of a large trace are consecutive.

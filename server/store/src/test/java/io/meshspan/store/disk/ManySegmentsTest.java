@@ -217,6 +217,7 @@ final class ManySegmentsTest {
     try (DiskStore store =
         storeOf(List.of(List.of(span(1, 1, "old").build()), List.of(span(2, 1, "new").build())))) {
       older = store.snapshot().segments().get(0).path();
+      store.sidecarBuilder.run(); // or it would read the block later
     }
     try (FileChannel file = FileChannel.open(older, StandardOpenOption.WRITE)) {
       file.write(ByteBuffer.wrap(new byte[] {-1}), FIRST_BLOCK);

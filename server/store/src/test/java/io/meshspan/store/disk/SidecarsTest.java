@@ -18,14 +18,19 @@ import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.Segment;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -151,6 +156,50 @@ final class SidecarsTest {
     }
     try (DiskStore store = open()) {
       assertThat(overlapping(store)).containsExactlyInAnyOrder(1, 2, 1);
+    }
+  }
+
+  /** A damaged block is reported when it is read, which reveals the read. */
+  @Test
+  void theFirstCountOfCallsAfterAStartReadsNoBlock() throws IOException {
+    Map<String, Integer> expected;
+    try (DiskStore store = open()) {
+      appendChain(store, 4);
+      store.sidecarBuilder.run();
+      // The parent of a span in the first segment, whose sums are then outdated.
+      append(store, IntStream.range(0, 10).mapToObj(i -> span(1 + 10 * i, 1)).toList());
+      expected = SameAnswers.calls(store, TimeRange.ALWAYS);
+      store.sidecarBuilder.run();
+    }
+    for (Path segment : new StoreFiles(directory).segments()) {
+      try (FileChannel file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
+        file.write(ByteBuffer.wrap(new byte[] {-1}), 5);
+      }
+    }
+    try (DiskStore store = open()) {
+      assertThat(SameAnswers.calls(store, TimeRange.ALWAYS)).isNotEmpty().isEqualTo(expected);
+      assertThat(store.fileWarning()).isEmpty();
+    }
+  }
+
+  @Test
+  void callsAmongTooManyProcessesAreCountedFromSpans() throws IOException {
+    Random random = new Random(1);
+    List<Span> spans = new ArrayList<>();
+    for (int id = 2; id < 1_000; id++) {
+      spans.add(
+          Span.builder(new TraceId(1, 1), new SpanId(id), "work")
+              .times(id, id)
+              .parent(Optional.of(new SpanId(id - 1L)))
+              .resource(Resource.ofService("service" + random.nextLong()))
+              .build());
+    }
+    try (DiskStore store = open()) {
+      append(store, spans);
+      store.sidecarBuilder.run();
+
+      assertThat(Sidecars.Type.CALLS.beside(store.snapshot().segments().get(0).path())).hasSize(9);
+      assertSameAsSpans(store, TimeRange.ALWAYS);
     }
   }
 

@@ -62,7 +62,7 @@ final class SegmentFuzzTest extends FuzzTarget {
                   new SpanProjection(RANGE, PREDICATE, List.of("k")), SegmentFuzzTest::read),
           segment -> {
             var sources = new CallerSources(List.of(segment));
-            for (var task : CallAggregator.tasks(segment, RANGE, sources)) {
+            for (var task : CallAggregator.tasks(segment, RANGE, sources, CallSums.NONE)) {
               CallCount.report(task.get(), (from, to) -> Next.CONTINUE);
             }
             segment.resourcesOf(SeedSpans.TRACE, new BlockCache(), (id, resource) -> {});

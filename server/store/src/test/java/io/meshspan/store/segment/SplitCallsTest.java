@@ -37,7 +37,8 @@ final class SplitCallsTest {
 
   private List<CallCount> sumsWith(Segment... others) {
     List<Segment> all = Stream.concat(Stream.of(callees), Stream.of(others)).toList();
-    return CallAggregator.tasks(callees, TimeRange.ALWAYS, new CallerSources(all)).stream()
+    return CallAggregator.tasks(callees, TimeRange.ALWAYS, new CallerSources(all), CallSums.NONE)
+        .stream()
         .map(Supplier::get)
         .flatMap(List::stream)
         .toList();
