@@ -1,6 +1,7 @@
 package io.meshspan.query;
 
 import io.meshspan.store.ServiceCallObserver;
+import io.meshspan.store.SpanCountObserver;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.TraceVisitor.Next;
@@ -88,6 +89,17 @@ final class QueryContext {
           countStep();
           return observer.accept(span);
         });
+  }
+
+  SpanCountObserver checkingCounts(SpanCountObserver observer) {
+    return (epochNanos, spans) -> {
+      if (spans == 1) {
+        countStep();
+      } else {
+        checkClient();
+      }
+      return observer.accept(epochNanos, spans);
+    };
   }
 
   private boolean isActive() {

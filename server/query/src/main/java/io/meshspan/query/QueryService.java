@@ -11,6 +11,7 @@ import io.meshspan.store.AttributeKey;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.Operation;
 import io.meshspan.store.ServiceCallObserver;
+import io.meshspan.store.SpanCountObserver;
 import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate;
@@ -261,6 +262,12 @@ public final class QueryService implements SpanAccess {
             projection.range(), withinMesh(projection.predicate()), projection.keys()),
         grouping,
         context().checkingSpans(observer));
+  }
+
+  /** See {@link SpanStore#count}. */
+  public void count(
+      TimeRange range, SpanPredicate predicate, long stepNanos, SpanCountObserver observer) {
+    store.count(range, withinMesh(predicate), stepNanos, context().checkingCounts(observer));
   }
 
   /** Passes the matching traces of a {@link TraceIdSample} to the visitor, in any order. */

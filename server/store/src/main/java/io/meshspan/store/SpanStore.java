@@ -89,6 +89,17 @@ public interface SpanStore extends AutoCloseable {
   }
 
   /**
+   * Counts the matching spans in each step of a range, in any order. Counts by resource, scope,
+   * name, kind and status are exact. With other conditions, a store may estimate frequent matches.
+   *
+   * @param stepNanos positive; the first step begins with the range
+   */
+  default void count(
+      TimeRange range, SpanPredicate predicate, long stepNanos, SpanCountObserver observer) {
+    observe(SpanProjection.of(range, predicate), observer.ofSingleSpans());
+  }
+
+  /**
    * Passes the matching traces of a sample to a visitor, each once, in any order. Unless the sample
    * is {@link TraceIdSample#ALL}, a trace may lack spans that start far from the range.
    */

@@ -56,6 +56,7 @@ public final class SameAnswers {
         .as("%s", filter)
         .containsExactlyInAnyOrderElementsOf(observed(model, filter, KEYS));
     assertSameSums(store, model, filter);
+    assertThat(counted(store, filter)).as("%s", filter).isEqualTo(counted(model, filter));
     assertThat(sampled(store, filter))
         .as("%s", filter)
         .containsAll(sampled(model, filter))
@@ -159,6 +160,22 @@ public final class SameAnswers {
           }
         });
     return calls;
+  }
+
+  /** The number of matching spans in each step that has some. */
+  public static Map<Long, Long> counted(SpanStore store, TraceFilter filter) {
+    Map<Long, Long> counts = new HashMap<>();
+    store.count(
+        filter.range(),
+        filter.predicate(),
+        STEP,
+        (time, spans) -> {
+          if (spans > 0) {
+            counts.merge((time - filter.range().startEpochNanos()) / STEP, spans, Long::sum);
+          }
+          return Next.CONTINUE;
+        });
+    return counts;
   }
 
   public static List<Trace> visited(SpanStore store, TraceFilter filter) {

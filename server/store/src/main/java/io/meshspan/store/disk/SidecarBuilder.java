@@ -3,6 +3,7 @@ package io.meshspan.store.disk;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.DamagedSegmentException;
 import io.meshspan.store.segment.Segment;
+import io.meshspan.store.segment.ShapeCounts;
 import io.meshspan.store.segment.SplitTraces;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -65,6 +66,12 @@ final class SidecarBuilder {
       return;
     }
     try {
+      if (segment.isIntact() && !sidecars.has(segment, Sidecars.Type.COUNTS)) {
+        byte[] counts = ShapeCounts.of(segment, Sidecars.maxBytes(segment));
+        if (segment.isIntact()) { // reading may have found a damaged block
+          sidecars.write(segment, Sidecars.Type.COUNTS, counts);
+        }
+      }
       calls.update(segment, now, continued);
     } catch (UncheckedIOException e) {
       // Queries report an invalid segment. The others still get their sums.

@@ -32,7 +32,8 @@ final class Sidecars {
 
   enum Type {
     OVERLAPS,
-    CALLS;
+    CALLS,
+    COUNTS;
 
     Path beside(Path segment) {
       return StoreFiles.withSuffix(segment, "." + name().toLowerCase(Locale.ROOT));

@@ -4,8 +4,10 @@ import io.meshspan.store.AttributeKey;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.Operation;
 import io.meshspan.store.ServiceCallObserver;
+import io.meshspan.store.SpanCountObserver;
 import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.SpanObserver;
+import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanProjection;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.SpanRollups;
@@ -19,8 +21,10 @@ import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.CallAggregator;
 import io.meshspan.store.segment.CallCount;
 import io.meshspan.store.segment.CallerSources;
+import io.meshspan.store.segment.CountScan;
 import io.meshspan.store.segment.RowAggregator;
 import io.meshspan.store.segment.Segment;
+import io.meshspan.store.segment.ShapeCounts;
 import io.meshspan.store.segment.SplitTraces;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,6 +47,8 @@ abstract class SnapshotQueries implements SpanStore {
   abstract Snapshot snapshot();
 
   abstract StoredCalls storedCalls();
+
+  abstract Sidecars sidecars();
 
   @Override
   public Optional<Trace> trace(TraceId id) {
@@ -98,6 +104,30 @@ abstract class SnapshotQueries implements SpanStore {
         now.segments(),
         segment -> RowAggregator.tasks(segment, projection, grouping),
         rows -> rows.reportTo(observer));
+  }
+
+  @Override
+  public void count(
+      TimeRange range, SpanPredicate predicate, long stepNanos, SpanCountObserver observer) {
+    Snapshot now = snapshot();
+    for (MemTable memTable : now.memTables()) {
+      if (memTable.observe(SpanProjection.of(range, predicate), observer.ofSingleSpans())
+          == TraceVisitor.Next.STOP) {
+        return;
+      }
+    }
+    CountScan scan = new CountScan(range, predicate, stepNanos, observer);
+    for (Segment segment : now.segmentsIn(range)) {
+      TraceVisitor.Next next =
+          scan.run(
+              segment,
+              shapes ->
+                  sidecars()
+                      .read(segment, Sidecars.Type.COUNTS, in -> ShapeCounts.sum(in, shapes)));
+      if (next == TraceVisitor.Next.STOP) {
+        return;
+      }
+    }
   }
 
   @Override

@@ -14,14 +14,13 @@ import java.util.stream.IntStream;
 
 /** Decodes the traces of one block. Not thread-safe. */
 final class BlockTraceReader {
-  /** After this many backward seeks, decoding the whole block is cheaper. */
-  private static final int MAX_RESTARTS = 8;
+  /** A backward seek skips fewer rows than this. */
+  private static final int ROWS_PER_CHECKPOINT = 64;
 
   private final Segment segment;
   private final Block block;
   private final int[] firstRows;
-  private int restarts;
-  private List<List<Span>> decoded;
+  private final List<RowReader> checkpoints = new ArrayList<>();
   private RowReader reader;
 
   BlockTraceReader(Segment segment, Block block) {
@@ -51,17 +50,29 @@ final class BlockTraceReader {
 
   /** The spans of the trace with this index in the block. */
   List<Span> spans(int trace) {
-    if (decoded == null && (reader == null || reader.row() > firstRows[trace])) {
-      decoded = ++restarts >= MAX_RESTARTS ? decodeAll() : null;
+    int row = firstRows[trace];
+    if (reader == null) {
       reader = new RowReader(block, segment::traceId);
+    } else if (reader.row() > row || row - reader.row() > ROWS_PER_CHECKPOINT) {
+      reader = checkpoint(row / ROWS_PER_CHECKPOINT).copy();
     }
-    if (decoded != null) {
-      return decoded.get(trace);
+    return read(skipTo(reader, row), trace);
+  }
+
+  private RowReader checkpoint(int number) {
+    for (int next = checkpoints.size(); next <= number; next++) {
+      RowReader from =
+          next == 0 ? new RowReader(block, segment::traceId) : checkpoints.get(next - 1).copy();
+      checkpoints.add(skipTo(from, next * ROWS_PER_CHECKPOINT));
     }
-    while (reader.row() < firstRows[trace]) {
+    return checkpoints.get(number);
+  }
+
+  private static RowReader skipTo(RowReader reader, int row) {
+    while (reader.row() < row) {
       reader.skip();
     }
-    return read(reader, trace);
+    return reader;
   }
 
   /** Passes the id and resource of each visible span of a trace to a consumer. */

@@ -10,6 +10,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
@@ -30,6 +32,31 @@ interface CompiledPredicate {
   /** Whether a row may match in a block with this Bloom filter. */
   default boolean mayMatch(StringBloomFilter texts) {
     return true;
+  }
+
+  /**
+   * The numbers of the matching shapes, in a new set; empty if a match depends on more than the
+   * shape.
+   */
+  default Optional<BitSet> matchingShapes(int count) {
+    return Optional.empty();
+  }
+
+  private static Optional<BitSet> combine(
+      List<CompiledPredicate> parts,
+      int count,
+      boolean initial,
+      BiConsumer<BitSet, BitSet> operator) {
+    BitSet all = new BitSet();
+    all.set(0, count, initial);
+    for (CompiledPredicate part : parts) {
+      Optional<BitSet> shapes = part.matchingShapes(count);
+      if (shapes.isEmpty()) {
+        return shapes;
+      }
+      operator.accept(all, shapes.get());
+    }
+    return Optional.of(all);
   }
 
   /** Tells whether a block holds all spans of a trace. */
@@ -134,6 +161,11 @@ interface CompiledPredicate {
     public boolean matchesNothing() {
       return shapes.isEmpty();
     }
+
+    @Override
+    public Optional<BitSet> matchingShapes(int count) {
+      return Optional.of(shapes.get(0, count));
+    }
   }
 
   record AllOf(List<CompiledPredicate> parts) implements CompiledPredicate {
@@ -153,6 +185,11 @@ interface CompiledPredicate {
     @Override
     public boolean matchesNothing() {
       return parts.stream().anyMatch(CompiledPredicate::matchesNothing);
+    }
+
+    @Override
+    public Optional<BitSet> matchingShapes(int count) {
+      return combine(parts, count, true, BitSet::and);
     }
 
     @Override
@@ -176,6 +213,11 @@ interface CompiledPredicate {
     @Override
     public boolean matchesNothing() {
       return parts.stream().allMatch(CompiledPredicate::matchesNothing);
+    }
+
+    @Override
+    public Optional<BitSet> matchingShapes(int count) {
+      return combine(parts, count, false, BitSet::or);
     }
 
     @Override

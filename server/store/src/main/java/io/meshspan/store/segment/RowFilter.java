@@ -3,6 +3,7 @@ package io.meshspan.store.segment;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
 import java.util.BitSet;
+import java.util.Optional;
 
 /** Finds the rows of a segment that start in a range and match a predicate. */
 final class RowFilter {
@@ -30,6 +31,11 @@ final class RowFilter {
     return !matchesNothing
         && segment.index().entries().get(block).bounds().overlaps(range)
         && predicate.mayMatch(segment.textFilter(block));
+  }
+
+  /** See {@link CompiledPredicate#matchingShapes}. */
+  Optional<BitSet> matchingShapes() {
+    return predicate.matchingShapes(segment.tables().shapes().size());
   }
 
   BitSet rows(Block block) {

@@ -48,6 +48,27 @@ final class RowReader {
     this.nextOfColumn = new int[tables.columns().size()];
   }
 
+  /** Returns an independent reader at the same row. */
+  RowReader copy() {
+    RowReader copy = new RowReader(block, traceIds);
+    System.arraycopy(nextOfColumn, 0, copy.nextOfColumn, 0, nextOfColumn.length);
+    copy.row = row;
+    copy.nextParent = nextParent;
+    copy.nextForeignParent = nextForeignParent;
+    copy.nextMessage = nextMessage;
+    copy.nextTraceState = nextTraceState;
+    copy.nextDropped = nextDropped;
+    copy.nextEventCount = nextEventCount;
+    copy.nextEvent = nextEvent;
+    copy.nextLinkCount = nextLinkCount;
+    copy.nextLink = nextLink;
+    copy.nextForeignLink = nextForeignLink;
+    copy.nextLinkedId = nextLinkedId;
+    copy.nextFragmentCount = nextFragmentCount;
+    copy.nextFingerprint = nextFingerprint;
+    return copy;
+  }
+
   int row() {
     return row;
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.meshspan.store.AppendOutcome;
 import io.meshspan.store.SameAnswers;
+import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.SpanStoreContract;
 import io.meshspan.store.TimeRange;
@@ -128,6 +129,8 @@ final class SidecarsTest {
     TraceFilter filter = TraceFilter.of(range);
     assertThat(SameAnswers.visited(store, filter)).isEqualTo(SameAnswers.visited(model, filter));
     assertThat(SameAnswers.calls(store, range)).isEqualTo(SameAnswers.calls(model, range));
+    TraceFilter ofOne = filter.having(new SpanPredicate.OnService("service-1"::equals));
+    assertThat(SameAnswers.counted(store, ofOne)).isEqualTo(SameAnswers.counted(model, ofOne));
   }
 
   /** Leaves the file intact if {@code how} is above 3. */
@@ -161,7 +164,7 @@ final class SidecarsTest {
 
   /** A damaged block is reported when it is read, which reveals the read. */
   @Test
-  void theFirstCountOfCallsAfterAStartReadsNoBlock() throws IOException {
+  void theFirstCountsAfterAStartReadNoBlock() throws IOException {
     Map<String, Integer> expected;
     try (DiskStore store = open()) {
       appendChain(store, 4);
@@ -178,6 +181,10 @@ final class SidecarsTest {
     }
     try (DiskStore store = open()) {
       assertThat(SameAnswers.calls(store, TimeRange.ALWAYS)).isNotEmpty().isEqualTo(expected);
+      SpanPredicate disjoint =
+          new SpanPredicate.OnService("service-1"::equals)
+              .and(new SpanPredicate.OnService("service-2"::equals));
+      assertThat(SameAnswers.counted(store, new TraceFilter(TimeRange.ALWAYS, disjoint))).isEmpty();
       assertThat(store.fileWarning()).isEmpty();
     }
   }

@@ -6,11 +6,20 @@ import static io.meshspan.store.segment.TestSegments.span;
 import static io.meshspan.store.segment.TestSegments.traceId;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Dropped;
+import io.meshspan.store.model.Event;
 import io.meshspan.store.model.Link;
 import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanBuilder;
+import io.meshspan.store.model.SpanFragment;
 import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.Status;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -39,6 +48,33 @@ final class BlocksTest {
 
     assertThat(segment.partsOf(traceId(2))).isEqualTo(2);
     assertThat(segment.spansOf(traceId(2))).isEqualTo(large);
+  }
+
+  @Test
+  void theTracesOfABlockCanBeReadInAnyOrder() throws IOException {
+    List<List<Span>> traces = new ArrayList<>();
+    for (int trace = 1; trace <= 150; trace++) {
+      List<Attribute> attributes = List.of(Attribute.of("number", (long) trace));
+      SpanBuilder full =
+          span(trace, 3 + trace % 5, "a")
+              .attributes(attributes)
+              .status(new Status(Status.Code.ERROR, "error " + trace))
+              .traceState("a=" + trace)
+              .dropped(new Dropped(trace, 0, 0))
+              .events(Collections.nCopies(trace % 3, new Event("retry", trace, attributes, 0)))
+              .links(
+                  Collections.nCopies(
+                      trace % 4, Link.to(traceId(1_000 + trace), new SpanId(trace))))
+              .fragment(SpanFragment.ofCode(16, Collections.nCopies(trace % 4, (long) trace)));
+      traces.add(List.of(span(trace, 1, "a").build(), span(trace, 2, "b").build(), full.build()));
+    }
+    Segment segment = TestSegments.open(1, TestSegments.write(traces));
+    BlockCache cache = new BlockCache();
+    Collections.shuffle(traces, new Random(1));
+
+    assertThat(traces)
+        .allSatisfy(
+            spans -> assertThat(segment.spansOf(spans.get(0).traceId(), cache)).isEqualTo(spans));
   }
 
   /** A corrupt block is reported when it is read, which reveals the read. */
