@@ -4,8 +4,10 @@ import io.meshspan.store.AttributeKey;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.Operation;
 import io.meshspan.store.ServiceCallObserver;
+import io.meshspan.store.SpanCountObserver;
 import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.SpanObserver;
+import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanProjection;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.SpanRollups;
@@ -19,8 +21,11 @@ import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.CallAggregator;
 import io.meshspan.store.segment.CallCount;
 import io.meshspan.store.segment.CallerSources;
+import io.meshspan.store.segment.CountScan;
 import io.meshspan.store.segment.RowAggregator;
 import io.meshspan.store.segment.Segment;
+import io.meshspan.store.segment.ShapeCounts;
+import io.meshspan.store.segment.SplitTraces;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,6 +45,10 @@ abstract class SnapshotQueries implements SpanStore {
   private final OperationCatalog operations = new OperationCatalog();
 
   abstract Snapshot snapshot();
+
+  abstract StoredCalls storedCalls();
+
+  abstract Sidecars sidecars();
 
   @Override
   public Optional<Trace> trace(TraceId id) {
@@ -98,6 +107,30 @@ abstract class SnapshotQueries implements SpanStore {
   }
 
   @Override
+  public void count(
+      TimeRange range, SpanPredicate predicate, long stepNanos, SpanCountObserver observer) {
+    Snapshot now = snapshot();
+    for (MemTable memTable : now.memTables()) {
+      if (memTable.observe(SpanProjection.of(range, predicate), observer.ofSingleSpans())
+          == TraceVisitor.Next.STOP) {
+        return;
+      }
+    }
+    CountScan scan = new CountScan(range, predicate, stepNanos, observer);
+    for (Segment segment : now.segmentsIn(range)) {
+      TraceVisitor.Next next =
+          scan.run(
+              segment,
+              shapes ->
+                  sidecars()
+                      .read(segment, Sidecars.Type.COUNTS, in -> ShapeCounts.sum(in, shapes)));
+      if (next == TraceVisitor.Next.STOP) {
+        return;
+      }
+    }
+  }
+
+  @Override
   public void calls(TimeRange range, ServiceCallObserver observer) {
     Snapshot now = snapshot();
     for (MemTable memTable : now.memTables()) {
@@ -106,10 +139,18 @@ abstract class SnapshotQueries implements SpanStore {
         return;
       }
     }
-    CallerSources sources = new CallerSources(now.sources());
+    SplitTraces.Lazy split = new SplitTraces.Lazy(now.segments());
+    List<TraceId> continued = now.continuedTraces();
     OrderedTasks.run(
-        now.segments(),
-        segment -> CallAggregator.tasks(segment, range, sources),
+        now.segmentsIn(range),
+        segment -> {
+          List<Segment> overlapping = now.overlapping(segment);
+          return CallAggregator.tasks(
+              segment,
+              range,
+              new CallerSources(now.withMemTables(overlapping), split),
+              storedCalls().of(segment, overlapping, continued));
+        },
         sums -> CallCount.report(sums, observer));
   }
 
@@ -118,9 +159,7 @@ abstract class SnapshotQueries implements SpanStore {
     Snapshot now = snapshot();
     Set<AttributeKey> keys = new HashSet<>();
     now.memTables().forEach(memTable -> memTable.addKeys(range, keys));
-    now.segments().stream()
-        .filter(segment -> segment.starts().map(range::overlaps).orElse(false))
-        .forEach(segment -> segment.addKeys(range, keys));
+    now.segmentsIn(range).forEach(segment -> segment.addKeys(range, keys));
     return keys;
   }
 
