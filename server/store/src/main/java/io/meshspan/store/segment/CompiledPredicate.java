@@ -6,9 +6,12 @@ import io.meshspan.store.SpanPredicate.Place;
 import io.meshspan.store.ValueBound;
 import io.meshspan.store.model.AttributeValue;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
@@ -29,6 +32,31 @@ interface CompiledPredicate {
   /** Whether a row may match in a block with this Bloom filter. */
   default boolean mayMatch(StringBloomFilter texts) {
     return true;
+  }
+
+  /**
+   * The numbers of the matching shapes, in a new set; empty if a match depends on more than the
+   * shape.
+   */
+  default Optional<BitSet> matchingShapes(int count) {
+    return Optional.empty();
+  }
+
+  private static Optional<BitSet> combine(
+      List<CompiledPredicate> parts,
+      int count,
+      boolean initial,
+      BiConsumer<BitSet, BitSet> operator) {
+    BitSet all = new BitSet();
+    all.set(0, count, initial);
+    for (CompiledPredicate part : parts) {
+      Optional<BitSet> shapes = part.matchingShapes(count);
+      if (shapes.isEmpty()) {
+        return shapes;
+      }
+      operator.accept(all, shapes.get());
+    }
+    return Optional.of(all);
   }
 
   /** Tells whether a block holds all spans of a trace. */
@@ -113,23 +141,30 @@ interface CompiledPredicate {
   record ShapePredicate(BitSet shapes, int of) implements CompiledPredicate {
     @Override
     public BitSet rows(Block block) {
-      BitSet rows = new BitSet(block.rows());
-      if (shapes.cardinality() == of) {
+      if (shapes.nextClearBit(0) == of) {
+        BitSet rows = new BitSet(block.rows());
         rows.set(0, block.rows());
         return rows;
       }
       long[] rowShapes = block.numbers(Section.SHAPES);
+      long[] accepted = Arrays.copyOf(shapes.toLongArray(), of / Long.SIZE + 1);
+      long[] rows = new long[rowShapes.length / Long.SIZE + 1];
+      // Without a branch, which the processor could not predict.
       for (int row = 0; row < rowShapes.length; row++) {
-        if (shapes.get((int) rowShapes[row])) {
-          rows.set(row);
-        }
+        int shape = (int) rowShapes[row];
+        rows[row >>> 6] |= (accepted[shape >>> 6] >>> shape & 1) << row;
       }
-      return rows;
+      return BitSet.valueOf(rows);
     }
 
     @Override
     public boolean matchesNothing() {
       return shapes.isEmpty();
+    }
+
+    @Override
+    public Optional<BitSet> matchingShapes(int count) {
+      return Optional.of(shapes.get(0, count));
     }
   }
 
@@ -153,6 +188,11 @@ interface CompiledPredicate {
     }
 
     @Override
+    public Optional<BitSet> matchingShapes(int count) {
+      return combine(parts, count, true, BitSet::and);
+    }
+
+    @Override
     public boolean mayMatch(StringBloomFilter texts) {
       return parts.stream().allMatch(part -> part.mayMatch(texts));
     }
@@ -173,6 +213,11 @@ interface CompiledPredicate {
     @Override
     public boolean matchesNothing() {
       return parts.stream().allMatch(CompiledPredicate::matchesNothing);
+    }
+
+    @Override
+    public Optional<BitSet> matchingShapes(int count) {
+      return combine(parts, count, false, BitSet::or);
     }
 
     @Override

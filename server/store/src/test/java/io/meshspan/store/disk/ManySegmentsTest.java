@@ -20,6 +20,7 @@ import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanBuilder;
 import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.Segment;
 import java.io.IOException;
@@ -167,6 +168,25 @@ final class ManySegmentsTest {
   }
 
   @Test
+  void aStructuralScanSkipsOnlyTheSplitTracesThatLackTheRelative() throws IOException {
+    List<List<Span>> segments = withSplitTraces();
+    segments.get(7).add(span(10, 3, "deep").build());
+    storeOf(segments).close();
+    SpanPredicate above =
+        new SpanPredicate.WithRelative(
+            new SpanPredicate.OnService("front"::equals),
+            SpanPredicate.Relation.DESCENDANT,
+            new SpanPredicate.OnService("deep"::equals));
+    try (DiskStore store = TestStores.open(directory, DiskStoreOptions.standard())) {
+      store.append(List.of(span(20, 3, "deep").build(), span(30, 3, "other").build()));
+
+      assertThat(SameAnswers.visited(store, TraceFilter.of(TimeRange.ALWAYS).having(above)))
+          .extracting(Trace::id)
+          .containsExactly(new TraceId(1, 21), new TraceId(1, 11));
+    }
+  }
+
+  @Test
   void countsACallWhoseCallerArrivesAfterTheFirstQuery() throws IOException {
     try (DiskStore store = storeOf(withSplitTraces())) {
       assertThat(SameAnswers.calls(store, TimeRange.ALWAYS)).doesNotContainKey("late -> orphan");
@@ -197,6 +217,7 @@ final class ManySegmentsTest {
     try (DiskStore store =
         storeOf(List.of(List.of(span(1, 1, "old").build()), List.of(span(2, 1, "new").build())))) {
       older = store.snapshot().segments().get(0).path();
+      store.sidecarBuilder.run(); // or it would read the block later
     }
     try (FileChannel file = FileChannel.open(older, StandardOpenOption.WRITE)) {
       file.write(ByteBuffer.wrap(new byte[] {-1}), FIRST_BLOCK);
