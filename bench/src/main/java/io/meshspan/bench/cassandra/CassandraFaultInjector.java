@@ -203,12 +203,11 @@ final class CassandraFaultInjector {
   /** A node pulls a change that it missed, unless a flag tells it to ignore that version. */
   private ActiveFault missSchemaChange(int id, NodeAdmin witness) throws Exception {
     cluster.stop(id);
-    alter(EVENTS, "comment = 'missed by one node'");
+    alter(EVENTS, "comment = 'missed by one node at " + Instant.now() + "'");
     List<String> options = new ArrayList<>(jvmOptions);
     options.add("-Dcassandra.skip_schema_check_for_versions=" + witness.schemaVersion());
     FaultRuns.start(cluster, List.of(id), options);
-    return new ActiveFault(
-        () -> witness.schemaGroupSizes().size() > 1, () -> alter(EVENTS, "comment = ''"));
+    return new ActiveFault(() -> witness.schemaGroupSizes().size() > 1, () -> restart(id));
   }
 
   /** The load is too light to fill a memtable, so a flush makes the node write. */

@@ -1,8 +1,10 @@
 package io.meshspan.instrumentation.cassandra;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Set;
 import org.apache.cassandra.locator.InetAddressAndPort;
 import org.apache.cassandra.metrics.InternodeOutboundMetrics;
 import org.apache.cassandra.net.InboundMessageHandlers;
@@ -13,12 +15,27 @@ import org.apache.cassandra.net.RequestCallbacks;
 import org.apache.cassandra.service.AbstractWriteResponseHandler;
 import org.apache.cassandra.service.reads.ReadCallback;
 
-/** Reads the node's connections and unanswered requests. Takes no lock. */
+/** Reads the node's connections and unanswered requests. Takes no lock. Not thread-safe. */
 final class MessagingReader {
   /** Bounds the work on an overloaded node. The requests are in the order of their hashes. */
   private static final int MAX_REQUESTS = 4096;
 
-  private MessagingReader() {}
+  /**
+   * When gossip evicts a peer, Cassandra drops its counters but leaves its connections open. If the
+   * peer returns, only those old counters grow.
+   */
+  private final Map<InetAddressAndPort, Set<InboundMessageHandlers>> inbound = new HashMap<>();
+
+  /** Call it before {@link #traffic}, once a round. */
+  void refresh() {
+    inbound.values().forEach(handlers -> handlers.removeIf(each -> each.count() == 0));
+    MessagingService.instance()
+        .messageHandlers
+        .forEach(
+            (peer, handlers) ->
+                inbound.computeIfAbsent(peer, any -> new HashSet<>()).add(handlers));
+    inbound.values().removeIf(Set::isEmpty);
+  }
 
   /**
    * Returns the clients' reads and writes by the peer's address. Hints and repairs may take long.
@@ -43,12 +60,17 @@ final class MessagingReader {
     return waits;
   }
 
-  static PeerReading.Traffic traffic(InetAddressAndPort peer) {
-    InboundMessageHandlers in = MessagingService.instance().messageHandlers.get(peer);
+  PeerReading.Traffic traffic(InetAddressAndPort peer) {
+    Set<InboundMessageHandlers> in = inbound.getOrDefault(peer, Set.of());
     OutboundConnections out = MessagingService.instance().channelManagers.get(peer);
-    long received = in == null ? 0 : in.receivedCount();
-    boolean hasInbound = in != null && in.count() > 0;
-    if (out == null) {
+    long received = 0;
+    boolean hasInbound = false;
+    for (InboundMessageHandlers each : in) {
+      received += each.receivedCount();
+      hasInbound |= each.count() > 0;
+    }
+    // Without counters, as after an eviction before an attach, answers would go unnoticed.
+    if (out == null || in.isEmpty()) {
       return new PeerReading.Traffic(received, 0, 0, 0, false, hasInbound);
     }
     long urgent = out.urgent.submittedCount();

@@ -22,8 +22,12 @@ import org.apache.cassandra.locator.InetAddressAndPort;
 import org.apache.cassandra.net.Message;
 import org.apache.cassandra.service.StorageService;
 
-/** Reads the node's peers from its gossip and its hints. Takes no lock. Thread-safe. */
+/**
+ * Reads the node's peers from its gossip and its hints. Takes no lock. Hooks may call it on any
+ * thread; the reporter's thread calls {@link #read}.
+ */
 final class PeerReader {
+  private final MessagingReader messaging = new MessagingReader();
   private final Set<Object> markedDown = ConcurrentHashMap.newKeySet();
   private final Map<InetAddressAndPort, Long> clockLeads = new ConcurrentHashMap<>();
 
@@ -43,6 +47,7 @@ final class PeerReader {
   /** Leaves out peers that have left the ring, and those whose host ID gossip has not told yet. */
   Collection<PeerReading> read(String ownId, long now) {
     Map<InetAddressAndPort, EndpointState> states = Gossiper.instance.endpointStateMap;
+    messaging.refresh();
     Map<Object, PeerReading.Waits> waits = MessagingReader.waits(now);
     Map<String, PeerReading> peers = new HashMap<>();
     Map<String, Integer> generations = new HashMap<>();
@@ -68,7 +73,7 @@ final class PeerReader {
                   wasMarkedDown,
                   NodeReader.valueOf(state, ApplicationState.DC)
                       .equals(DatabaseDescriptor.getLocalDataCenter()),
-                  MessagingReader.traffic(address),
+                  messaging.traffic(address),
                   waits.getOrDefault(address, PeerReading.Waits.NONE),
                   hints(address, hostId),
                   Objects.requireNonNullElse(clockLeads.remove(address), 0L)));
