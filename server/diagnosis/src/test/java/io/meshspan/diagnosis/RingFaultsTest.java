@@ -215,4 +215,19 @@ final class RingFaultsTest {
     slowForAll(80, 130, "n2");
     assertThat(causes(ring.run(130))).contains("slow-replica n2");
   }
+
+  @Test
+  void aRackThatIsCutOffFromALargeRingIsOnePartition() {
+    SimulatedRing large = new SimulatedRing(100);
+    large.cut(70, large.nodes.subList(0, 8), large.nodes.subList(8, 100));
+    assertThat(names(large.run(130))).containsExactly("partition n1,n2,n3,n4,n5,n6,n7,n8");
+  }
+
+  @Test
+  void aNodeThatStillReachesSomePeersHasCutLinksAndNoPartition() {
+    SimulatedRing six = new SimulatedRing(6);
+    six.cut(70, List.of("n1"), List.of("n2", "n3", "n4"));
+    assertThat(names(six.run(130)))
+        .containsExactlyInAnyOrder("cut n1--n2", "cut n1--n3", "cut n1--n4");
+  }
 }

@@ -95,4 +95,27 @@ final class SimulatedRing {
     }
     return span;
   }
+
+  /** From this second on, each node of one group gets no answer from any of the other. */
+  void cut(int at, List<String> one, List<String> other) {
+    silence(at, one, other);
+    silence(at, other, one);
+  }
+
+  /** Nodes report a few links at first, and all peers once their failure detectors notice. */
+  private void silence(int at, List<String> observers, List<String> peers) {
+    List<String> inUse = peers.stream().limit(4).toList();
+    for (String node : observers) {
+      status(at, at + 18, node, "peers.silent", inUse);
+      status(
+          at + 18,
+          Integer.MAX_VALUE,
+          node,
+          peers.size() > 4 ? "peers.down" : "peers.silent",
+          peers);
+      for (int second = at; second < at + 60; second += 10) {
+        scene.losesLinks(node, second + 0.3, inUse.toArray(String[]::new));
+      }
+    }
+  }
 }

@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.ring;
 
+import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.servers.ReceivedSpan;
 import io.meshspan.model.ring.PeerStatus;
@@ -9,6 +10,7 @@ import java.util.Optional;
 /** Passes the spans of one ring to its detectors. */
 public final class RingFaults {
   private final Ring ring;
+  private final Reachability reachability;
   private final CommitLogs commitLogs;
   private final PeerClocks clocks;
   private final SlowPeers slowPeers;
@@ -20,6 +22,7 @@ public final class RingFaults {
 
   public RingFaults(MeshId mesh, Reporter reporter, TableFaults tables, long clockTolerance) {
     ring = new Ring(mesh);
+    reachability = new Reachability(ring);
     commitLogs = new CommitLogs(reporter);
     clocks = new PeerClocks(ring, reporter, clockTolerance);
     slowPeers = new SlowPeers(ring, reporter, tables);
@@ -59,6 +62,7 @@ public final class RingFaults {
 
   public void evaluate(long now) {
     ring.removeRetired();
+    reachability.evaluate(now);
     commitLogs.expire(now);
     clocks.evaluate(now);
     slowPeers.evaluate(now);
@@ -71,5 +75,10 @@ public final class RingFaults {
 
   public boolean isEmpty() {
     return ring.isEmpty();
+  }
+
+  /** Returns empty if the node has reported no ring status. */
+  public Optional<Reachability> reachabilityOf(Node node) {
+    return ring.find(node.name()).map(any -> reachability);
   }
 }

@@ -3,15 +3,19 @@ package io.meshspan.diagnosis.rules;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.NodePair;
 import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.ring.Reachability;
 import io.meshspan.model.names.KindNames;
 
 /** Distinguishes faults of a link from the effects of a fault of its nodes. */
-record LinkFaultFilter(PartitionRule partitions, Reporter reporter) {
-  /** Returns true if a partition or the state of one of its nodes explains the link's failure. */
+record LinkFaultFilter(PartitionRule partitions, RingRule rings, Reporter reporter) {
+  /**
+   * Returns true if a partition or the state of one of its nodes may explain the link's failure.
+   */
   boolean isExplained(NodePair link, long now) {
     return isImpaired(link.low(), now)
         || isImpaired(link.high(), now)
-        || partitions.separates(link);
+        || partitions.separates(link)
+        || rings.reachabilityOf(link.low()).filter(Reachability::mayBeSplitting).isPresent();
   }
 
   private boolean isImpaired(Node node, long now) {

@@ -52,6 +52,7 @@ final class PartitionRule implements Rule {
 
   private final Nodes nodes;
   private final LastContacts contacts;
+  private final RingRule rings;
   private final Reporter reporter;
   private final List<Split> splits = new ArrayList<>();
   private final List<FindingReport> restored = new ArrayList<>();
@@ -76,9 +77,10 @@ final class PartitionRule implements Rule {
     }
   }
 
-  PartitionRule(Nodes nodes, LastContacts contacts, Reporter reporter) {
+  PartitionRule(Nodes nodes, LastContacts contacts, RingRule rings, Reporter reporter) {
     this.nodes = nodes;
     this.contacts = contacts;
+    this.rings = rings;
     this.reporter = reporter;
   }
 
@@ -172,7 +174,11 @@ final class PartitionRule implements Rule {
                 node ->
                     node.isUp() && splits.stream().noneMatch(each -> each.group().contains(node)))
             .toList();
-    List<Set<Node>> sides = PartitionSides.of(running, failures.keySet(), contacts);
+    List<Set<Node>> sides =
+        rings
+            .reachabilityOf(failures.keySet().iterator().next().low())
+            .map(ring -> ring.sides(running, now))
+            .orElseGet(() -> PartitionSides.of(running, failures.keySet(), contacts));
     for (Set<Node> group : sides.subList(0, Math.max(0, sides.size() - 1))) {
       Set<Node> others = new HashSet<>(running);
       others.removeAll(group);

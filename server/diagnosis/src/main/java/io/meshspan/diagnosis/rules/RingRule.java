@@ -1,6 +1,8 @@
 package io.meshspan.diagnosis.rules;
 
+import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.ring.Reachability;
 import io.meshspan.diagnosis.ring.RingFaults;
 import io.meshspan.diagnosis.ring.TableFaults;
 import io.meshspan.diagnosis.servers.ReceivedSpan;
@@ -9,6 +11,7 @@ import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.node.MeshId;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
@@ -62,5 +65,10 @@ final class RingRule implements Rule {
     tables.evaluate(now);
     rings.values().forEach(ring -> ring.evaluate(now));
     rings.values().removeIf(RingFaults::isEmpty);
+  }
+
+  /** Returns empty if the node is in no ring. */
+  Optional<Reachability> reachabilityOf(Node node) {
+    return Optional.ofNullable(rings.get(node.mesh())).flatMap(ring -> ring.reachabilityOf(node));
   }
 }

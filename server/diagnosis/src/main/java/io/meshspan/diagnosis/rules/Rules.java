@@ -71,9 +71,10 @@ public final class Rules {
     LastContacts lastContacts = rules.add("nodes", new LastContacts(onLinkDropped));
     rules.add("nodes", new PeerReports(nodes, lastContacts));
     rules.add("absence", new AbsenceRule(nodes, reporter, settings.minSilence().toNanos()));
+    RingRule rings = new RingRule(reporter, settings, onOperationDropped);
     PartitionRule partitions =
-        rules.add("partition", new PartitionRule(nodes, lastContacts, reporter));
-    LinkFaultFilter linkFaults = new LinkFaultFilter(partitions, reporter);
+        rules.add("partition", new PartitionRule(nodes, lastContacts, rings, reporter));
+    LinkFaultFilter linkFaults = new LinkFaultFilter(partitions, rings, reporter);
     LinkStateRule linkStates =
         rules.add("link-state", new LinkStateRule(nodes, reporter, linkFaults, onLinkDropped));
     rules.add(
@@ -91,7 +92,7 @@ public final class Rules {
     rules.add("clients", new ClientRule(reporter));
     rules.add("controllers", new ReconcileRule(reporter));
     rules.add("servers", new ServerRule(nodes, reporter, settings));
-    rules.add("servers", new RingRule(reporter, settings, onOperationDropped));
+    rules.add("servers", rings);
     rules.add(
         KindNames.SLOW_REPLICA, new SlowReplicaRule(reporter, minSlowdown, onOperationDropped));
     rules.add("models", new ModelRule(reporter, onOperationDropped));
