@@ -16,6 +16,8 @@ final class CassandraAccessors {
   static final Accessor CALLBACK_PEER =
       Accessor.of("peer", CALLBACK).as(PACKAGE + "locator.InetAddressAndPort");
   static final Accessor CALLBACK_CREATED_AT = Accessor.of("createdAtNanos", CALLBACK).asLong();
+  static final Accessor READ_COMMAND =
+      Accessor.of("command", PACKAGE + "service.reads.ReadCallback");
   static final Accessor OUTBOUND_METRICS =
       Accessor.of("metrics", PACKAGE + "net.OutboundConnections")
           .as(PACKAGE + "metrics.InternodeOutboundMetrics");

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
+import org.apache.cassandra.db.SinglePartitionReadCommand;
 import org.apache.cassandra.locator.InetAddressAndPort;
 import org.apache.cassandra.metrics.InternodeOutboundMetrics;
 import org.apache.cassandra.net.InboundMessageHandlers;
@@ -37,9 +38,7 @@ final class MessagingReader {
     inbound.values().removeIf(Set::isEmpty);
   }
 
-  /**
-   * Returns the clients' reads and writes by the peer's address. Hints and repairs may take long.
-   */
+  /** Returns the clients' reads and writes by the peer's address. */
   static Map<Object, PeerReading.Waits> waits(long now) {
     Map<Object, PeerReading.Waits> waits = new HashMap<>();
     Iterator<?> requests =
@@ -48,8 +47,7 @@ final class MessagingReader {
             .iterator();
     for (int i = 0; i < MAX_REQUESTS && requests.hasNext(); i++) {
       RequestCallbacks.CallbackInfo request = (RequestCallbacks.CallbackInfo) requests.next();
-      if (request.callback instanceof ReadCallback
-          || request.callback instanceof AbstractWriteResponseHandler) {
+      if (isUsuallyQuick(request.callback)) {
         long age = Math.max(0, now - CassandraAccessors.CALLBACK_CREATED_AT.getLong(request));
         waits.merge(
             CassandraAccessors.CALLBACK_PEER.get(request),
@@ -87,5 +85,12 @@ final class MessagingReader {
 
   private static boolean isConnecting(OutboundConnection connection) {
     return connection.pendingCount() > 0 && !connection.isConnected();
+  }
+
+  /** Hints, repairs and scans of a token range may take long on a healthy node. */
+  private static boolean isUsuallyQuick(Object callback) {
+    return callback instanceof AbstractWriteResponseHandler
+        || (callback instanceof ReadCallback
+            && CassandraAccessors.READ_COMMAND.get(callback) instanceof SinglePartitionReadCommand);
   }
 }
