@@ -52,6 +52,7 @@ class SystemReaderTest {
         .contains(
             """
             "systems":[{"id":"reef","displayName":"Reef","demoFamilies":["tide"],\
+            "isNoSqlDatabase":false,\
             "raft":{"protocol":"coral","displayName":"Coral","brief":"Reef's consensus.",\
             "group":"The colony","term":"ballot","indexRestartsEachTerm":true}}]\
             """);
