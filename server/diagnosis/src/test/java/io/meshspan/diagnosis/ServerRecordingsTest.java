@@ -9,6 +9,9 @@ import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,13 +40,17 @@ final class ServerRecordingsTest {
     List<Finding> findings = replay.run();
     assertThat(replay.coverage().rules()).allMatch(rule -> rule.failures() == 0);
 
-    Map<String, Double> faults = new HashMap<>();
+    List<String> faults = new ArrayList<>();
+    Map<String, Deque<Double>> injectedAt = new HashMap<>();
     for (String line : Files.readAllLines(recording.resolveSibling(name + ".expected"))) {
       String[] words = line.split(" ", 2);
       switch (words[0]) {
         case "cause" -> {
           String[] fault = words[1].split(" ", 2);
-          faults.put(fault[1], Double.valueOf(fault[0]));
+          faults.add(fault[1]);
+          injectedAt
+              .computeIfAbsent(fault[1], any -> new ArrayDeque<>())
+              .add(Double.valueOf(fault[0]));
         }
         case "finding" -> assertThat(names(findings)).contains(words[1]);
         case "sentence" -> assertThat(Servers.sentences(findings)).contains(words[1]);
@@ -51,9 +58,9 @@ final class ServerRecordingsTest {
       }
     }
     List<Finding> causes = findings.stream().filter(each -> each.cause().isEmpty()).toList();
-    assertThat(names(causes)).containsExactlyInAnyOrderElementsOf(faults.keySet());
+    assertThat(names(causes)).containsExactlyInAnyOrderElementsOf(faults);
     for (Finding each : causes) {
-      double injected = faults.get(names(List.of(each)).get(0));
+      double injected = injectedAt.get(names(List.of(each)).get(0)).remove();
       assertThat(seconds(each.report().since())).isBetween(injected - 2, injected + 3);
     }
   }
