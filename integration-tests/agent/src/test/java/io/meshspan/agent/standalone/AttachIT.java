@@ -79,7 +79,7 @@ final class AttachIT {
     Attachment.run(idle.pid(), "detach").assertRefused("is not attached");
     Attachment.run(idle.pid(), "endpont=http://127.0.0.1:1").assertRefused("write endpoint");
     Attachment.run(idle.pid())
-        .assertRefused("this JVM runs no supported server or cluster (Apache Kafka, ");
+        .assertRefused("this JVM runs no supported server or cluster (", "Apache Kafka");
     Attachment.run(idle.pid(), "detach").assertRefused("is not attached");
     assertThat(Attachment.run(idle.pid(), "now").status()).isEqualTo(2);
 
