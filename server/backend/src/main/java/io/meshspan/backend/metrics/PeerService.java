@@ -35,15 +35,16 @@ final class PeerService {
   }
 
   private static Optional<String> bestName(Span span) {
-    return DATABASE.stream()
-        .flatMap(key -> text(span, key).stream())
-        .findFirst()
-        .map(
-            database ->
-                of(span)
-                    .or(() -> text(span, "server.address"))
-                    .or(() -> address(span))
-                    .orElse(database));
+    for (String key : DATABASE) {
+      Optional<String> database = text(span, key);
+      if (database.isPresent()) {
+        return of(span)
+            .or(() -> text(span, "server.address"))
+            .or(() -> address(span))
+            .or(() -> database);
+      }
+    }
+    return Optional.empty();
   }
 
   private static Optional<String> address(Span span) {

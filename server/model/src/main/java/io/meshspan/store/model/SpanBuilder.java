@@ -5,6 +5,8 @@ import java.util.Optional;
 
 /** Builds a {@link Span}. Not thread-safe. */
 public final class SpanBuilder {
+  private static final Resource EMPTY_RESOURCE = new Resource(List.of());
+
   private final TraceId traceId;
   private final SpanId spanId;
   private final String name;
@@ -20,7 +22,7 @@ public final class SpanBuilder {
   private int flags = 0;
   private Dropped dropped = Dropped.NOTHING;
   private Scope scope = Scope.UNKNOWN;
-  private Resource resource = new Resource(List.of());
+  private Resource resource = EMPTY_RESOURCE;
   private Optional<SpanFragment> fragment = Optional.empty();
 
   SpanBuilder(TraceId traceId, SpanId spanId, String name) {

@@ -3,8 +3,8 @@ package io.meshspan.backend.receive.ingest;
 import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpObject;
 import com.linecorp.armeria.common.HttpRequest;
+import com.linecorp.armeria.common.stream.SubscriptionOption;
 import io.meshspan.backend.receive.ingest.MessageBudget.Reservation;
-import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
@@ -36,7 +36,7 @@ final class RequestBody implements Subscriber<HttpObject> {
     RequestBody body =
         new RequestBody(
             reservation, request.headers().contentLength(), reservation.maxBytes() + prefixBytes);
-    request.subscribe(body);
+    request.subscribe(body, SubscriptionOption.WITH_POOLED_OBJECTS);
     return body.complete;
   }
 
@@ -59,16 +59,21 @@ final class RequestBody implements Subscriber<HttpObject> {
 
   @Override
   public void onNext(HttpObject part) {
-    if (!(part instanceof HttpData data)) {
-      return;
+    if (part instanceof HttpData data) {
+      try (data) {
+        append(data);
+      }
     }
+  }
+
+  private void append(HttpData data) {
     receivedBytes += data.length();
     // This overrides an earlier "no room", since a retry cannot succeed.
     if (Math.max(declaredBytes, receivedBytes) > maxBytes) {
       reject(reservation.tooLarge());
     } else if (rejection == null) {
       try {
-        buffer.append(ByteBuffer.wrap(data.array()));
+        buffer.append(data.byteBuf().nioBuffer());
       } catch (RejectedMessageException e) {
         reject(e);
       }

@@ -56,15 +56,17 @@ final class OtlpAttributeReader {
 
   /** Reads a string that most messages repeat, such as a key or a span name. */
   String name() throws InvalidProtocolBufferException {
-    return interned(tables.names);
+    return interned(tables.names, in.length());
   }
 
   String text() throws InvalidProtocolBufferException {
-    return interned(tables.texts);
+    int length = in.length();
+    return interned(
+        length <= OtlpInternTables.SHORT_TEXT_BYTES ? tables.texts : tables.longTexts, length);
   }
 
-  private String interned(InternTable<String> table) throws InvalidProtocolBufferException {
-    int length = in.length();
+  private String interned(InternTable<String> table, int length)
+      throws InvalidProtocolBufferException {
     int from = in.position();
     in.seek(from + length);
     return length == 0 ? "" : table.get(in.bytes(), from, length, textDecoder);

@@ -2,11 +2,17 @@ package io.meshspan.backend.receive.otlp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.backend.api.otlp.OtlpTraces;
 import io.meshspan.backend.receive.ingest.DecodedBatch;
 import io.meshspan.backend.receive.ingest.PlainTextCodec;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
 import io.meshspan.backend.receive.ingest.RejectedMessageException;
 import io.meshspan.log.fuzz.Mutator;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
+import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -80,6 +86,27 @@ final class OtlpDecoderTest {
     byte[] request = HexFormat.of().parseHex("0a09" + "0a0210ff" + "0a03011800");
     assertThat(read(theirs::parse, request)).isEqualTo(MALFORMED);
     assertThat(read(ours::decode, request)).isEqualTo(MALFORMED);
+  }
+
+  @Test
+  void spansShareALongValueThatRepeats() throws RejectedMessageException {
+    Attribute statement = Attribute.of("db.query.text", "select " + "price, ".repeat(100));
+    var request = ExportTraceServiceRequest.newBuilder();
+    var scope = request.addResourceSpansBuilder().addScopeSpansBuilder();
+    for (int id = 1; id <= 3; id++) {
+      scope.addSpans(
+          OtlpTraces.span(
+              Span.builder(new TraceId(1, 1), new SpanId(id), "SELECT")
+                  .attributes(List.of(statement))
+                  .build()));
+    }
+
+    List<String> texts =
+        ours.decode(request.build().toByteArray()).spans().stream()
+            .map(span -> span.attributes().get(0).value().text())
+            .toList();
+
+    assertThat(texts.get(2)).isEqualTo(statement.value().text()).isSameAs(texts.get(1));
   }
 
   private static String read(PlainTextCodec.Decoder parser, byte[] request) {
