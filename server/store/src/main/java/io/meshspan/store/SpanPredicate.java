@@ -215,8 +215,12 @@ public sealed interface SpanPredicate {
         case SPAN -> test(span.attributes());
         case RESOURCE -> test(span.resource().attributes());
         case SCOPE -> test(span.scope().attributes());
-        case EVENT -> span.events().stream().anyMatch(event -> test(event.attributes()));
-        case LINK -> span.links().stream().anyMatch(link -> test(link.attributes()));
+        case EVENT ->
+            !span.events().isEmpty()
+                && span.events().stream().anyMatch(event -> test(event.attributes()));
+        case LINK ->
+            !span.links().isEmpty()
+                && span.links().stream().anyMatch(link -> test(link.attributes()));
       };
     }
 

@@ -108,7 +108,23 @@ public final class SpanRollups {
   }
 
   /** The grouping key of a rollup, without its minute. */
-  public record Key(String service, String name, SpanKind kind, Status.Code status) {}
+  public record Key(String service, String name, SpanKind kind, Status.Code status) {
+    // Each span is looked up by this key three times, and the generated methods are slower.
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Key that
+          && kind == that.kind
+          && status == that.status
+          && name.equals(that.name)
+          && service.equals(that.service);
+    }
+
+    @Override
+    public int hashCode() {
+      return ((service.hashCode() * 0x9E3779B9 + name.hashCode()) * 31 + kind.hashCode()) * 31
+          + status.hashCode();
+    }
+  }
 
   private static final class Sum {
     private final long[] durations = new long[65];

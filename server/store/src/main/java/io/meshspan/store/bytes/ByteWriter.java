@@ -71,6 +71,14 @@ public class ByteWriter {
     size += length;
   }
 
+  /** The lowest eight bits of each character from {@code start} on. */
+  @SuppressWarnings("deprecation") // the only copy without a temporary array
+  public final void lowBytes(String text, int start) {
+    ensureCapacity(text.length() - start);
+    text.getBytes(start, text.length(), bytes, size);
+    size += text.length() - start;
+  }
+
   public final void raw(ByteWriter other) {
     raw(other.bytes, 0, other.size);
   }

@@ -25,12 +25,14 @@ final class BatchWriter extends ByteWriter {
   private final Map<String, Integer> strings;
   private final Map<Scope, Integer> scopes = new HashMap<>();
   private final Map<Resource, Integer> resources = new HashMap<>();
+  private Scope lastScope;
+  private int lastScopeNumber;
   private int depth;
 
   /** Sizes the buffers for typical spans. */
   private BatchWriter(int spans) {
     super(HEADER_BYTES + Math.min(spans, 8_192) * 128);
-    this.strings = new HashMap<>(Math.min(spans, 8_192) * 2);
+    this.strings = new HashMap<>(Math.min(spans, 8_192) * 4);
   }
 
   /** Encodes a batch as one frame body, or as several if it exceeds the maximum frame size. */
@@ -81,9 +83,13 @@ final class BatchWriter extends ByteWriter {
     string(span.status().message());
     attributes(span.attributes());
     varint(span.events().size());
-    span.events().forEach(this::event);
+    for (int i = 0; i < span.events().size(); i++) {
+      event(span.events().get(i));
+    }
     varint(span.links().size());
-    span.links().forEach(this::link);
+    for (int i = 0; i < span.links().size(); i++) {
+      link(span.links().get(i));
+    }
     string(span.traceState());
     zigzag(span.flags());
     zigzag(span.dropped().attributes());
@@ -104,12 +110,13 @@ final class BatchWriter extends ByteWriter {
     int length = text.length();
     boolean isUtf16 = isUtf16(text);
     varint((long) length << 1 | (isUtf16 ? 1 : 0));
+    if (!isUtf16) {
+      lowBytes(text, 0);
+      return;
+    }
     for (int i = 0; i < length; i++) {
-      char unit = text.charAt(i);
-      if (isUtf16) {
-        int8(unit >>> 8);
-      }
-      int8(unit);
+      int8(text.charAt(i) >>> 8);
+      int8(text.charAt(i));
     }
   }
 
@@ -142,8 +149,15 @@ final class BatchWriter extends ByteWriter {
     zigzag(link.droppedAttributes());
   }
 
+  @SuppressWarnings("ReferenceEquality") // The map finds equal scopes.
   private void scope(Scope scope) {
+    if (scope == lastScope) {
+      varint(lastScopeNumber);
+      return;
+    }
     Integer known = scopes.putIfAbsent(scope, scopes.size() + 1);
+    lastScope = scope;
+    lastScopeNumber = known == null ? scopes.size() : known;
     varint(known == null ? 0 : known);
     if (known == null) {
       string(scope.name());

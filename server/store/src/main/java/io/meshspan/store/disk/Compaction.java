@@ -18,6 +18,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -160,19 +161,29 @@ final class Compaction {
     PriorityQueue<Cursor> cursors =
         new PriorityQueue<>(
             Comparator.comparing((Cursor cursor) -> cursor.part.position()).reversed());
-    inputs.forEach(part -> addNext(part.oldestFirst(), cursors));
+    for (Segment input : inputs) {
+      List<Segment> overlapping = new ArrayList<>(snapshot.get().overlapping(input));
+      overlapping.retainAll(inputs);
+      overlapping.remove(input);
+      Cursor.next(input.oldestFirst(), overlapping).ifPresent(cursors::add);
+    }
     BlockCache cache = new BlockCache();
     Set<TraceId> joinedTraces = new HashSet<>();
     while (!cursors.isEmpty()) {
       Cursor cursor = cursors.poll();
       TraceId id = cursor.part.id();
       List<Span> spans = cursor.part.spans().get();
-      addNext(cursor.rest, cursors);
-      if (TraceParts.count(inputs, id) == 1) {
-        writer.add(id, spans);
-      } else if (joinedTraces.add(id)) {
-        writer.add(id, TraceParts.join(inputs, id, cache));
+      Optional<Cursor> next = Cursor.next(cursor.rest, cursor.overlapping);
+      next.ifPresent(cursors::add);
+      if (joinedTraces.contains(id)) {
+        continue;
       }
+      boolean continuesInNextBlock = next.isPresent() && next.get().part.id().equals(id);
+      if (continuesInNextBlock || TraceParts.count(cursor.overlapping, id) > 0) {
+        joinedTraces.add(id);
+        spans = TraceParts.join(inputs, id, cache);
+      }
+      writer.add(id, spans);
     }
     if (inputs.stream().anyMatch(each -> !each.damagedBlocks().isEmpty())) {
       throw new IOException("a segment is damaged; it and those beside it are not merged");
@@ -188,12 +199,16 @@ final class Compaction {
             .toList());
   }
 
-  private static void addNext(Iterator<TracePart> rest, PriorityQueue<Cursor> cursors) {
-    if (rest.hasNext()) {
-      cursors.add(new Cursor(rest.next(), rest));
+  /**
+   * The current trace part of a segment, and an iterator over the remaining ones.
+   *
+   * @param overlapping the other inputs that may have parts of its traces
+   */
+  private record Cursor(TracePart part, Iterator<TracePart> rest, List<Segment> overlapping) {
+    static Optional<Cursor> next(Iterator<TracePart> rest, List<Segment> overlapping) {
+      return rest.hasNext()
+          ? Optional.of(new Cursor(rest.next(), rest, overlapping))
+          : Optional.empty();
     }
   }
-
-  /** The current trace part of a segment, and an iterator over the remaining ones. */
-  private record Cursor(TracePart part, Iterator<TracePart> rest) {}
 }

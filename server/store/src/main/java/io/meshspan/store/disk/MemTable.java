@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.toList;
 import io.meshspan.store.AppendOutcome;
 import io.meshspan.store.AttributeKey;
 import io.meshspan.store.IncomingLink;
-import io.meshspan.store.Operation;
 import io.meshspan.store.ServiceCallObserver;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanProjection;
@@ -29,7 +28,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -57,9 +55,9 @@ final class MemTable implements TraceSource {
   private final ConcurrentSkipListMap<TracePosition, MemTableTrace> newestFirst =
       new ConcurrentSkipListMap<>();
   private final Map<TraceId, MemTableTrace> byId = new ConcurrentHashMap<>();
-  private final Set<ServiceOperation> operations = ConcurrentHashMap.newKeySet();
+  private final MemTableOperations operations = new MemTableOperations();
   private final MemTableRollups rollups = new MemTableRollups();
-  private final MemTableIndex texts = new MemTableIndex();
+  private final MemTableIndex index = new MemTableIndex();
   private final int spansPerTrace;
 
   /** Traces of other sources whose incoming spans were all duplicates or over the limit. */
@@ -99,16 +97,20 @@ final class MemTable implements TraceSource {
     int rejected = 0;
     FragmentMerger merger = new FragmentMerger();
     BlockCache cache = new BlockCache();
+    List<TraceSource> holders =
+        TraceParts.withAnyOf(
+            otherSources,
+            byTrace.keySet().stream().filter(id -> !byId.containsKey(id)).toArray(TraceId[]::new));
     for (Map.Entry<TraceId, List<Span>> entry : byTrace.entrySet()) {
       MemTableTrace known = byId.get(entry.getKey());
-      MemTableTrace trace = known == null ? openTrace(entry.getKey(), otherSources, cache) : known;
+      MemTableTrace trace = known == null ? openTrace(entry.getKey(), holders, cache) : known;
       List<Span> fragments = new ArrayList<>(0);
       for (Span span : entry.getValue()) {
         if (span.fragment().isPresent()) {
           fragments.add(span);
         } else if (trace.isNew(span)) {
           if (trace.knownSpans() < spansPerTrace) {
-            texts.add(span, trace.texts());
+            index.add(span, trace.filter());
             trace.add(span);
             account(span);
             added.add(span);
@@ -136,7 +138,7 @@ final class MemTable implements TraceSource {
     List<Span> stored = trace.withIdsOf(fragments, () -> TraceParts.join(otherSources, trace.id()));
     FragmentMerger.Change change =
         merger.merge(stored, fragments, spansPerTrace - trace.knownSpans());
-    change.written().forEach(span -> texts.add(span, trace.texts()));
+    change.written().forEach(span -> index.add(span, trace.filter()));
     trace.apply(change);
     change.written().forEach(this::account);
     if (!change.replaced().isEmpty()) {
@@ -157,7 +159,10 @@ final class MemTable implements TraceSource {
     if (empty != null) {
       return empty;
     }
-    List<Span> spansElsewhere = TraceParts.join(otherSources, id, cache);
+    List<Span.Identity> spansElsewhere = new ArrayList<>(0);
+    for (TraceSource source : otherSources) {
+      source.identitiesOf(id, cache, spansElsewhere::add);
+    }
     MemTableTrace trace = new MemTableTrace(id, spansElsewhere);
     if (!spansElsewhere.isEmpty()) {
       emptyTraces.put(id, trace);
@@ -173,11 +178,7 @@ final class MemTable implements TraceSource {
       heapBytes -= SpanHeapUsage.ofShared(span);
     }
     lastResource = span.resource();
-    operations.add(operationOf(span));
-  }
-
-  private static ServiceOperation operationOf(Span span) {
-    return new ServiceOperation(span.service(), new Operation(span.name(), span.kind()));
+    operations.add(span);
   }
 
   /**
@@ -269,12 +270,12 @@ final class MemTable implements TraceSource {
 
   Set<ServiceOperation> operations() {
     if (!hasReplacedSpans) {
-      return operations;
+      return operations.toSet();
     }
     // Recomputed: a replaced version of a span may have had another name, kind or service.
-    Set<ServiceOperation> current = new HashSet<>();
-    forEachSpan(TimeRange.ALWAYS, span -> current.add(operationOf(span)));
-    return current;
+    MemTableOperations current = new MemTableOperations();
+    forEachSpan(TimeRange.ALWAYS, current::add);
+    return current.toSet();
   }
 
   @Override
@@ -286,6 +287,14 @@ final class MemTable implements TraceSource {
   public List<Span> spansOf(TraceId id) {
     MemTableTrace trace = byId.get(id);
     return trace == null ? List.of() : trace.spans();
+  }
+
+  @Override
+  public void identitiesOf(TraceId id, BlockCache cache, Consumer<Span.Identity> to) {
+    MemTableTrace trace = byId.get(id);
+    if (trace != null) {
+      trace.visible().forEach(span -> to.accept(span.identity()));
+    }
   }
 
   @Override
@@ -304,13 +313,13 @@ final class MemTable implements TraceSource {
             filter.range().endEpochNanos(), new TraceId(Long.MIN_VALUE, Long.MIN_VALUE));
     // Skips traces added from now on: the scan may have visited them in other sources.
     long begun = traces;
-    Predicate<TraceBloomFilter> required = texts.requiredBy(filter.predicate());
+    Predicate<TraceBloomFilter> required = index.requiredBy(filter.predicate());
     return new MemTableScan(
         newestFirst.tailMap(newest).values().iterator(),
         trace ->
             trace.number() < begun
+                && required.test(trace.filter())
                 && trace.mayHaveSpanIn(filter.range())
-                && required.test(trace.texts())
                 && trace.matches(filter),
         shouldContinue);
   }

@@ -28,22 +28,24 @@ import java.util.stream.IntStream;
 
 /** The spans of a trace in a memtable. One writer at a time, many readers. */
 final class MemTableTrace {
-  /** In larger traces, a linear search for each parent is slower than a map. */
+  /** In larger traces, a linear search for each id is slower than a hash table. */
   private static final int MAX_SEARCHED_SPANS = 64;
 
   private final TraceId id;
   private final List<Span.Identity> elsewhere;
-  private final TraceBloomFilter texts = new TraceBloomFilter();
+  private final TraceBloomFilter filter = new TraceBloomFilter();
   private long number;
 
   // Only for the writer.
-  private final LongSet ids = new LongSet();
-  private final List<Span> pending = new ArrayList<>(0);
-  private int repeatedIds;
-  private boolean hasPendingVersions;
-  private Optional<TracePosition> position = Optional.empty();
+  private LongSet ids; // null while the trace is small enough to search
+  private List<Span> pending = List.of();
+  private int knownSpans;
+  private long idBits; // a Bloom filter of all span ids
 
-  private volatile State state = new State(new Span[4], 0, Long.MAX_VALUE, 0);
+  private boolean hasPendingVersions;
+  private TracePosition position; // null until it is published
+
+  private volatile State state = State.EMPTY;
 
   /** Present once spans are hidden, which happens only after the memtable was frozen. */
   private volatile Optional<List<Span>> visibleSpans = Optional.empty();
@@ -53,27 +55,37 @@ final class MemTableTrace {
    *
    * @param elsewhere its spans in other sources
    */
-  MemTableTrace(TraceId id, List<Span> elsewhere) {
+  MemTableTrace(TraceId id, List<Span.Identity> elsewhere) {
     this.id = id;
-    this.elsewhere = elsewhere.stream().map(Span::identity).toList();
-    for (Span span : elsewhere) {
-      registerId(span);
-    }
+    this.elsewhere = List.copyOf(elsewhere);
+    this.knownSpans = elsewhere.size();
+    elsewhere.forEach(span -> idBits |= bits(span.id()));
   }
 
-  private void registerId(Span span) {
-    if (!ids.add(span.spanId().bits())) {
-      repeatedIds++;
+  private static long bits(SpanId span) {
+    long hash = span.bits() * 0x9E3779B97F4A7C15L;
+    return 1L << (hash >>> 58) | 1L << (hash >>> 52);
+  }
+
+  /** False if no span here or in another source has this id. */
+  private boolean mayHave(SpanId span) {
+    if (ids == null && knownSpans > MAX_SEARCHED_SPANS) {
+      LongSet all = new LongSet();
+      elsewhere.forEach(each -> all.add(each.id().bits()));
+      published().forEach(each -> all.add(each.spanId().bits()));
+      pending.forEach(each -> all.add(each.spanId().bits()));
+      ids = all;
     }
+    return ids == null ? (idBits & bits(span)) == bits(span) : ids.contains(span.bits());
   }
 
   TraceId id() {
     return id;
   }
 
-  /** The Bloom filter of the string attributes of all published spans. */
-  TraceBloomFilter texts() {
-    return texts;
+  /** The Bloom filter of all published spans. */
+  TraceBloomFilter filter() {
+    return filter;
   }
 
   boolean isEmpty() {
@@ -97,11 +109,11 @@ final class MemTableTrace {
 
   /** The number of published, pending and other sources' spans. */
   int knownSpans() {
-    return ids.size() + repeatedIds;
+    return knownSpans;
   }
 
   boolean isNew(Span span) {
-    return !ids.contains(span.spanId().bits())
+    return !mayHave(span.spanId())
         || !(contains(pending, span)
             || contains(published(), span)
             || elsewhere.contains(span.identity()));
@@ -118,17 +130,21 @@ final class MemTableTrace {
 
   /** Adds a span, which readers see after {@link #publish}. */
   void add(Span span) {
-    registerId(span);
+    idBits |= bits(span.spanId());
+    if (ids != null) {
+      ids.add(span.spanId().bits());
+    }
+    if (pending.isEmpty()) {
+      pending = new ArrayList<>();
+    }
     pending.add(span);
+    knownSpans++;
   }
 
   /** The current spans with the ids of these fragments, here and in other sources. */
   List<Span> withIdsOf(List<Span> fragments, Supplier<List<Span>> inOtherSources) {
     Set<SpanId> known =
-        fragments.stream()
-            .map(Span::spanId)
-            .filter(span -> ids.contains(span.bits()))
-            .collect(Collectors.toSet());
+        fragments.stream().map(Span::spanId).filter(this::mayHave).collect(Collectors.toSet());
     if (known.isEmpty()) {
       return List.of();
     }
@@ -146,7 +162,7 @@ final class MemTableTrace {
   void apply(FragmentMerger.Change change) {
     hasPendingVersions |= !change.replaced().isEmpty();
     change.written().forEach(this::add);
-    repeatedIds -= change.replaced().size();
+    knownSpans -= change.replaced().size();
   }
 
   /**
@@ -164,7 +180,7 @@ final class MemTableTrace {
       appended = new ArrayList<>(published());
       appended.addAll(pending);
       SpanVersions.removeReplaced(appended);
-      now = new State(new Span[0], 0, Long.MAX_VALUE, 0);
+      now = State.EMPTY;
     }
     int added = appended.size();
     Span[] spans = now.spans;
@@ -180,18 +196,18 @@ final class MemTableTrace {
       latest = Math.max(latest, span.startEpochNanos());
     }
     state = new State(spans, size, earliest, latest);
-    pending.clear();
+    pending = List.of();
     hasPendingVersions = false;
     return size - before;
   }
 
   /** The position in the memtable's order; empty until it is published. */
   Optional<TracePosition> position() {
-    return position;
+    return Optional.ofNullable(position);
   }
 
   void setPosition(TracePosition at) {
-    position = Optional.of(at);
+    position = at;
   }
 
   long startEpochNanos() {
@@ -228,9 +244,9 @@ final class MemTableTrace {
                     .toList());
   }
 
-  boolean matches(TraceFilter filter) {
+  boolean matches(TraceFilter wanted) {
     for (Span span : visible()) {
-      if (filter.range().contains(span.startEpochNanos()) && filter.predicate().test(span)) {
+      if (wanted.range().contains(span.startEpochNanos()) && wanted.predicate().test(span)) {
         return true;
       }
     }
@@ -287,7 +303,10 @@ final class MemTableTrace {
 
   /** In the order of their start. */
   List<Span> spans() {
-    return published().stream().sorted(Trace.BY_START).toList();
+    State now = state;
+    Span[] sorted = Arrays.copyOf(now.spans, now.size);
+    Arrays.sort(sorted, Trace.BY_START);
+    return List.of(sorted);
   }
 
   TracePart part() {
@@ -296,5 +315,7 @@ final class MemTableTrace {
 
   /** A published state. The first {@code size} elements of the array never change. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record State(Span[] spans, int size, long earliestStart, long latestStart) {}
+  private record State(Span[] spans, int size, long earliestStart, long latestStart) {
+    static final State EMPTY = new State(new Span[0], 0, Long.MAX_VALUE, 0);
+  }
 }

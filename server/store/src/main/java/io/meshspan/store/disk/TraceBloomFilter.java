@@ -1,14 +1,49 @@
 package io.meshspan.store.disk;
 
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.Status;
+
 /**
- * A Bloom filter of 256 bits for the string attributes of one trace. One writer; bits are never
- * cleared.
+ * Bloom filters of one trace: 256 bits for its string attributes, and 64 each for its resources,
+ * span names and statuses. One writer; bits are never cleared.
  */
 final class TraceBloomFilter {
   private long first;
   private long second;
   private long third;
   private long fourth;
+  private long resources;
+  private long names;
+  private long statuses;
+
+  /** The bit of a resource or a span name. */
+  static long bitOf(Object value) {
+    return 1L << ((value.hashCode() * 0x9E3779B9) >>> 26);
+  }
+
+  @SuppressWarnings("EnumOrdinal") // never stored
+  static long statusBit(Status.Code status) {
+    return 1L << status.ordinal();
+  }
+
+  /** Adds a span's resource, name and status. */
+  void addFields(Span span) {
+    resources |= bitOf(span.resource());
+    names |= bitOf(span.name());
+    statuses |= statusBit(span.status().code());
+  }
+
+  long resources() {
+    return resources;
+  }
+
+  long names() {
+    return names;
+  }
+
+  long statuses() {
+    return statuses;
+  }
 
   /** The hash of a key with a value. Strings cache their own hashes, and most are shared. */
   static long hash(String key, String text) {

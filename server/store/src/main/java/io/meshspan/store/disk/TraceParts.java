@@ -25,6 +25,23 @@ final class TraceParts {
     return parts;
   }
 
+  /**
+   * The sources with a part of any of these traces. Probing one source for all of them lets the
+   * processor overlap its cache misses.
+   */
+  static List<TraceSource> withAnyOf(Collection<? extends TraceSource> sources, TraceId[] ids) {
+    List<TraceSource> holders = new ArrayList<>();
+    for (TraceSource source : sources) {
+      for (TraceId id : ids) {
+        if (source.partsOf(id) > 0) {
+          holders.add(source);
+          break;
+        }
+      }
+    }
+    return holders;
+  }
+
   /** The latest version of each span in these sources, in the order of their start. */
   static List<Span> join(Collection<? extends TraceSource> sources, TraceId id) {
     return join(sources, id, new BlockCache());

@@ -1,6 +1,7 @@
 package io.meshspan.store.segment;
 
 import io.meshspan.store.bytes.ByteReader;
+import io.meshspan.store.model.Attribute;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -32,6 +33,8 @@ final class Block {
   private final long[][] numbersById = new long[Section.FIRST_COLUMN][];
   private final long[][] numbers;
   private final StringColumn[] texts;
+  private AttributeColumn[] attributes; // by column number
+
   private long[] starts;
   private int[] firstRows;
   private int[] parentRows;
@@ -193,6 +196,17 @@ final class Block {
       texts[index] = StringColumn.read(section(index), counts[index], tables.strings(), codec);
     }
     return texts[index];
+  }
+
+  /** The value with this index in a column. Equal strings share one object. */
+  Attribute attribute(int column, int index) {
+    if (attributes == null) {
+      attributes = new AttributeColumn[tables.columns().size()];
+    }
+    if (attributes[column] == null) {
+      attributes[column] = new AttributeColumn(this, column);
+    }
+    return attributes[column].get(index);
   }
 
   /** The first row of each trace, followed by the number of rows. */

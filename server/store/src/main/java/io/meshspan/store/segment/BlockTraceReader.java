@@ -1,6 +1,5 @@
 package io.meshspan.store.segment;
 
-import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
@@ -75,13 +74,13 @@ final class BlockTraceReader {
     return reader;
   }
 
-  /** Passes the id and resource of each visible span of a trace to a consumer. */
-  void resources(int trace, BiConsumer<SpanId, Resource> to) {
+  /** Passes the id and shape of each visible span of a trace to a consumer. */
+  void shapes(int trace, BiConsumer<SpanId, SpanShape> to) {
     BitSet hidden = segment.hiddenRows(block);
     for (int row = firstRows[trace]; row < firstRows[trace + 1]; row++) {
       if (!hidden.get(row)) {
         SpanId id = new SpanId(block.numbers(Section.SPAN_IDS)[row]);
-        to.accept(id, block.shape(row).resource());
+        to.accept(id, block.shape(row));
       }
     }
   }

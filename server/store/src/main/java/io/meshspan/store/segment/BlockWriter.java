@@ -73,7 +73,9 @@ final class BlockWriter {
       numbers[Section.STARTS].add(span.startEpochNanos() - before);
       before = span.startEpochNanos();
       add(span, shapes[i], rowOf);
-      span.links().forEach(link -> add(link, linkReferences));
+      for (int link = 0; link < span.links().size(); link++) {
+        add(span.links().get(link), linkReferences);
+      }
       bounds = bounds.with(span);
       rows++;
     }

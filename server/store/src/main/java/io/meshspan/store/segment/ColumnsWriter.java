@@ -3,7 +3,9 @@ package io.meshspan.store.segment;
 import io.meshspan.store.SpanPredicate.Place;
 import io.meshspan.store.bytes.ByteWriter;
 import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,13 @@ final class ColumnsWriter {
   private final Map<Integer, List<String>> texts = new HashMap<>();
   private final LongList textHashes = new LongList();
 
+  /** By column number, what adds a value to this block; null if it has none yet. */
+  private Appender[] appenders = {};
+
+  private interface Appender {
+    void add(AttributeValue value);
+  }
+
   ColumnsWriter(SegmentTablesWriter tables, DeflateCodec codec) {
     this.tables = tables;
     this.codec = codec;
@@ -34,17 +43,30 @@ final class ColumnsWriter {
   /** Adds the attributes of a span, event or link to the columns of its shape. */
   void add(List<Attribute> attributes, int[] columns) {
     for (int i = 0; i < columns.length; i++) {
-      Column.Type type = tables.column(columns[i]).type();
-      if (type.isString()) {
-        texts
-            .computeIfAbsent(columns[i], any -> new ArrayList<>())
-            .add(Column.text(attributes.get(i).value()));
-      } else if (type != Column.Type.EMPTY) {
-        numbers
-            .computeIfAbsent(columns[i], any -> new LongList())
-            .add(Column.number(attributes.get(i).value()));
+      int column = columns[i];
+      if (column >= appenders.length) {
+        appenders = Arrays.copyOf(appenders, 2 * column + 1);
       }
+      if (appenders[column] == null) {
+        appenders[column] = open(column);
+      }
+      appenders[column].add(attributes.get(i).value());
     }
+  }
+
+  private Appender open(int column) {
+    Column.Type type = tables.column(column).type();
+    if (type == Column.Type.EMPTY) {
+      return value -> {};
+    }
+    if (type.isString()) {
+      List<String> values = new ArrayList<>();
+      texts.put(column, values);
+      return value -> values.add(Column.text(value));
+    }
+    LongList values = new LongList();
+    numbers.put(column, values);
+    return value -> values.add(Column.number(value));
   }
 
   /** The hashes of all strings in the last written columns. */
@@ -70,6 +92,7 @@ final class ColumnsWriter {
     written.forEach((column, out) -> to.add(Section.FIRST_COLUMN + column, count(column), out));
     numbers.clear();
     texts.clear();
+    Arrays.fill(appenders, null);
   }
 
   private int count(int column) {
@@ -116,6 +139,7 @@ final class ColumnsWriter {
   private Optional<Residuals> differences(int column, long[] shapes, Map<Integer, long[]> strings) {
     long[] values = numbers.get(column).toArray();
     Residuals best = null;
+    int[] resources = null;
     for (int other = Math.max(0, column - PREDICTOR_DISTANCE);
         other <= column + PREDICTOR_DISTANCE;
         other++) {
@@ -123,7 +147,9 @@ final class ColumnsWriter {
       if (others == null || others.length != values.length || !isSpanColumn(other)) {
         continue;
       }
-      int[] resources = StringToNumberCorrelation.resources(shapes, column, values.length, tables);
+      if (resources == null) {
+        resources = StringToNumberCorrelation.resources(shapes, column, values.length, tables);
+      }
       long[] differences = new StringToNumberCorrelation(others, resources).differences(values);
       long bits = IntegerColumn.magnitudeBits(differences, differences.length);
       if (best == null || bits < best.bits) {

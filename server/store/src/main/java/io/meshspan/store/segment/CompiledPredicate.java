@@ -5,6 +5,7 @@ import io.meshspan.store.SpanPredicate.OnAttribute;
 import io.meshspan.store.SpanPredicate.Place;
 import io.meshspan.store.ValueBound;
 import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Resource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -81,9 +82,9 @@ interface CompiledPredicate {
     } else if (test instanceof SpanPredicate.OnName name) {
       return shapes(tables, shape -> name.accepts().test(shape.name()));
     } else if (test instanceof SpanPredicate.OnService service) {
-      return shapes(tables, shape -> service.accepts().test(shape.resource().service()));
+      return resources(tables, resource -> service.accepts().test(resource.service()));
     } else if (test instanceof SpanPredicate.OnResource resource) {
-      return shapes(tables, shape -> resource.accepts().test(shape.resource()));
+      return resources(tables, resource.accepts());
     } else if (test instanceof SpanPredicate.OnScope scope) {
       return shapes(tables, shape -> scope.accepts().test(shape.scope()));
     } else if (test instanceof SpanPredicate.OnKind kind) {
@@ -103,10 +104,22 @@ interface CompiledPredicate {
     return attribute((OnAttribute) test, tables);
   }
 
+  private static CompiledPredicate resources(SegmentTables tables, Predicate<Resource> accepts) {
+    BitSet accepted = new BitSet();
+    for (int i = 0; i < tables.resources().size(); i++) {
+      accepted.set(i, accepts.test(tables.resources().get(i)));
+    }
+    return accepted.isEmpty()
+        ? new ShapePredicate(accepted, tables.shapes().size())
+        : shapes(tables, shape -> accepted.get(shape.resourceNumber()));
+  }
+
   private static CompiledPredicate shapes(SegmentTables tables, Predicate<SpanShape> accepts) {
     BitSet accepted = new BitSet();
     for (int i = 0; i < tables.shapes().size(); i++) {
-      accepted.set(i, accepts.test(tables.shapes().get(i)));
+      if (accepts.test(tables.shapes().get(i))) {
+        accepted.set(i);
+      }
     }
     return new ShapePredicate(accepted, tables.shapes().size());
   }
@@ -124,9 +137,10 @@ interface CompiledPredicate {
   private static CompiledPredicate attribute(OnAttribute test, SegmentTables tables) {
     List<CompiledPredicate> parts = new ArrayList<>();
     if (test.places().contains(Place.RESOURCE)) {
-      parts.add(shapes(tables, shape -> test.test(shape.resource().attributes())));
+      parts.add(resources(tables, resource -> test.test(resource.attributes())));
     }
-    if (test.places().contains(Place.SCOPE)) {
+    if (test.places().contains(Place.SCOPE)
+        && tables.scopes().stream().anyMatch(scope -> test.test(scope.attributes()))) {
       parts.add(shapes(tables, shape -> test.test(shape.scope().attributes())));
     }
     for (int number = 0; number < tables.columns().size(); number++) {
@@ -230,7 +244,7 @@ interface CompiledPredicate {
    * Tests the values of one column.
    *
    * @param hashes the hashes of all accepted strings; empty if they are not known
-   * @param occurrences how often each shape has the column
+   * @param occurrences how often each layout has the column, or each shape of events and links
    */
   record ColumnPredicate(
       int number,
@@ -242,9 +256,7 @@ interface CompiledPredicate {
     static ColumnPredicate of(int number, Column column, OnAttribute test, SegmentTables tables) {
       List<Integer> occurrences = new ArrayList<>();
       if (column.place() == Place.SPAN) {
-        tables
-            .shapes()
-            .forEach(shape -> occurrences.add(Collections.frequency(shape.columns(), number)));
+        tables.layouts().forEach(layout -> occurrences.add(Collections.frequency(layout, number)));
       } else {
         tables
             .eventShapes()
@@ -295,7 +307,8 @@ interface CompiledPredicate {
       for (int row = 0; row < block.rows(); row++) {
         long parts = isSpan ? 1 : block.shape(row).has(trait) ? counts[nextCount++] : 0;
         for (; parts > 0; parts--) {
-          for (int left = occurrences.get((int) shapes[nextShape++]); left > 0; left--) {
+          int layout = isSpan ? block.shape(row).layout() : (int) shapes[nextShape++];
+          for (int left = occurrences.get(layout); left > 0; left--) {
             if (values.test(nextValue++)) {
               rows.set(row);
             }

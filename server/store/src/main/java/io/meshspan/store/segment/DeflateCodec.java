@@ -12,6 +12,9 @@ import java.util.zip.Inflater;
 
 /** Raw Deflate. Inflating is thread-safe, deflating is not. */
 final class DeflateCodec implements AutoCloseable {
+  /** Faster than the default of 6, for less than 1 % more bytes. */
+  private static final int LEVEL = 4;
+
   private final Queue<Inflater> idle = new ConcurrentLinkedQueue<>();
   // One per strategy, because switching the strategy takes longer than deflating. Created lazily:
   // each takes 256 KiB, and readers need none.
@@ -66,7 +69,7 @@ final class DeflateCodec implements AutoCloseable {
   }
 
   private static Deflater deflater(int strategy) {
-    Deflater deflater = new Deflater(Deflater.DEFAULT_COMPRESSION, true);
+    Deflater deflater = new Deflater(LEVEL, true);
     deflater.setStrategy(strategy);
     return deflater;
   }

@@ -2,6 +2,7 @@ package io.meshspan.store.segment;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
@@ -11,8 +12,11 @@ final class Dictionary<T> {
   /** The estimated heap usage of an entry without its value. */
   private static final int ENTRY_BYTES = 64;
 
+  private static final int MAX_IDENTITIES = 1 << 14;
+
   private final ToLongFunction<T> sizeOf;
   private final Map<T, Integer> numbers = new HashMap<>();
+  private final IdentityHashMap<T, Integer> byIdentity = new IdentityHashMap<>();
   private final List<T> inOrder = new ArrayList<>();
   private long heapBytes;
 
@@ -34,6 +38,19 @@ final class Dictionary<T> {
     inOrder.add(value);
     heapBytes += ENTRY_BYTES + sizeOf.applyAsLong(value);
     return inOrder.size() - 1;
+  }
+
+  /** Like {@link #number}, for objects that many spans share, and that are slow to compare. */
+  int numberOfShared(T value) {
+    Integer known = byIdentity.get(value);
+    if (known == null) {
+      known = number(value);
+      if (byIdentity.size() == MAX_IDENTITIES) {
+        byIdentity.clear();
+      }
+      byIdentity.put(value, known);
+    }
+    return known;
   }
 
   boolean has(T value) {

@@ -4,6 +4,7 @@ import io.meshspan.store.bytes.ByteReader;
 import io.meshspan.store.bytes.ByteWriter;
 import io.meshspan.store.bytes.LongSet;
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * Encodes a column of integers with the smallest of several encodings. The package documentation
@@ -25,6 +26,7 @@ final class IntegerColumn {
   private static final int UNSIGNED_MAGNITUDES = 7;
 
   private static final int MAX_DISTINCT = 512;
+  private static final int MAX_BIT_SET_WIDTH = 13;
   private static final int MIN_DEFLATED_VALUES = 96;
 
   private IntegerColumn() {}
@@ -41,7 +43,7 @@ final class IntegerColumn {
     }
     long[] deltas = deltas(values, count);
     Frame deltaFrame = Frame.of(deltas, count - 1);
-    long[] distinct = distinct(values, count);
+    long[] distinct = distinct(values, count, frame);
     int codeWidth = 64 - Long.numberOfLeadingZeros(Math.max(0, distinct.length - 1));
     long frameBits = (long) frame.width * count;
     long deltaBits = (long) deltaFrame.width * (count - 1);
@@ -119,8 +121,9 @@ final class IntegerColumn {
   static long magnitudeBits(long[] values, int count) {
     int[] histogram = new int[65];
     long bits = 0;
-    for (long each : unsigned(values, count)) {
-      int length = width(each);
+    long[] unsigned = unsigned(values, count);
+    for (int i = 0; i < count; i++) {
+      int length = width(unsigned[i]);
       histogram[length]++;
       bits += Math.max(0, length - 1);
     }
@@ -134,11 +137,16 @@ final class IntegerColumn {
 
   /** Zigzag-encoded if any value is negative. */
   private static long[] unsigned(long[] values, int count) {
-    long[] unsigned = Arrays.copyOf(values, count);
-    if (Frame.of(values, count).min < 0) {
-      for (int i = 0; i < count; i++) {
-        unsigned[i] = (values[i] << 1) ^ (values[i] >> 63);
-      }
+    long signs = 0;
+    for (int i = 0; i < count; i++) {
+      signs |= values[i];
+    }
+    if (signs >= 0) {
+      return values;
+    }
+    long[] unsigned = new long[count];
+    for (int i = 0; i < count; i++) {
+      unsigned[i] = (values[i] << 1) ^ (values[i] >> 63);
     }
     return unsigned;
   }
@@ -161,7 +169,7 @@ final class IntegerColumn {
   // Never uses the magnitude encoding, which would recurse forever.
   private static void writeLengths(long[] lengths, int count, DeflateCodec codec, ByteWriter out) {
     Frame frame = Frame.of(lengths, count);
-    long[] distinct = distinct(lengths, count);
+    long[] distinct = distinct(lengths, count, frame);
     long frameBits = (long) frame.width * count;
     if (distinct.length == 0 || !writeDeflated(distinct, lengths, count, frameBits, codec, out)) {
       out.int8(FRAME_OF_REFERENCE);
@@ -192,9 +200,18 @@ final class IntegerColumn {
   }
 
   /** The distinct values, sorted; none if there are too many for a dictionary. */
-  private static long[] distinct(long[] values, int count) {
-    LongSet distinct = new LongSet();
+  private static long[] distinct(long[] values, int count, Frame frame) {
     int max = Math.min(MAX_DISTINCT, count / 2);
+    if (frame.width <= MAX_BIT_SET_WIDTH) {
+      BitSet seen = new BitSet(1 << frame.width);
+      for (int i = 0; i < count; i++) {
+        seen.set((int) (values[i] - frame.min));
+      }
+      return seen.cardinality() > max
+          ? new long[0]
+          : seen.stream().mapToLong(distance -> frame.min + distance).toArray();
+    }
+    LongSet distinct = new LongSet();
     for (int i = 0; i < count; i++) {
       distinct.add(values[i]);
       if (distinct.size() > max) {
@@ -225,8 +242,21 @@ final class IntegerColumn {
 
   private static long[] codes(long[] distinct, long[] values, int count) {
     long[] codes = new long[count];
+    long min = distinct[0];
+    long range = distinct[distinct.length - 1] - min;
+    if (range < 0 || range > count) {
+      for (int i = 0; i < count; i++) {
+        codes[i] = Arrays.binarySearch(distinct, values[i]);
+      }
+      return codes;
+    }
+    // Close values, such as bit lengths and the codes of strings, need no search.
+    short[] table = new short[(int) range + 1];
+    for (int code = 0; code < distinct.length; code++) {
+      table[(int) (distinct[code] - min)] = (short) code;
+    }
     for (int i = 0; i < count; i++) {
-      codes[i] = Arrays.binarySearch(distinct, values[i]);
+      codes[i] = table[(int) (values[i] - min)];
     }
     return codes;
   }
@@ -248,9 +278,10 @@ final class IntegerColumn {
     if (count < MIN_DEFLATED_VALUES) {
       return false;
     }
+    long[] wideCodes = codes(distinct, values, count);
     byte[] codes = new byte[count];
     for (int i = 0; i < count; i++) {
-      codes[i] = (byte) Arrays.binarySearch(distinct, values[i]);
+      codes[i] = (byte) wideCodes[i];
     }
     byte[] deflated = codec.deflateCodes(codes);
     if (deflated.length * 8L + dictionaryBits(distinct) >= bits) {

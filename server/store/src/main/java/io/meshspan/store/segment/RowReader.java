@@ -101,8 +101,8 @@ final class RowReader {
   }
 
   private void count(List<Integer> columns) {
-    for (int column : columns) {
-      nextOfColumn[column]++;
+    for (int i = 0; i < columns.size(); i++) {
+      nextOfColumn[columns.get(i)]++;
     }
   }
 
@@ -185,23 +185,12 @@ final class RowReader {
   }
 
   private List<Attribute> attributes(List<Integer> columns) {
-    if (columns.isEmpty()) {
-      return List.of();
+    Attribute[] attributes = new Attribute[columns.size()];
+    for (int i = 0; i < attributes.length; i++) {
+      int column = columns.get(i);
+      attributes[i] = block.attribute(column, nextOfColumn[column]++);
     }
-    List<Attribute> attributes = new ArrayList<>(columns.size());
-    for (int number : columns) {
-      Column column = tables.columns().get(number);
-      int index = nextOfColumn[number]++;
-      int section = Section.FIRST_COLUMN + number;
-      attributes.add(
-          new Attribute(
-              column.key(),
-              column.type().isString()
-                  ? column.value(block.texts(section).value(index))
-                  : column.value(
-                      column.type() == Column.Type.EMPTY ? 0 : block.numbers(section)[index])));
-    }
-    return attributes;
+    return List.of(attributes);
   }
 
   private List<Event> events(long start) {

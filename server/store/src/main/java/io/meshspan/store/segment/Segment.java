@@ -344,8 +344,21 @@ public final class Segment implements TraceSource {
   }
 
   @Override
+  public void identitiesOf(TraceId id, BlockCache cache, Consumer<Span.Identity> to) {
+    forEachShape(
+        id,
+        cache,
+        (span, shape) ->
+            to.accept(new Span.Identity(span, shape.kind(), shape.resource().service())));
+  }
+
+  @Override
   public void resourcesOf(TraceId id, BlockCache cache, BiConsumer<SpanId, Resource> to) {
-    forEachPart(id, cache, (traces, trace) -> traces.resources(trace, to));
+    forEachShape(id, cache, (span, shape) -> to.accept(span, shape.resource()));
+  }
+
+  private void forEachShape(TraceId id, BlockCache cache, BiConsumer<SpanId, SpanShape> to) {
+    forEachPart(id, cache, (traces, trace) -> traces.shapes(trace, to));
   }
 
   @Override

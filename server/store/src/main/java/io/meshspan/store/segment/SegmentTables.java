@@ -24,6 +24,8 @@ import java.util.Objects;
 record SegmentTables(
     List<String> strings,
     List<Column> columns,
+    List<Resource> resources,
+    List<Scope> scopes,
     List<SpanShape> shapes,
     List<List<Integer>> layouts,
     List<EventShape> eventShapes,
@@ -91,7 +93,8 @@ record SegmentTables(
     for (EventShape shape : eventShapes) {
       widest = Math.max(widest, shape.columns().size());
     }
-    return new SegmentTables(strings, columns, shapes, layouts, eventShapes, widest);
+    return new SegmentTables(
+        strings, columns, resources, scopes, shapes, layouts, eventShapes, widest);
   }
 
   @Override

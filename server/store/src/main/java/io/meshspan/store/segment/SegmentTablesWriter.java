@@ -24,11 +24,14 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
   /** An attribute value that occurs in this many blocks moves to the shared string table. */
   private static final int MIN_BLOCKS_TO_SHARE = 3;
 
-  private static final int MAX_CANDIDATES = 1 << 16;
+  private static final int CANDIDATE_BITS = 16;
   private static final int MAX_CANDIDATE_CHARACTERS = 1 << 22;
 
   private final Dictionary<String> strings = new Dictionary<>(String::length);
-  private final Map<String, Integer> blockCounts = new HashMap<>();
+
+  // Most values never recur, so only their hashes are kept. A collision costs only bytes.
+  private final int[] candidateHashes = new int[1 << CANDIDATE_BITS];
+  private final byte[] blockCounts = new byte[1 << CANDIDATE_BITS];
   private long candidateCharacters;
   private final Dictionary<Column> columns = new Dictionary<>(column -> 0);
   private final Dictionary<Resource> resources =
@@ -38,9 +41,8 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
   private final Dictionary<IntArrayKey> shapes = new Dictionary<>(IntArrayKey::heapBytes);
   private final Dictionary<IntArrayKey> eventShapes = new Dictionary<>(IntArrayKey::heapBytes);
 
-  // Successive spans often have the same resource.
-  private Resource lastResource;
-  private int lastResourceNumber;
+  // Most keys have only one column.
+  private final Map<String, Integer> lastColumns = new HashMap<>();
 
   /** The estimated heap usage of the tables in bytes. */
   long heapBytes() {
@@ -61,11 +63,14 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
     if (strings.has(text)) {
       return string(text) + 1;
     }
-    if (blockCounts.size() == MAX_CANDIDATES || candidateCharacters > MAX_CANDIDATE_CHARACTERS) {
-      blockCounts.clear();
+    if (candidateCharacters > MAX_CANDIDATE_CHARACTERS) {
+      Arrays.fill(blockCounts, (byte) 0);
       candidateCharacters = 0;
     }
-    int blocks = blockCounts.merge(text, 1, Integer::sum);
+    int slot = (text.hashCode() * 0x9E3779B9) >>> (Integer.SIZE - CANDIDATE_BITS);
+    int blocks = candidateHashes[slot] == text.hashCode() ? blockCounts[slot] + 1 : 1;
+    candidateHashes[slot] = text.hashCode();
+    blockCounts[slot] = (byte) (blocks % MIN_BLOCKS_TO_SHARE);
     candidateCharacters += blocks == 1 ? text.length() : 0;
     return blocks < MIN_BLOCKS_TO_SHARE ? 0 : string(text) + 1;
   }
@@ -80,8 +85,8 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
     numbers[0] = string(span.name());
     numbers[1] = EnumCodes.KINDS.indexOf(span.kind());
     numbers[2] = EnumCodes.STATUSES.indexOf(span.status().code());
-    numbers[3] = resourceOf(span.resource());
-    numbers[4] = scopes.number(span.scope());
+    numbers[3] = resources.numberOfShared(span.resource());
+    numbers[4] = scopes.numberOfShared(span.scope());
     numbers[5] = span.flags();
     numbers[6] = traits(span);
     columns(Place.SPAN, attributes, numbers, 7);
@@ -97,15 +102,6 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
         | (span.links().isEmpty() ? 0 : SpanShape.HAS_LINKS)
         | (SpanFragment.isMerged(span) ? SpanShape.HAS_FINGERPRINTS : 0)
         | SpanFragment.codeOf(span) << SpanShape.FRAGMENT_SHIFT;
-  }
-
-  @SuppressWarnings("ReferenceEquality") // The dictionary finds equal resources.
-  private int resourceOf(Resource resource) {
-    if (resource != lastResource) {
-      lastResourceNumber = resources.number(resource);
-      lastResource = resource;
-    }
-    return lastResourceNumber;
   }
 
   int shape(Event event) {
@@ -126,8 +122,21 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
 
   private void columns(Place place, List<Attribute> attributes, int[] into, int from) {
     for (int i = 0; i < attributes.size(); i++) {
-      into[from + i] = columns.number(Column.of(place, attributes.get(i)));
+      into[from + i] = columnOf(place, attributes.get(i));
     }
+  }
+
+  private int columnOf(Place place, Attribute attribute) {
+    Integer last = lastColumns.get(attribute.key());
+    if (last != null) {
+      Column column = columns.get(last);
+      if (column.place() == place && column.type() == Column.Type.of(attribute.value())) {
+        return last;
+      }
+    }
+    int number = columns.number(Column.of(place, attribute));
+    lastColumns.put(attribute.key(), number);
+    return number;
   }
 
   int[] columnsOfShape(int shape) {
@@ -211,7 +220,12 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
 
     IntArrayKey(int[] numbers) {
       this.numbers = numbers;
-      this.hash = Arrays.hashCode(numbers);
+      // With the factor of Arrays.hashCode, many arrays of small numbers collide.
+      int mixed = 0;
+      for (int number : numbers) {
+        mixed = (mixed + number) * 0x9E3779B9;
+      }
+      this.hash = mixed;
     }
 
     long heapBytes() {

@@ -16,12 +16,13 @@ record StringColumn(List<String> entries, long[] codes) {
 
   static StringColumn write(
       List<String> values, SegmentTablesWriter tables, DeflateCodec codec, ByteWriter out) {
-    Map<String, Integer> known = new HashMap<>();
+    Map<String, Integer> known = new HashMap<>(values.size());
     List<String> distinct = new ArrayList<>();
     List<String> inline = new ArrayList<>();
     LongList entries = new LongList();
-    LongList codes = new LongList();
-    for (String value : values) {
+    long[] codes = new long[values.size()];
+    for (int i = 0; i < codes.length; i++) {
+      String value = values.get(i);
       Integer code = known.get(value);
       if (code == null) {
         code = known.size();
@@ -33,28 +34,33 @@ record StringColumn(List<String> entries, long[] codes) {
           inline.add(value);
         }
       }
-      codes.add(code);
+      codes[i] = code;
     }
     out.varint(entries.size());
     entries.writeIntegers(codec, out);
     StringTable.write(inline, codec, out);
-    codes.writeIntegers(codec, out);
-    return new StringColumn(distinct, codes.toArray());
+    IntegerColumn.write(codes, codes.length, codec, out);
+    return new StringColumn(distinct, codes);
   }
 
+  /** Its entries are a {@link LazyList}. */
   static StringColumn read(ByteReader in, int count, List<String> shared, DeflateCodec codec) {
     int size = in.upTo(count);
     long[] references = IntegerColumn.read(in, size, codec);
+    int[] inlineIndexes = new int[size];
     int inlineCount = 0;
-    for (long reference : references) {
-      inlineCount += reference == 0 ? 1 : 0;
+    for (int i = 0; i < size; i++) {
+      inlineIndexes[i] = inlineCount;
+      inlineCount += references[i] == 0 ? 1 : 0;
     }
-    List<String> inline = StringTable.read(in, inlineCount, codec);
-    List<String> entries = new ArrayList<>(size);
-    int next = 0;
-    for (long reference : references) {
-      entries.add(reference == 0 ? inline.get(next++) : shared.get((int) reference - 1));
-    }
+    List<String> inline = StringTable.readLazily(in, inlineCount, codec);
+    List<String> entries =
+        new LazyList<>(
+            size,
+            i ->
+                references[i] == 0
+                    ? inline.get(inlineIndexes[i])
+                    : shared.get((int) references[i] - 1));
     return new StringColumn(entries, IntegerColumn.read(in, count, codec));
   }
 

@@ -4,7 +4,7 @@ import io.meshspan.store.bytes.ByteReader;
 import io.meshspan.store.bytes.ByteWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
@@ -51,7 +51,7 @@ final class StringTable {
       digits.writeTo(out);
       return;
     }
-    ByteWriter suffixes = new ByteWriter();
+    ByteWriter suffixes = new ByteWriter(Math.toIntExact(Arrays.stream(lengths).sum()));
     for (int i = 0; i < count; i++) {
       int before = suffixes.size();
       units(texts.get(i), start, suffixes);
@@ -74,24 +74,25 @@ final class StringTable {
   }
 
   static List<String> read(ByteReader in, int count, DeflateCodec codec) {
-    List<String> texts = new ArrayList<>(count);
+    return List.copyOf(readLazily(in, count, codec));
+  }
+
+  /** Returns a {@link LazyList}: a search needs only a few strings of a block. */
+  static List<String> readLazily(ByteReader in, int count, DeflateCodec codec) {
     if (count == 0) {
-      return texts;
+      return List.of();
     }
     int encoding = in.int8();
     byte[] prefixBytes = in.raw(in.varint());
     String prefix = text(prefixBytes, 0, prefixBytes.length);
     long[] lengths = IntegerColumn.read(in, count, codec);
+    int[] offsets = new int[count + 1];
+    for (int i = 0; i < count; i++) {
+      offsets[i + 1] = Math.addExact(offsets[i], Math.toIntExact(lengths[i]));
+    }
     if (encoding == HEX) {
-      BitPackedArray digits = BitPackedArray.read(in);
-      for (long length : lengths) {
-        StringBuilder text = new StringBuilder(prefix);
-        for (long i = 0; i < length; i++) {
-          text.append(Character.forDigit((int) digits.next(4), 16));
-        }
-        texts.add(text.toString());
-      }
-      return texts;
+      byte[] digits = in.raw(in.varint());
+      return new LazyList<>(count, i -> prefix.concat(hex(digits, offsets[i], offsets[i + 1])));
     }
     int size = Math.toIntExact(in.varint());
     byte[] bytes;
@@ -103,14 +104,16 @@ final class StringTable {
     } else {
       throw new IllegalArgumentException("unknown form of strings " + encoding);
     }
-    int at = 0;
-    for (long length : lengths) {
-      int end = Math.addExact(at, Math.toIntExact(length));
-      String suffix = text(bytes, at, end);
-      texts.add(prefix.isEmpty() ? suffix : prefix + suffix);
-      at = end;
+    return new LazyList<>(count, i -> prefix.concat(text(bytes, offsets[i], offsets[i + 1])));
+  }
+
+  private static String hex(byte[] digits, int from, int end) {
+    Objects.checkFromToIndex(from, end, 2L * digits.length);
+    byte[] text = new byte[end - from];
+    for (int i = from; i < end; i++) {
+      text[i - from] = (byte) "0123456789abcdef".charAt((digits[i >>> 1] >>> ((i & 1) * 4)) & 15);
     }
-    return texts;
+    return new String(text, StandardCharsets.ISO_8859_1);
   }
 
   private static String commonPrefix(List<String> texts) {
@@ -137,8 +140,21 @@ final class StringTable {
     return true;
   }
 
+  private static boolean isAscii(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) >= 0x80) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   // One to three bytes for each UTF-16 unit, as in UTF-8.
   private static void units(String text, int start, ByteWriter out) {
+    if (isAscii(text)) {
+      out.lowBytes(text, start);
+      return;
+    }
     for (int i = start; i < text.length(); i++) {
       char c = text.charAt(i);
       if (c < 0x80) {

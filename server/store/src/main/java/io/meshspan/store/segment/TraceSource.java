@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -42,6 +43,9 @@ public interface TraceSource {
 
   /** The traces with hidden spans. */
   Set<TraceId> tracesWithHiddenSpans();
+
+  /** Passes the identity of each visible span of this trace to a consumer. Reads no attributes. */
+  void identitiesOf(TraceId id, BlockCache cache, Consumer<Span.Identity> to);
 
   /** Passes the id and resource of each visible span of this trace to a consumer. */
   void resourcesOf(TraceId id, BlockCache cache, BiConsumer<SpanId, Resource> to);

@@ -12,8 +12,10 @@ import io.meshspan.store.model.Scope;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanBuilder;
 import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.Status;
 import io.meshspan.store.model.TraceId;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -67,5 +69,44 @@ final class MemTableIndexTest {
             IntStream.range(30, 1_030)
                 .filter(i -> mayMatch(span, OnAttribute.ofText("id", "m-" + i))))
         .hasSizeLessThan(100);
+  }
+
+  @Test
+  void skipsATraceWithoutTheServiceNameOrStatus() {
+    SpanBuilder span = span().resource(Resource.ofService("shop"));
+    Set<SpanPredicate.Place> onResource = Set.of(SpanPredicate.Place.RESOURCE);
+
+    assertThat(
+            List.<SpanPredicate>of(
+                new SpanPredicate.OnService("shop"::equals),
+                OnAttribute.ofText(onResource, "service.name", "shop"),
+                new SpanPredicate.OnName("GET"::equals),
+                new SpanPredicate.OnStatus(Set.of(Status.Code.UNSET, Status.Code.OK))))
+        .allMatch(test -> mayMatch(span, test));
+    assertThat(
+            List.<SpanPredicate>of(
+                new SpanPredicate.OnService("bank"::equals),
+                OnAttribute.ofText(onResource, "service.name", "bank"),
+                new SpanPredicate.OnName("PUT"::equals),
+                new SpanPredicate.OnStatus(Set.of(Status.Code.ERROR))))
+        .noneMatch(test -> mayMatch(span, test));
+  }
+
+  @Test
+  void findsServicesAndNamesBeyondThoseThatItRemembers() {
+    MemTableIndex index = new MemTableIndex();
+    for (int i = 0; i < MemTableIndex.MAX_DISTINCT; i++) {
+      index.add(
+          Span.builder(TRACE, ID, "n" + i).resource(Resource.ofService("s" + i)).build(),
+          new TraceBloomFilter());
+    }
+    TraceBloomFilter last = new TraceBloomFilter();
+    index.add(span().resource(Resource.ofService("shop")).build(), last);
+
+    assertThat(
+            index.requiredBy(
+                new SpanPredicate.OnService("shop"::equals)
+                    .and(new SpanPredicate.OnName("GET"::equals))))
+        .accepts(last);
   }
 }

@@ -14,6 +14,8 @@ import java.util.Random;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -160,5 +162,13 @@ final class ColumnsTest {
       others += filter.mayContain(StringBloomFilter.hash("mesh.source.id", seed + "-" + i)) ? 1 : 0;
     }
     assertThat(others).isLessThan(20_000 / 20 + 20_000 / Math.max(1, count / 4));
+  }
+
+  @Test
+  void sharesAValueFromItsThirdBlockOnAndTellsEqualHashesApart() {
+    SegmentTablesWriter tables = new SegmentTablesWriter();
+
+    assertThat(Stream.of("Aa", "once", "Aa", "Aa", "BB", "Aa").map(tables::sharedValue))
+        .containsExactly(0, 0, 0, 1, 0, 1);
   }
 }
