@@ -136,6 +136,7 @@ public final class ScaleBench implements Callable<Integer> {
           stored < spans;
           stored = run.launch.received().read()) {
         System.out.printf(Locale.ROOT, "Sending %,d spans, 50,000 a second%n", spans - stored);
+        double cpuBefore = run.cpuSeconds();
         var report =
             MeshLoad.run(
                 run.launch,
@@ -147,6 +148,11 @@ public final class ScaleBench implements Callable<Integer> {
         if (report.path("exported").longValue() == 0) {
           throw new IOException("the backend accepts no spans: " + report);
         }
+        System.out.printf(
+            Locale.ROOT,
+            "The sender dropped %,d; %,.0f spans per CPU second%n",
+            report.path("dropped").longValue(),
+            report.path("exported").doubleValue() / (run.cpuSeconds() - cpuBefore));
       }
     }
   }

@@ -58,6 +58,10 @@ final class ScaleRun implements AutoCloseable {
     peakOwnMemory = Math.max(peakOwnMemory, process.ownMemory());
   }
 
+  double cpuSeconds() {
+    return process.cpuSeconds();
+  }
+
   void recordStart() {
     figures.put("start", new Figure(1e3 * process.startSeconds(), ""));
   }
