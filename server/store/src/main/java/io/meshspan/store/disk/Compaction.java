@@ -162,10 +162,10 @@ final class Compaction {
         new PriorityQueue<>(
             Comparator.comparing((Cursor cursor) -> cursor.part.position()).reversed());
     for (Segment input : inputs) {
-      List<Segment> overlapping = new ArrayList<>(snapshot.get().overlapping(input));
-      overlapping.retainAll(inputs);
-      overlapping.remove(input);
-      Cursor.next(input.oldestFirst(), overlapping).ifPresent(cursors::add);
+      // Not only the overlapping ones: an outdated sidecar must not spoil a segment.
+      List<Segment> otherInputs = new ArrayList<>(inputs);
+      otherInputs.remove(input);
+      Cursor.next(input.oldestFirst(), otherInputs).ifPresent(cursors::add);
     }
     BlockCache cache = new BlockCache();
     Set<TraceId> joinedTraces = new HashSet<>();
@@ -173,13 +173,13 @@ final class Compaction {
       Cursor cursor = cursors.poll();
       TraceId id = cursor.part.id();
       List<Span> spans = cursor.part.spans().get();
-      Optional<Cursor> next = Cursor.next(cursor.rest, cursor.overlapping);
+      Optional<Cursor> next = Cursor.next(cursor.rest, cursor.otherInputs);
       next.ifPresent(cursors::add);
       if (joinedTraces.contains(id)) {
         continue;
       }
       boolean continuesInNextBlock = next.isPresent() && next.get().part.id().equals(id);
-      if (continuesInNextBlock || TraceParts.count(cursor.overlapping, id) > 0) {
+      if (continuesInNextBlock || TraceParts.count(cursor.otherInputs, id) > 0) {
         joinedTraces.add(id);
         spans = TraceParts.join(inputs, id, cache);
       }
@@ -199,15 +199,11 @@ final class Compaction {
             .toList());
   }
 
-  /**
-   * The current trace part of a segment, and an iterator over the remaining ones.
-   *
-   * @param overlapping the other inputs that may have parts of its traces
-   */
-  private record Cursor(TracePart part, Iterator<TracePart> rest, List<Segment> overlapping) {
-    static Optional<Cursor> next(Iterator<TracePart> rest, List<Segment> overlapping) {
+  /** The current trace part of a segment, and an iterator over the remaining ones. */
+  private record Cursor(TracePart part, Iterator<TracePart> rest, List<Segment> otherInputs) {
+    static Optional<Cursor> next(Iterator<TracePart> rest, List<Segment> otherInputs) {
       return rest.hasNext()
-          ? Optional.of(new Cursor(rest.next(), rest, overlapping))
+          ? Optional.of(new Cursor(rest.next(), rest, otherInputs))
           : Optional.empty();
     }
   }
