@@ -128,7 +128,7 @@ public final class BackendBench implements Callable<Integer> {
     Map<String, Function<Path, BackendUnderTest>> known =
         protocol == BackendUnderTest.Protocol.GRPC
             ? Map.of("tempo", TempoBackend::new, "jaeger", JaegerBackend::new)
-            : Map.of("victoria-traces", VictoriaTracesBackend::new);
+            : Map.of("victoria-traces", VictoriaTracesBackend::new, "jaeger", JaegerBackend::new);
     List<String> names = known.keySet().stream().sorted().toList();
     List<BackendUnderTest> found =
         names.stream()
@@ -138,7 +138,7 @@ public final class BackendBench implements Callable<Integer> {
     if (found.isEmpty()) {
       throw new ParameterException(
           spec.commandLine(),
-          "--peers: no executable %s in %s; victoria-traces needs --protocol http, the others grpc"
+          "--peers: no executable %s in %s; victoria-traces needs --protocol http, and tempo grpc"
               .formatted(String.join(" or ", names), peers));
     }
     return found;

@@ -15,10 +15,11 @@ record JaegerBackend(Path executable) implements BackendUnderTest {
 
   @Override
   public Launch launch(Path data) throws IOException {
-    List<Integer> ports = BackendUnderTest.freePorts(5);
+    List<Integer> ports = BackendUnderTest.freePorts(6);
     int otlp = ports.get(0);
     int query = ports.get(1);
     int metrics = ports.get(2);
+    int otlpHttp = ports.get(5);
     Path config = data.resolveSibling("jaeger.yaml");
     Files.writeString(
         config,
@@ -48,17 +49,21 @@ record JaegerBackend(Path executable) implements BackendUnderTest {
                   directories: {keys: "%s/keys", values: "%s/values"}
                   ttl: {spans: 48h}
         receivers:
-          otlp: {protocols: {grpc: {endpoint: "127.0.0.1:%d"}}}
+          otlp: {protocols: {grpc: {endpoint: "127.0.0.1:%d"}, http: {endpoint: "127.0.0.1:%d"}}}
         processors:
           batch:
         exporters:
           jaeger_storage_exporter: {trace_storage: main}
         """
-            .formatted(metrics, ports.get(3), query, ports.get(4), data, data, otlp));
+            .formatted(metrics, ports.get(3), query, ports.get(4), data, data, otlp, otlpHttp));
     String base = "http://127.0.0.1:" + query;
     return new Launch(
         new ProcessBuilder(executable.toString(), "--config", config.toString()),
-        Map.of(Protocol.GRPC, "http://127.0.0.1:" + otlp),
+        Map.of(
+            Protocol.GRPC,
+            "http://127.0.0.1:" + otlp,
+            Protocol.HTTP,
+            "http://127.0.0.1:" + otlpHttp),
         base,
         base + "/api/services",
         new SpanCounter(

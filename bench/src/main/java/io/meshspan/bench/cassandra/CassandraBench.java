@@ -5,6 +5,7 @@ import io.meshspan.backend.BackendConfig;
 import io.meshspan.bench.cost.Flow;
 import io.meshspan.bench.cost.MeasuredCluster;
 import io.meshspan.bench.cost.Round;
+import io.meshspan.bench.cost.RoundOptions;
 import io.meshspan.bench.cost.Rounds;
 import io.meshspan.bench.cost.Usage;
 import io.meshspan.bench.process.FaultRuns;
@@ -24,12 +25,13 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code bench/run cassandra}: three nodes do equal work, and each has the agent in one round. */
+/** {@code bench/run cassandra}: three nodes do equal work, and have the agent in turn. */
 @Command(name = "cassandra")
 public final class CassandraBench implements Callable<Integer> {
   /** The load rises in steps, since cold nodes would time out. The light load is one step. */
@@ -40,8 +42,7 @@ public final class CassandraBench implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(names = "--quick")
-  private boolean isQuick;
+  @Mixin private RoundOptions plan;
 
   @Option(names = "--rate", defaultValue = "1000")
   private int rate;
@@ -64,7 +65,8 @@ public final class CassandraBench implements Callable<Integer> {
     }
     PrintWriter out = spec.commandLine().getOut();
     List<Path> jars = CassandraCluster.jarsOf(CassandraCluster.VERSION).fetch(repository, out);
-    for (int traced : isQuick ? List.of(1) : FaultRuns.NODES) {
+    for (int round = 1; round <= plan.rounds(); round++) {
+      int traced = RoundOptions.tracedNode(round);
       out.printf("Cassandra %s, with the agent on node %d%n", CassandraCluster.VERSION, traced);
       // All nodes start anew, so that their compiled code is equally old.
       try (Backend backend = Backend.start(BackendConfig.onFreePorts());
@@ -92,14 +94,14 @@ public final class CassandraBench implements Callable<Integer> {
 
   private void measure(MeasuredCluster<CassandraCluster> nodes, int traced, Backend backend)
       throws IOException, InterruptedException {
-    Duration window = Duration.ofSeconds(isQuick ? 20 : 45);
+    Duration window = plan.length();
     try (ShopClient client = new ShopClient(nodes.cluster);
         ShopLoad load = new ShopLoad(client, 0)) {
       for (int step = 1; step <= STEPS; step++) {
         load.setRate(Traffic.UNIFORM, rate * step / STEPS);
         TimeUnit.SECONDS.sleep(2);
       }
-      TimeUnit.SECONDS.sleep(isQuick ? 10 : 100);
+      TimeUnit.SECONDS.sleep(plan.warmUp().toSeconds());
 
       long hints = hints(nodes.cluster);
       List<Usage> before = nodes.usage();

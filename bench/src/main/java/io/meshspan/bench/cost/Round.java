@@ -28,12 +28,6 @@ public record Round(
     return plain.stream().mapToDouble(value).average().orElseThrow();
   }
 
-  /** The larger processor time of the nodes without the agent over the smaller one. */
-  public double noise() {
-    double ratio = plain.get(0).cpuSeconds() / plain.get(1).cpuSeconds();
-    return Math.max(ratio, 1 / ratio);
-  }
-
   /** The seconds of the threads that only the traced node has, by name. */
   public Map<String, Double> agentThreads() {
     Map<String, Double> threads = new TreeMap<>(traced.threadSeconds());

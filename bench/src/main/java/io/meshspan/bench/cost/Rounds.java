@@ -3,6 +3,7 @@ package io.meshspan.bench.cost;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
@@ -14,7 +15,7 @@ public final class Rounds {
 
   private Rounds() {}
 
-  /** Each node has the agent once, so the geometric mean cancels what differs between them. */
+  /** The nodes have the agent in turn, so the geometric mean cancels what differs between them. */
   public static double meanRatio(List<Round> rounds, ToDoubleFunction<Usage> value) {
     return Math.exp(over(rounds, round -> Math.log(round.ratio(value))).getAverage());
   }
@@ -27,8 +28,16 @@ public final class Rounds {
       return "NOT MEASURED: the work was uneven, or replicas fell behind";
     }
     double ratio = meanRatio(rounds, Usage::cpuSeconds);
-    boolean isClose = Math.abs(ratio - maxRatio) < over(rounds, Round::noise).getAverage() - 1;
-    return verdict(ratio <= maxRatio) + (isClose ? ", by less than the noise" : "");
+    boolean isClose =
+        interval(rounds, round -> Math.log(round.ratio(Usage::cpuSeconds)))
+            .map(each -> each.contains(Math.log(maxRatio)))
+            .orElse(true);
+    return verdict(ratio <= maxRatio) + (isClose ? ", but not with 95 % confidence" : "");
+  }
+
+  private static Optional<ConfidenceInterval> interval(
+      List<Round> rounds, ToDoubleFunction<Round> value) {
+    return ConfidenceInterval.ofMean(rounds.stream().mapToDouble(value).toArray());
   }
 
   public static DoubleSummaryStatistics over(List<Round> rounds, ToDoubleFunction<Round> value) {
@@ -53,9 +62,9 @@ public final class Rounds {
   /** The lines of a Markdown table of processor time. {@code others} titles the controls. */
   public static List<String> table(List<Round> rounds, String others) {
     return List.of(
-        "| a node's processor time | %s | this agent | difference | in each round | noise |"
+        "| a node's processor time | %s | this agent | difference | 95 %% interval | in each round | control |"
             .formatted(others),
-        "|---|---|---|---|---|---|",
+        "|---|---|---|---|---|---|---|",
         row(rounds, "all threads", Usage::cpuSeconds),
         row(
             rounds,
@@ -64,7 +73,7 @@ public final class Rounds {
         row(rounds, "the agent's own threads", Usage::agentSeconds),
         "",
         "Percentages are of the whole processor time of the other two nodes.",
-        "Noise is the difference between those two.");
+        "The control is the mean absolute difference between those two.");
   }
 
   private static String row(List<Round> rounds, String title, ToDoubleFunction<Usage> seconds) {
@@ -79,12 +88,15 @@ public final class Rounds {
                     seconds.applyAsDouble(round.plain().get(0))
                         - seconds.applyAsDouble(round.plain().get(1))));
     return format(
-        "| %s | %.1f ms/s | %.1f ms/s | %+.2f %% | %s | %.2f %% |",
+        "| %s | %.1f ms/s | %.1f ms/s | %+.2f %% | %s | %s | %.2f %% |",
         title,
         over(rounds, round -> 1e3 * round.withoutAgent(seconds) / round.seconds()).getAverage(),
         over(rounds, round -> 1e3 * seconds.applyAsDouble(round.traced()) / round.seconds())
             .getAverage(),
         over(rounds, difference).getAverage(),
+        interval(rounds, difference)
+            .map(each -> format("%+.2f to %+.2f %%", each.low(), each.high()))
+            .orElse("too few rounds"),
         each(rounds, "%+.2f", difference),
         over(rounds, noise).getAverage());
   }

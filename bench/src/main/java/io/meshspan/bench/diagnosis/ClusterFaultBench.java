@@ -6,6 +6,7 @@ import io.meshspan.bench.cassandra.CassandraFaultBench;
 import io.meshspan.bench.kafkaclients.ClientFaultBench;
 import io.meshspan.bench.process.FaultRuns;
 import io.meshspan.cli.common.BundledJar;
+import io.meshspan.cli.common.DurationConverter;
 import io.meshspan.fixture.Cluster;
 import io.meshspan.fixture.FixtureException;
 import io.meshspan.fixture.Ports;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -62,6 +64,9 @@ public final class ClusterFaultBench implements Callable<Integer> {
   @Option(names = "--only", split = ",", paramLabel = "FAULT")
   private List<ClusterFault> faults = List.of(ClusterFault.values());
 
+  @Option(names = "--healthy", paramLabel = "TIME", converter = DurationConverter.class)
+  private Optional<Duration> healthyTime;
+
   @Option(names = "--repository")
   private Optional<String> repository;
 
@@ -79,6 +84,12 @@ public final class ClusterFaultBench implements Callable<Integer> {
     if (rounds < 1) {
       throw new ParameterException(
           spec.commandLine(), "--rounds: must be 1 or more, not " + rounds);
+    }
+    if (healthyTime.isPresent()
+        && Stream.of("--only", "--rounds")
+            .anyMatch(spec.commandLine().getParseResult()::hasMatchedOption)) {
+      throw new ParameterException(
+          spec.commandLine(), "specify either --healthy or --only and --rounds");
     }
     out = spec.commandLine().getOut();
     Path agent = BundledJar.AGENT.find();
@@ -119,7 +130,10 @@ public final class ClusterFaultBench implements Callable<Integer> {
   }
 
   private void run(Cluster cluster, String agent) throws IOException, InterruptedException {
-    List<ClusterFault> timetable = ClusterFault.timetable(supportedFaults(cluster), rounds, seed);
+    List<ClusterFault> timetable =
+        healthyTime.isPresent()
+            ? List.of()
+            : ClusterFault.timetable(supportedFaults(cluster), rounds, seed);
     List<String> options = FaultRuns.startNodes(cluster, agent);
     Runnable stopLoad = startLoad(cluster);
     try {
@@ -131,8 +145,22 @@ public final class ClusterFaultBench implements Callable<Integer> {
         injected.addAll(injector.inject(timetable.get(i)));
         TimeUnit.SECONDS.sleep(FaultRuns.REST.toSeconds());
       }
+      if (healthyTime.isPresent()) {
+        restartInTurn(cluster, options);
+        TimeUnit.SECONDS.sleep(healthyTime.get().toSeconds());
+      }
     } finally {
       stopLoad.run();
+    }
+  }
+
+  private void restartInTurn(Cluster cluster, List<String> options)
+      throws IOException, InterruptedException {
+    for (int id : NODES) {
+      out.println("restarting " + cluster.nameOf(id));
+      cluster.stop(id);
+      FaultRuns.start(cluster, List.of(id), options);
+      TimeUnit.SECONDS.sleep(FaultRuns.REST.toSeconds());
     }
   }
 

@@ -5,6 +5,7 @@ import io.meshspan.backend.BackendConfig;
 import io.meshspan.bench.cost.Flow;
 import io.meshspan.bench.cost.MeasuredCluster;
 import io.meshspan.bench.cost.Round;
+import io.meshspan.bench.cost.RoundOptions;
 import io.meshspan.bench.cost.Usage;
 import io.meshspan.cli.common.BundledJar;
 import io.meshspan.fixture.Cluster;
@@ -26,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -58,8 +60,7 @@ public final class KafkaBench implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(names = "--quick")
-  private boolean isQuick;
+  @Mixin private RoundOptions plan;
 
   @Option(names = "--rate", defaultValue = "100000")
   private int rate;
@@ -97,7 +98,10 @@ public final class KafkaBench implements Callable<Integer> {
         jar -> require(Files.isRegularFile(jar), "--baseline: " + jar + " is not a file"));
     require(Usage.isSupported(), "this benchmark needs Linux's /proc");
     out = spec.commandLine().getOut();
-    schedule = isQuick ? Schedule.QUICK : Schedule.FULL;
+    schedule = Schedule.of(plan.isQuick(), new Schedule.Window(plan.warmUp(), plan.length()));
+    require(
+        !isStandard || plan.warmUp().compareTo(schedule.early().end()) >= 0,
+        "--warm-up: must be " + schedule.early().end().toSeconds() + "s or more");
     jars = KafkaCluster.jarsOf(KafkaCluster.VERSION).fetch(repository, out);
     try (Backend started = Backend.start(BackendConfig.onFreePorts())) {
       backend = started;
@@ -119,8 +123,8 @@ public final class KafkaBench implements Callable<Integer> {
     Report report = new Report(rate, schedule);
     out.println("starts of a single broker");
     measureStarts(report);
-    for (int traced = 1; traced <= schedule.rounds(); traced++) {
-      runRound(traced, report);
+    for (int round = 1; round <= plan.rounds(); round++) {
+      runRound(round, report);
     }
     return report;
   }
@@ -130,23 +134,24 @@ public final class KafkaBench implements Callable<Integer> {
     out.printf("%d partitions, %d groups, %d records a second%n", partitionCount, groups, rate);
     List<Round> rounds = new ArrayList<>();
     long idleGroups = 0;
-    for (int traced = 1; traced <= schedule.rounds(); traced++) {
+    for (int round = 1; round <= plan.rounds(); round++) {
       // The baseline sends elsewhere, so that its spans are not counted.
       try (Backend other = Backend.start(BackendConfig.onFreePorts());
           MeasuredCluster<KafkaCluster> brokers = createBrokers(BROKERS)) {
-        startRound(
-            brokers,
-            traced,
-            baseline.stream()
-                .map(jar -> Cluster.agentOption(jar.toAbsolutePath(), other.otlpHttpPort()))
-                .toList());
+        int traced =
+            startRound(
+                brokers,
+                round,
+                baseline.stream()
+                    .map(jar -> Cluster.agentOption(jar.toAbsolutePath(), other.otlpHttpPort()))
+                    .toList());
         String servers = brokers.cluster.bootstrapServers();
         try (TopicAdmin topics = TopicAdmin.connect(servers);
             GroupLoad load = new GroupLoad(topics, servers, partitionCount, groups, rate)) {
-          sleep(schedule.chosen().start());
+          sleep(plan.warmUp());
           require(baseline.isEmpty() || other.spansReceived() > 0, "--baseline: it sends no spans");
           List<Long> before = load.committed();
-          rounds.add(measure(brokers, topics, load.producer, traced, schedule.chosen().length()));
+          rounds.add(measure(brokers, topics, load.producer, traced, plan.length()));
           List<Long> after = load.committed();
           idleGroups +=
               IntStream.range(0, groups).filter(i -> after.get(i) <= before.get(i)).count();
@@ -156,16 +161,19 @@ public final class KafkaBench implements Callable<Integer> {
     return new LoadReport(rate, baseline.isPresent(), rounds, idleGroups);
   }
 
-  private void startRound(
-      MeasuredCluster<KafkaCluster> brokers, int traced, List<String> optionsOfOthers)
+  /** Returns the broker that has the agent. */
+  private int startRound(
+      MeasuredCluster<KafkaCluster> brokers, int round, List<String> optionsOfOthers)
       throws IOException, InterruptedException {
-    out.printf("round %d of %d: kafka-%d has the agent%n", traced, schedule.rounds(), traced);
+    int traced = RoundOptions.tracedNode(round);
+    out.printf("round %d of %d: kafka-%d has the agent%n", round, plan.rounds(), traced);
     for (int id = 1; id <= BROKERS; id++) {
       brokers.start(id, id == traced ? agent : optionsOfOthers);
     }
     for (int id = 1; id <= BROKERS; id++) {
       brokers.cluster.awaitServing(id);
     }
+    return traced;
   }
 
   /** A cluster of one, since brokers that start together compete, and wait for each other. */
@@ -197,10 +205,10 @@ public final class KafkaBench implements Callable<Integer> {
   }
 
   /** All brokers start anew, so that their compiled code is equally old. */
-  private void runRound(int traced, Report report)
+  private void runRound(int round, Report report)
       throws IOException, InterruptedException, ExecutionException {
     try (MeasuredCluster<KafkaCluster> brokers = createBrokers(BROKERS)) {
-      startRound(brokers, traced, List.of());
+      int traced = startRound(brokers, round, List.of());
       try (TopicAdmin topics = TopicAdmin.connect(brokers.cluster.bootstrapServers())) {
         Flow heavy;
         try (SteadyProducer producer =
@@ -213,7 +221,7 @@ public final class KafkaBench implements Callable<Integer> {
           report.late().add(late);
           heavy = late.flow();
         }
-        if (traced == schedule.rounds()) {
+        if (round == plan.rounds()) {
           countSpans(brokers, topics, heavy, report);
         }
       }

@@ -6,6 +6,7 @@ import static io.meshspan.bench.cost.Rounds.over;
 import static io.meshspan.bench.cost.Rounds.verdict;
 
 import io.meshspan.bench.cost.Round;
+import io.meshspan.bench.cost.RoundOptions;
 import io.meshspan.bench.cost.Rounds;
 import io.meshspan.bench.cost.Usage;
 import java.util.ArrayList;
@@ -14,7 +15,6 @@ import java.util.List;
 /**
  * The results with a chosen number of partitions and groups, or beside a baseline agent.
  *
- * @param rounds in round N, broker N has this build's agent
  * @param idleGroups how many groups committed nothing new during a round, summed over the rounds
  */
 record LoadReport(int rate, boolean hasBaseline, List<Round> rounds, long idleGroups) {
@@ -26,7 +26,10 @@ record LoadReport(int rate, boolean hasBaseline, List<Round> rounds, long idleGr
         new ArrayList<>(Rounds.table(rounds, hasBaseline ? "baseline agent" : "no agent"));
     lines.add("Records a second: " + each(rounds, "%.0f", Round::rate));
     for (int i = 0; i < rounds.size(); i++) {
-      lines.add(format("Spans a second of kafka-%d: %.1f", i + 1, rounds.get(i).flow().spans()));
+      lines.add(
+          format(
+              "Spans a second of kafka-%d: %.1f",
+              RoundOptions.tracedNode(i + 1), rounds.get(i).flow().spans()));
     }
     lines.add(verdicts());
     return String.join("\n", lines) + "\n";

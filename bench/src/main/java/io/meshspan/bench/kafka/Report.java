@@ -11,6 +11,7 @@ import static io.meshspan.bench.cost.Rounds.verdict;
 
 import io.meshspan.bench.cost.Flow;
 import io.meshspan.bench.cost.Round;
+import io.meshspan.bench.cost.Rounds;
 import io.meshspan.bench.cost.Usage;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,17 +150,13 @@ record Report(
     return List.of(
         "",
         "After " + window.start().toSeconds() + " s of load:",
-        "Processor time in each round: "
-            + each(rounds, "%.3fx", round -> round.ratio(Usage::cpuSeconds)),
-        "Noise, between the two brokers without the agent: " + each(rounds, "%.3fx", Round::noise),
+        String.join("\n", Rounds.table(rounds, "no agent")),
         "Records a second: " + each(rounds, "%.0f", Round::rate),
-        format(
-            "Without the JIT compilers: %.3fx. They took %s of the traced broker's time.",
-            meanRatio(rounds, usage -> usage.cpuSeconds() - usage.compilerSeconds()),
-            each(
+        "The JIT compilers' share of the traced broker's time: "
+            + each(
                 rounds,
                 "%.1f %%",
-                round -> 100 * round.traced().compilerSeconds() / round.traced().cpuSeconds())),
+                round -> 100 * round.traced().compilerSeconds() / round.traced().cpuSeconds()),
         format(
             "The agent's own threads: %.2f %% of the traced broker's time (%s)",
             shares.values().stream().mapToDouble(Double::doubleValue).sum(),

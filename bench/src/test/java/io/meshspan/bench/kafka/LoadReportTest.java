@@ -23,10 +23,12 @@ class LoadReportTest {
   @Test
   void theAgentsThreadsShowADifferenceThatTheNoiseHidesInTheTotal() {
     assertThat(report(0))
-        .contains("| all threads | 200.0 ms/s | 202.0 ms/s | +1.00 % | +1.00 | 2.00 % |")
-        .contains("| the agent's own threads | 2.0 ms/s | 2.6 ms/s | +0.30 % | +0.30 | 0.00 % |")
+        .contains(
+            "| all threads | 200.0 ms/s | 202.0 ms/s | +1.00 % | too few rounds | +1.00 | 2.00 % |")
+        .contains(
+            "| the agent's own threads | 2.0 ms/s | 2.6 ms/s | +0.30 % | too few rounds | +0.30 | 0.00 % |")
         .contains("Spans a second of kafka-1: 31.0")
-        .contains("at most 1.005x: MISSED, by less than the noise");
+        .contains("at most 1.005x: MISSED, but not with 95 % confidence");
   }
 
   @Test

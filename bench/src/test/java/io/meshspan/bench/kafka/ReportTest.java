@@ -29,7 +29,7 @@ class ReportTest {
   private static String report(double cost, double rate, double heavySpans) {
     return new Report(
             100_000,
-            Schedule.FULL,
+            Schedule.of(false, Schedule.Window.of(180, 60)),
             IntStream.range(0, 3).mapToObj(traced -> round(traced, 1.2, rate)).toList(),
             IntStream.range(0, 3).mapToObj(traced -> round(traced, cost, rate)).toList(),
             List.of(new Report.Start(3, 5), new Report.Start(9, 9), new Report.Start(4, 6)),
@@ -41,7 +41,7 @@ class ReportTest {
   @Test
   void theRotationCancelsWhatDiffersBetweenBrokers() {
     assertThat(report(1.01, 100_000, 20))
-        .contains("| 1.010x | at most 1.02x at 100,000 | met, by less than the noise |")
+        .contains("| 1.010x | at most 1.02x at 100,000 | met, but not with 95 % confidence |")
         .contains("The agent's own threads: 0.50 % of the traced broker's time (reporter 0.50 %)");
   }
 
@@ -54,8 +54,8 @@ class ReportTest {
 
   @Test
   void missesAreNamed() {
-    assertThat(report(1.10, 100_000, 30))
-        .contains("| 1.100x | at most 1.02x at 100,000 | MISSED |")
+    assertThat(report(1.20, 100_000, 30))
+        .contains("| 1.200x | at most 1.02x at 100,000 | MISSED |")
         .contains("| 760 MB (+60) | 1.09x | at most +50 MB | MISSED |")
         .contains("| 4.0 s | 5.0 s (+1.0) | 1.25x | at most +2 s | met |")
         .contains("| 6.0 s | 8.5 s (+2.5) | 1.42x | at most +2 s | MISSED |")
@@ -72,5 +72,12 @@ class ReportTest {
   void aLowerRateDoesNotMeetTheTarget() {
     assertThat(report(1.0, 70_000, 20))
         .contains("at 70,000 records/s", "NOT MEASURED: rate not reached");
+  }
+
+  @Test
+  void theIntervalComesFromTheDifferencesBetweenRounds() {
+    // The standard error is 2.48, and t is 4.30 for two degrees of freedom.
+    assertThat(report(1.0, 100_000, 20))
+        .contains("| +0.04 % | -10.63 to +10.71 % | +5.00, -2.44, -2.44 |");
   }
 }
