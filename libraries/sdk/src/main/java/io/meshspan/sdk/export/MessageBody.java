@@ -12,7 +12,7 @@ import okio.BufferedSink;
 
 /** The body of an export request, with gRPC framing where needed. For one request. */
 final class MessageBody extends RequestBody {
-  static final String GRPC = "application/grpc";
+  static final MediaType GRPC = MediaType.get("application/grpc");
   private static final int FRAME_HEADER_BYTES = 5;
 
   private final MessageWriter message;
@@ -21,15 +21,15 @@ final class MessageBody extends RequestBody {
   private final String encoding;
   private volatile boolean isWritten;
 
-  private MessageBody(MessageWriter message, String type, String encoding) {
+  private MessageBody(MessageWriter message, MediaType type, String encoding) {
     this.message = message;
-    this.type = MediaType.get(type);
+    this.type = type;
     this.isGrpc = type.equals(GRPC);
     this.encoding = encoding;
   }
 
   /** The message is compressed unless the compressor is null. */
-  static MessageBody of(MessageWriter message, Compressor compressor, String type)
+  static MessageBody of(MessageWriter message, Compressor compressor, MediaType type)
       throws IOException {
     return compressor == null
         ? new MessageBody(message, type, "")

@@ -7,6 +7,7 @@ import io.opentelemetry.sdk.common.export.HttpSenderConfig;
 import io.opentelemetry.sdk.common.export.MessageWriter;
 import java.io.IOException;
 import java.util.function.Consumer;
+import okhttp3.MediaType;
 import okhttp3.Response;
 
 /**
@@ -15,10 +16,12 @@ import okhttp3.Response;
  */
 final class OkHttpHttpSender implements HttpSender {
   private final HttpSenderConfig settings;
+  private final MediaType type;
   private final OkHttpTransport transport;
 
   OkHttpHttpSender(HttpSenderConfig settings) {
     this.settings = settings;
+    this.type = MediaType.get(settings.getContentType());
     this.transport = OkHttpTransport.of(settings);
   }
 
@@ -26,7 +29,7 @@ final class OkHttpHttpSender implements HttpSender {
   public void send(
       MessageWriter message, Consumer<HttpResponse> onResponse, Consumer<Throwable> onError) {
     transport.post(
-        () -> MessageBody.of(message, settings.getCompressor(), settings.getContentType()),
+        () -> MessageBody.of(message, settings.getCompressor(), type),
         this::read,
         onResponse,
         onError);
@@ -34,7 +37,7 @@ final class OkHttpHttpSender implements HttpSender {
 
   private HttpResponse read(Response response) throws IOException {
     HttpStatusException.throwUnlessOk(
-        response.request().url().uri(),
+        response.request().url()::uri,
         response.code(),
         response.message(),
         name -> response.header(name.equals("Location") ? OkHttpTransport.REDIRECT_TARGET : name));
