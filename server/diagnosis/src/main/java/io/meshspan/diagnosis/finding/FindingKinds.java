@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +18,14 @@ import java.util.stream.Collectors;
  * @param spans the names of all typed spans
  */
 public record FindingKinds(Map<String, FindingKind> byName, Set<String> spans) {
-  /** Reads the registry that is part of this build. */
+  private static final FindingKinds OF_BUILD = readBundled();
+
+  /** The kinds in the registry that is part of this build. */
   public static FindingKinds ofBuild() {
+    return OF_BUILD;
+  }
+
+  private static FindingKinds readBundled() {
     try (InputStream json =
         FindingKinds.class.getResourceAsStream("/io/meshspan/conventions/registry.json")) {
       return of(new ObjectMapper().readTree(json));
@@ -44,7 +51,7 @@ public record FindingKinds(Map<String, FindingKind> byName, Set<String> spans) {
               (long) (json.path("lag").asDouble() * 1e9)));
     }
     return new FindingKinds(
-        kinds,
+        Collections.unmodifiableMap(kinds),
         registry.path("spans").propertyStream().map(Map.Entry::getKey).collect(Collectors.toSet()));
   }
 
