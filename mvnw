@@ -24,8 +24,14 @@ fi
 # Modules are built in parallel, except with the tests that need the machine to themselves. The first -T wins.
 case " $* " in
   *[P,\ ]integration[,\ ]* | *[P,\ ]soak[,\ ]*) ;;
-  *) set -- "$@" -T1C ;;
+  *) set -- "$@" -T1.5C ;;
 esac
+
+# Huge pages save the many short-lived JVMs their page faults. In this mode, Linux gives them only on request.
+if grep -qs '\[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then
+  export MAVEN_OPTS="-XX:+UseTransparentHugePages ${MAVEN_OPTS:-}"
+  set -- "$@" -Dtest.pages=-XX:+UseTransparentHugePages
+fi
 
 home="${MAVEN_USER_HOME:-$HOME/.m2}/wrapper/dists/meshspan-maven-3.9.16"
 if [ -x "$home/bin/mvn" ]; then

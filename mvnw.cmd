@@ -23,6 +23,6 @@ if errorlevel 1 exit /b 1
 
 :run
 rem Modules are built in parallel, except with the tests that need the machine to themselves. The first -T wins.
-set "threads=-T1C"
+set "threads=-T1.5C"
 for %%a in (%*) do for %%p in (integration -Pintegration soak -Psoak) do if "%%~a"=="%%p" set "threads="
 "%maven%" %* %threads%

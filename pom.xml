@@ -58,7 +58,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Most tests are over before optimised code would pay. Tests of the packaged jars verify the bytecode. -->
-    <test.jvm>-XX:+UnlockDiagnosticVMOptions -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:-BytecodeVerificationRemote</test.jvm>
+    <test.jvm>-XX:+UnlockDiagnosticVMOptions -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:-BytecodeVerificationRemote ${test.pages}</test.jvm>
+    <test.pages/>
     <!-- Each JVM has to warm up, so only modules with many tests have more than one. -->
     <test.forks>1</test.forks>
     <test.forkCount>${test.forks}</test.forkCount>

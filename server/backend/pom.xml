@@ -12,7 +12,7 @@
   <description>Receivers, queries, APIs and the page, in one process.</description>
 
   <properties>
-    <test.forks>2</test.forks>
+    <test.forks>3</test.forks>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

@@ -12,6 +12,8 @@
   <description>Reads spans, and reports what is wrong, where and since when.</description>
 
   <properties>
+    <!-- These tests simulate hours, so optimised code pays. -->
+    <test.jvm>-XX:+UseSerialGC -XX:MaxInlineLevel=6 -XX:InlineSmallCode=800 -XX:FreqInlineSize=100 ${test.pages}</test.jvm>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
@@ -23,16 +25,6 @@
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <!-- One long test computes, so optimised code pays. -->
-      <id>soak</id>
-      <properties>
-        <test.jvm>-XX:+UseSerialGC</test.jvm>
-      </properties>
-    </profile>
-  </profiles>
 
   <build>
     <plugins>
