@@ -3,6 +3,7 @@ package io.meshspan.bench.diagnosis;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
@@ -19,7 +20,17 @@ enum ClusterFault {
   SLOW_FLUSH_FOLLOWER,
   SLOW_WRITE_FOLLOWER,
   CUT,
-  PARTITION;
+  PARTITION,
+  FULL_DISK,
+  RARE_SLOW_WRITES,
+  LONG_FLUSH_FOLLOWER,
+  LONG_FLUSH_ALL,
+  HUNG_FOLLOWERS,
+  SHORT_PAUSES,
+  PAUSE_AFTER_START;
+
+  /** The others run only on request. Most of those imitate a published incident. */
+  static final List<ClusterFault> STANDARD = List.copyOf(EnumSet.range(KILL_LEADER, PARTITION));
 
   /** Each round has each fault once, in an order that depends only on the seed. */
   static List<ClusterFault> timetable(Collection<ClusterFault> faults, int rounds, long seed) {
@@ -33,8 +44,8 @@ enum ClusterFault {
     return timetable;
   }
 
-  boolean needsSlowDisk() {
-    return name().startsWith("SLOW_");
+  boolean needsHostFaults() {
+    return name().startsWith("SLOW_") || EnumSet.range(FULL_DISK, HUNG_FOLLOWERS).contains(this);
   }
 
   /** The name on the command line. */

@@ -62,7 +62,7 @@ public final class ClusterFaultBench implements Callable<Integer> {
   private long seed;
 
   @Option(names = "--only", split = ",", paramLabel = "FAULT")
-  private List<ClusterFault> faults = List.of(ClusterFault.values());
+  private List<ClusterFault> faults = ClusterFault.STANDARD;
 
   @Option(names = "--healthy", paramLabel = "TIME", converter = DurationConverter.class)
   private Optional<Duration> healthyTime;
@@ -166,13 +166,13 @@ public final class ClusterFaultBench implements Callable<Integer> {
 
   private List<ClusterFault> supportedFaults(Cluster cluster) {
     try {
-      if (faults.stream().anyMatch(ClusterFault::needsSlowDisk)) {
+      if (faults.stream().anyMatch(ClusterFault::needsHostFaults)) {
         cluster.enableHostFaults();
       }
       return faults;
     } catch (FixtureException e) {
-      out.println("Skipping slow disks: " + e.getMessage());
-      return faults.stream().filter(fault -> !fault.needsSlowDisk()).toList();
+      out.println("Skipping faults of disks: " + e.getMessage());
+      return faults.stream().filter(fault -> !fault.needsHostFaults()).toList();
     }
   }
 

@@ -13,6 +13,7 @@ import io.meshspan.fixture.Ports;
 import io.meshspan.fixture.kafka.KafkaCluster;
 import io.meshspan.fixture.kafka.client.SteadyProducer;
 import io.meshspan.fixture.kafka.client.TopicAdmin;
+import io.opentelemetry.api.trace.TracerProvider;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -266,7 +268,14 @@ public final class KafkaBench implements Callable<Integer> {
       MeasuredCluster<KafkaCluster> brokers,
       List<TopicPartition> partitions,
       int recordsPerSecond) {
-    return SteadyProducer.start(brokers.cluster.bootstrapServers(), partitions, recordsPerSecond);
+    // Each partition's batches reserve memory, so the default would limit the load on many.
+    long bufferBytes = partitions.size() > FEW_PARTITIONS ? 256L << 20 : 32L << 20;
+    return SteadyProducer.start(
+        Map.of(
+            "bootstrap.servers", brokers.cluster.bootstrapServers(), "buffer.memory", bufferBytes),
+        partitions,
+        recordsPerSecond,
+        TracerProvider.noop().get(""));
   }
 
   /** Starts a load, and measures once the brokers keep up with it or the warm-up is over. */
