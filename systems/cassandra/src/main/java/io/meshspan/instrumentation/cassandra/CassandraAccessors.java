@@ -9,6 +9,8 @@ import java.util.Map;
 final class CassandraAccessors {
   private static final String CALLBACK = PACKAGE + "net.RequestCallbacks$CallbackInfo";
   private static final String HINT_METRICS = PACKAGE + "metrics.HintedHandoffMetrics";
+  private static final String INBOUND = PACKAGE + "net.InboundMessageHandlers";
+  private static final String COUNTERS = PACKAGE + "net.InboundCounters";
   private static final String CACHE = "com.github.benmanes.caffeine.cache.Cache";
 
   static final Accessor CALLBACKS =
@@ -21,6 +23,9 @@ final class CassandraAccessors {
   static final Accessor OUTBOUND_METRICS =
       Accessor.of("metrics", PACKAGE + "net.OutboundConnections")
           .as(PACKAGE + "metrics.InternodeOutboundMetrics");
+  static final Accessor URGENT_COUNTERS = Accessor.of("urgentCounters", INBOUND).as(COUNTERS);
+  static final Accessor SMALL_COUNTERS = Accessor.of("smallCounters", INBOUND).as(COUNTERS);
+  static final Accessor PROCESSED_COUNT = Accessor.of("processedCount", COUNTERS).asLong();
   static final Accessor HINTS_CREATED = Accessor.of("createdHintCounts", HINT_METRICS).as(CACHE);
   static final Accessor HINTS_NOT_STORED = Accessor.of("notStored", HINT_METRICS).as(CACHE);
 

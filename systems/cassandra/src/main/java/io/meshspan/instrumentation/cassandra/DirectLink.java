@@ -33,10 +33,14 @@ final class DirectLink {
       restart(traffic, now);
       return;
     }
-    boolean waits =
-        traffic.isConnecting()
-            || traffic.sentUrgent() - atLastAnswer.sentUrgent() >= MIN_UNANSWERED
-            || (unansweredRequests > 0 && traffic.sent() - atLastAnswer.sent() >= MIN_UNANSWERED);
+    boolean waitsForGossip =
+        traffic.countsGossip()
+            && traffic.sentUrgent() - atLastAnswer.sentUrgent() >= MIN_UNANSWERED;
+    boolean waitsForAnswers =
+        traffic.countsAnswers()
+            && unansweredRequests > 0
+            && traffic.sent() - atLastAnswer.sent() >= MIN_UNANSWERED;
+    boolean waits = traffic.isConnecting() || waitsForGossip || waitsForAnswers;
     boolean isClosed = traffic.isConnecting() && !traffic.hasInboundConnection();
     if (waits != isWaiting) {
       isWaiting = waits;

@@ -1,5 +1,6 @@
 package io.meshspan.instrumentation.cassandra;
 
+import io.meshspan.instrumentation.common.hooks.Accessor;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -69,7 +70,7 @@ final class MessagingReader {
     }
     // Without counters, as after an eviction before an attach, answers would go unnoticed.
     if (out == null || in.isEmpty()) {
-      return new PeerReading.Traffic(received, 0, 0, 0, false, hasInbound);
+      return new PeerReading.Traffic(received, 0, 0, 0, false, hasInbound, false, false);
     }
     long urgent = out.urgent.submittedCount();
     return new PeerReading.Traffic(
@@ -80,7 +81,14 @@ final class MessagingReader {
             ? metrics.expiredCallbacks.getCount()
             : 0,
         isConnecting(out.urgent) || isConnecting(out.small),
-        hasInbound);
+        hasInbound,
+        hasCounted(in, CassandraAccessors.URGENT_COUNTERS),
+        hasCounted(in, CassandraAccessors.SMALL_COUNTERS));
+  }
+
+  private static boolean hasCounted(Set<InboundMessageHandlers> handlers, Accessor counters) {
+    return handlers.stream()
+        .anyMatch(each -> CassandraAccessors.PROCESSED_COUNT.getLong(counters.get(each)) > 0);
   }
 
   private static boolean isConnecting(OutboundConnection connection) {

@@ -30,6 +30,9 @@ record PeerReading(
    *
    * @param sentUrgent the part of {@code sent} that is gossip, or as urgent
    * @param isConnecting whether messages wait for a connection
+   * @param countsGossip whether {@code received} includes the peer's connection for gossip.
+   *     Cassandra drops the counters of open connections when it evicts a peer, which may return.
+   * @param countsAnswers the same for the connection that carries the answers to requests
    */
   record Traffic(
       long received,
@@ -37,7 +40,9 @@ record PeerReading(
       long sentUrgent,
       long timeouts,
       boolean isConnecting,
-      boolean hasInboundConnection) {}
+      boolean hasInboundConnection,
+      boolean countsGossip,
+      boolean countsAnswers) {}
 
   /** The reads and writes that the peer has not answered yet. */
   record Waits(int count, long longest) {

@@ -31,6 +31,8 @@ final class RingReportsTest {
     PeerReading.Hints hints = PeerReading.Hints.NONE;
     boolean answers = true;
     boolean isLocal = true;
+    boolean countsGossip = true;
+    boolean countsAnswers = true;
     boolean isClosed;
     boolean wasMarkedDown;
     int requestsPerRound = 10;
@@ -42,7 +44,8 @@ final class RingReportsTest {
       received += answers ? 1 : 0;
       sent += requestsPerRound;
       PeerReading.Traffic traffic =
-          new PeerReading.Traffic(received, sent, gossiped, 0, isClosed, !isClosed);
+          new PeerReading.Traffic(
+              received, sent, gossiped, 0, isClosed, !isClosed, countsGossip, countsAnswers);
       PeerReading reading =
           new PeerReading(id, status, wasMarkedDown, isLocal, traffic, waits, hints, 0);
       wasMarkedDown = false;
@@ -139,6 +142,26 @@ final class RingReportsTest {
   void unansweredGossipShowsACutWithoutRequests() {
     peer.answers = false;
     peer.waits = PeerReading.Waits.NONE;
+    node.run(5, () -> peer.gossiped++);
+    assertThat(links()).containsExactly("down timed_out");
+  }
+
+  @Test
+  void connectionsWhoseCountersWereDroppedAreNotSilent() {
+    peer.answers = false;
+    peer.countsGossip = false;
+    peer.countsAnswers = false;
+    node.run(20, () -> peer.gossiped++);
+    assertThat(links()).isEmpty();
+  }
+
+  @Test
+  void gossipAloneShowsACutWhileAnswersAreNotCounted() {
+    peer.answers = false;
+    peer.countsAnswers = false;
+    node.run(20);
+    assertThat(links()).isEmpty();
+
     node.run(5, () -> peer.gossiped++);
     assertThat(links()).containsExactly("down timed_out");
   }
