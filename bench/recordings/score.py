@@ -4,7 +4,7 @@
   bench/run score "./meshspan findings --json" DIR [-q]
 
 Runs COMMAND [BASELINE] FILE once for each file of labels.jsonl, and reads a JSON list of findings
-with `subjects`, `since`, `foundAt` and `cause`. The command sees neither the labels nor the fault's time.
+with `subjects`, `since`, `foundAt`, `cause` and `confidence`. The command sees neither the labels nor the fault's time.
 
 detected  some finding is raised between the fault's start and 30 s after its end
 top1      the first of these names the target as its first subject; causes come before consequences
@@ -13,6 +13,8 @@ first     the earliest of these findings names the target: the alarm that wakes 
 wrong     findings without a cause, raised during a fault, about something else
 false     findings without a cause, raised while no fault is labelled; the minutes include learning
 delay     from the fault's start until the target is named; onset is `since` minus the fault's start
+
+A line for each confidence says how many of its findings without a cause were right, rather than wrong or false.
 """
 import collections, datetime, json, os, shlex, statistics, subprocess, sys, time
 
@@ -43,6 +45,7 @@ def score(folder, diagnose, say=print):
         labels = [json.loads(line) for line in lines]
     results, groups = {}, collections.defaultdict(collections.Counter)
     delays, onsets, false, healthy, wrong = [], [], 0, 0, 0
+    verdicts = collections.defaultdict(list)
     for label in labels:
         if label["file"] not in results:
             results[label["file"]] = diagnose([os.path.join(folder, label[k]) for k in ("baseline", "file") if k in label])
@@ -53,6 +56,7 @@ def score(folder, diagnose, say=print):
         for f in findings:
             if begin <= seconds(f["foundAt"]) < start and f.get("cause") is None:
                 false += 1
+                verdicts[f.get("confidence", "unrated")].append(False)
                 say(f"  false: {label['file']} {f['foundAt'][11:19]} {f['sentence']}")
         if label["kind"] == "none":
             continue
@@ -63,7 +67,12 @@ def score(folder, diagnose, say=print):
         right = [f for f in during if names(f["subjects"][0], label)]
         row = dict(n=1, detected=bool(during), top1=any(names(s, label) for s in subjects[:1]),
                    top3=any(names(s, label) for s in subjects[:3]), first=bool(right) and right[0] is during[0])
-        wrong += sum(f.get("cause") is None and f not in right for f in during)
+        for f in during:
+            if f.get("cause") is None:
+                verdicts[f.get("confidence", "unrated")].append(f in right)
+                if f not in right:
+                    wrong += 1
+                    say(f"  wrong: {label['file']} {f.get('confidence', 'unrated')}: {f['sentence']}")
         for group in ("", label["system"], label["system"] + " " + label["kind"]):
             groups[group].update({k: int(v) for k, v in row.items()})
         if right:
@@ -75,6 +84,8 @@ def score(folder, diagnose, say=print):
     for group, c in sorted(groups.items()):
         if group:
             print(f"{group:28} faults {c['n']:3}  detected {c['detected']:3}  top1 {c['top1']:3}  top3 {c['top3']:3}")
+    for confidence, are_right in sorted(verdicts.items()):
+        print(f"{confidence:28} causes {len(are_right):3}  right {sum(are_right):3}")
     c, n = groups[""], max(1, groups[""]["n"])
     middle = lambda values: f"{statistics.median(values):.0f}" if values else "-"
     print(f"faults={c['n']} detected={c['detected']} top1={c['top1']} ({100 * c['top1'] / n:.0f}%) top3={c['top3']}"

@@ -5,6 +5,7 @@ import io.meshspan.backend.BackendConfig;
 import io.meshspan.bench.cassandra.CassandraFaultBench;
 import io.meshspan.bench.kafkaclients.ClientFaultBench;
 import io.meshspan.bench.process.FaultRuns;
+import io.meshspan.bench.store.LocalShards;
 import io.meshspan.cli.common.BundledJar;
 import io.meshspan.cli.common.DurationConverter;
 import io.meshspan.fixture.Cluster;
@@ -15,6 +16,7 @@ import io.meshspan.fixture.kafka.client.SteadyProducer;
 import io.meshspan.fixture.kafka.client.TopicAdmin;
 import io.meshspan.fixture.zookeeper.ZnodeWriter;
 import io.meshspan.fixture.zookeeper.ZooKeeperCluster;
+import io.meshspan.store.clickhouse.ClickHouseOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -67,6 +69,9 @@ public final class ClusterFaultBench implements Callable<Integer> {
   @Option(names = "--healthy", paramLabel = "TIME", converter = DurationConverter.class)
   private Optional<Duration> healthyTime;
 
+  @Option(names = "--clickhouse")
+  private boolean usesClickHouse;
+
   @Option(names = "--repository")
   private Optional<String> repository;
 
@@ -92,9 +97,22 @@ public final class ClusterFaultBench implements Callable<Integer> {
           spec.commandLine(), "specify either --healthy or --only and --rounds");
     }
     out = spec.commandLine().getOut();
-    Path agent = BundledJar.AGENT.find();
     Path directory = FaultRuns.createDirectory();
-    try (Backend backend = Backend.start(BackendConfig.onFreePorts());
+    BackendConfig config = BackendConfig.onFreePorts();
+    if (usesClickHouse) {
+      try (LocalShards shards = LocalShards.start(directory)) {
+        score(config.withClickHouse(ClickHouseOptions.of(shards.urls())), directory);
+      }
+    } else {
+      score(config, directory);
+    }
+    return 0;
+  }
+
+  private void score(BackendConfig config, Path directory)
+      throws IOException, InterruptedException {
+    Path agent = BundledJar.AGENT.find();
+    try (Backend backend = Backend.start(config);
         Cluster cluster = create(new Cluster.Layout(directory, Ports.free(), true))) {
       Runtime.getRuntime().addShutdownHook(new Thread(cluster::close)); // also ends a paused node
       out.printf("Logs: %s%nPage: http://%s:%d%n", directory, Ports.HOST, backend.queryPort());
@@ -110,7 +128,6 @@ public final class ClusterFaultBench implements Callable<Integer> {
           Duration.between(start, Instant.now()));
       out.println(score.table());
     }
-    return 0;
   }
 
   private Cluster create(Cluster.Layout layout) {
