@@ -96,6 +96,34 @@ final class NodeFaultsTest {
   }
 
   @Test
+  void aCrashStaysACrashIfPeersLoseTheOldProcessWhileTheNewOneStarts() {
+    restartOsloBeforeBernLosesIt();
+    scene.gossip(WITHOUT_OSLO, 60, 76);
+    scene.gossip(ALL, 76, 160);
+
+    assertThat(names(scene.findings())).containsExactly("kill oslo");
+  }
+
+  @Test
+  void aProcessThatHangsInItsStartAfterACrashIsStillReported() {
+    restartOsloBeforeBernLosesIt();
+    scene.gossip(WITHOUT_OSLO, 60, 300);
+
+    assertThat(names(scene.findings().stream().filter(Finding::isOpen).toList()))
+        .containsExactly("silent oslo");
+  }
+
+  private void restartOsloBeforeBernLosesIt() {
+    scene.gossip(ALL, 0, 60);
+    scene.restart("oslo");
+    scene.span("oslo", "load settings", 68).add();
+    scene
+        .span("bern", "mesh.node_discovery", 70)
+        .event("mesh.node.lost", "mesh.peer.id", "oslo")
+        .add();
+  }
+
+  @Test
   void anOrderlyRollingRestartIsNoFault() {
     scene.gossip(ALL, 0, 60);
     double time = 60;

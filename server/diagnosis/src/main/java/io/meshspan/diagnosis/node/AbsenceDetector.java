@@ -99,6 +99,9 @@ final class AbsenceDetector {
    * so it also works in an idle cluster.
    */
   private boolean isDeclaredLost(Node node, long now) {
+    if (isStarting(node, now) && node.runs().followsUnannouncedStop()) {
+      return false; // the peer may have lost the old process
+    }
     long wait = Math.min(node.activity().silenceLimit(true), BATCH_DELAY);
     return failuresOf(node).stream()
         .anyMatch(

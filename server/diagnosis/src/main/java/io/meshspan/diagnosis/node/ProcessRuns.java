@@ -47,6 +47,11 @@ final class ProcessRuns {
     return siblingsOf(run).anyMatch(each -> each.firstEnd > run.firstEnd && !each.hasStopped);
   }
 
+  /** Whether the process before the newest one announced no stop. */
+  boolean followsUnannouncedStop() {
+    return runs.size() > 1 && !runs.get(runs.size() - 2).hasStopped;
+  }
+
   /** Whether another process of its service has worked at the same time. */
   boolean overlapsAny(ProcessRun run) {
     return siblingsOf(run).anyMatch(each -> each.overlaps(run));
