@@ -142,11 +142,13 @@ final class WitnessesTest {
     assertThat(Scene.names(graph.causesAfter(END))).containsExactly("slow-calls a,entry");
   }
 
-  @Test
-  void anRpcWithoutAConnectionIsAttributedByItsName() {
+  @ParameterizedTest
+  @CsvSource({"rpc.method, shop.Stock/Get", "rpc.service, shop.Stock"})
+  void anRpcWithoutAConnectionIsAttributedByItsName(String key, String value) {
     Scene scene = new Scene();
     for (double at = 0; at < END; at += 0.5) {
-      Scene.Draft call = scene.span("web", "shop.Stock/Get", at).as(SpanKind.CLIENT);
+      Scene.Draft call =
+          scene.span("web", "shop.Stock/Get", at).as(SpanKind.CLIENT).with(key, value);
       if (at < START) {
         scene
             .span("stock", "shop.Stock/Get", at)

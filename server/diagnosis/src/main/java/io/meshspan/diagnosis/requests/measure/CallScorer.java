@@ -126,6 +126,9 @@ final class CallScorer {
     TracedService caller = request.service();
     TracedService known =
         call.mayHaveServerSpan() ? caller.serviceAt(call.targetName(), now) : null;
+    if (known == null && call.isRpcWithoutAddress()) {
+      known = caller.serviceAt(call.name, now);
+    }
     if (known != null) {
       recordOutcome(request, call, graph.edge(caller, known, now), null, call.outcome.isFailure());
       return new Scored(call, known, null, false);

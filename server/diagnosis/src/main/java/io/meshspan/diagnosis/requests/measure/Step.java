@@ -88,6 +88,11 @@ final class Step {
         && name.indexOf('/') == name.lastIndexOf('/');
   }
 
+  /** Such a call may have failed before it had a connection. */
+  boolean isRpcWithoutAddress() {
+    return isTo(CallTarget.Type.SERVER) && target.address().isEmpty() && isRpc();
+  }
+
   boolean isTo(CallTarget.Type type) {
     return target != null && target.type() == type;
   }
