@@ -259,6 +259,31 @@ Caused by: java.net.ConnectException: Connection refused
   }
 
   @Test
+  void shortDelaysOfOneTenantsQueriesAreNoHiccups() {
+    for (int i = 0; i < 3 * END; i++) {
+      double at = i / 3.0;
+      double query = at >= START && i % 7 == 0 ? 0.23 : 0.002;
+      Span request =
+          shop.scene
+              .span("web", "GET /orders", at)
+              .as(SpanKind.SERVER)
+              .with("tenant.id", "tenant-" + (i % 7))
+              .lasting(query + 0.001)
+              .add();
+      shop.scene
+          .span("web", "SELECT orders", at)
+          .as(SpanKind.CLIENT)
+          .with("db.system", "mysql")
+          .below(request)
+          .lasting(query)
+          .add();
+    }
+
+    assertThat(Scene.names(Shop.causes(shop.scene.findings())))
+        .containsExactly("slow-dependency MySQL");
+  }
+
+  @Test
   void aSlowTenantIsNamedWithItsShares() {
     shop.slow("web", 0.6, DURING.and(visit -> visit.tenant().equals("globex")));
 

@@ -7,6 +7,7 @@ import io.meshspan.diagnosis.changepoint.ChangeDetector;
 import io.meshspan.diagnosis.changepoint.ChangePoint;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.requests.graph.BadRequest;
+import io.meshspan.diagnosis.requests.graph.FeatureComparison;
 import io.meshspan.diagnosis.requests.graph.GraphComponent;
 import io.meshspan.diagnosis.requests.graph.Measure;
 import io.meshspan.diagnosis.requests.graph.Signal;
@@ -165,12 +166,14 @@ final class FaultFinder {
 
   /**
    * Returns true for short delays without a witness, if they are few, or only lengthen the tail of
-   * a link. If the callee's other callers are well, it takes twice as many.
+   * a link. If the callee's other callers are well, it takes twice as many. Hiccups do not pick a
+   * tenant.
    */
   private static boolean mayBeHiccups(ServiceFault fault) {
     Signal main = fault.main();
     if (main.measure != Measure.CALL_TIME
         || fault.hasWitness
+        || main.comparison().filter(FeatureComparison::isOneGroupOfRequests).isPresent()
         || BadRequests.delay(main.examples()) >= HICCUP) {
       return false;
     }

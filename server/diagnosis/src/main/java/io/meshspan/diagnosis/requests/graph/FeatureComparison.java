@@ -51,6 +51,7 @@ public final class FeatureComparison {
    */
   private final Set<String> badOperations = new HashSet<>();
 
+  private final Set<String> processKeys = new HashSet<>(List.of(VERSION, REPLICA));
   private int ofOtherOperations;
   private long second;
   private int ofSecond;
@@ -90,7 +91,10 @@ public final class FeatureComparison {
     count(Attribute.of(VERSION, process.version), isBad);
     count(Attribute.of(OPERATION, request.name()), isBad);
     count(Attribute.of(REPLICA, process.node().name()), isBad);
-    process.places.forEach(each -> count(each, isBad));
+    for (Attribute place : process.places) {
+      processKeys.add(place.key());
+      count(place, isBad);
+    }
     request.attributes().stream()
         .filter(FeatureComparison::isComparable)
         .forEach(each -> count(each, isBad));
@@ -144,8 +148,19 @@ public final class FeatureComparison {
    * are bad.
    */
   boolean isOneGroup() {
+    return groups().findAny().isPresent();
+  }
+
+  /**
+   * Whether an attribute of requests, such as the tenant, marks such a group, and no process does.
+   */
+  public boolean isOneGroupOfRequests() {
+    return isOneGroup() && groups().noneMatch(each -> processKeys.contains(each.key()));
+  }
+
+  private Stream<Feature> groups() {
     return distinguishing().stream()
-        .anyMatch(each -> !each.key().equals(OPERATION) && each.bad() >= 4 * each.good());
+        .filter(each -> !each.key().equals(OPERATION) && each.bad() >= 4 * each.good());
   }
 
   /** The versions that have had enough requests, the worst first. */
