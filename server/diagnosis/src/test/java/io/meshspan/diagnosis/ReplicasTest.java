@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Services with plain OpenTelemetry spans. */
@@ -174,6 +175,19 @@ final class ReplicasTest {
     assertThat(scene.findings())
         .extracting(each -> each.report().sentence())
         .containsExactly("web c was frozen for 10 s.");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"CLIENT", "PRODUCER", "CONSUMER"})
+  void aProcessThatWaitsForAnotherWasNotFrozen(SpanKind kind) {
+    for (double time = 0; time < 150; time += 0.2) {
+      boolean isStalled = time > 60 && time < 75;
+      if (!isStalled || time < 61) { // then its buffer is full
+        scene.span("shop", "orders", time).as(kind).lasting(isStalled ? 75 - time : 0.01).add();
+      }
+    }
+
+    assertThat(scene.findings()).isEmpty();
   }
 
   @Test

@@ -62,7 +62,7 @@ public final class Gap {
         && start < from + usual
         && end - start > length / 2
         && now - returnedAt <= RESUMING) {
-      if (span.kind() == SpanKind.CLIENT || span.kind() == SpanKind.CONSUMER) {
+      if (waitsForAnotherProcess(span)) {
         wasWaiting = true;
       } else if (covering.size() < 2
           && !isStream(span)
@@ -70,6 +70,12 @@ public final class Gap {
         covering.add(span);
       }
     }
+  }
+
+  /** A producer's span counts too: it may last until a broker acknowledges the message. */
+  private static boolean waitsForAnotherProcess(Span span) {
+    SpanKind kind = span.kind();
+    return kind == SpanKind.CLIENT || kind == SpanKind.PRODUCER || kind == SpanKind.CONSUMER;
   }
 
   /** A request that was already long when the gap began is no evidence of a freeze. */
