@@ -79,7 +79,7 @@ public final class Bench {
             .filter(row -> skipped == null || !skipped.matcher(row.what()).find())
             .toList();
     Map<String, Measurement> results = measure(SpanBenchmarks.class, rows, isQuick);
-    SpanBenchmarks.retainedBytes()
+    SpanBenchmarks.retainedBytes(200_000)
         .forEach((benchmark, bytes) -> results.put(benchmark, new Measurement(0, 0, bytes)));
     report(rows, results, json);
   }

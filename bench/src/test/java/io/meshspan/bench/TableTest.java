@@ -50,7 +50,7 @@ class TableTest {
 
   @Test
   void hasBenchmarksForAllComparisons() {
-    Map<String, Double> retained = SpanBenchmarks.retainedBytes();
+    Map<String, Double> retained = SpanBenchmarks.retainedBytes(20_000);
     assertThat(retained.values()).allSatisfy(bytes -> assertThat(bytes).isPositive());
     List<String> measured =
         Stream.concat(

@@ -7,21 +7,17 @@ import java.util.function.UnaryOperator;
 
 /** Measures the memory of traces that are not complete: five open spans, each below the last. */
 final class OpenTraces {
-  private static final int TRACES = 20_000;
   private static final int SPANS = 5;
-
-  /** The number of spans that {@link #bytes} creates. */
-  static final int COUNT = 2 * TRACES * SPANS;
 
   private OpenTraces() {}
 
   /**
-   * Returns the bytes of the heap per trace.
+   * Returns the bytes of the heap per trace. Creates ten spans for each trace that it measures.
    *
    * @param startSpan starts a span below the one in the context, and returns a context with it
    */
-  static double bytes(UnaryOperator<Context> startSpan) {
-    Context[] open = new Context[TRACES * SPANS];
+  static double bytes(int traces, UnaryOperator<Context> startSpan) {
+    Context[] open = new Context[traces * SPANS];
     start(open, startSpan);
     end(open); // now everything exists that is created only once
     Arrays.fill(open, null);
@@ -29,7 +25,7 @@ final class OpenTraces {
     start(open, startSpan);
     double used = Heap.usedBytes() - before;
     end(open);
-    return used / TRACES;
+    return used / traces;
   }
 
   private static void start(Context[] open, UnaryOperator<Context> startSpan) {

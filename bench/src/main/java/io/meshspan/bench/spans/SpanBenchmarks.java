@@ -65,10 +65,15 @@ public class SpanBenchmarks {
           new ResultRow("waiting to be sent", "sdkWaiting", "rawWaiting", "none"),
           new ResultRow("a trace of five open spans", "sdkOpen", "rawOpen", "≤ 1 KB"));
 
-  /** Returns the memory, in bytes, of a span that waits to be sent and of an open trace. */
-  public static Map<String, Double> retainedBytes() {
+  /**
+   * Returns the memory, in bytes, of a span that waits to be sent and of an open trace.
+   *
+   * @param spans the number of waiting spans to average over
+   */
+  public static Map<String, Double> retainedBytes(int spans) {
     Log log = new Log();
-    int queueSize = 2 * (WaitingSpans.COUNT + OpenTraces.COUNT);
+    int queueSize = 5 * spans; // more than twice the spans that are created
+    int traces = spans / 10;
     Map<String, String> neverDropping =
         Map.of("otel.bsp.max.queue.size", "" + queueSize, "otel.bsp.export.timeout", "0");
     Meshspan typed =
@@ -78,10 +83,10 @@ public class SpanBenchmarks {
             .openTelemetry()
             .getTracer("bench");
     return Map.of(
-        "sdkWaiting", WaitingSpans.bytes(() -> typed(typed, log)),
-        "rawWaiting", WaitingSpans.bytes(() -> raw(raw, log)),
-        "sdkOpen", OpenTraces.bytes(parent -> typedOpen(typed, parent, log)),
-        "rawOpen", OpenTraces.bytes(parent -> rawOpen(raw, parent, log)));
+        "sdkWaiting", WaitingSpans.bytes(spans, () -> typed(typed, log)),
+        "rawWaiting", WaitingSpans.bytes(spans, () -> raw(raw, log)),
+        "sdkOpen", OpenTraces.bytes(traces, parent -> typedOpen(typed, parent, log)),
+        "rawOpen", OpenTraces.bytes(traces, parent -> rawOpen(raw, parent, log)));
   }
 
   private final Meshspan off = Meshspan.of(OpenTelemetry.noop());
