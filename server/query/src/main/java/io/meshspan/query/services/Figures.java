@@ -3,7 +3,6 @@ package io.meshspan.query.services;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.model.TraceId;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -33,7 +32,7 @@ public record Figures(
     if (sorted.length == 0) {
       return new Figures(0, 0, 0, 0, 0, Optional.empty(), Optional.empty());
     }
-    Arrays.sort(sorted, Comparator.comparingLong(Measurement::durationNanos));
+    Arrays.sort(sorted, Measurement.BY_DURATION);
     double count = 0;
     double errors = 0;
     Measurement failed = null;

@@ -154,7 +154,9 @@ final class ServiceDetailsQuery {
     return now.contains(measurement.startEpochNanos());
   }
 
-  private Summary summary(List<Measurement> all, Optional<Times> times) {
+  private Summary summary(List<Measurement> measurements, Optional<Times> times) {
+    // Figures sorts each subset, which takes linear time if it is already in order.
+    List<Measurement> all = measurements.stream().sorted(Measurement.BY_DURATION).toList();
     List<Step> series = new ArrayList<>();
     all.stream()
         .collect(groupingBy(each -> steps.indexOf(each.startEpochNanos()), TreeMap::new, toList()))
