@@ -1,9 +1,11 @@
 package io.meshspan.store.segment;
 
+import io.meshspan.store.TimeRange;
 import io.meshspan.store.bytes.ByteReader;
 import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The positions and bounds of a segment's blocks.
@@ -87,6 +89,17 @@ record BlockIndex(long spans, SegmentLineage lineage, long tablesHeapBytes, List
 
   int parts() {
     return entries.isEmpty() ? 0 : last().firstTrace() + last().traces();
+  }
+
+  /** From the first to the last start of a span; empty without blocks. */
+  Optional<TimeRange> starts() {
+    long least = Long.MAX_VALUE;
+    long most = 0;
+    for (Entry entry : entries) {
+      least = Math.min(least, entry.bounds().minStart());
+      most = Math.max(most, entry.bounds().maxStart());
+    }
+    return entries.isEmpty() ? Optional.empty() : Optional.of(new TimeRange(least, most));
   }
 
   private Entry last() {

@@ -52,6 +52,7 @@ public final class Segment implements TraceSource {
   private final ByteBuffer bytes;
   private final ByteBuffer[] sections;
   private final BlockIndex index;
+  private final Optional<TimeRange> starts;
   private final TracePartIndex parts;
   private final TraceIdBloomFilter linkTargets;
   private final NameRollups nameRollups = new NameRollups();
@@ -80,6 +81,7 @@ public final class Segment implements TraceSource {
       Objects.checkFromToIndex(
           entry.bounds().minStart(), entry.bounds().maxStart(), Long.MAX_VALUE);
     }
+    this.starts = index.starts();
     ByteBuffer filters = sections[SegmentFormat.TEXT_FILTERS];
     int afterBlocks = index.entries().stream().mapToInt(BlockIndex.Entry::filterLength).sum();
     this.linkTargets =
@@ -146,16 +148,7 @@ public final class Segment implements TraceSource {
 
   /** From the first to the last start of a span; empty for a segment without spans. */
   public Optional<TimeRange> starts() {
-    if (index.entries().isEmpty()) {
-      return Optional.empty();
-    }
-    long least = Long.MAX_VALUE;
-    long most = 0;
-    for (BlockIndex.Entry entry : index.entries()) {
-      least = Math.min(least, entry.bounds().minStart());
-      most = Math.max(most, entry.bounds().maxStart());
-    }
-    return Optional.of(new TimeRange(least, most));
+    return starts;
   }
 
   /** Whether no span is hidden, and no damaged block was found so far. */
@@ -453,12 +446,12 @@ public final class Segment implements TraceSource {
     forEachBlock(
         bounds -> bounds.overlaps(range),
         block -> {
-          long[] starts = block.starts();
+          long[] rowStarts = block.starts();
           long[] durations = block.numbers(Section.DURATIONS);
           BitSet skipped = hidden.of(block);
-          for (int row = 0; row < starts.length; row++) {
-            if (range.contains(starts[row]) && !skipped.get(row)) {
-              into.add(block.shape(row).rollupKey(), starts[row], Math.max(0, durations[row]));
+          for (int row = 0; row < rowStarts.length; row++) {
+            if (range.contains(rowStarts[row]) && !skipped.get(row)) {
+              into.add(block.shape(row).rollupKey(), rowStarts[row], Math.max(0, durations[row]));
             }
           }
         });
