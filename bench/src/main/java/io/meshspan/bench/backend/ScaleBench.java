@@ -195,5 +195,6 @@ public final class ScaleBench implements Callable<Integer> {
             "metrics/query_range?step=60s&q="
                 + encoded("{} | quantile_over_time(duration, 0.99) by (span.mesh.message.type)")
                 + seconds));
+    run.measure("the overview's nodes", run.page("nodes?" + time));
   }
 }
