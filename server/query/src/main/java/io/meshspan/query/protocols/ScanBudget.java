@@ -3,8 +3,10 @@ package io.meshspan.query.protocols;
 import static io.meshspan.store.SpanRollup.MINUTE_NANOS;
 
 import io.meshspan.query.QueryService;
+import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.TimeRange;
+import io.meshspan.store.TraceVisitor.Next;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,6 +18,11 @@ import java.util.function.Predicate;
 public final class ScanBudget {
   /** Spans of other names are in the same blocks, so rare spans are not free either. */
   public static final long MAX_PASSED = 1_000_000;
+
+  /** The newest interval with spans is read in full if the budget covers this share of it. */
+  private static final double MIN_SHARE_TO_READ_ALL = 0.25;
+
+  private static final int STEPS = 60;
 
   private ScanBudget() {}
 
@@ -56,16 +63,63 @@ public final class ScanBudget {
         if (share < 1) {
           long first = Math.max(start, each.getKey() * MINUTE_NANOS);
           long last = first + Math.min(end - first, MINUTE_NANOS - first % MINUTE_NANOS);
-          // If its spans came in a burst, a part of the only minute might have none.
-          return spent.wanted() == 0 && share >= 0.25
-              ? first
-              : last - (long) ((double) (last - first) * share);
+          TimeRange part = new TimeRange(first, last);
+          if (spent.wanted() > 0) {
+            return startOfNewest(part, share);
+          } else if (share >= MIN_SHARE_TO_READ_ALL) {
+            return first;
+          }
+          // A remote store would have to send each span to count it.
+          return queries.isStoreRemote()
+              ? startOfNewest(part, share)
+              : countBack(queries.inAllMeshes(), names, part, share * (double) minute.wanted());
         }
         spent = spent.plus(minute);
       }
       end = from - 1;
     }
     return start;
+  }
+
+  /** Assumes that the spans are spread evenly over the range. */
+  private static long startOfNewest(TimeRange range, double share) {
+    long last = range.endEpochNanos();
+    return last - (long) ((double) (last - range.startEpochNanos()) * share);
+  }
+
+  /**
+   * Finds the start of the newest spans by counts in finer steps. The end of the newest minute is
+   * often empty: exporters delay spans, and traffic comes in bursts.
+   */
+  private static long countBack(
+      QueryService queries, Predicate<String> names, TimeRange range, double spans) {
+    long first = range.startEpochNanos();
+    long stepNanos = (range.endEpochNanos() - first) / STEPS + 1;
+    long[] counts = new long[STEPS];
+    queries.count(
+        range,
+        new SpanPredicate.OnName(names),
+        stepNanos,
+        (time, more) -> {
+          if (more > 0) {
+            counts[(int) ((time - first) / stepNanos)] += more;
+          }
+          return Next.CONTINUE;
+        });
+    long newer = 0;
+    for (int i = STEPS - 1; i >= 0; newer += counts[i--]) {
+      if ((double) (newer + counts[i]) > spans) {
+        long from = first + i * stepNanos;
+        TimeRange step = new TimeRange(from, Math.min(from + stepNanos - 1, range.endEpochNanos()));
+        double share = (spans - (double) newer) / (double) counts[i];
+        if (newer > 0) {
+          return startOfNewest(step, share);
+        }
+        boolean readsAll = share >= MIN_SHARE_TO_READ_ALL || stepNanos == 1;
+        return readsAll ? from : countBack(queries, names, step, spans);
+      }
+    }
+    return first;
   }
 
   /** Divides a time at whole minutes, by the store's counts of the spans with these names. */
