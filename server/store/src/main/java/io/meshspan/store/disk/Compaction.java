@@ -169,6 +169,7 @@ final class Compaction {
     }
     BlockCache cache = new BlockCache();
     Set<TraceId> joinedTraces = new HashSet<>();
+    MergeThrottle throttle = new MergeThrottle(() -> urgency(inputs));
     while (!cursors.isEmpty()) {
       Cursor cursor = cursors.poll();
       TraceId id = cursor.part.id();
@@ -184,6 +185,7 @@ final class Compaction {
         spans = TraceParts.join(inputs, id, cache);
       }
       writer.add(id, spans);
+      throttle.onMerged(spans.size());
     }
     if (inputs.stream().anyMatch(each -> !each.damagedBlocks().isEmpty())) {
       throw new IOException("a segment is damaged; it and those beside it are not merged");
@@ -197,6 +199,14 @@ final class Compaction {
         Snapshot.revisedTraces(inputs)
             .filter(id -> others.stream().anyMatch(each -> each.partsOf(id) > 0))
             .toList());
+  }
+
+  /** Reaches 1 when enough segments for another merge have arrived after these inputs. */
+  private double urgency(List<Segment> inputs) {
+    long newest = inputs.get(inputs.size() - 1).number();
+    long waiting =
+        snapshot.get().segments().stream().filter(each -> each.number() > newest).count();
+    return isStopped ? 1 : (double) waiting / MERGE_FACTOR;
   }
 
   /** The current trace part of a segment, and an iterator over the remaining ones. */
