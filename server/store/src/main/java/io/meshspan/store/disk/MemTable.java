@@ -8,6 +8,7 @@ import io.meshspan.store.AttributeKey;
 import io.meshspan.store.IncomingLink;
 import io.meshspan.store.ServiceCallObserver;
 import io.meshspan.store.SpanObserver;
+import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanProjection;
 import io.meshspan.store.SpanRollups;
 import io.meshspan.store.TimeRange;
@@ -222,6 +223,11 @@ final class MemTable implements TraceSource {
     return spans == 0;
   }
 
+  /** Whether a trace of this memtable was in no other source when its first span arrived here. */
+  boolean beganHere(TraceId id) {
+    return byId.get(id).spansElsewhere() == 0;
+  }
+
   /** The traces that began in another source. */
   List<TraceId> continuedTraces() {
     return byId.values().stream()
@@ -314,12 +320,16 @@ final class MemTable implements TraceSource {
     // Skips traces added from now on: the scan may have visited them in other sources.
     long begun = traces;
     Predicate<TraceBloomFilter> required = index.requiredBy(filter.predicate());
+    Predicate<TraceBloomFilter> mayHaveRelative =
+        index.requiredBy(
+            MergingScan.relativeOf(filter.predicate()).orElse(SpanPredicate.anything()));
     return new MemTableScan(
         newestFirst.tailMap(newest).values().iterator(),
         trace ->
             trace.number() < begun
                 && required.test(trace.filter())
                 && trace.mayHaveSpanIn(filter.range())
+                && (mayHaveRelative.test(trace.filter()) || isElsewhere.test(trace.id()))
                 && trace.matches(filter),
         shouldContinue);
   }

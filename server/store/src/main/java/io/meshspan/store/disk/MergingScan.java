@@ -63,7 +63,8 @@ final class MergingScan {
     new MergingScan(snapshot, filter.predicate()).run(filter, visitor);
   }
 
-  private static Optional<SpanPredicate> relativeOf(SpanPredicate predicate) {
+  /** The condition on another span of the trace, if the predicate has such a hint. */
+  static Optional<SpanPredicate> relativeOf(SpanPredicate predicate) {
     if (predicate instanceof SpanPredicate.All all) {
       return all.of().stream().flatMap(each -> relativeOf(each).stream()).findFirst();
     }

@@ -4,6 +4,7 @@ import io.meshspan.log.FileOutput;
 import io.meshspan.store.bytes.ByteReader;
 import io.meshspan.store.bytes.ByteWriter;
 import io.meshspan.store.segment.Segment;
+import io.meshspan.store.segment.ShapeCounts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -79,6 +80,7 @@ final class Sidecars {
 
   void register(Segment segment) {
     sizes.put(segment.number(), new ConcurrentHashMap<>());
+    segment.useShapeCounts(shapes -> read(segment, Type.COUNTS, in -> ShapeCounts.sum(in, shapes)));
   }
 
   boolean has(Segment segment, Type type) {

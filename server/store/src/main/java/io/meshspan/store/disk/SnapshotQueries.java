@@ -24,7 +24,6 @@ import io.meshspan.store.segment.CallerSources;
 import io.meshspan.store.segment.CountScan;
 import io.meshspan.store.segment.RowAggregator;
 import io.meshspan.store.segment.Segment;
-import io.meshspan.store.segment.ShapeCounts;
 import io.meshspan.store.segment.SplitTraces;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,8 +46,6 @@ abstract class SnapshotQueries implements SpanStore {
   abstract Snapshot snapshot();
 
   abstract StoredCalls storedCalls();
-
-  abstract Sidecars sidecars();
 
   @Override
   public Optional<Trace> trace(TraceId id) {
@@ -118,13 +115,7 @@ abstract class SnapshotQueries implements SpanStore {
     }
     CountScan scan = new CountScan(range, predicate, stepNanos, observer);
     for (Segment segment : now.segmentsIn(range)) {
-      TraceVisitor.Next next =
-          scan.run(
-              segment,
-              shapes ->
-                  sidecars()
-                      .read(segment, Sidecars.Type.COUNTS, in -> ShapeCounts.sum(in, shapes)));
-      if (next == TraceVisitor.Next.STOP) {
+      if (scan.run(segment) == TraceVisitor.Next.STOP) {
         return;
       }
     }

@@ -19,6 +19,7 @@ final class TraceLocator {
 
   private final Snapshot snapshot;
   private final List<TraceSource> sources;
+  private final List<TraceSource> memTables;
   private final Map<Segment, Candidates> candidates = new HashMap<>();
   private final SplitTraces.Lazy split;
 
@@ -28,13 +29,14 @@ final class TraceLocator {
   TraceLocator(Snapshot snapshot) {
     this.snapshot = snapshot;
     this.sources = snapshot.sources();
+    this.memTables = snapshot.withMemTables(List.of());
     this.split = new SplitTraces.Lazy(snapshot.segments());
   }
 
   /** The sources that may have parts of a trace that was found in {@code here}, newest first. */
   List<TraceSource> sourcesOf(TraceId id, TraceSource here) {
     if (!(here instanceof Segment segment)) {
-      return sources;
+      return ((MemTable) here).beganHere(id) ? memTables : sources;
     }
     Candidates found = candidates.computeIfAbsent(segment, this::candidatesOf);
     int lookups = found.ifSplit.size() - found.otherwise.size();

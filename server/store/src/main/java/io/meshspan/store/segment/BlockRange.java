@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param to exclusive
  */
 record BlockRange(int from, int to) {
-  private static final int MAX_BLOCKS = 32;
+  static final int MAX_BLOCKS = 32;
 
   /**
    * Returns the block ranges that overlap a time range. Their boundaries are fixed, so results can

@@ -18,11 +18,18 @@ final class BlockTraceReader {
 
   private final Segment segment;
   private final Block block;
+  private final BitSet omitted;
   private final int[] firstRows;
   private final List<RowReader> checkpoints = new ArrayList<>();
   private RowReader reader;
 
   BlockTraceReader(Segment segment, Block block) {
+    this(segment, block, new BitSet());
+  }
+
+  /** Creates a reader that leaves out the span attributes of the {@code omitted} columns. */
+  BlockTraceReader(Segment segment, Block block, BitSet omitted) {
+    this.omitted = omitted;
     this.segment = segment;
     this.block = block;
     this.firstRows = block.firstRows();
@@ -51,7 +58,7 @@ final class BlockTraceReader {
   List<Span> spans(int trace) {
     int row = firstRows[trace];
     if (reader == null) {
-      reader = new RowReader(block, segment::traceId);
+      reader = new RowReader(block, segment::traceId, omitted);
     } else if (reader.row() > row || row - reader.row() > ROWS_PER_CHECKPOINT) {
       reader = checkpoint(row / ROWS_PER_CHECKPOINT).copy();
     }
@@ -61,7 +68,9 @@ final class BlockTraceReader {
   private RowReader checkpoint(int number) {
     for (int next = checkpoints.size(); next <= number; next++) {
       RowReader from =
-          next == 0 ? new RowReader(block, segment::traceId) : checkpoints.get(next - 1).copy();
+          next == 0
+              ? new RowReader(block, segment::traceId, omitted)
+              : checkpoints.get(next - 1).copy();
       checkpoints.add(skipTo(from, next * ROWS_PER_CHECKPOINT));
     }
     return checkpoints.get(number);
@@ -99,7 +108,7 @@ final class BlockTraceReader {
 
   /** Returns an iterator that decodes the traces lazily. */
   Iterator<List<Span>> inOrder() {
-    RowReader reader = new RowReader(block, segment::traceId);
+    RowReader reader = new RowReader(block, segment::traceId, omitted);
     return IntStream.range(0, block.traces()).mapToObj(trace -> read(reader, trace)).iterator();
   }
 

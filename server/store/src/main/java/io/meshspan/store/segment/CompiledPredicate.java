@@ -43,6 +43,13 @@ interface CompiledPredicate {
     return Optional.empty();
   }
 
+  /** The numbers of the shapes that a matching row can have, in a new set. */
+  default BitSet possibleShapes(int count) {
+    BitSet all = new BitSet();
+    all.set(0, count);
+    return matchingShapes(count).orElse(all);
+  }
+
   private static Optional<BitSet> combine(
       List<CompiledPredicate> parts,
       int count,
@@ -207,26 +214,41 @@ interface CompiledPredicate {
     }
 
     @Override
+    public BitSet possibleShapes(int count) {
+      BitSet shapes = new BitSet();
+      shapes.set(0, count);
+      parts.forEach(part -> shapes.and(part.possibleShapes(count)));
+      return shapes;
+    }
+
+    @Override
     public boolean mayMatch(StringBloomFilter texts) {
-      return parts.stream().allMatch(part -> part.mayMatch(texts));
+      for (CompiledPredicate part : parts) {
+        if (!part.mayMatch(texts)) {
+          return false;
+        }
+      }
+      return true;
     }
   }
 
   record AnyOf(List<CompiledPredicate> parts) implements CompiledPredicate {
+    public AnyOf {
+      parts = parts.stream().filter(part -> !part.matchesNothing()).toList();
+    }
+
     @Override
     public BitSet rows(Block block) {
       BitSet rows = new BitSet(block.rows());
       for (CompiledPredicate part : parts) {
-        if (!part.matchesNothing()) {
-          rows.or(part.rows(block));
-        }
+        rows.or(part.rows(block));
       }
       return rows;
     }
 
     @Override
     public boolean matchesNothing() {
-      return parts.stream().allMatch(CompiledPredicate::matchesNothing);
+      return parts.isEmpty();
     }
 
     @Override
@@ -235,8 +257,20 @@ interface CompiledPredicate {
     }
 
     @Override
+    public BitSet possibleShapes(int count) {
+      BitSet shapes = new BitSet();
+      parts.forEach(part -> shapes.or(part.possibleShapes(count)));
+      return shapes;
+    }
+
+    @Override
     public boolean mayMatch(StringBloomFilter texts) {
-      return parts.stream().anyMatch(part -> !part.matchesNothing() && part.mayMatch(texts));
+      for (CompiledPredicate part : parts) {
+        if (part.mayMatch(texts)) {
+          return true;
+        }
+      }
+      return false;
     }
   }
 

@@ -8,12 +8,12 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.Function;
 
 /**
  * Counts matching spans in segments, for one {@link io.meshspan.store.SpanStore#count}. A block
  * range within one step is answered from {@link ShapeCounts}. If the predicate needs more than
- * shapes and matches often, one block stands for its range. Not thread-safe.
+ * shapes and matches often, one block stands for its range, and in a long count for several. Not
+ * thread-safe.
  */
 public final class CountScan {
   /** So many blocks with matches are read first, so that a few matches have their exact starts. */
@@ -22,6 +22,9 @@ public final class CountScan {
   /** While recent block ranges have this many matches, the next one is estimated. */
   private static final int FREQUENT_MATCHES = 128;
 
+  /** After each so many estimates, one stands for one more block range of its segment and step. */
+  private static final int ESTIMATES_PER_STRIDE = 64;
+
   private final TimeRange range;
   private final SpanPredicate predicate;
   private final long stepNanos;
@@ -29,7 +32,11 @@ public final class CountScan {
   private final SplittableRandom random = new SplittableRandom(1);
   private long blocksWithMatches;
   private long recentMatches;
+  private int estimates;
   private boolean isStopped;
+
+  /** The matches in one block, which also stand for the blocks of its step up to a block range. */
+  private record Estimate(long matches, TimeRange step, int lastRange) {}
 
   public CountScan(
       TimeRange range, SpanPredicate predicate, long stepNanos, SpanCountObserver observer) {
@@ -39,29 +46,33 @@ public final class CountScan {
     this.observer = observer;
   }
 
-  /**
-   * Counts the spans of a segment.
-   *
-   * @param stored returns the {@link ShapeCounts#sum} of the segment, if it has counts
-   */
-  public Next run(Segment segment, Function<BitSet, Optional<long[]>> stored) {
+  /** Counts the spans of a segment. */
+  public Next run(Segment segment) {
     RowFilter filter =
         new RowFilter(
             segment, segment.tables(), range, predicate, CompiledPredicate.CompleteTraces.NONE);
     Optional<BitSet> shapes = filter.matchingShapes();
-    long[] known = shapes.filter(any -> segment.isIntact()).flatMap(stored).orElse(new long[0]);
+    long[] known =
+        shapes
+            .filter(any -> segment.isIntact())
+            .flatMap(segment.shapeCounts()::sum)
+            .orElse(new long[0]);
+    Estimate estimate = new Estimate(0, range, -1);
     for (BlockRange run : BlockRange.of(segment.index(), range)) {
       List<BlockIndex.Entry> blocks = segment.index().entries().subList(run.from(), run.to());
-      boolean mayGroup =
-          blocksWithMatches >= EXACT_BLOCKS
-              && run.isWithin(segment.index(), stepOf(blocks.get(0).bounds()));
+      TimeRange step = stepOf(blocks.get(0).bounds());
+      boolean mayGroup = blocksWithMatches >= EXACT_BLOCKS && run.isWithin(segment.index(), step);
       if (run.number() < known.length && (mayGroup || known[run.number()] == 0)) {
         spread(known[run.number()], blocks);
       } else if (mayGroup && shapes.isEmpty() && recentMatches >= FREQUENT_MATCHES) {
-        long spans = segment.corruptionDetector().get(() -> estimate(segment, filter, blocks));
+        if (run.number() > estimate.lastRange() || !step.equals(estimate.step())) {
+          long matches =
+              segment.corruptionDetector().get(() -> countOneOf(segment, filter, blocks));
+          estimate = new Estimate(matches, step, run.number() + estimates++ / ESTIMATES_PER_STRIDE);
+        }
+        long spans = estimate.matches() * blocks.size();
         spread(spans, blocks);
         recentMatches = (7 * recentMatches + spans) / 8; // a single block varies much
-
       } else {
         recentMatches = 0;
         segment.corruptionDetector().run(() -> read(segment, filter, run));
@@ -78,11 +89,11 @@ public final class CountScan {
     return new TimeRange(start, start + Math.min(stepNanos - 1, range.endEpochNanos() - start));
   }
 
-  private long estimate(Segment segment, RowFilter filter, List<BlockIndex.Entry> blocks) {
+  private long countOneOf(Segment segment, RowFilter filter, List<BlockIndex.Entry> blocks) {
     int chosen = blocks.get(random.nextInt(blocks.size())).number();
     return segment
         .block(chosen, segment.tables())
-        .map(block -> (long) filter.rows(block).cardinality() * blocks.size())
+        .map(block -> (long) filter.rows(block).cardinality())
         .orElse(0L);
   }
 

@@ -56,6 +56,11 @@ record RelativePredicate(
   }
 
   @Override
+  public BitSet possibleShapes(int count) {
+    return self.possibleShapes(count);
+  }
+
+  @Override
   public boolean mayMatch(StringBloomFilter texts) {
     return self.mayMatch(texts);
   }

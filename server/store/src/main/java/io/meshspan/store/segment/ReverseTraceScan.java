@@ -4,6 +4,7 @@ import io.meshspan.store.TraceFilter;
 import io.meshspan.store.model.TraceId;
 import java.util.BitSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -12,9 +13,8 @@ import java.util.function.Predicate;
 final class ReverseTraceScan implements Iterator<TracePart> {
   private final Segment segment;
   private final BooleanSupplier shouldContinue;
-  private final SegmentTables tables;
-  private final RowFilter filter;
-  private int nextBlock;
+  private final MatchingBlocks blocks;
+  private final BitSet omitted = new BitSet();
   private BlockTraceReader traces;
   private BitSet matching = new BitSet();
   private int nextTrace = -1;
@@ -26,15 +26,18 @@ final class ReverseTraceScan implements Iterator<TracePart> {
       BooleanSupplier shouldContinue) {
     this.segment = segment;
     this.shouldContinue = shouldContinue;
-    this.tables = segment.tables();
-    this.filter =
+    RowFilter rows =
         new RowFilter(
             segment,
-            tables,
+            segment.tables(),
             filter.range(),
             filter.predicate(),
             (block, trace) -> isComplete(segment, block, trace, isElsewhere));
-    this.nextBlock = segment.index().entries().size() - 1;
+    this.blocks = MatchingBlocks.newestFirst(segment, rows);
+    List<Column> columns = segment.tables().columns();
+    for (int i = 0; i < columns.size(); i++) {
+      omitted.set(i, !filter.keys().test(columns.get(i).key()));
+    }
   }
 
   private static boolean isComplete(
@@ -46,18 +49,14 @@ final class ReverseTraceScan implements Iterator<TracePart> {
 
   @Override
   public boolean hasNext() {
-    while (nextTrace < 0 && nextBlock >= 0 && shouldContinue.getAsBoolean()) {
-      int block = nextBlock--;
-      if (filter.mayMatch(block)) {
-        segment.block(block, tables).ifPresent(this::open);
-      }
+    if (nextTrace < 0) {
+      blocks.next(shouldContinue).ifPresent(match -> open(match.block(), match.rows()));
     }
     return nextTrace >= 0;
   }
 
-  private void open(Block block) {
-    BitSet rows = filter.rows(block);
-    traces = new BlockTraceReader(segment, block);
+  private void open(Block block, BitSet rows) {
+    traces = new BlockTraceReader(segment, block, omitted);
     matching = new BitSet(block.traces());
     for (int row = rows.nextSetBit(0); row >= 0; ) {
       int trace = traces.traceOf(row);

@@ -21,7 +21,14 @@ final class RowFilter {
       CompiledPredicate.CompleteTraces completeTraces) {
     this.segment = segment;
     this.range = range;
-    this.predicate = CompiledPredicate.of(predicate, tables, completeTraces);
+    CompiledPredicate compiled = CompiledPredicate.of(predicate, tables, completeTraces);
+    int shapes = tables.shapes().size();
+    // Conditions on shapes become one, which also shows whether any shape meets all of them.
+    this.predicate =
+        compiled
+            .matchingShapes(shapes)
+            .<CompiledPredicate>map(all -> new CompiledPredicate.ShapePredicate(all, shapes))
+            .orElse(compiled);
     this.matchesNothing = this.predicate.matchesNothing();
     this.inRange = CompiledPredicate.of(new SpanPredicate.OnStart(range), tables, completeTraces);
   }
@@ -36,6 +43,12 @@ final class RowFilter {
   /** See {@link CompiledPredicate#matchingShapes}. */
   Optional<BitSet> matchingShapes() {
     return predicate.matchingShapes(segment.tables().shapes().size());
+  }
+
+  /** The shapes that a matching row can have; empty if it can have any. */
+  Optional<BitSet> possibleShapes() {
+    int count = segment.tables().shapes().size();
+    return Optional.of(predicate.possibleShapes(count)).filter(some -> some.cardinality() < count);
   }
 
   BitSet rows(Block block) {

@@ -11,6 +11,7 @@ import io.meshspan.store.model.Status;
 import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -20,6 +21,7 @@ final class RowReader {
   private final Block block;
   private final SegmentTables tables;
   private final IntFunction<TraceId> traceIds;
+  private final BitSet omitted;
   private final int[] nextOfColumn;
   private int row;
   private int nextParent;
@@ -40,8 +42,10 @@ final class RowReader {
    * Starts at the first row.
    *
    * @param traceIds returns the trace id for a trace part number
+   * @param omitted the columns whose attributes are left out
    */
-  RowReader(Block block, IntFunction<TraceId> traceIds) {
+  RowReader(Block block, IntFunction<TraceId> traceIds, BitSet omitted) {
+    this.omitted = omitted;
     this.block = block;
     this.traceIds = traceIds;
     this.tables = block.tables();
@@ -50,7 +54,7 @@ final class RowReader {
 
   /** Returns an independent reader at the same row. */
   RowReader copy() {
-    RowReader copy = new RowReader(block, traceIds);
+    RowReader copy = new RowReader(block, traceIds, omitted);
     System.arraycopy(nextOfColumn, 0, copy.nextOfColumn, 0, nextOfColumn.length);
     copy.row = row;
     copy.nextParent = nextParent;
@@ -123,7 +127,10 @@ final class RowReader {
             ? block.texts(Section.TRACE_STATES).value(nextTraceState++)
             : "";
     Dropped dropped = shape.has(SpanShape.HAS_DROPPED) ? dropped() : Dropped.NOTHING;
-    List<Attribute> attributes = attributes(shape.columns());
+    // The fingerprint of a fragment depends on all of its attributes.
+    boolean readsAll = omitted.isEmpty() || shape.traits() >> SpanShape.FRAGMENT_SHIFT != 0;
+    List<Attribute> attributes =
+        readsAll ? attributes(shape.columns()) : wantedAttributes(shape.columns());
     return new Span(
         trace,
         new SpanId(block.numbers(Section.SPAN_IDS)[here]),
@@ -191,6 +198,18 @@ final class RowReader {
       attributes[i] = block.attribute(column, nextOfColumn[column]++);
     }
     return List.of(attributes);
+  }
+
+  private List<Attribute> wantedAttributes(List<Integer> columns) {
+    List<Attribute> attributes = new ArrayList<>();
+    for (int i = 0; i < columns.size(); i++) {
+      int column = columns.get(i);
+      int index = nextOfColumn[column]++;
+      if (!omitted.get(column)) {
+        attributes.add(block.attribute(column, index));
+      }
+    }
+    return attributes;
   }
 
   private List<Event> events(long start) {

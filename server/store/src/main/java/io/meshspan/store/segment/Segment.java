@@ -63,6 +63,7 @@ public final class Segment implements TraceSource {
   private SoftReference<SegmentTables> tables = new SoftReference<>(null);
   private final HiddenRows hidden = new HiddenRows();
   private final SoftCache<BlockRange, CallAggregator> callCache = new SoftCache<>(hidden::version);
+  private volatile ShapeCounts.Source shapeCounts = shapes -> Optional.empty();
   private volatile VisibleShapes visibleShapes = new VisibleShapes(-1, new BitSet());
 
   private Segment(Path path, long number, ByteBuffer bytes, ByteBuffer[] sections) {
@@ -192,6 +193,15 @@ public final class Segment implements TraceSource {
     return callCache;
   }
 
+  /** Tells scans where the stored counts of this segment are. */
+  public void useShapeCounts(ShapeCounts.Source source) {
+    shapeCounts = source;
+  }
+
+  ShapeCounts.Source shapeCounts() {
+    return shapeCounts;
+  }
+
   SegmentTables tables() {
     synchronized (codec) {
       SegmentTables read = tables.get();
@@ -216,16 +226,21 @@ public final class Segment implements TraceSource {
   Optional<Block> block(int number, SegmentTables shared) {
     BlockIndex.Entry entry = index.entries().get(number);
     ByteBuffer slice = bytes.slice(entry.offset(), entry.length());
+    boolean isVerified;
     synchronized (verified) {
       if (damaged.get(number)) {
         return Optional.empty();
       }
-      if (!verified.get(number)) {
-        boolean isValid = SegmentFormat.checksum(slice) == entry.checksum();
+      isVerified = verified.get(number);
+    }
+    if (!isVerified) {
+      // Outside of the lock: this may wait for the disk.
+      boolean isValid = SegmentFormat.checksum(slice) == entry.checksum();
+      synchronized (verified) {
         (isValid ? verified : damaged).set(number);
-        if (!isValid) {
-          return Optional.empty();
-        }
+      }
+      if (!isValid) {
+        return Optional.empty();
       }
     }
     return Optional.of(new Block(entry, slice, shared, codec));

@@ -4,6 +4,7 @@ import io.meshspan.store.TimeRange;
 import io.meshspan.store.bytes.ByteReader;
 import io.meshspan.store.bytes.ByteWriter;
 import java.util.BitSet;
+import java.util.Optional;
 
 /**
  * Encodes how many spans of each shape the block ranges of a segment have.
@@ -15,6 +16,12 @@ import java.util.BitSet;
  */
 public final class ShapeCounts {
   private ShapeCounts() {}
+
+  /** The stored counts of one segment. Thread-safe. */
+  public interface Source {
+    /** Returns their {@link ShapeCounts#sum}; empty while there are none. */
+    Optional<long[]> sum(BitSet shapes);
+  }
 
   /**
    * Counts spans, including hidden ones. Returns no bytes if it needs more than {@code maxBytes}.

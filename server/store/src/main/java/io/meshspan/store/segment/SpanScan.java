@@ -4,6 +4,8 @@ import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanProjection;
 import io.meshspan.store.TraceVisitor.Next;
 import java.util.BitSet;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Passes the matching spans of a segment to an observer. */
 final class SpanScan {
@@ -21,19 +23,18 @@ final class SpanScan {
             projection.range(),
             projection.predicate(),
             CompiledPredicate.CompleteTraces.NONE);
-    RowCursor cursor = new RowCursor(segment, tables, projection.keys());
-    for (int number = 0; number < segment.index().entries().size(); number++) {
-      if (filter.mayMatch(number)) {
-        if (observer.onIdle() == Next.STOP) {
-          return Next.STOP;
-        }
-        Block block = segment.block(number, tables).orElse(null);
-        if (block != null && run(block, filter.rows(block), cursor, observer) == Next.STOP) {
+    MatchingBlocks blocks = MatchingBlocks.oldestFirst(segment, filter);
+    BooleanSupplier shouldContinue = () -> observer.onIdle() == Next.CONTINUE;
+    Optional<MatchingBlocks.Match> match = blocks.next(shouldContinue);
+    if (match.isPresent()) {
+      RowCursor cursor = new RowCursor(segment, tables, projection.keys());
+      for (; match.isPresent(); match = blocks.next(shouldContinue)) {
+        if (run(match.get().block(), match.get().rows(), cursor, observer) == Next.STOP) {
           return Next.STOP;
         }
       }
     }
-    return Next.CONTINUE;
+    return blocks.hasUnread() ? Next.STOP : Next.CONTINUE;
   }
 
   static Next run(Block block, BitSet rows, RowCursor cursor, SpanObserver observer) {

@@ -19,6 +19,8 @@ import io.meshspan.store.model.Link;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanBuilder;
+import io.meshspan.store.model.SpanFragment;
+import io.meshspan.store.model.SpanFragment.TimeSource;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
@@ -183,6 +185,50 @@ final class ManySegmentsTest {
       assertThat(SameAnswers.visited(store, TraceFilter.of(TimeRange.ALWAYS).having(above)))
           .extracting(Trace::id)
           .containsExactly(new TraceId(1, 21), new TraceId(1, 11));
+    }
+  }
+
+  @Test
+  void aStructuralScanSkipsOnlyTheRecentTracesThatLackTheRelative() throws IOException {
+    storeOf(List.of(List.of(span(1, 2, "deep").build()))).close();
+    SpanPredicate above =
+        new SpanPredicate.WithRelative(
+            new SpanPredicate.OnService("front"::equals),
+            SpanPredicate.Relation.DESCENDANT,
+            new SpanPredicate.OnName("deep works"::equals));
+
+    try (DiskStore store = TestStores.open(directory, DiskStoreOptions.standard())) {
+      store.append(
+          IntStream.of(1, 2, 3).mapToObj(trace -> span(trace, 1, "front").build()).toList());
+      store.append(List.of(span(2, 2, "deep").build()));
+
+      assertThat(SameAnswers.visited(store, TraceFilter.of(TimeRange.ALWAYS).having(above)))
+          .extracting(Trace::id)
+          .containsExactly(new TraceId(1, 3), new TraceId(1, 2));
+    }
+  }
+
+  @Test
+  void aScanOmitsUnwantedAttributesExceptFromFragments() throws IOException {
+    Attribute statement = Attribute.of("db.query.text", "select 1");
+    List<Attribute> both = List.of(statement, Attribute.of("db.namespace", "stock"));
+    SpanFragment fragment =
+        new SpanFragment(TimeSource.REPORTED, TimeSource.REPORTED, SpanFragment.Shared.NO);
+    Attribute orders = Attribute.of("db.namespace", "orders");
+    List<Span> spans =
+        List.of(
+            span(1, 1, "shop")
+                .attributes(List.of(Attribute.of("db.query.text", "select 2"), orders))
+                .build(),
+            span(1, 2, "shop").attributes(both).fragment(Optional.of(fragment)).build());
+
+    try (DiskStore store = storeOf(List.of(spans))) {
+      TraceFilter filter =
+          new TraceFilter(TimeRange.ALWAYS, SpanPredicate.anything(), "db.namespace"::equals);
+
+      assertThat(SameAnswers.visited(store, filter).get(0).spans())
+          .extracting(Span::attributes)
+          .containsExactly(List.of(orders), both);
     }
   }
 

@@ -66,6 +66,11 @@ final class BlockRangeSumsTest {
   /** Counts {@code last} after other segments, since a scan reads its first blocks in any case. */
   private static Map<Long, Long> counted(
       Segment last, TimeRange range, SpanPredicate predicate, long step) {
+    return countedAfter(4, last, range, predicate, step);
+  }
+
+  private static Map<Long, Long> countedAfter(
+      int others, Segment last, TimeRange range, SpanPredicate predicate, long step) {
     ByteBuffer stored = ByteBuffer.wrap(ShapeCounts.of(segment, 1_000));
     Map<Long, Long> counts = new HashMap<>();
     CountScan scan =
@@ -79,9 +84,11 @@ final class BlockRangeSumsTest {
               }
               return Next.CONTINUE;
             });
-    for (Segment each : List.of(segment, segment, segment, segment, last)) {
+    for (int i = 0; i <= others; i++) {
+      Segment each = i < others ? segment : last;
       counts.clear();
-      scan.run(each, shapes -> Optional.of(ShapeCounts.sum(new ByteReader(stored), shapes)));
+      each.useShapeCounts(shapes -> Optional.of(ShapeCounts.sum(new ByteReader(stored), shapes)));
+      scan.run(each);
     }
     return counts;
   }
@@ -121,6 +128,20 @@ final class BlockRangeSumsTest {
 
     assertThat(counted(segment, TimeRange.ALWAYS, frequent, 17 * SECOND).get(0L))
         .isCloseTo(34_000, withinPercentage(12));
+  }
+
+  @Test
+  void aLongCountEstimatesSeveralBlockRangesFromOneBlock() throws IOException {
+    byte[] corrupt = file.clone();
+    segment.index().entries().stream()
+        .skip(BlockRange.MAX_BLOCKS)
+        .forEach(block -> corrupt[block.offset()]++);
+    Segment last = TestSegments.open(2, corrupt);
+    SpanPredicate frequent = SpanPredicate.OnAttribute.ofText("peer", "peer-1");
+
+    assertThat(countedAfter(40, last, TimeRange.ALWAYS, frequent, 60 * SECOND).get(0L))
+        .isCloseTo(38_000, withinPercentage(12));
+    assertThat(last.damagedBlocks()).isEmpty();
   }
 
   /** The spans of a corrupt block would be missing if it were read. */
