@@ -203,7 +203,7 @@ public final class QueryService implements SpanAccess {
     current.enter();
     try {
       store.scan(
-          new TraceFilter(filter.range(), withinMesh(filter.predicate())),
+          new TraceFilter(filter.range(), withinMesh(filter.predicate()), filter.keys()),
           current.checkingTraces(visitor));
     } finally {
       current.leave();
@@ -276,7 +276,7 @@ public final class QueryService implements SpanAccess {
     current.enter();
     try {
       store.sample(
-          new TraceFilter(filter.range(), withinMesh(filter.predicate())),
+          new TraceFilter(filter.range(), withinMesh(filter.predicate()), filter.keys()),
           sample,
           current.checkingTraces(visitor));
     } finally {

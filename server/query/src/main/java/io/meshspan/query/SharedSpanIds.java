@@ -4,6 +4,7 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.Trace;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,7 +22,11 @@ public final class SharedSpanIds {
 
   /** Returns the same trace if all ids are unique, as usual. */
   public static Trace separate(Trace trace) {
-    long[] ids = trace.spans().stream().mapToLong(span -> span.spanId().bits()).sorted().toArray();
+    long[] ids = new long[trace.spans().size()];
+    for (int i = 0; i < ids.length; i++) {
+      ids[i] = trace.spans().get(i).spanId().bits();
+    }
+    Arrays.sort(ids);
     for (int i = 1; i < ids.length; i++) {
       if (ids[i] == ids[i - 1]) {
         return withNewIds(trace);

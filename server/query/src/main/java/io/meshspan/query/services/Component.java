@@ -41,4 +41,18 @@ public record Component(Type type, MeshId mesh, String name) {
   public boolean isService() {
     return type == Type.SERVICE;
   }
+
+  // A view compares components for each span, and the generated methods are slow in a new JVM.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Component that
+        && type == that.type
+        && name.equals(that.name)
+        && mesh.equals(that.mesh);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * mesh.hashCode() + name.hashCode();
+  }
 }

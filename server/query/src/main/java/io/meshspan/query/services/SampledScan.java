@@ -60,6 +60,7 @@ final class SampledScan {
   /**
    * Creates a scan, which can be read once.
    *
+   * @param test may test only the attributes that {@link SpanFacts#reads} accepts
    * @param isWanted traces that fail it are read but ignored
    * @param budget the maximum number of spans to read in full; a sample has about half as many
    */
@@ -105,7 +106,7 @@ final class SampledScan {
     Deadline ownTime = new Deadline(queries.scanTime().dividedBy(4));
     boolean[] fits = {true};
     queries.scan(
-        new TraceFilter(steps.range(), test),
+        new TraceFilter(steps.range(), test, SpanFacts::reads),
         trace -> {
           count(trace, steps.range());
           double expected = (double) spansRead * (double) matches / (double) matchesRead;
@@ -193,7 +194,7 @@ final class SampledScan {
     for (long end : new long[] {from, step.endEpochNanos()}) {
       if (spansRead < limit) {
         queries.scan(
-            new TraceFilter(new TimeRange(step.startEpochNanos(), end), test),
+            new TraceFilter(new TimeRange(step.startEpochNanos(), end), test, SpanFacts::reads),
             trace -> {
               if (run.putIfAbsent(trace.id(), trace) == null) {
                 count(trace, step);

@@ -59,6 +59,15 @@ final class SpanFacts {
 
   private SpanFacts() {}
 
+  /** Whether the views of services read a span attribute. Their scans omit all others. */
+  static boolean reads(String key) {
+    return CallTarget.reads(key)
+        || PEER_KEYS.contains(key)
+        || HTTP_STATUS_KEYS.contains(key)
+        || MESSAGING_OPERATION_KEYS.contains(key)
+        || key.equals(AttributeNames.RAFT_PROTOCOL);
+  }
+
   /**
    * Whether the span is a status report rather than a request or call. With raft.protocol, only
    * commits are requests.

@@ -9,11 +9,20 @@ import static io.meshspan.store.model.SpanKind.PRODUCER;
 import static io.meshspan.store.model.SpanKind.SERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.query.QueryService;
 import io.meshspan.query.services.TestTraces.Draft;
+import io.meshspan.store.CollectedTempDirs;
+import io.meshspan.store.disk.DiskStore;
+import io.meshspan.store.disk.DiskStoreOptions;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.node.MeshId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,8 +34,24 @@ final class ServiceMapTest {
 
   private final TestTraces traces = new TestTraces();
 
+  @TempDir(factory = CollectedTempDirs.class)
+  Path directory;
+
+  /** Reads from a segment, which omits the attributes that the map does not ask for. */
   private ServiceMap map() {
-    return ServiceMap.of(traces.queries(), MINUTE);
+    DiskStoreOptions options = DiskStoreOptions.standard().memTableSpans(1);
+    try {
+      Path data = Files.createTempDirectory(directory, "store");
+      try (DiskStore store = DiskStore.open(data, options)) {
+        store.append(traces.spans());
+      }
+      try (DiskStore store = DiskStore.open(data, options)) {
+        assertThat(store.segmentSpans()).isEqualTo(store.counts().spans());
+        return ServiceMap.of(QueryService.of(store), MINUTE);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Each as its ends, then errors and count. */
