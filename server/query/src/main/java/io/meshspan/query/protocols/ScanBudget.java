@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** How far back a query can read within its budget of spans, by the store's sums. */
@@ -69,10 +70,12 @@ public final class ScanBudget {
           } else if (share >= MIN_SHARE_TO_READ_ALL) {
             return first;
           }
-          // A remote store would have to send each span to count it.
-          return queries.isStoreRemote()
-              ? startOfNewest(part, share)
-              : countBack(queries.inAllMeshes(), names, part, share * (double) minute.wanted());
+          return countBack(
+              queries.inAllMeshes(),
+              new SpanPredicate.OnName(names),
+              part,
+              share * (double) minute.wanted(),
+              () -> true);
         }
         spent = spent.plus(minute);
       }
@@ -90,21 +93,27 @@ public final class ScanBudget {
   /**
    * Finds the start of the newest spans by counts in finer steps. The end of the newest minute is
    * often empty: exporters delay spans, and traffic comes in bursts.
+   *
+   * @param hasTime once it returns false, the result may be any time in the range
    */
-  private static long countBack(
-      QueryService queries, Predicate<String> names, TimeRange range, double spans) {
+  static long countBack(
+      QueryService queries,
+      SpanPredicate wanted,
+      TimeRange range,
+      double spans,
+      BooleanSupplier hasTime) {
     long first = range.startEpochNanos();
     long stepNanos = (range.endEpochNanos() - first) / STEPS + 1;
     long[] counts = new long[STEPS];
     queries.count(
         range,
-        new SpanPredicate.OnName(names),
+        wanted,
         stepNanos,
         (time, more) -> {
           if (more > 0) {
             counts[(int) ((time - first) / stepNanos)] += more;
           }
-          return Next.CONTINUE;
+          return hasTime.getAsBoolean() ? Next.CONTINUE : Next.STOP;
         });
     long newer = 0;
     for (int i = STEPS - 1; i >= 0; newer += counts[i--]) {
@@ -116,7 +125,7 @@ public final class ScanBudget {
           return startOfNewest(step, share);
         }
         boolean readsAll = share >= MIN_SHARE_TO_READ_ALL || stepNanos == 1;
-        return readsAll ? from : countBack(queries, names, step, spans);
+        return readsAll ? from : countBack(queries, wanted, step, spans, hasTime);
       }
     }
     return first;

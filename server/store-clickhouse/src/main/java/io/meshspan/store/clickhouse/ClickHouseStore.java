@@ -7,9 +7,11 @@ import io.meshspan.store.NameCount;
 import io.meshspan.store.Operation;
 import io.meshspan.store.ServiceCallObserver;
 import io.meshspan.store.SharedDocuments;
+import io.meshspan.store.SpanCountObserver;
 import io.meshspan.store.SpanFeed;
 import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.SpanObserver;
+import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanProjection;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.SpanStore;
@@ -207,6 +209,12 @@ public final class ClickHouseStore implements SpanStore {
   @Override
   public void sum(SpanProjection projection, SpanGrouping grouping, SpanObserver observer) {
     new SqlSpanScan(session, projection).sum(grouping, observer);
+  }
+
+  @Override
+  public void count(
+      TimeRange range, SpanPredicate predicate, long stepNanos, SpanCountObserver observer) {
+    new SqlSpanScan(session, SpanProjection.of(range, predicate)).count(stepNanos, observer);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.meshspan.store.clickhouse;
 
 import io.meshspan.store.SeriesKey;
+import io.meshspan.store.SpanCountObserver;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.SpanObserver;
@@ -103,6 +104,29 @@ final class SqlSpanScan {
       hash = Long.rotateLeft(hash * 0x9E3779B97F4A7C15L, 29) * 0xBF58476D1CE4E5B9L + part;
     }
     return seen.add(hash);
+  }
+
+  /** Counts in the database if it can evaluate the whole predicate. */
+  void count(long stepNanos, SpanCountObserver observer) {
+    if (!condition.residual().isEmpty() || condition.matchesNothing()) {
+      observe(observer.ofSingleSpans());
+      return;
+    }
+    record Step(long latestStart, long spans) {}
+    sql.select(
+        "max(start), count()"
+            + from()
+            + " GROUP BY intDiv(start - "
+            + projection.range().startEpochNanos()
+            + ", "
+            + stepNanos
+            + ")");
+    session
+        .shards()
+        .read(
+            session.query(sql, (spans, row) -> new Step(row.int64(), row.int64())),
+            step -> observer.accept(step.latestStart(), step.spans()),
+            () -> observer.accept(0, 0));
   }
 
   void sum(SpanGrouping grouping, SpanObserver observer) {
