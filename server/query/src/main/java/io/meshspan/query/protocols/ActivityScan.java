@@ -2,7 +2,9 @@ package io.meshspan.query.protocols;
 
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.raft.RaftGroup;
 import io.meshspan.query.Deadline;
+import io.meshspan.query.FamilyClassifier;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.nodes.ResourcePredicates;
 import io.meshspan.store.SpanCursor;
@@ -17,7 +19,6 @@ import io.meshspan.store.node.NodeKey;
 import io.meshspan.store.node.ProcessIdentity;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,12 +36,22 @@ final class ActivityScan {
   private static final int NEWEST_SPANS = 20_000;
   private static final int MAX_ACTIVITIES = 100_000;
   private static final int MAX_TEXT = 200;
-  private static final long FIRST_WINDOW = Duration.ofMinutes(2).toNanos();
-  private static final Duration MAX_TIME_FOR_OLDER = Duration.ofSeconds(2);
+  private static final long FIRST_WINDOW = Duration.ofSeconds(8).toNanos();
 
-  /** Rare, and each may end a leader's claim, so all are read. */
+  /** Wider, since each window is a round trip. */
+  private static final long FIRST_REMOTE_WINDOW = Duration.ofMinutes(2).toNanos();
+
+  // A leader's silence shows only against its regular work. So a cluster's member is read until it
+  // has so many spans, or for so long.
+  private static final int ENOUGH_SPANS = 200;
+  private static final long ENOUGH_TIME = Duration.ofMinutes(2).toNanos();
+
+  /** Each may end a leader's claim. Read until newer ones supersede the rest. */
   private static final Set<String> EVENTS =
       Set.of(Activity.START, Activity.STOP, Activity.ELECTION, Activity.PRE_VOTE);
+
+  /** A process with so many events of one node and group is assumed to have no other. */
+  private static final int ENOUGH_EVENTS = 10;
 
   /** Read until each process has one. */
   private static final Set<String> ROLES =
@@ -88,6 +99,12 @@ final class ActivityScan {
     long last = Long.MIN_VALUE;
     long count;
     OptionalLong number = OptionalLong.empty();
+
+    Sum addOlder(Sum older) {
+      first = older.first;
+      count += older.count;
+      return this;
+    }
   }
 
   /**
@@ -116,38 +133,71 @@ final class ActivityScan {
     long start = range.startEpochNanos();
     long from = ScanBudget.readFrom(queries, range, name -> true, NEWEST_SPANS);
     TimeRange newest = new TimeRange(from, range.endEpochNanos());
-    if (!read(newest, SpanPredicate.anything(), new Deadline(queries.scanTime()))) {
+    Deadline forNewest = new Deadline(queries.scanTime());
+    tryRead(newest, SpanPredicate.anything(), Long.MAX_VALUE, forNewest);
+    if (isAtLimit(forNewest)) {
       return range.endEpochNanos();
     }
-    Deadline deadline =
-        new Deadline(Collections.min(List.of(MAX_TIME_FOR_OLDER, queries.scanTime())));
-    for (long width = FIRST_WINDOW; from > start; width = Math.min(width, Long.MAX_VALUE / 4) * 4) {
-      long earlier = from - Math.min(width, from - start);
-      if (!read(new TimeRange(earlier, from - 1), missing(), deadline)) {
+    Deadline deadline = new Deadline(queries.scanTime().dividedBy(10));
+    long firstWidth = queries.isStoreRemote() ? FIRST_REMOTE_WINDOW : FIRST_WINDOW;
+    long width = firstWidth;
+    while (from > start) {
+      TimeRange window = new TimeRange(from - Math.min(width, from - start), from - 1);
+      SpanPredicate wanted = missing(from);
+      if (tryRead(window, wanted, NEWEST_SPANS, deadline)) {
+        width = Math.min(width, Long.MAX_VALUE / 4) * 4;
+      } else {
+        // A busy process ended in this window. Its newest spans are enough.
+        long first =
+            ScanBudget.countBack(
+                queries, wanted, window, NEWEST_SPANS, () -> !deadline.isExpired());
+        window = new TimeRange(first, from - 1);
+        tryRead(window, wanted, Long.MAX_VALUE, deadline);
+        width = firstWidth;
+      }
+      if (isAtLimit(deadline)) {
         break;
       }
-      from = earlier;
+      from = window.startEpochNanos();
     }
     return from;
   }
 
-  /** Returns whether all spans were read. */
-  private boolean read(TimeRange range, SpanPredicate wanted, Deadline deadline) {
+  /**
+   * Adds spans that are older than all before. Adds none and returns false if they are too many.
+   */
+  private boolean tryRead(TimeRange range, SpanPredicate wanted, long maxSpans, Deadline deadline) {
+    Map<Key, Sum> older = new HashMap<>();
+    long[] spans = {0};
     queries.observe(
         new SpanProjection(range, wanted, KEYS),
-        SpanObserver.asLongAs(() -> !deadline.isExpired(), this::add));
-    return sums.size() < MAX_ACTIVITIES && !deadline.isExpired();
+        SpanObserver.asLongAs(
+            () -> !deadline.isExpired(),
+            span -> ++spans[0] > maxSpans ? Next.STOP : add(span, older)));
+    if (spans[0] > maxSpans) {
+      return false;
+    }
+    older.forEach((key, sum) -> sums.merge(key, sum, Sum::addOlder));
+    return true;
   }
 
-  /** The spans of processes that were not seen, and of the others those names that they lack. */
-  private SpanPredicate missing() {
+  private boolean isAtLimit(Deadline deadline) {
+    return sums.size() >= MAX_ACTIVITIES || deadline.isExpired();
+  }
+
+  /**
+   * The spans of processes that are not known yet, and of the others those names that they lack.
+   */
+  private SpanPredicate missing(long readFrom) {
     Map<ProcessIdentity, Set<String>> lacking = new HashMap<>();
-    for (Key key : sums.keySet()) {
-      lacking
-          .computeIfAbsent(key.sender().process(), any -> new HashSet<>(ROLES))
-          .remove(key.type().name());
-    }
-    lacking.values().forEach(lack -> lack.addAll(EVENTS));
+    sums.keySet().stream()
+        .collect(Collectors.groupingBy(key -> key.sender().process()))
+        .forEach(
+            (process, keys) -> {
+              if (isKnown(keys, readFrom)) {
+                lacking.put(process, namesToRead(keys));
+              }
+            });
     Function<Resource, Set<String>> lackOf = each -> lacking.get(queries.nodes().processOf(each));
     List<SpanPredicate> wanted = new ArrayList<>();
     wanted.add(ResourcePredicates.cached(each -> lackOf.apply(each) == null));
@@ -159,10 +209,56 @@ final class ActivityScan {
     return new SpanPredicate.Any(wanted);
   }
 
-  private Next add(SpanCursor span) {
+  private boolean isKnown(List<Key> ofProcess, long readFrom) {
+    return ofProcess.stream().noneMatch(ActivityScan::isOfClusterMember)
+        || ofProcess.stream().mapToLong(key -> sums.get(key).count).sum() >= ENOUGH_SPANS
+        || ofProcess.stream().anyMatch(key -> sums.get(key).last - readFrom >= ENOUGH_TIME);
+  }
+
+  private static boolean isOfClusterMember(Key key) {
+    return !key.sender().process().nodeId().isEmpty()
+        || FamilyClassifier.ofName(key.type().name()).isPresent();
+  }
+
+  private Set<String> namesToRead(List<Key> ofProcess) {
+    Set<String> lacking = new HashSet<>(ROLES);
+    ofProcess.forEach(key -> lacking.remove(key.type().name()));
+    lacking.addAll(EVENTS);
+    if (hasAtMostOne(ofProcess, key -> key.sender().nodeId())
+        && hasAtMostOne(ofProcess, key -> key.type().group())) {
+      for (String event : EVENTS) {
+        long newer =
+            ofProcess.stream()
+                .filter(key -> supersedes(key.type(), event))
+                .mapToLong(key -> sums.get(key).count)
+                .sum();
+        if (newer >= ENOUGH_EVENTS) {
+          lacking.remove(event);
+        }
+      }
+    }
+    return lacking;
+  }
+
+  /**
+   * A failed candidacy supersedes nothing: the first of a series tells when a server was cut off.
+   */
+  private static boolean supersedes(Activity.Type newer, String event) {
+    boolean isVote = event.equals(Activity.ELECTION) || event.equals(Activity.PRE_VOTE);
+    return isVote
+        ? newer.name().equals(Activity.ELECTION)
+            && RaftGroup.claimsToLead(newer.name(), newer.kind(), newer.state())
+        : newer.name().equals(event);
+  }
+
+  private static boolean hasAtMostOne(List<Key> keys, Function<Key, String> id) {
+    return keys.stream().map(id).filter(each -> !each.isEmpty()).distinct().count() <= 1;
+  }
+
+  private Next add(SpanCursor span, Map<Key, Sum> into) {
     long start = span.startEpochNanos();
     NodeNames.Sender sender = names.add(span.series().resource(), text(span, NODE), start);
-    Sum sum = sums.computeIfAbsent(new Key(sender, typeOf(span)), any -> new Sum());
+    Sum sum = into.computeIfAbsent(new Key(sender, typeOf(span)), any -> new Sum());
     if (start >= sum.last && ROLES.contains(span.series().name())) {
       sum.number =
           number(
@@ -176,7 +272,7 @@ final class ActivityScan {
     sum.first = Math.min(sum.first, start);
     sum.last = Math.max(sum.last, start);
     sum.count++;
-    return sums.size() < MAX_ACTIVITIES ? Next.CONTINUE : Next.STOP;
+    return into.size() < MAX_ACTIVITIES ? Next.CONTINUE : Next.STOP;
   }
 
   private static Activity.Type typeOf(SpanCursor span) {

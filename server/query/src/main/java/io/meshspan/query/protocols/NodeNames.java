@@ -51,6 +51,10 @@ public final class NodeNames implements Function<Span, String> {
       this.nodeId = nodeId;
     }
 
+    String nodeId() {
+      return nodeId;
+    }
+
     ProcessIdentity process() {
       return process;
     }

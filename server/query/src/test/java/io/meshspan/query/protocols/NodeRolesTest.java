@@ -4,6 +4,7 @@ import static io.meshspan.query.protocols.StoredSpans.resource;
 import static io.meshspan.query.protocols.StoredSpans.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.query.QueryService;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.SpanKind;
 import java.time.Duration;
@@ -11,12 +12,15 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each test begins with n1 elected in term 2, and a commit a second until second 20. */
 final class NodeRolesTest {
   private static final String STILL_LEADS = "n1: Raft leader, term 2";
 
   private final StoredSpans stored = new StoredSpans();
+  private final QueryService queries = stored.queries().withScanTime(Duration.ofMinutes(10));
   private final Resource n1 = member("n1", "");
   private final Resource n2 = member("n2", "");
   private final Resource n3 = member("n3", "");
@@ -59,7 +63,7 @@ final class NodeRolesTest {
   }
 
   private List<NodeRoles> nodes() {
-    return NodeRoles.of(stored.queries(), until(900)).nodes();
+    return NodeRoles.of(queries, until(900)).nodes();
   }
 
   private List<String> leaders() {
@@ -226,6 +230,79 @@ final class NodeRolesTest {
         .extracting(node -> node.name() + ": " + node.roles().get(0))
         .containsExactly(STILL_LEADS, "n2: Raft follower", "n3: Raft follower");
     assertThat(all.isPartial()).isFalse();
+  }
+
+  /** More spans than the scan reads first, so that it reads older ones in windows. */
+  private void serveUntilTheEnd(Resource process) {
+    for (int i = 0; i < 21_000; i++) {
+      stored.add(780 + i / 175.0, process, "GET /", "");
+    }
+  }
+
+  private long spansRead(String name) {
+    return ActivityScan.of(queries, until(900)).activities().stream()
+        .filter(each -> each.is(name))
+        .mapToLong(Activity::count)
+        .sum();
+  }
+
+  @Test
+  void readsOnlyTheNewestSpansOfABusyProcessThatHasEnded() {
+    Resource replaced = resource("service.name=old");
+    long last = 0;
+    for (int i = 0; i < 40_000; i++) {
+      last = stored.add(700 + i / 1_000.0, replaced, "GET /old", "").startEpochNanos();
+    }
+    stored.add(701, resource("service.name=quiet"), "job", "");
+    serveUntilTheEnd(resource("service.name=new"));
+
+    assertThat(spansRead("GET /old")).isBetween(15_000L, 25_000L);
+    List<NodeRoles> nodes = nodes();
+    assertThat(nodes)
+        .extracting(NodeRoles::name)
+        .containsExactly("n1", "n2", "n3", "new", "old", "quiet");
+    assertThat(nodes.get(4).lastSeenAt()).isEqualTo(last);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {790, 783, 750, 670})
+  void aSilentLeaderIsNoticedWhereverItsLastSpanIsInAWindow(int lastSecond) {
+    repeat(600, lastSecond, n1, "crdt.broadcast", "");
+    repeat(600, 880, n2, "crdt.broadcast", "");
+    serveUntilTheEnd(n2);
+
+    assertThat(leaders()).isEmpty();
+  }
+
+  @Test
+  void readsNoOlderSpansOfAnOrdinaryServiceThatItHasSeen() {
+    repeat(600, 790, resource("service.name=shop"), "GET /shop", "");
+    serveUntilTheEnd(n2);
+
+    assertThat(spansRead("GET /shop")).isBetween(1L, 10L);
+  }
+
+  @Test
+  void stopsReadingTheElectionsOfAServerThatHasWonManyNewerOnes() {
+    for (int second = 21; second < 800; second++) {
+      election(second, n2, second, "won");
+    }
+    serveUntilTheEnd(n2);
+
+    assertThat(spansRead(Activity.ELECTION)).isLessThan(200);
+    assertThat(leaders()).containsExactly("n2: Raft leader, term 799");
+  }
+
+  @Test
+  void readsAllElectionsOfAServerThatLosesThemOrHasSeveralGroups() {
+    for (int second = 100; second < 800; second++) {
+      election(second, n3, second, "timed_out");
+      stored.add(
+          second, n2, Activity.ELECTION, "raft.election.outcome=won raft.group.id=g" + second % 2);
+    }
+    serveUntilTheEnd(n1);
+
+    assertThat(spansRead(Activity.ELECTION)).isEqualTo(1 + 2 * 700);
   }
 
   @Test
