@@ -843,6 +843,7 @@ groups:
       peers.
     evidence:
       - {span: mesh.handshake_failure}
+    for: 10s # while credentials are replaced, some handshakes fail
     explains:
       [partition, cut, no-leader, unstable-leader, lost-leader, stalled-log, expired-sessions,
        fenced-broker, out-of-sync, flapping-in-sync, stalled-partitions, offline-partitions]
@@ -922,8 +923,22 @@ groups:
     check: >-
       Compare the client's user name, password and mechanism with those that the servers have. Was
       the password replaced?
+    about: [mesh.client.user, mesh.client.address, mesh.client.id]
+    about_type: client
     evidence:
-      - {span: mesh.login_failure}
+      - span: mesh.login_failure
+        and: {attribute: mesh.client.user, is: "*"}
+        sentence: >-
+          User {subject} cannot log in to {nodes} (client {mesh.client.id}, address
+          {mesh.client.address}, listener {mesh.login.listener}, mechanism {mesh.login.mechanism}).
+      - span: mesh.login_failure
+        sentence: >-
+          A client whose user is not known cannot log in to {nodes} (client {mesh.client.id}, address
+          {mesh.client.address}, listener {mesh.login.listener}, mechanism {mesh.login.mechanism}).
+    for: 90s # a tool with a mistyped password usually retries for a minute
+    reports: 5
+    spacing: 4s
+    gap: 70s
 
   - id: finding.throttled-client
     type: finding
@@ -933,8 +948,25 @@ groups:
     check: >-
       Raise the quota of the client or its user, or find out why it needs more. Silence the finding
       if the limit is intended.
+    about: [mesh.client.id, mesh.client.user, mesh.client.address]
+    about_type: client
+    sentence: >-
+      {subject} (user {mesh.client.user}, address {mesh.client.address}) exceeds its quota for
+      {mesh.throttle.quota} on {nodes}, and is delayed by up to {peak:time}.
+    words:
+      mesh.throttle.quota:
+        {write: produced bytes, read: fetched bytes, request: request time, admin: administrative changes}
     evidence:
-      - {span: mesh.client_throttle}
+      - span: mesh.client_throttle
+        attribute: mesh.throttle.time
+        of: duration
+        at_least: 25% # a client that waits for less of the time is hardly slowed
+        unless: {attribute: mesh.throttle.time, below: 1250ms}
+        measure: [mesh.throttle.delay, mesh.throttle.time]
+    for: 45s
+    reports: 5
+    spacing: 4s
+    gap: 12s
 
   - id: finding.saturated-handlers
     type: finding
@@ -944,7 +976,17 @@ groups:
     check: >-
       Check the node's processors and disks, and which clients have added load. A thread dump shows
       what the handlers do. Add handler threads if processors are idle.
+    sentence: >-
+      The request handlers of {subject} are saturated: requests wait up to {peak:time}, in a queue of
+      {mesh.backlog.requests:number}.
     evidence:
-      - {span: mesh.request_backlog}
+      - span: mesh.request_backlog
+        attribute: mesh.backlog.wait
+        at_least: 0s
+        unless: {attribute: duration, below: 1s}
+    for: 14s # three spans in a row, each of nearly five seconds
+    reports: 3
+    spacing: 4s
+    gap: 4s
     explains: [stalled-partitions, out-of-sync, flapping-in-sync]
     lag: 15

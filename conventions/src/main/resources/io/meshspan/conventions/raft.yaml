@@ -593,6 +593,8 @@ groups:
     evidence:
       - {span: raft.log_flush}
       - {span: replication.slow_io}
+    threshold: 100ms
+    threshold_of: the time of a flush or an append
     explains:
       [unstable-leader, no-leader, cut, partition, lost-leader, stalled-log, expired-sessions,
        fenced-broker, out-of-sync, flapping-in-sync, stalled-partitions, offline-partitions,

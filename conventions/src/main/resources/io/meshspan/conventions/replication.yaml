@@ -946,6 +946,7 @@ groups:
     check: Check that the broker runs, that it reaches the active controller, and its pauses.
     evidence:
       - {span: replication.broker_change}
+    for: 2s # a broker that leads nothing is fenced when it stops, before its announcement arrives
     explains: [out-of-sync, flapping-in-sync, offline-partitions]
     lag: 15
 
@@ -959,6 +960,7 @@ groups:
     check: Check the named broker's disk, network and request threads.
     evidence:
       - {span: replication.status}
+    for: 2s
     explains: [out-of-sync, fenced-broker]
     lag: 5
 
@@ -970,6 +972,7 @@ groups:
     check: Start a broker that was in their in-sync sets. An unclean election loses records.
     evidence:
       - {span: replication.status}
+    for: 5s
     lag: 15
 
   - id: finding.out-of-sync
@@ -1005,8 +1008,24 @@ groups:
     check: >-
       Raise the topic's size limit, or make the client's records or batches smaller. The rejected
       records are not stored.
+    about: [mesh.client.id, mesh.client.user, mesh.client.address]
+    about_type: client
     evidence:
-      - {span: replication.oversized_batch}
+      - span: replication.oversized_batch
+        and: {attribute: replication.batch.size, of: replication.batch.limit, above: 100%}
+        sentence: >-
+          Topic {messaging.destination.name} rejects batches from {subject} (user {mesh.client.user},
+          address {mesh.client.address}): {replication.batch.size:number} bytes exceed its limit of
+          {replication.batch.limit:number}.
+      - span: replication.oversized_batch
+        sentence: >-
+          Topic {messaging.destination.name} rejects batches from {subject} (user {mesh.client.user},
+          address {mesh.client.address}): in the topic's compression they exceed
+          {replication.batch.limit:number} bytes.
+    for: 30s
+    reports: 3
+    spacing: 4s
+    gap: 5m
 
   - id: finding.dead-cleaner
     type: finding
@@ -1019,7 +1038,22 @@ groups:
       Read the error in the cleaner's log, and remove its cause, such as a corrupt segment. Then
       restart the broker.
     evidence:
-      - {span: replication.cleaner_status}
+      - span: replication.cleaner_status
+        attribute: replication.cleaner.dead_threads
+        at_least: 1
+        sentence: >-
+          The log cleaner of {subject} has lost {replication.cleaner.dead_threads} of its threads to
+          an error.
+      - span: replication.cleaner_status
+        attribute: replication.partitions.uncleanable
+        at_least: 1
+        sentence: >-
+          After an error, {subject} no longer compacts {replication.partitions.uncleanable:number} of
+          its partitions ({replication.uncleanable.names of replication.partitions.uncleanable}).
+    for: 18s # a partition that is deleted during its compaction may count as uncleanable for 15 s
+    reports: 3
+    spacing: 4s
+    gap: 12s
 
   - id: finding.flapping-node
     type: finding
@@ -1041,6 +1075,7 @@ groups:
     check: Bring one of the named nodes back. Stop no other node until then.
     evidence:
       - {span: replication.ring_status}
+    for: 5s
 
   - id: finding.expiring-hints
     type: finding
@@ -1064,6 +1099,7 @@ groups:
       Make no further changes of the schema. Read the node's log for errors, and restart the node.
     evidence:
       - {span: replication.ring_status}
+    for: 1m
     lag: 15
 
   - id: finding.tombstone-reads
@@ -1074,8 +1110,26 @@ groups:
     check: >-
       The named nodes log the query. Make it skip the deleted range, or compact the table. Queues
       and inserts of null are usual causes.
+    about: replication.table.name
+    about_type: table
     evidence:
-      - {span: replication.table_status}
+      - span: replication.table_status
+        attribute: replication.tombstones.reads
+        at_least: 1
+        and: {attribute: replication.tombstones.aborted, above: 0}
+        urgent: true
+        sentence: Reads of {subject} scan so many tombstones that they are aborted, on {node}.
+      - span: replication.table_status
+        attribute: replication.tombstones.reads
+        at_least: 1
+        sentence: >-
+          Reads of {subject} scan more than {replication.tombstones.limit:number|the limit of}
+          tombstones each, on {nodes}.
+    per_node: true
+    reports: 3
+    gap: 5m # the query may be a job that runs only now and then
+    keep: 10s
+    hint_for: 30s
 
   - id: finding.hot-partition
     type: finding
@@ -1084,8 +1138,24 @@ groups:
     brief: >-
       One partition gets at least 50 requests a second, and a third of all requests, on a node.
     check: Look up the key by its token. Cache its reads, or spread it over several partitions.
+    about: replication.table.name
+    about_type: table
+    sentence: >-
+      One partition of {subject} (token {replication.hot.token}) gets about
+      {replication.hot.rate:number} requests a second,
+      {replication.hot.rate of replication.requests.rate} of all on {node}.
     evidence:
-      - {span: replication.table_status}
+      - span: replication.table_status
+        attribute: replication.hot.rate
+        at_least: 50
+        # The share is of the whole node, because a small table may have only one partition.
+        unless: {attribute: replication.requests.rate, of: replication.hot.rate, above: 3}
+    same: replication.hot.token
+    reports: 3
+    gap: 10s
+    keep: 10s
+    hint_for: 30s
+    confidence: likely
 
   - id: finding.large-partition
     type: finding
@@ -1094,8 +1164,15 @@ groups:
     brief: >-
       A partition has more than 100 MiB, which makes reads, compactions and repairs expensive.
     check: Look up the key by its token. Split the partition, for example by time.
+    about: replication.table.name
+    about_type: table
+    sentence: >-
+      One partition of {subject} (token {replication.large.token}) has at least
+      {replication.large.size:MiB} MiB, on {node}.
     evidence:
-      - {span: replication.table_status}
+      - {span: replication.table_status, attribute: replication.large.size, above: 100MiB}
+    per_node: true
+    keep: 1m
 
   - id: finding.compaction-backlog
     type: finding
@@ -1106,5 +1183,16 @@ groups:
       fall.
     check: >-
       Check the limit of the compactions' throughput, the number of their threads, and the disk.
+    about: replication.table.name
+    about_type: table
+    sentence: >-
+      {subject} needs {replication.compactions.pending:number} compactions on {node}; {lasted} earlier
+      it needed {first:number}.
     evidence:
-      - {span: replication.table_status}
+      - {span: replication.table_status, attribute: replication.compactions.pending, at_least: 20}
+    rising: true
+    for: 1m
+    gap: 1m
+    keep: 1m
+    hint_for: 15m # a repair or a bulk load leaves a backlog for some minutes
+    confidence: likely

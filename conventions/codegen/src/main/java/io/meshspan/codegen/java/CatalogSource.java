@@ -158,8 +158,8 @@ final class CatalogSource {
     List<String> rules =
         registry.findings().stream()
             .flatMap(finding -> finding.evidence().stream())
-            .filter(each -> each.slow().isEmpty())
-            .map(each -> JavaFile.quote(each.span() + condition(each)))
+            .filter(each -> !each.containsKey("slow"))
+            .map(each -> JavaFile.quote(each.get("span") + condition(each)))
             .distinct()
             .toList();
     file.javadoc(
@@ -169,18 +169,20 @@ final class CatalogSource {
     file.call("    ", "return List.of", rules, ";").line("  }").blank();
   }
 
-  private static String condition(FindingDefinition.Evidence evidence) {
-    if (evidence.attribute().isEmpty()) {
+  /** Returns "" for a condition that tail sampling cannot test, so that it keeps all such spans. */
+  private static String condition(Map<String, Object> evidence) {
+    String attribute = evidence.getOrDefault("attribute", "").toString();
+    if (evidence.containsKey("of")
+        || evidence.containsKey("event")
+        || FindingDefinition.OF_EVERY_SPAN.contains(attribute)) {
       return "";
     }
-    String value =
-        evidence.above().isPresent()
-            ? ">"
-                + BigDecimal.valueOf(evidence.above().getAsDouble())
-                    .stripTrailingZeros()
-                    .toPlainString()
-            : "=" + evidence.is();
-    return "[" + evidence.attribute() + value + "]";
+    if (evidence.get("above") instanceof BigDecimal bound) {
+      return "[" + attribute + ">" + bound.toPlainString() + "]";
+    }
+    return evidence.get("is") instanceof String value && !value.contains("*")
+        ? "[" + attribute + "=" + value + "]"
+        : "";
   }
 
   private static void renamed(JavaFile file, Registry registry) {

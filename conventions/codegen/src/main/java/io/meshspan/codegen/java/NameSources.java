@@ -4,10 +4,13 @@ import io.meshspan.codegen.GeneratedFile;
 import io.meshspan.codegen.registry.AttributeDefinition;
 import io.meshspan.codegen.registry.AttributeType.Enumeration;
 import io.meshspan.codegen.registry.AttributeType.Member;
+import io.meshspan.codegen.registry.FindingDefinition;
 import io.meshspan.codegen.registry.Location;
+import io.meshspan.codegen.registry.Quantities;
 import io.meshspan.codegen.registry.Registry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Generates the registry's names as {@code String} constants, for the server. */
@@ -39,9 +42,31 @@ public final class NameSources {
     }
     registry.findings().forEach(finding -> add(kinds, finding.kind(), finding.kind()));
     return Stream.concat(
-            Stream.of(spans, events, keys, values, kinds).map(file -> file.line("}").finish()),
+            Stream.of(spans, events, keys, values, kinds, thresholds(registry))
+                .map(file -> file.line("}").finish()),
             Stream.of(SystemCatalogSource.of(registry.systems())))
         .toList();
+  }
+
+  /** The bounds of each declared kind's first evidence, for views that show the same fault. */
+  private static JavaFile thresholds(Registry registry) {
+    JavaFile file = open("Thresholds", "Default thresholds of findings, in seconds or bytes.");
+    for (FindingDefinition finding : registry.findings()) {
+      if (finding.isDeclared()) {
+        addBound(file, finding.kind(), finding.evidence().get(0));
+        if (finding.evidence().get(0).get("unless") instanceof Map<?, ?> unless) {
+          addBound(file, finding.kind() + "-unless", unless);
+        }
+      }
+    }
+    return file;
+  }
+
+  private static void addBound(JavaFile file, String name, Map<?, ?> condition) {
+    String head = "  public static final double " + JavaNames.constant(name.replace('-', '_'));
+    FindingDefinition.boundOf(condition)
+        .flatMap(Quantities::valueOf)
+        .ifPresent(bound -> file.line(head + " = " + bound.doubleValue() + ";"));
   }
 
   private static JavaFile open(String type, String summary) {

@@ -9,6 +9,7 @@ import io.meshspan.codegen.registry.Descriptions;
 import io.meshspan.codegen.registry.EventDefinition;
 import io.meshspan.codegen.registry.FamilyDefinition;
 import io.meshspan.codegen.registry.FindingDefinition;
+import io.meshspan.codegen.registry.JavaWords;
 import io.meshspan.codegen.registry.MetricDefinition;
 import io.meshspan.codegen.registry.Registry;
 import io.meshspan.codegen.registry.RenamedAttribute;
@@ -172,24 +173,23 @@ public final class RegistryJson {
   private static Map<String, Object> finding(FindingDefinition finding) {
     Map<String, Object> json =
         object("title", finding.title(), "brief", finding.brief(), "check", finding.check());
-    put(json, "family", finding.at().file().replaceAll(".*[/\\\\]|\\.yaml$", ""));
-    put(json, "sentence", finding.sentence());
-    json.put("evidence", finding.evidence().stream().map(RegistryJson::evidence).toList());
+    put(json, "family", finding.family());
+    finding.rule().forEach((key, value) -> json.put(JavaWords.camel(key), value));
+    json.put("evidence", withCamelKeys(finding.evidence()));
     json.put("explains", finding.explains());
     json.put("lag", finding.lagSeconds());
     return json;
   }
 
-  private static Map<String, Object> evidence(FindingDefinition.Evidence evidence) {
-    Map<String, Object> json = object("span", evidence.span());
-    put(json, "spanKind", evidence.spanKind());
-    put(json, "attribute", evidence.attribute());
-    put(json, "is", evidence.is());
-    evidence.above().ifPresent(number -> json.put("above", number));
-    put(json, "event", evidence.event());
-    put(json, "slow", evidence.slow());
-    put(json, "about", evidence.about());
-    return json;
+  private static Object withCamelKeys(Object value) {
+    if (value instanceof Map<?, ?> map) {
+      Map<String, Object> json = object();
+      map.forEach((key, each) -> json.put(JavaWords.camel(key.toString()), withCamelKeys(each)));
+      return json;
+    }
+    return value instanceof List<?> list
+        ? list.stream().map(RegistryJson::withCamelKeys).toList()
+        : value;
   }
 
   private static void put(Map<String, Object> json, Descriptions text) {

@@ -1,7 +1,8 @@
 package io.meshspan.codegen.registry;
 
 import java.util.List;
-import java.util.OptionalDouble;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * A kind of finding of the diagnosis.
@@ -10,40 +11,46 @@ import java.util.OptionalDouble;
  * @param title in plain words, such as "Slow disk"
  * @param brief what it means
  * @param check what a user should check
- * @param sentence with placeholders in braces; "" if a rule of the diagnosis reports the finding
+ * @param rule the validated keys that say when and how it is reported, as they are written
+ * @param evidence the spans that show it, also as they are written
  * @param explains kinds that may be its consequences
  * @param lagSeconds how long after the end of a cause it may begin
  * @param at location of its definition
  */
 public record FindingDefinition(
     String kind,
+    String family,
     String title,
     String brief,
     String check,
-    String sentence,
-    List<Evidence> evidence,
+    Map<String, Object> rule,
+    List<Map<String, Object>> evidence,
     List<String> explains,
     double lagSeconds,
     Location at) {
+  /** The keys that compare an attribute with a number. */
+  public static final List<String> COMPARISONS = List.of("above", "at_least", "below");
+
+  /** What evidence may name beside the attributes of its span. */
+  public static final List<String> OF_EVERY_SPAN =
+      List.of("duration", "status", "service.name", "mesh.node.id");
+
   public FindingDefinition {
     evidence = List.copyOf(evidence);
     explains = List.copyOf(explains);
   }
 
-  /**
-   * Spans that show a finding. Absent texts are "".
-   *
-   * @param attribute has the value {@code is}, or a number that is {@code above}
-   * @param slow {@code duration} or an attribute in seconds, which is compared between nodes
-   * @param about {@code mesh}, or the attribute that names the node; "" for the reporting node
-   */
-  public record Evidence(
-      String span,
-      String spanKind,
-      String attribute,
-      String is,
-      OptionalDouble above,
-      String event,
-      String slow,
-      String about) {}
+  /** Whether its evidence is a finding by itself, without a rule in Java. */
+  public boolean isDeclared() {
+    return evidence.stream()
+        .anyMatch(
+            each ->
+                !each.containsKey("slow")
+                    && (each.containsKey("sentence") || rule.containsKey("sentence")));
+  }
+
+  /** Returns the number with which a condition compares its attribute, as it is written. */
+  public static Optional<Object> boundOf(Map<?, ?> condition) {
+    return COMPARISONS.stream().filter(condition::containsKey).findFirst().map(condition::get);
+  }
 }

@@ -1,29 +1,37 @@
 package io.meshspan.codegen.registry;
 
+import static io.meshspan.codegen.registry.FindingDefinition.OF_EVERY_SPAN;
+
 import io.meshspan.codegen.registry.AttributeType.Enumeration;
 import io.meshspan.codegen.registry.AttributeType.Plain;
-import io.meshspan.codegen.registry.FindingDefinition.Evidence;
 import io.meshspan.codegen.registry.YamlMap.Word;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Reads the findings of all files, once the spans that they refer to are known. */
 final class FindingReader {
+  private static final String TIMES = "for spacing gap keep hint_for";
+  private static final String RULE =
+      "sentence words about about_type per_node same rising confidence threshold threshold_of reports "
+          + TIMES;
   static final List<String> KEYS =
-      YamlMap.keys("id type stability title brief check sentence evidence explains lag");
+      YamlMap.keys("id type stability title brief check evidence explains lag " + RULE);
+  private static final String CONDITION = "attribute of is above at_least below";
   private static final List<String> EVIDENCE_KEYS =
-      YamlMap.keys("span span_kind attribute is above event slow about");
+      YamlMap.keys(
+          "span span_kind " + CONDITION + " and unless event slow about measure sentence urgent");
+
+  private static final List<String> OF_EPISODE =
+      YamlMap.keys("subject node nodes lasted first peak");
   private static final Pattern KIND = Pattern.compile("[a-z]+(-[a-z]+)*");
-  private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}]*)}");
+  private static final Pattern PLACEHOLDER =
+      Pattern.compile("\\{([^{}]*?)(?::(?:number|time|MiB))?(?:\\|[^{}]*)?}");
   private static final double DEFAULT_LAG_SECONDS = 15;
 
   private final Problems problems;
@@ -58,61 +66,104 @@ final class FindingReader {
       map.problem("id", "\"" + kind + "\" is not kebab-case", "write it like out-of-gas");
     }
     map.required("stability");
-    List<Evidence> evidence = new ArrayList<>();
-    for (Node node : map.list("evidence")) {
-      YamlMap.of(problems, map.at().file(), node, "evidence", EVIDENCE_KEYS)
-          .flatMap(each -> evidence(each, map))
-          .ifPresent(evidence::add);
-    }
-    if (map.has("sentence") && map.list("evidence").isEmpty()) {
+    checkRule(map);
+    List<YamlMap> evidence = map.maps("evidence", EVIDENCE_KEYS);
+    evidence.forEach(each -> checkEvidence(each, map));
+    if (map.has("sentence") && evidence.isEmpty()) {
       map.problem("sentence", "a sentence needs evidence", "list the spans that show it");
     }
+    // A system's finding belongs to the family of its spans.
+    String file = map.at().file().replaceAll(".*[/\\\\]|\\.yaml$", "");
+    String family =
+        file.equals("system") && !evidence.isEmpty()
+            ? evidence.get(0).text("span").split("\\.", -1)[0]
+            : file;
     return new FindingDefinition(
         kind,
+        family,
         map.has("title") ? map.text("title") : kind,
         map.required("brief"),
         map.required("check"),
-        map.text("sentence"),
-        evidence,
+        map.plain(YamlMap.keys(RULE)),
+        evidence.stream().map(each -> each.plain(EVIDENCE_KEYS)).toList(),
         map.words("explains").stream().map(Word::text).toList(),
         map.number("lag", DEFAULT_LAG_SECONDS),
         map.at());
   }
 
-  private Optional<Evidence> evidence(YamlMap map, YamlMap finding) {
+  private static void checkRule(YamlMap map) {
+    checkForm(map, TIMES, "\\d{1,9}(ms|s|m|h|d)", "write a time with its unit, such as 90s");
+    checkForm(map, "reports", "[1-9]\\d{0,8}", "write a whole number");
+    checkForm(map, "per_node rising", "true|false", "write true");
+    checkForm(
+        map,
+        "confidence",
+        "possible|likely|very_likely|certain",
+        "write possible, likely, very_likely or certain");
+    String types = "node|service|dependency|resource|client|consumer-group|topic|table";
+    checkForm(map, "about_type", types, "use one of " + types.replace("|", ", "));
+    checkQuantities(map, List.of("threshold"));
+  }
+
+  private static void checkForm(YamlMap map, String keys, String pattern, String advice) {
+    for (var each : map.plain(YamlMap.keys(keys)).entrySet()) {
+      if (!each.getValue().toString().matches(pattern)) {
+        map.problem(each.getKey(), "invalid " + each.getKey(), advice);
+      }
+    }
+  }
+
+  private static void checkQuantities(YamlMap map, List<String> keys) {
+    for (var each : map.plain(keys).entrySet()) {
+      if (Quantities.valueOf(each.getValue()).isEmpty()) {
+        map.problem(
+            each.getKey(), "invalid " + each.getKey(), "write it like 20, 90s, 25% or 1GiB");
+      }
+    }
+  }
+
+  private void checkEvidence(YamlMap map, YamlMap finding) {
     SpanDefinition span = spans.get(map.required("span"));
     if (span == null) {
       map.problem("span", "unknown span \"" + map.text("span") + "\"", "define it");
-      return Optional.empty();
+      return;
     }
-    if (Stream.of("attribute", "event", "slow").filter(map::has).count() > 1) {
-      map.problem("span", "more than one of attribute, event and slow", "list them separately");
+    if (map.has("slow") && (map.has("attribute") || map.has("event"))) {
+      map.problem("span", "slow with an attribute or an event", "list them separately");
     }
-    if (Stream.of("is", "above").filter(map::has).count() != (map.has("attribute") ? 1 : 0)) {
-      map.problem("attribute", "an attribute needs either is or above", "add or remove one");
-    }
+    checkForm(map, "urgent", "true|false", "write true");
     map.words("span_kind")
         .forEach(word -> map.constant(word, "span kind", SpanDefinition.Kind.values()));
     Map<String, AttributeDefinition> attributes = attributes(span, map);
-    find(map, "attribute", attributes).ifPresent(attribute -> checkValue(map, attribute));
-    if (!map.text("slow").equals("duration")
-        && find(map, "slow", attributes).filter(each -> !each.unit().equals("s")).isPresent()) {
+    checkCondition(map, attributes);
+    Stream.of("and", "unless")
+        .flatMap(key -> map.maps(key, YamlMap.keys(CONDITION)).stream())
+        .forEach(each -> checkCondition(each, attributes));
+    if (find(map, "slow", attributes).stream().anyMatch(each -> !each.unit().equals("s"))) {
       map.problem("slow", "the attribute is not in seconds", "choose another, or duration");
     }
-    if (!map.text("about").equals("mesh")) {
-      var unused = find(map, "about", attributes);
+    find(map.has("about") ? map : finding, "about", attributes);
+    find(map, "measure", attributes);
+    find(finding, "same", attributes);
+    Set<String> placeholders = new HashSet<>(attributes.keySet());
+    placeholders.addAll(OF_EVERY_SPAN);
+    placeholders.addAll(OF_EPISODE);
+    checkSentence(
+        map.has("sentence") ? map : finding,
+        map.has("slow") ? Set.of("subject", "value", "others") : placeholders);
+  }
+
+  private static void checkCondition(YamlMap map, Map<String, AttributeDefinition> attributes) {
+    if (Stream.of("is", "above", "at_least", "below").filter(map::has).count()
+        != (map.has("attribute") ? 1 : 0)) {
+      map.problem(
+          "attribute",
+          "an attribute needs either is or above, at_least or below",
+          "add or remove one");
     }
-    checkSentence(finding, map.has("slow") ? Set.of("value", "others") : attributes.keySet());
-    return Optional.of(
-        new Evidence(
-            span.name(),
-            map.text("span_kind"),
-            map.text("attribute"),
-            map.text("is"),
-            map.has("above") ? OptionalDouble.of(map.number("above", 0)) : OptionalDouble.empty(),
-            map.text("event"),
-            map.text("slow"),
-            map.text("about")));
+    checkQuantities(map, FindingDefinition.COMPARISONS);
+    find(map, "of", attributes);
+    find(map, "attribute", attributes).forEach(attribute -> checkValue(map, attribute));
   }
 
   /** The attributes of the span, and of the event if the evidence is one. */
@@ -131,17 +182,22 @@ final class FindingReader {
     return attributes;
   }
 
-  private static Optional<AttributeDefinition> find(
+  /** Returns the span's attributes that a key names, and reports unknown ones. */
+  private static List<AttributeDefinition> find(
       YamlMap map, String key, Map<String, AttributeDefinition> attributes) {
-    if (map.has(key) && !attributes.containsKey(map.text(key))) {
-      map.problem(key, "the span has no attribute " + map.text(key), "name one that it has");
+    List<String> names = map.words(key).stream().map(Word::text).toList();
+    for (String name : names) {
+      boolean isMesh = key.equals("about") && name.equals("mesh");
+      if (!attributes.containsKey(name) && !OF_EVERY_SPAN.contains(name) && !isMesh) {
+        map.problem(key, "the span has no attribute " + name, "name one that it has");
+      }
     }
-    return Optional.ofNullable(attributes.get(map.text(key)));
+    return names.stream().filter(attributes::containsKey).map(attributes::get).toList();
   }
 
   private static void checkValue(YamlMap map, AttributeDefinition attribute) {
-    if (map.has("above") && !attribute.type().isNumber()) {
-      map.problem("above", attribute.name() + " is not a number", "use is");
+    if (FindingDefinition.COMPARISONS.stream().anyMatch(map::has) && !attribute.type().isNumber()) {
+      map.problem("attribute", attribute.name() + " is not a number", "use is");
     }
     List<String> values = attribute.type() == Plain.BOOLEAN ? List.of("true", "false") : List.of();
     if (attribute.type() instanceof Enumeration enumeration) {
@@ -156,7 +212,7 @@ final class FindingReader {
     PLACEHOLDER
         .matcher(finding.text("sentence"))
         .results()
-        .filter(each -> !each.group(1).equals("subject") && !known.contains(each.group(1)))
+        .filter(each -> !known.containsAll(List.of(each.group(1).split(" of ", 2))))
         .forEach(
             each ->
                 finding.problem(

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Resolves references between groups and files. */
 final class Linker {
@@ -22,7 +23,7 @@ final class Linker {
     this.drafts = drafts;
   }
 
-  Registry link(List<SystemDefinition> systems) {
+  Registry link(List<SystemDefinition> systems, List<YamlMap> findingsOfSystems) {
     NameCheck names = new NameCheck(problems);
     for (ParsedFile draft : drafts) {
       names.check(draft);
@@ -47,7 +48,11 @@ final class Linker {
                     attribute.at(),
                     "unused attribute " + attribute.name(),
                     "reference it in a group, or remove it"));
-    List<YamlMap> findings = drafts.stream().flatMap(draft -> draft.findings.stream()).toList();
+    List<YamlMap> findings =
+        Stream.concat(
+                drafts.stream().flatMap(draft -> draft.findings.stream()),
+                findingsOfSystems.stream())
+            .toList();
     return new Registry(
         families,
         shared,

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param families sorted by ID
  * @param shared attributes that several families use
  * @param renamed former names of attributes
- * @param findings the kinds of findings of all families
+ * @param findings the kinds of findings of all families and systems
  * @param systems sorted by ID
  */
 public record Registry(
@@ -101,14 +101,14 @@ public record Registry(
     Problems problems = new Problems();
     List<RegistrySource> families =
         sources.stream().filter(source -> !SystemReader.isSystem(source)).toList();
-    List<SystemDefinition> systems =
-        new SystemReader(problems, families.stream().map(RegistrySource::id).toList())
-            .read(sources);
+    SystemReader reader =
+        new SystemReader(problems, families.stream().map(RegistrySource::id).toList());
+    List<SystemDefinition> systems = reader.read(sources);
     List<ParsedFile> drafts = new ArrayList<>();
     for (RegistrySource source : families) {
       new FileReader(problems, source, systems).read().ifPresent(drafts::add);
     }
-    Registry registry = new Linker(problems, drafts).link(systems);
+    Registry registry = new Linker(problems, drafts).link(systems, reader.findings);
     problems.throwIfAny();
     return registry;
   }

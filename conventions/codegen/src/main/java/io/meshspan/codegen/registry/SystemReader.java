@@ -16,7 +16,10 @@ import java.util.regex.Pattern;
 final class SystemReader {
   private static final Pattern PATH = Pattern.compile("systems/([^/]+)/(.+/)?system\\.yaml");
   private static final List<String> KEYS =
-      YamlMap.keys("display_name demo_families nosql_database raft replication messaging");
+      YamlMap.keys("display_name demo_families nosql_database raft replication messaging rules");
+
+  /** The kinds of finding that the systems declare. They are read once all spans are known. */
+  final List<YamlMap> findings = new ArrayList<>();
 
   private final Problems problems;
   private final List<String> families;
@@ -47,6 +50,7 @@ final class SystemReader {
 
   private SystemDefinition system(String id, YamlMap root) {
     checkUnique(root, "system", id);
+    findings.addAll(root.maps("rules", FindingReader.KEYS));
     for (Word family : root.words("demo_families")) {
       if (!families.contains(family.text())) {
         problems.add(

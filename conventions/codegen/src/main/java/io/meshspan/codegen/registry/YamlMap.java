@@ -1,5 +1,6 @@
 package io.meshspan.codegen.registry;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -175,6 +176,36 @@ final class YamlMap {
 
   List<Double> numbers(String key) {
     return list(key).stream().map(node -> number(key, node, 0)).toList();
+  }
+
+  /** Returns the values at those of the keys that it has, as maps, lists, numbers and texts. */
+  Map<String, Object> plain(List<String> keys) {
+    Map<String, Object> plain = new LinkedHashMap<>();
+    keys.stream().filter(this::has).forEach(key -> plain.put(key, plain(key, values.get(key))));
+    return plain;
+  }
+
+  private Object plain(String key, Node node) {
+    if (node instanceof MappingNode mapping) {
+      Map<String, Object> plain = new LinkedHashMap<>();
+      mapping.getValue().forEach(each -> plain.put(key(each), plain(key, each.getValueNode())));
+      return plain;
+    }
+    if (node instanceof SequenceNode list) {
+      return list.getValue().stream().map(each -> plain(key, each)).toList();
+    }
+    if (node.getTag().equals(Tag.INT) || node.getTag().equals(Tag.FLOAT)) {
+      return new BigDecimal(
+          BigDecimal.valueOf(number(key, node, 0)).stripTrailingZeros().toPlainString());
+    }
+    String text = ((ScalarNode) node).getValue().strip();
+    return node.getTag().equals(Tag.BOOL) ? Boolean.valueOf(text) : text;
+  }
+
+  /** Returns the mapping, or list of mappings, at a key. */
+  List<YamlMap> maps(String key, List<String> allowed) {
+    List<Node> nodes = values.get(key) instanceof MappingNode one ? List.of(one) : list(key);
+    return nodes.stream().flatMap(node -> of(problems, file, node, key, allowed).stream()).toList();
   }
 
   /** Returns the elements at a key, or an empty list. */

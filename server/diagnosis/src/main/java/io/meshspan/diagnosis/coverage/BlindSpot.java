@@ -54,6 +54,8 @@ public record BlindSpot(Reason reason, long count) {
         true, "Active operations that were dropped at the limit of their number: %,d."),
     TOO_MANY_LINKS(true, "Active links that were dropped at the limit of 50,000: %,d."),
     TOO_MANY_FINDINGS(true, "Reports that were dropped because 500 findings were open: %,d."),
+    TOO_MANY_SUBJECTS(
+        true, "Reports that were dropped because one kind of finding had too many subjects: %,d."),
     FAILURE(
         true, "Errors in the diagnosis itself: %,d. The backend's log has the first of each rule.");
 

@@ -1,21 +1,60 @@
 package io.meshspan.diagnosis.finding;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * A kind of finding, as the registry declares it.
+ * A kind of finding, as it is declared. The manual's page on rules describes the form.
  *
  * @param title in plain words, such as "Crashed"
- * @param sentence with placeholders in braces; "" if the kind has a rule of its own
  * @param explains kinds that may be its consequences
  * @param lagNanos how long after the end of a cause it may begin
+ * @param aboutType the type of the subjects that attributes name, such as {@code client}
+ * @param isPerNode whether the fault must last on one node
+ * @param same an attribute whose change begins a new episode, or ""
+ * @param isRising whether a falling value begins a new episode
+ * @param words for each attribute, what sentences say for its values
  */
 public record FindingKind(
     String name,
     String title,
     String check,
-    String sentence,
     List<Evidence> evidence,
     Set<String> explains,
-    long lagNanos) {}
+    long lagNanos,
+    Limits limits,
+    Confidence confidence,
+    String aboutType,
+    boolean isPerNode,
+    String same,
+    boolean isRising,
+    JsonNode words) {
+
+  /** Reads a validated declaration, in the form of {@code registry.json}. */
+  public static FindingKind of(String name, JsonNode json) {
+    return new FindingKind(
+        name,
+        json.path("title").asText(name),
+        json.path("check").asText(),
+        json.path("evidence").valueStream().map(each -> Evidence.of(each, json)).toList(),
+        json.path("explains").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
+        (long) (json.path("lag").asDouble() * 1e9),
+        Limits.of(json),
+        Confidence.valueOf(json.path("confidence").asText("certain").toUpperCase(Locale.ROOT)),
+        json.path("aboutType").asText("node"),
+        json.path("perNode").asBoolean() || json.has("same") || json.path("rising").asBoolean(),
+        json.path("same").asText(),
+        json.path("rising").asBoolean(),
+        json.path("words"));
+  }
+
+  /** The evidence that is a finding by itself, without a rule in Java. */
+  public List<Evidence> declared() {
+    return evidence.stream()
+        .filter(each -> !each.sentence().isEmpty() && each.slow().isEmpty())
+        .toList();
+  }
+}

@@ -2,12 +2,12 @@ package io.meshspan.diagnosis.finding;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -38,17 +38,7 @@ public record FindingKinds(Map<String, FindingKind> byName, Set<String> spans) {
   public static FindingKinds of(JsonNode registry) {
     Map<String, FindingKind> kinds = new LinkedHashMap<>();
     for (Map.Entry<String, JsonNode> each : registry.path("findings").properties()) {
-      JsonNode json = each.getValue();
-      kinds.put(
-          each.getKey(),
-          new FindingKind(
-              each.getKey(),
-              json.path("title").asText(each.getKey()),
-              json.path("check").asText(),
-              json.path("sentence").asText(),
-              json.path("evidence").valueStream().map(Evidence::of).toList(),
-              json.path("explains").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
-              (long) (json.path("lag").asDouble() * 1e9)));
+      kinds.put(each.getKey(), FindingKind.of(each.getKey(), each.getValue()));
     }
     return new FindingKinds(
         Collections.unmodifiableMap(kinds),
@@ -61,6 +51,6 @@ public record FindingKinds(Map<String, FindingKind> byName, Set<String> spans) {
    */
   public FindingKind get(String name) {
     FindingKind kind = byName.get(name);
-    return kind != null ? kind : new FindingKind(name, name, "", "", List.of(), Set.of(), 0);
+    return kind != null ? kind : FindingKind.of(name, JsonNodeFactory.instance.objectNode());
   }
 }

@@ -12,6 +12,26 @@ public sealed interface Subject {
     return List.of();
   }
 
+  /** Creates a subject other than a node or a link, by its type in JSON. */
+  static Subject of(String type, String name) {
+    return switch (type) {
+      case "service" -> new OfService(name);
+      case "dependency" -> new OfDependency(name);
+      case "group" -> new OfGroup(name);
+      case "function" -> new OfFunction(name);
+      case "account" -> new OfAccount(name);
+      case "resource" -> new OfResource(name);
+      case "consumer-group" -> new OfConsumerGroup(name);
+      case "client" -> new OfClient(name);
+      case "table" -> new OfTable(name);
+      case "datacenter" -> new OfDatacenter(name);
+      case "topic" -> new OfTopic(name);
+      case "transaction" -> new OfTransaction(name);
+      case "mesh" -> Whole.MESH;
+      default -> throw new IllegalArgumentException(type + " is not a type of subject");
+    };
+  }
+
   /** A member or a replica. */
   record OfNode(String name, boolean isMember) implements Subject {
     /**

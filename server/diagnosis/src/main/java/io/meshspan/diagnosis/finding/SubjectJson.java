@@ -57,20 +57,7 @@ final class SubjectJson {
     return switch (json.required("type").asText()) {
       case "node" -> new Subject.OfNode(name, json.path("member").asBoolean());
       case "link" -> new Subject.OfLink(name, json.get("names").required(1).asText());
-      case "service" -> new Subject.OfService(name);
-      case "dependency" -> new Subject.OfDependency(name);
-      case "group" -> new Subject.OfGroup(name);
-      case "function" -> new Subject.OfFunction(name);
-      case "account" -> new Subject.OfAccount(name);
-      case "resource" -> new Subject.OfResource(name);
-      case "consumer-group" -> new Subject.OfConsumerGroup(name);
-      case "client" -> new Subject.OfClient(name);
-      case "table" -> new Subject.OfTable(name);
-      case "datacenter" -> new Subject.OfDatacenter(name);
-      case "topic" -> new Subject.OfTopic(name);
-      case "transaction" -> new Subject.OfTransaction(name);
-      case "mesh" -> Subject.Whole.MESH;
-      default -> throw new IllegalArgumentException(json + " is not a subject");
+      default -> Subject.of(json.get("type").asText(), name);
     };
   }
 

@@ -7,6 +7,7 @@ import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Limits;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.node.Node;
@@ -61,6 +62,11 @@ public final class Reporter {
             detection.statement().text(),
             detection.evidence());
     log.report(report, detection.lastSeen(), keepFor, now);
+  }
+
+  /** The limits that apply to a finding. */
+  public Limits limits(FindingKey findingKey) {
+    return kinds.get(findingKey.kind()).limits();
   }
 
   public void end(FindingKey findingKey, long at) {

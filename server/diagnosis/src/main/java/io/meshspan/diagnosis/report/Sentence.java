@@ -2,7 +2,7 @@ package io.meshspan.diagnosis.report;
 
 import java.util.List;
 
-/** The sentences of all rules. {@link Statement} says how values fill them. */
+/** The sentences of the rules in Java. {@link Statement} says how values fill them. */
 public enum Sentence {
   SILENT("{0} sends no spans, while its peers go on."),
   SILENT_AND_UNREACHABLE("{0} sends no spans, and {1} cannot reach it."),
@@ -79,20 +79,6 @@ public enum Sentence {
   REJECTED_TLS("{0}'s TLS handshakes with {1} fail."),
   REJECTS_LOGINS("{0} rejects the logins of {1}."),
   REJECTS_CERTIFICATES("{0} rejects the certificates of {1}."),
-  LOGIN_FAILS("User {0} cannot log in to {1}{2}."),
-  UNKNOWN_LOGIN_FAILS("A client whose user is not known cannot log in to {1}{2}."),
-  BATCH_TOO_LARGE("Topic {0} rejects batches from {1}: {2} bytes exceed its limit of {3}."),
-  BATCH_GROWS_TOO_LARGE(
-      "Topic {0} rejects batches from {1}: in the topic's compression they exceed {3} bytes."),
-  CLIENT_THROTTLED("{0} exceeds its quota for {1} on {2}, and is delayed by up to {3}."),
-  WRITE_QUOTA("produced bytes"),
-  READ_QUOTA("fetched bytes"),
-  REQUEST_QUOTA("request time"),
-  ADMIN_QUOTA("administrative changes"),
-  HANDLERS_SATURATED(
-      "The request handlers of {0} are saturated: requests wait up to {1}, in a queue of {2}."),
-  CLEANER_DIED("The log cleaner of {0} has lost {1} of its threads to an error."),
-  CLEANER_GAVE_UP("After an error, {0} no longer compacts {1} of its partitions{2}."),
   TAKES("{0} takes {1}"),
   INSTEAD_OF("{0} (usually {1})"),
   AN_APPEND("an append"),
@@ -229,11 +215,6 @@ public enum Sentence {
   HINTS_EXPIRED(
       "{0} has been missing writes for {1}. After {2}, {3} stored no more hints for it, so it needs a repair."),
   SCHEMA_DIFFERS("{0} has schema version {1}, while it is {2} on {3}."),
-  TOMBSTONE_READS("Reads of {0} scan more than {1} tombstones each, on {2}."),
-  TOMBSTONE_READS_ABORTED("Reads of {0} scan so many tombstones that they are aborted, on {1}."),
-  HOT_PARTITION("One partition of {0}{1} gets about {2} requests a second, {3} of all on {4}."),
-  LARGE_PARTITION("One partition of {0}{1} has at least {2} MiB, on {3}."),
-  COMPACTION_BACKLOG("{0} needs {1} compactions on {2}; {3} earlier it needed {4}."),
   NODE_LOCATION("{0} is {1}, in {2} of {3}."),
   RING_IMPACT("Counted since this was found: {0}."),
 

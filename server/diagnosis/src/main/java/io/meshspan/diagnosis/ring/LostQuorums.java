@@ -1,7 +1,5 @@
 package io.meshspan.diagnosis.ring;
 
-import static io.meshspan.diagnosis.support.Times.SECOND;
-
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
@@ -10,7 +8,7 @@ import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
-import io.meshspan.diagnosis.servers.SustainedFindings;
+import io.meshspan.diagnosis.report.SustainedFindings;
 import io.meshspan.model.names.KindNames;
 import java.util.Collections;
 import java.util.Comparator;
@@ -25,7 +23,6 @@ import java.util.stream.Collectors;
  * most of a data centre's serving nodes must agree.
  */
 final class LostQuorums {
-  private static final long MIN_DURATION = 5 * SECOND;
 
   private final Ring ring;
   private final Reporter reporter;
@@ -34,7 +31,7 @@ final class LostQuorums {
   LostQuorums(Ring ring, Reporter reporter) {
     this.ring = ring;
     this.reporter = reporter;
-    findings = new SustainedFindings(reporter, MIN_DURATION);
+    findings = new SustainedFindings(reporter);
   }
 
   static FindingKey keyOf(RingNode node) {
@@ -51,7 +48,7 @@ final class LostQuorums {
                 each -> each.status().datacenter(), TreeMap::new, Collectors.toList()))
         .values()
         .forEach(nodes -> evaluate(nodes, now));
-    findings.endUnseen(now);
+    findings.endUnseen();
   }
 
   private void evaluate(List<RingNode> datacenter, long now) {

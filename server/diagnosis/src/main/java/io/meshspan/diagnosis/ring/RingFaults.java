@@ -1,10 +1,12 @@
 package io.meshspan.diagnosis.ring;
 
+import io.meshspan.diagnosis.declared.DeclaredFindings;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.servers.ReceivedSpan;
 import io.meshspan.model.ring.PeerStatus;
 import io.meshspan.store.node.MeshId;
+import java.util.Map;
 import java.util.Optional;
 
 /** Passes the spans of one ring to its detectors. */
@@ -20,12 +22,13 @@ public final class RingFaults {
   private final LostQuorums quorums;
   private final RingNotes notes;
 
-  public RingFaults(MeshId mesh, Reporter reporter, TableFaults tables, long clockTolerance) {
+  public RingFaults(
+      MeshId mesh, Reporter reporter, Map<String, DeclaredFindings> declared, long clockTolerance) {
     ring = new Ring(mesh);
     reachability = new Reachability(ring);
     commitLogs = new CommitLogs(reporter);
     clocks = new PeerClocks(ring, reporter, clockTolerance);
-    slowPeers = new SlowPeers(ring, reporter, tables);
+    slowPeers = new SlowPeers(ring, reporter, declared);
     flaps = new FlappingNodes(ring, reporter);
     hints = new ExpiringHints(ring, reporter);
     schemas = new Schemas(ring, reporter);

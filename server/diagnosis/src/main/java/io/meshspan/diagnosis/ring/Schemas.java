@@ -1,14 +1,13 @@
 package io.meshspan.diagnosis.ring;
 
-import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.SustainedFindings;
 import io.meshspan.diagnosis.servers.ReceivedSpan;
-import io.meshspan.diagnosis.servers.SustainedFindings;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.ring.RingStatus;
 import java.util.Comparator;
@@ -24,7 +23,7 @@ final class Schemas {
 
   Schemas(Ring ring, Reporter reporter) {
     this.ring = ring;
-    findings = new SustainedFindings(reporter, MINUTE);
+    findings = new SustainedFindings(reporter);
   }
 
   void evaluate(long now) {
@@ -59,6 +58,6 @@ final class Schemas {
             now);
       }
     }
-    findings.endUnseen(now);
+    findings.endUnseen();
   }
 }

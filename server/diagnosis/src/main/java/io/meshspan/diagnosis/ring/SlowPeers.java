@@ -3,10 +3,12 @@ package io.meshspan.diagnosis.ring;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.declared.DeclaredFindings;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
@@ -14,13 +16,16 @@ import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.model.names.KindNames;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds {@code slow-replica}: a node that answers, but much later than the others. If two nodes are
@@ -34,14 +39,21 @@ final class SlowPeers {
 
   private final Ring ring;
   private final Reporter reporter;
-  private final TableFaults tables;
+  private final Map<String, DeclaredFindings> declared;
   private final Map<ObserverAndPeer, Deque<PeerReport>> recent = new LinkedHashMap<>();
   private boolean hasNewReports;
 
-  SlowPeers(Ring ring, Reporter reporter, TableFaults tables) {
+  SlowPeers(Ring ring, Reporter reporter, Map<String, DeclaredFindings> declared) {
     this.ring = ring;
     this.reporter = reporter;
-    this.tables = tables;
+    this.declared = declared;
+  }
+
+  /** Returns the newest open finding about requests that are expensive on this node. */
+  private Optional<FindingReport> loadOn(Node node) {
+    return Stream.of(KindNames.HOT_PARTITION, KindNames.TOMBSTONE_READS)
+        .flatMap(kind -> declared.get(kind).openOn(node))
+        .max(Comparator.comparingLong(FindingReport::since));
   }
 
   void add(PeerReport report) {
@@ -109,7 +121,7 @@ final class SlowPeers {
           series,
           now);
       ring.find(peer)
-          .flatMap(node -> tables.loadOn(node.node()))
+          .flatMap(node -> loadOn(node.node()))
           .filter(any -> !reporter.isOpen(ring.keyOf(KindNames.SLOW_DISK, peer)))
           .ifPresent(cause -> explainIfRecent(key, cause));
     }

@@ -1,10 +1,10 @@
 package io.meshspan.diagnosis.rules;
 
+import io.meshspan.diagnosis.declared.DeclaredFindings;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.ring.Reachability;
 import io.meshspan.diagnosis.ring.RingFaults;
-import io.meshspan.diagnosis.ring.TableFaults;
 import io.meshspan.diagnosis.servers.ReceivedSpan;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.model.names.SpanNames;
@@ -21,13 +21,13 @@ import java.util.function.BiConsumer;
 final class RingRule implements Rule {
   private final Reporter reporter;
   private final long clockTolerance;
-  private final TableFaults tables;
+  private final Map<String, DeclaredFindings> declared;
   private final Map<MeshId, RingFaults> rings = new LinkedHashMap<>();
 
-  RingRule(Reporter reporter, DiagnosisSettings settings, Runnable onTableDropped) {
+  RingRule(Reporter reporter, DiagnosisSettings settings, Map<String, DeclaredFindings> declared) {
     this.reporter = reporter;
     clockTolerance = settings.clockTolerance().toNanos();
-    tables = new TableFaults(reporter, onTableDropped);
+    this.declared = declared;
   }
 
   @Override
@@ -37,13 +37,10 @@ final class RingRule implements Rule {
         (span, node, now) ->
             rings
                 .computeIfAbsent(
-                    node.mesh(), mesh -> new RingFaults(mesh, reporter, tables, clockTolerance))
+                    node.mesh(), mesh -> new RingFaults(mesh, reporter, declared, clockTolerance))
                 .onStatus(new ReceivedSpan(node, span, now)));
     spans.add(SpanNames.REPLICATION_PEER_STATUS, inKnownRing(RingFaults::onPeerStatus));
     spans.add(SpanNames.MESH_NODE_DISCOVERY, inKnownRing(RingFaults::onDiscovery));
-    spans.add(
-        SpanNames.REPLICATION_TABLE_STATUS,
-        (span, node, now) -> tables.onStatus(new ReceivedSpan(node, span, now)));
   }
 
   private Handler inKnownRing(BiConsumer<RingFaults, ReceivedSpan> handler) {
@@ -62,7 +59,7 @@ final class RingRule implements Rule {
 
   @Override
   public void evaluate(long now) {
-    tables.evaluate(now);
+
     rings.values().forEach(ring -> ring.evaluate(now));
     rings.values().removeIf(RingFaults::isEmpty);
   }

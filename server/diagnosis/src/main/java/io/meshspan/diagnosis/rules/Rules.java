@@ -7,6 +7,7 @@ import io.meshspan.diagnosis.contact.RecentSpans;
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.BlindSpots;
 import io.meshspan.diagnosis.coverage.RuleHealth;
+import io.meshspan.diagnosis.declared.DeclaredFindings;
 import io.meshspan.diagnosis.finding.Evidence;
 import io.meshspan.diagnosis.finding.FindingKind;
 import io.meshspan.diagnosis.finding.FindingKinds;
@@ -26,8 +27,10 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.ProcessIdentity;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
@@ -70,8 +73,9 @@ public final class Rules {
     // Rules are evaluated in this order. A rule must come after those whose results it uses.
     LastContacts lastContacts = rules.add("nodes", new LastContacts(onLinkDropped));
     rules.add("nodes", new PeerReports(nodes, lastContacts));
+    Map<String, DeclaredFindings> declared = addDeclared(kinds, reporter);
     rules.add("absence", new AbsenceRule(nodes, reporter, settings.minSilence().toNanos()));
-    RingRule rings = new RingRule(reporter, settings, onOperationDropped);
+    RingRule rings = new RingRule(reporter, settings, declared);
     PartitionRule partitions =
         rules.add("partition", new PartitionRule(nodes, lastContacts, rings, reporter));
     LinkFaultFilter linkFaults = new LinkFaultFilter(partitions, rings, reporter);
@@ -89,7 +93,7 @@ public final class Rules {
     rules.add(
         "raft", new LeaderlessRule(nodes, groups, reporter, settings.noLeaderFor().toNanos()));
     rules.add("raft", new UnstableLeaderRule(groups, partitions, reporter));
-    rules.add("clients", new ClientRule(reporter));
+
     rules.add("controllers", new ReconcileRule(reporter));
     rules.add("servers", new ServerRule(nodes, reporter, settings));
     rules.add("servers", rings);
@@ -107,15 +111,27 @@ public final class Rules {
     rules.add("contracts", new ContractCalls(recent, contracts));
     rules.add("contracts", new TransactionRule(reporter, onOperationDropped));
     for (FindingKind kind : kinds.byName().values()) {
-      for (Evidence each : kind.sentence().isEmpty() ? List.<Evidence>of() : kind.evidence()) {
-        rules.add(
-            kind.name(),
-            each.slow().isEmpty()
-                ? new DeclaredRule(nodes, reporter, kind, each)
-                : new SlowMemberRule(reporter, kind, each, minSlowdown));
-        events.add(each.event());
+      for (Evidence each : kind.evidence()) {
+        if (!each.slow().isEmpty() && !each.sentence().isEmpty()) {
+          rules.add(kind.name(), new SlowMemberRule(reporter, kind, each, minSlowdown));
+        }
       }
     }
+  }
+
+  private Map<String, DeclaredFindings> addDeclared(FindingKinds kinds, Reporter reporter) {
+    ExpectedReports expected = rules.add("clients", new ExpectedReports());
+    Runnable onDropped = blindSpots.counter(BlindSpot.Reason.TOO_MANY_SUBJECTS);
+    Map<String, DeclaredFindings> byKind = new HashMap<>();
+    for (FindingKind kind : kinds.byName().values()) {
+      if (!kind.declared().isEmpty()) {
+        DeclaredFindings findings = new DeclaredFindings(kind, nodes, reporter, onDropped);
+        byKind.put(kind.name(), findings);
+        rules.add(kind.name(), new DeclaredRule(kind, findings, expected));
+        kind.declared().forEach(each -> events.add(each.event()));
+      }
+    }
+    return byKind;
   }
 
   /** Restores a finding that was open in an earlier run, or in another backend. */

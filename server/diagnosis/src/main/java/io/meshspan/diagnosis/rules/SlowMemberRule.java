@@ -113,7 +113,7 @@ final class SlowMemberRule implements Rule {
       own.isReported = isStreak;
       Confidence confidence = isStreak ? Confidence.VERY_LIKELY : Confidence.LIKELY;
       own.operation.report(
-          own, peers.getAsLong(), kind.name(), kind.sentence(), confidence, reporter, now);
+          own, peers.getAsLong(), kind.name(), evidence.sentence(), confidence, reporter, now);
     }
   }
 }

@@ -12,6 +12,7 @@ import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.report.SustainedFindings;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
@@ -45,7 +46,7 @@ public final class Certificates {
   private final Map<Node, ReceivedSpan> statuses = new LinkedHashMap<>();
 
   public Certificates(Reporter reporter) {
-    this.expiring = new SustainedFindings(reporter, 0);
+    this.expiring = new SustainedFindings(reporter);
   }
 
   public void onStatus(Span span, Node node, long now) {
@@ -64,7 +65,7 @@ public final class Certificates {
   public void evaluate(long now) {
     statuses.values().removeIf(each -> each.node().isRetired() || now - each.at() > 5 * MINUTE);
     statuses.values().forEach(status -> report(status, now));
-    expiring.endUnseen(now);
+    expiring.endUnseen();
   }
 
   private void report(ReceivedSpan status, long now) {

@@ -13,6 +13,7 @@ import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.report.SustainedFindings;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.replication.ClusterSnapshot;
 import io.meshspan.model.replication.ClusterSnapshot.Blame;
@@ -40,10 +41,10 @@ final class ClusterEvaluator {
   ClusterEvaluator(Brokers brokers, Reporter reporter) {
     this.brokers = brokers;
     this.inSync = new InSyncSets(brokers, reporter);
-    // A broker that leads nothing is fenced at once when it stops, before its announcement arrives.
-    this.fenced = new SustainedFindings(reporter, 2 * SECOND);
-    this.stalled = new SustainedFindings(reporter, 2 * SECOND);
-    this.offline = new SustainedFindings(reporter, MIN_STALL);
+
+    this.fenced = new SustainedFindings(reporter);
+    this.stalled = new SustainedFindings(reporter);
+    this.offline = new SustainedFindings(reporter);
   }
 
   /** Returns false once the cluster is gone. */
@@ -54,7 +55,7 @@ final class ClusterEvaluator {
     findStalled(cluster, now);
     findOffline(cluster.filter(each -> !withoutLeader.contains(each.node())), now);
     inSync.evaluate(cluster, now);
-    Stream.of(fenced, stalled, offline).forEach(each -> each.endUnseen(now));
+    Stream.of(fenced, stalled, offline).forEach(SustainedFindings::endUnseen);
     return exists;
   }
 

@@ -14,6 +14,7 @@ import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.report.SustainedFindings;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
@@ -46,7 +47,7 @@ public final class Directories {
 
   public Directories(Reporter reporter) {
     this.reporter = reporter;
-    this.failed = new SustainedFindings(reporter, 0);
+    this.failed = new SustainedFindings(reporter);
   }
 
   public void onStatus(Span span, Node node, long now) {
@@ -109,7 +110,7 @@ public final class Directories {
               .findFirst()
               .ifPresent(each -> reportFailure(each.failure, now));
         });
-    failed.endUnseen(now);
+    failed.endUnseen();
   }
 
   private void reportFailure(ReceivedSpan failure, long now) {

@@ -14,12 +14,15 @@ import static io.meshspan.model.names.EnumValues.MESH_HANDSHAKE_PROBLEM_UNTRUSTE
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.Limits;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.diagnosis.report.Episode;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.report.SustainedFindings;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.replication.FaultyPairs;
@@ -35,8 +38,6 @@ import java.util.stream.Collectors;
  * rejects those of several peers.
  */
 public final class Handshakes {
-  /** While credentials are replaced, some handshakes fail. */
-  private static final long MIN_DURATION = 10 * SECOND;
 
   /** Failures that are further apart do not continue each other. */
   private static final long MAX_GAP = 12 * SECOND;
@@ -57,19 +58,15 @@ public final class Handshakes {
   /** {@code problem} is an index of {@link #PROBLEMS}. */
   private record Rejection(MeshId mesh, String rejected, String by, int problem) {}
 
-  private record Series(ReceivedSpan first, ReceivedSpan last) {
-    long duration() {
-      return last.span().endEpochNanos() - first.span().endEpochNanos();
-    }
-  }
-
   private final Certificates certificates;
+  private final Reporter reporter;
   private final SustainedFindings findings;
-  private final Map<Rejection, Series> rejections = new LinkedHashMap<>();
+  private final Map<Rejection, Episode<ReceivedSpan>> rejections = new LinkedHashMap<>();
 
   public Handshakes(Certificates certificates, Reporter reporter) {
     this.certificates = certificates;
-    this.findings = new SustainedFindings(reporter, 0);
+    this.reporter = reporter;
+    this.findings = new SustainedFindings(reporter);
   }
 
   public void onFailure(Span span, Node node, long now) {
@@ -89,13 +86,14 @@ public final class Handshakes {
             : new Rejection(node.mesh(), node.name(), peer, problem);
     ReceivedSpan failure = new ReceivedSpan(node, span, now);
     if (rejections.size() < MAX_REJECTIONS || rejections.containsKey(rejection)) {
-      rejections.merge(
-          rejection, new Series(failure, failure), (old, one) -> new Series(old.first(), failure));
+      rejections
+          .computeIfAbsent(rejection, any -> new Episode<>(failure.end()))
+          .add(failure, failure.end(), 0, Limits.DEFAULTS);
     }
   }
 
   public void evaluate(long now) {
-    rejections.values().removeIf(each -> now - each.last().at() > MAX_GAP);
+    rejections.values().removeIf(each -> now - each.latest().at() > MAX_GAP);
     rejections.keySet().stream()
         .collect(Collectors.groupingBy(Rejection::mesh, LinkedHashMap::new, Collectors.toList()))
         .forEach(
@@ -106,29 +104,26 @@ public final class Handshakes {
                         Rejection::by,
                         name -> certificates.expiryOf(mesh, name, now).isPresent())
                     .forEach((cause, own) -> report(mesh, cause, own, now)));
-    findings.endUnseen(now);
+    findings.endUnseen();
   }
 
   private void report(MeshId mesh, String cause, List<Rejection> own, long now) {
-    List<Series> series = own.stream().map(rejections::get).toList();
-    if (series.stream().noneMatch(each -> each.duration() >= MIN_DURATION)) {
+    FindingKey key =
+        FindingKey.of(mesh, KindNames.FAILED_HANDSHAKE, new Subject.OfNode(cause, true));
+    List<Episode<ReceivedSpan>> series = own.stream().map(rejections::get).toList();
+    if (series.stream().noneMatch(each -> each.hasLasted(reporter.limits(key)))) {
       return;
     }
     findings.accept(
         new Detection(
-            FindingKey.of(mesh, KindNames.FAILED_HANDSHAKE, new Subject.OfNode(cause, true)),
+            key,
             Confidence.CERTAIN,
-            series.stream()
-                .mapToLong(each -> each.first().span().endEpochNanos())
-                .min()
-                .orElseThrow(),
-            series.stream()
-                .mapToLong(each -> each.last().span().endEpochNanos())
-                .max()
-                .orElseThrow(),
+            series.stream().mapToLong(Episode::since).min().orElseThrow(),
+            series.stream().mapToLong(Episode::until).max().orElseThrow(),
             statement(mesh, cause, own, now),
             series.stream().limit(3).map(each -> each.first().ref()).toList()),
         own.size(),
+        Limits.DEFAULTS,
         now);
   }
 

@@ -22,6 +22,7 @@ import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.report.SustainedFindings;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.Times;
 import io.meshspan.model.names.KindNames;
@@ -81,7 +82,7 @@ final class InSyncSets {
   InSyncSets(Brokers brokers, Reporter reporter) {
     this.brokers = brokers;
     this.reporter = reporter;
-    this.outOfSync = new SustainedFindings(reporter, 0);
+    this.outOfSync = new SustainedFindings(reporter);
   }
 
   void onChange(Span span, Node node, long now) {
@@ -123,7 +124,7 @@ final class InSyncSets {
     cluster
         .blame(UNDER_REPLICATED, isFault, name -> isSuspect(name, now))
         .forEach(blame -> report(blame, now));
-    outOfSync.endUnseen(now);
+    outOfSync.endUnseen();
     flaps.values().forEach(recent -> recent.removeIf(each -> now - each.at() > FLAPS_WITHIN));
     flaps.values().removeIf(Deque::isEmpty);
   }

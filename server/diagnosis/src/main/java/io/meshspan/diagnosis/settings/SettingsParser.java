@@ -2,6 +2,7 @@ package io.meshspan.diagnosis.settings;
 
 import static io.meshspan.diagnosis.settings.InvalidSettingsException.quote;
 
+import io.meshspan.diagnosis.support.DurationText;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Collection;

@@ -44,7 +44,11 @@ public final class Attributes {
 
   /** Returns NaN if there is none. Zipkin has numbers as text. */
   public static double number(Span span, String key) {
-    AttributeValue value = find(span.attributes(), key);
+    return number(find(span.attributes(), key));
+  }
+
+  /** Returns NaN for null. */
+  public static double number(AttributeValue value) {
     if (value instanceof AttributeValue.LongValue whole) {
       return (double) whole.value();
     }

@@ -6,9 +6,12 @@ public final class Wildcards {
 
   /** Matches without backtracking, because the text comes from spans and is untrusted. */
   public static boolean matches(String pattern, String text) {
-    String[] parts = pattern.split("\\*", -1);
-    if (parts.length == 1 || !text.startsWith(parts[0])) {
+    if (pattern.indexOf('*') < 0) {
       return pattern.equals(text);
+    }
+    String[] parts = pattern.split("\\*", -1);
+    if (!text.startsWith(parts[0])) {
+      return false;
     }
     int from = parts[0].length();
     for (int i = 1; i < parts.length - 1; i++) {

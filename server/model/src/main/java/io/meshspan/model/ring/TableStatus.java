@@ -12,6 +12,7 @@ import static io.meshspan.model.names.AttributeNames.REPLICATION_TOMBSTONES_LIMI
 import static io.meshspan.model.names.AttributeNames.REPLICATION_TOMBSTONES_READS;
 
 import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.names.Thresholds;
 
 /**
  * A {@code replication.table_status}. A number that the span lacks is {@link SpanFields#ABSENT},
@@ -32,9 +33,6 @@ public record TableStatus(
     String largeToken,
     long largeSize,
     long pendingCompactions) {
-  private static final int MIN_HOT_RATE = 50;
-  private static final long MAX_PARTITION_SIZE = 100L << 20;
-  private static final int MIN_BACKLOG = 20;
 
   public static TableStatus of(SpanFields span) {
     return new TableStatus(
@@ -51,19 +49,19 @@ public record TableStatus(
   }
 
   public boolean hasTombstoneReads() {
-    return tombstoneReads > 0;
+    return (double) tombstoneReads >= Thresholds.TOMBSTONE_READS;
   }
 
-  /** The share is of the whole node, because a small table may have only one partition. */
   public boolean hasHotPartition() {
-    return hotRate >= MIN_HOT_RATE && 3 * hotRate >= requestRate;
+    return (double) hotRate >= Thresholds.HOT_PARTITION
+        && (double) requestRate / hotRate <= Thresholds.HOT_PARTITION_UNLESS;
   }
 
   public boolean hasLargePartition() {
-    return largeSize > MAX_PARTITION_SIZE;
+    return (double) largeSize > Thresholds.LARGE_PARTITION;
   }
 
   public boolean hasCompactionBacklog() {
-    return pendingCompactions >= MIN_BACKLOG;
+    return (double) pendingCompactions >= Thresholds.COMPACTION_BACKLOG;
   }
 }

@@ -1,4 +1,4 @@
-package io.meshspan.diagnosis.settings;
+package io.meshspan.diagnosis.support;
 
 import java.math.BigDecimal;
 import java.time.Duration;

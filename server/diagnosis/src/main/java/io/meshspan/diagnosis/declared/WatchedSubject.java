@@ -1,0 +1,138 @@
+package io.meshspan.diagnosis.declared;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingKind;
+import io.meshspan.diagnosis.finding.Limit;
+import io.meshspan.diagnosis.finding.Limits;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.diagnosis.report.Episode;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.store.model.Span;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/** The episodes of one declared kind for one subject: one in all, or one for each node. */
+final class WatchedSubject {
+  private static final int MAX_NODES = 100;
+
+  final FindingKey key;
+  long updatedAt;
+
+  private final FindingKind kind;
+  private final Reporter reporter;
+  private final Map<String, Episode<SpanReport>> episodes = new LinkedHashMap<>();
+  private final Set<String> senders = new HashSet<>();
+  private boolean isUpdated;
+  private boolean wasReported;
+
+  WatchedSubject(FindingKind kind, FindingKey key, Reporter reporter) {
+    this.kind = kind;
+    this.key = key;
+    this.reporter = reporter;
+  }
+
+  void add(SpanReport report, Limits limits) {
+    Span span = report.span();
+    String node = kind.isPerNode() ? report.node().name() : "";
+    Episode<SpanReport> episode = episodes.get(node);
+    // Of a span's evidence the first counts. If one span is enough, so is one in each evaluation.
+    boolean isOneEnough = limits.isImmediate() && !kind.isPerNode();
+    if (isUpdated && episode != null && (isOneEnough || episode.latest().span().equals(span))) {
+      return;
+    }
+    if (episode == null || !continues(episode, report, limits)) {
+      episode = new Episode<>(span.endEpochNanos() - Math.min(span.durationNanos(), MINUTE));
+      episodes.put(node, episode);
+      senders.clear();
+      wasReported = false;
+    }
+    episode.add(report, span.endEpochNanos(), report.severity(), limits);
+    if (senders.size() < MAX_NODES) {
+      senders.add(report.node().name());
+    }
+    updatedAt = report.at();
+    isUpdated = true;
+  }
+
+  private boolean continues(Episode<SpanReport> episode, SpanReport next, Limits limits) {
+    boolean isInTime = !episode.isOver(next.span().startEpochNanos(), limits);
+    if (!kind.isPerNode()) {
+      return reporter.isOpen(key) || (isInTime && !wasReported);
+    }
+    double peak = episode.worst().severity();
+    boolean hasFallen =
+        next.severity() < Math.max(episode.first().severity(), peak - Math.abs(peak) / 5);
+    return isInTime
+        && !(kind.isRising() && hasFallen)
+        && Objects.equals(next.get(kind.same()), episode.latest().get(kind.same()));
+  }
+
+  /** Forgets the episodes that have ended. Returns true if none is left. */
+  boolean expire(long now) {
+    Limits limits = reporter.limits(key);
+    episodes
+        .values()
+        .removeIf(
+            each ->
+                now - each.latest().at()
+                    > each.keepFor(limits)
+                        + (each.hasLasted(limits) ? 0 : limits.nanos(Limit.GAP)));
+    return episodes.isEmpty();
+  }
+
+  boolean hasEpisodeOn(Node node) {
+    return episodes.containsKey(node.name());
+  }
+
+  /** Reports the worst of the episodes that have lasted. */
+  void report(BooleanSupplier hasRoom, long now) {
+    isUpdated = false;
+    Limits limits = reporter.limits(key);
+    boolean isOpen = reporter.isOpen(key); // also from before the backend's restart
+    List<Episode<SpanReport>> lasting =
+        episodes.values().stream()
+            .filter(each -> each.hasLasted(limits) || (isOpen && !kind.isPerNode()))
+            .toList();
+    if (lasting.isEmpty() || !(isOpen || hasRoom.getAsBoolean())) {
+      return;
+    }
+    wasReported = true;
+    Episode<SpanReport> worst =
+        Collections.max(lasting, Comparator.comparingDouble(each -> each.latest().severity()));
+    boolean isHint =
+        lasting.stream()
+            .noneMatch(
+                each ->
+                    each.duration() >= limits.nanos(Limit.HINT_FOR)
+                        || each.latest().evidence().isUrgent());
+    Collection<String> nodes =
+        kind.isPerNode()
+            ? lasting.stream().map(each -> each.latest().node().name()).toList()
+            : senders;
+    // Periodic summaries are alike, so the first is enough.
+    SpanReport example = limits.has(Limit.SPACING) ? worst.first() : worst.latest();
+    reporter.report(
+        new Detection(
+            key,
+            isHint ? Confidence.POSSIBLE : kind.confidence(),
+            worst.since(),
+            lasting.stream().mapToLong(Episode::until).max().orElseThrow(),
+            new DeclaredSentence(kind, key.subjects().get(0), nodes, worst).statement(),
+            List.of(SpanRef.of(example.span(), example.node().name()))),
+        worst.keepFor(limits),
+        now);
+  }
+}
