@@ -301,6 +301,9 @@ groups:
       that hangs.
     evidence:
       - {span: consumer_group.status}
+    threshold: 0s
+    threshold_of: how far the group is behind
+    for: 2m
 
   - id: finding.lagging-group
     type: finding
@@ -313,6 +316,8 @@ groups:
       more partitions than members.
     evidence:
       - {span: consumer_group.status}
+    threshold: 30s
+    threshold_of: how far the group is behind
 
   - id: finding.empty-group
     type: finding
@@ -323,6 +328,9 @@ groups:
       Check that the consumers run and can log in. If the group is no longer needed, delete it.
     evidence:
       - {span: consumer_group.status}
+    threshold: 90s
+    threshold_of: how far the group is behind
+    for: 2m
 
   - id: finding.rebalance-storm
     type: finding

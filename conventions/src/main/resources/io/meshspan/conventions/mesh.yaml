@@ -765,6 +765,8 @@ groups:
       No other service causes it. 4xx does not count.
     check: >-
       Read the error, open a failed trace, and check what was deployed or migrated.
+    threshold: 20%
+    threshold_of: the share of failed requests; replaces min-error-share
 
   - id: finding.failing-dependency
     type: finding
@@ -832,6 +834,8 @@ groups:
     check: Shorten the retention, move data to other nodes, or enlarge the disk.
     evidence:
       - {span: mesh.disk_status}
+    threshold: 1h
+    threshold_of: the time left
 
   - id: finding.failed-handshake
     type: finding
@@ -860,6 +864,8 @@ groups:
       fail.
     evidence:
       - {span: mesh.certificate_status}
+    threshold: 14d
+    threshold_of: the time left
 
   - id: finding.partition
     type: finding

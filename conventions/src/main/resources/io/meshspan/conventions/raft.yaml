@@ -542,6 +542,8 @@ groups:
       timeout exceeds them.
     evidence:
       - {span: raft.leader_election}
+    threshold: 4
+    threshold_of: elections in three minutes
     explains: [missed-quorum, straggler, stall, expired-sessions, fenced-broker]
 
   - id: finding.lost-leader
@@ -580,6 +582,8 @@ groups:
       pauses and network.
     evidence:
       - {span: raft.session_expiry}
+    threshold: 10 # clients crash, so a few sessions expire in any cluster
+    threshold_of: sessions in half a minute
     lag: 30
 
   - id: finding.slow-disk

@@ -998,6 +998,8 @@ groups:
     check: Look for repeated pauses, an overloaded disk or a bad link on the named broker.
     evidence:
       - {span: replication.in_sync_change}
+    threshold: 3
+    threshold_of: removals in ten minutes
     lag: 15
 
   - id: finding.oversized-batch
@@ -1063,6 +1065,8 @@ groups:
     check: Look for long garbage collections, an overloaded host or packet loss on the named node.
     evidence:
       - {span: mesh.node_discovery}
+    threshold: 3
+    threshold_of: times down in ten minutes
     lag: 15
 
   - id: finding.lost-quorum

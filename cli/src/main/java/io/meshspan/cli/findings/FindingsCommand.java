@@ -11,13 +11,13 @@ import io.meshspan.cli.remote.QueryOptions;
 import io.meshspan.diagnosis.Replay;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.silence.Silences;
 import io.meshspan.diagnosis.summary.SummaryJson;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -142,7 +142,7 @@ public final class FindingsCommand implements Callable<Integer> {
   }
 
   private JsonNode ofFiles() {
-    DiagnosisSettings chosen = settings.read();
+    DiagnosisSettings chosen = settings.read().current();
     try {
       Replay replay = new Replay(chosen);
       read(replay);
@@ -154,7 +154,10 @@ public final class FindingsCommand implements Callable<Integer> {
                     : "see the errors above"));
       }
       List<Finding> findings = replay.run();
-      return new SummaryJson(findings, replay.coverage()).write(findings, Map.of(), mesh);
+      Silences silences =
+          Silences.open(Clock.systemUTC(), Optional.empty()).muting(chosen.rules()::mutes);
+      return new SummaryJson(findings, replay.coverage())
+          .write(findings, silences.silencedBy(findings), mesh);
     } catch (OutOfMemoryError e) {
       throw new UserErrorException(
           "the spans do not fit the heap: export a shorter time, or set JAVA_TOOL_OPTIONS=-Xmx4g");

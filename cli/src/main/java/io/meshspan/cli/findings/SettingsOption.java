@@ -6,11 +6,9 @@ import io.meshspan.cli.common.UserErrorException;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.settings.InvalidSettingsException;
+import io.meshspan.diagnosis.settings.SettingsFile;
 import io.meshspan.diagnosis.settings.SettingsParser;
-import io.meshspan.log.text.NotTextException;
-import io.meshspan.log.text.TextFile;
-import java.io.IOException;
-import java.nio.file.NoSuchFileException;
+import io.meshspan.diagnosis.settings.SettingsSource;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
@@ -20,8 +18,8 @@ public final class SettingsOption {
       names = "--diagnosis-settings",
       paramLabel = "FILE",
       description =
-          "Kinds and services that the diagnosis leaves out, and its thresholds. Each line is a"
-              + " setting, such as \"ignore-services: batch-*\".")
+          "Tunes the diagnosis: thresholds, what it leaves out, what alerts, and your own rules."
+              + " A line may be \"ignore-services: batch-*\". A backend reloads the file when it changes.")
   private Path file;
 
   SettingsOption() {}
@@ -31,23 +29,15 @@ public final class SettingsOption {
   }
 
   /** Reads the file; the defaults without one. */
-  public DiagnosisSettings read() {
+  public SettingsSource read() {
     if (file == null) {
       return DiagnosisSettings.DEFAULTS;
     }
     try {
-      return new SettingsParser(FindingKinds.ofBuild().byName().keySet(), NearestName::to)
-          .parse(TextFile.readSettings(file));
-    } catch (NoSuchFileException e) {
-      throw invalid("there is no file " + file, e);
-    } catch (InvalidSettingsException | NotTextException e) {
-      throw invalid(file + ": " + e.getMessage(), e);
-    } catch (IOException e) {
-      throw invalid("cannot read " + file + ": check that it is a readable file", e);
+      return SettingsFile.open(
+          file, new SettingsParser(FindingKinds.ofBuild().byName().keySet(), NearestName::to));
+    } catch (InvalidSettingsException e) {
+      throw new UserErrorException("--diagnosis-settings: " + Printable.line(e.getMessage()), e);
     }
-  }
-
-  private static UserErrorException invalid(String message, Exception cause) {
-    return new UserErrorException("--diagnosis-settings: " + Printable.line(message), cause);
   }
 }

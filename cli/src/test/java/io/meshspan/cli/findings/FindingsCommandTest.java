@@ -142,6 +142,16 @@ final class FindingsCommandTest {
   }
 
   @Test
+  void marksTheFindingsWhoseAlertsTheSettingsSwitchOff() throws IOException {
+    Path file = Files.writeString(folder.resolve("settings"), "rules: [{kind: '*', alert: false}]");
+
+    assertThat(
+            CommandOutput.of("findings", "--diagnosis-settings=" + file, recording().toString())
+                .out())
+        .contains("silenced by settings");
+  }
+
+  @Test
   void aMistakeInTheSettingsNamesItsLineAndTheRightWord() throws IOException {
     Path file = Files.writeString(folder.resolve("settings"), "# ours\nignore-kinds: clock-skwe");
     String settings = "--diagnosis-settings=" + file;

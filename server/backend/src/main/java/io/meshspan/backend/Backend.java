@@ -24,9 +24,11 @@ import io.meshspan.backend.page.TraceLink;
 import io.meshspan.backend.receive.Receivers;
 import io.meshspan.backend.receive.ingest.ReceiveCounts;
 import io.meshspan.backend.sampling.SamplingApi;
+import io.meshspan.backend.task.RepeatingTask;
 import io.meshspan.backend.task.Scheduler;
 import io.meshspan.diagnosis.finding.FindingKinds;
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.settings.SettingsFile;
+import io.meshspan.diagnosis.settings.SettingsSource;
 import io.meshspan.query.BackendStatistics;
 import io.meshspan.query.MemoryLimiter;
 import io.meshspan.query.QueryService;
@@ -76,7 +78,7 @@ public final class Backend implements AutoCloseable {
   private final ServerAddresses addresses = new ServerAddresses(MAX_ADDRESSES);
   private final NodeDirectory nodes = new NodeDirectory();
   private final BackendDiagnosis diagnosis;
-  private final DiagnosisSettings diagnosisSettings;
+  private final SettingsSource diagnosisSettings;
   private final FindingsApi findings;
   private final Receivers receivers;
   private final Optional<Retention> retention;
@@ -90,6 +92,7 @@ public final class Backend implements AutoCloseable {
   private Server jaegerGrpc;
   private Server query;
   private Server prometheus;
+  private RepeatingTask settingsReload;
 
   private Backend(BackendConfig config, Clock clock) {
     this.clock = clock;
@@ -123,7 +126,10 @@ public final class Backend implements AutoCloseable {
                 metrics::recordCalls);
     this.findings =
         new FindingsApi(
-            diagnosis.source(), diagnosis.silences(), FindingKinds.ofBuild(), scheduler);
+            diagnosis.source(),
+            diagnosis.silences(),
+            () -> FindingKinds.ofBuild().with(diagnosisSettings.current().rules().ownKinds()),
+            scheduler);
     metrics.addConsumerGroups(diagnosis::consumerGroups);
     metrics.addDiagnosis(diagnosis.source(), diagnosis.silences(), diagnosis::deliveries);
     metrics.addTasks(scheduler::health);
@@ -197,6 +203,16 @@ public final class Backend implements AutoCloseable {
         listeners.open(ServerSpec.forQueries(ports.metrics(), "metrics", this::mountMetrics));
     URI page = URI.create(config.access().url(queryPort()));
     diagnosis.start(config.alerting(), page);
+    if (diagnosisSettings instanceof SettingsFile file) {
+      settingsReload =
+          new RepeatingTask(
+              scheduler.monitor("diagnosis-settings"),
+              () -> {
+                file.reload();
+                return Duration.ofSeconds(1);
+              });
+      scheduler.start(settingsReload);
+    }
   }
 
   private QueryService queries() {
@@ -363,6 +379,9 @@ public final class Backend implements AutoCloseable {
     if (closed.compareAndSet(false, true)) {
       if (receiverPorts != null) {
         receiverPorts.close();
+      }
+      if (settingsReload != null) {
+        settingsReload.close();
       }
       diagnosis.close();
       findings.close();

@@ -8,6 +8,7 @@ import io.meshspan.backend.page.TraceLink;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
 import io.meshspan.backend.sampling.SamplingStrategies;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.settings.SettingsSource;
 import io.meshspan.store.clickhouse.ClickHouseOptions;
 import io.meshspan.store.memory.StoreLimits;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ public record BackendConfig(
     ReceiveLimits receiveLimits,
     SamplingStrategies sampling,
     Access access,
-    DiagnosisSettings diagnosis,
+    SettingsSource diagnosis,
     AlertingConfig alerting,
     Optional<TraceLink> traceLink) {
   public BackendConfig {
@@ -165,7 +166,7 @@ public record BackendConfig(
         traceLink);
   }
 
-  public BackendConfig withDiagnosis(DiagnosisSettings settings) {
+  public BackendConfig withDiagnosis(SettingsSource settings) {
     return new BackendConfig(
         ports,
         data,

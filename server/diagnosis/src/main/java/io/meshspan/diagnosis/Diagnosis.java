@@ -13,6 +13,7 @@ import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.requests.graph.BaselinesJson;
 import io.meshspan.diagnosis.rules.Rules;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.settings.SettingsSource;
 import io.meshspan.model.consumers.GroupLag;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
@@ -37,12 +38,16 @@ public final class Diagnosis {
   private final FindingLog log;
   private final Nodes nodes;
   private final Rules rules;
+  private final SettingsSource source;
+  private DiagnosisSettings settings;
 
-  public Diagnosis(FindingKinds kinds, DiagnosisSettings settings) {
+  public Diagnosis(FindingKinds kinds, SettingsSource source) {
+    this.source = source;
+    settings = source.current();
     log = new FindingLog(kinds, blindSpots.counter(BlindSpot.Reason.TOO_MANY_FINDINGS));
     nodes = new Nodes(settings, blindSpots);
     rules = new Rules(kinds, settings, nodes, log, blindSpots);
-    blindSpots.set(BlindSpot.Reason.IGNORED_KINDS, settings.ignoredKinds().size());
+    rules.apply(settings);
   }
 
   /** Restores the findings of an earlier run of the backend. Call it before any other method. */
@@ -115,6 +120,12 @@ public final class Diagnosis {
 
   /** Evaluates the rules, and returns the findings that have changed. */
   public List<Finding> evaluate(long now) {
+    DiagnosisSettings current = source.current();
+    if (!current.equals(settings)) {
+      settings = current;
+      nodes.apply(current);
+      rules.apply(current);
+    }
     if (nodes.nodesInGracePeriod() > 0) {
       log.suspendExpiry(now);
     }
@@ -163,6 +174,8 @@ public final class Diagnosis {
       }
     }
     rules.countBlindSpots(now);
+    blindSpots.set(BlindSpot.Reason.IGNORED_KINDS, settings.ignoredKinds().size());
+    blindSpots.set(BlindSpot.Reason.INVALID_SETTINGS, source.isOutdated() ? 1 : 0);
     blindSpots.set(BlindSpot.Reason.INTERRUPTED, nodes.nodesInGracePeriod());
     blindSpots.set(BlindSpot.Reason.STILL_LEARNING, learning);
     blindSpots.set(BlindSpot.Reason.WITHOUT_PEERS, withoutPeers);

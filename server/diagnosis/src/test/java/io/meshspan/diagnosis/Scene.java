@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.settings.SettingsParser;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.Event;
@@ -23,7 +24,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
@@ -223,7 +226,25 @@ final class Scene {
   }
 
   Diagnosis deliver(ToDoubleFunction<Span> arrival, Consumer<Finding> changes) {
-    Diagnosis diagnosis = new Diagnosis(FindingKinds.ofBuild(), DiagnosisSettings.DEFAULTS);
+    return deliver(arrival, changes, second -> DiagnosisSettings.DEFAULTS);
+  }
+
+  /** The findings of a backend whose settings are reloaded in this second. */
+  List<Finding> findingsWithReload(String before, int second, String after) {
+    DiagnosisSettings first = settings(before);
+    DiagnosisSettings next = settings(after);
+    return deliver(
+            span -> seconds(span.endEpochNanos()), changed -> {}, at -> at < second ? first : next)
+        .findings();
+  }
+
+  private Diagnosis deliver(
+      ToDoubleFunction<Span> arrival,
+      Consumer<Finding> changes,
+      IntFunction<DiagnosisSettings> settingsAt) {
+    AtomicInteger second = new AtomicInteger();
+    Diagnosis diagnosis =
+        new Diagnosis(FindingKinds.ofBuild(), () -> settingsAt.apply(second.get()));
     TreeMap<Integer, List<Span>> byStep =
         spans.stream()
             .collect(
@@ -232,14 +253,25 @@ final class Scene {
                     TreeMap::new,
                     Collectors.toList()));
     for (int step = byStep.firstKey(); step <= byStep.lastKey(); step++) {
+      second.set(step / 2);
       diagnosis.observe(byStep.getOrDefault(step, List.of()), nanos(step / 2.0));
       diagnosis.evaluate(nanos(step / 2.0)).forEach(changes);
     }
     return diagnosis;
   }
 
+  static DiagnosisSettings settings(String text) {
+    return new SettingsParser(
+            FindingKinds.ofBuild().byName().keySet(), (name, names) -> Optional.empty())
+        .parse(text);
+  }
+
   List<Finding> findings() {
-    Replay replay = replay(DiagnosisSettings.DEFAULTS);
+    return findings(DiagnosisSettings.DEFAULTS);
+  }
+
+  List<Finding> findings(DiagnosisSettings settings) {
+    Replay replay = replay(settings);
     List<Finding> findings = replay.run();
     assertThat(replay.coverage().rules()).allMatch(rule -> rule.failures() == 0);
     return findings;

@@ -9,6 +9,10 @@ import io.meshspan.codegen.registry.RenamedAttribute;
 import io.meshspan.codegen.registry.SpanDefinition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Generates {@code docs/reference}: an index, a page per family, shared attributes and findings.
@@ -95,7 +99,38 @@ public final class ReferencePages {
           Markdown.cell(finding.check()),
           String.join(", ", finding.explains().stream().map(kind -> "`" + kind + "`").toList()));
     }
+    defaults(page, findings);
     return page.finish("findings.md");
+  }
+
+  private static void defaults(Markdown page, List<FindingDefinition> findings) {
+    page.heading(2, "Defaults");
+    page.paragraph(
+        "The [settings](../diagnosis/rules.md) can change these. Every kind takes `for` and `alert`."
+            + " A declared kind also takes `reports`, `spacing`, `gap`, `keep` and `hint_for`.");
+    page.row("Kind", "Declared", "`threshold`", "Is compared with", "Other defaults")
+        .row("---", "---", "---", "---", "---");
+    for (FindingDefinition finding : findings) {
+      Map<String, Object> rule = finding.rule();
+      Map<String, Object> first = finding.isDeclared() ? finding.evidence().get(0) : Map.of();
+      Optional<Object> bound = FindingDefinition.boundOf(first);
+      String attribute =
+          "`"
+              + first.get("attribute")
+              + (first.containsKey("of") ? "` / `" + first.get("of") : "")
+              + "`";
+      if (finding.isDeclared() || rule.containsKey("threshold") || rule.containsKey("for")) {
+        page.row(
+            "`" + finding.kind() + "`",
+            finding.isDeclared() ? "yes" : "",
+            bound.orElse(rule.getOrDefault("threshold", "")).toString(),
+            bound.isPresent() ? attribute : rule.getOrDefault("threshold_of", "").toString(),
+            Stream.of("for", "reports", "spacing", "gap", "keep", "hint_for")
+                .filter(rule::containsKey)
+                .map(key -> "`" + key + ": " + rule.get(key) + "`")
+                .collect(Collectors.joining(", ")));
+      }
+    }
   }
 
   private static GeneratedFile shared(List<AttributeDefinition> attributes) {

@@ -47,6 +47,30 @@ class SystemReaderTest {
   }
 
   @Test
+  void aSystemDeclaresAKindOfFindingOnAFamilysSpans() {
+    String rules =
+        """
+        rules:
+          - id: finding.dry-reef
+            stability: development
+            brief: The reef is dry.
+            check: Wait for the flood.
+            sentence: "{subject} is dry."
+            evidence: [{span: tide.measure, attribute: tide.level, below: 1}]
+            hint_for: 1h
+        """;
+
+    assertThat(RegistryJson.of(read(system("reef", REEF + rules))).get(0).text())
+        .contains(
+            """
+            "family":"tide","sentence":"{subject} is dry.","hintFor":"1h",\
+            "evidence":[{"span":"tide.measure","attribute":"tide.level","below":1}]\
+            """);
+    assertThat(problems(system("reef", REEF + rules.replace("tide.level", "depth"))))
+        .containsExactly("systems/reef:16 evidence: the span has no attribute depth");
+  }
+
+  @Test
   void aSystemIsWrittenToTheJsonWithoutTheSectionsThatItLacks() {
     assertThat(RegistryJson.of(read(system("reef", REEF))).get(0).text())
         .contains(

@@ -3,7 +3,6 @@ package io.meshspan.backend.alerting;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.finding.FindingKind;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Note;
@@ -25,13 +24,13 @@ record AlertText(FindingKinds kinds, String page) {
   /** Annotations describe the finding's current state; labels keep its state at firing. */
   ObjectNode annotations(Finding finding) {
     FindingReport report = finding.report();
-    FindingKind kind = kinds.get(report.kind());
+
     ObjectNode json =
         JsonNodeFactory.instance
             .objectNode()
             .put("summary", report.sentence())
-            .put("description", kind.check())
-            .put("title", kind.title())
+            .put("description", kinds.checkOf(report))
+            .put("title", titleOf(report))
             .put("kind", report.kind())
             .put("confidence", report.confidence().text())
             .put("incident", Long.toString(finding.incident()));
@@ -40,10 +39,19 @@ record AlertText(FindingKinds kinds, String page) {
     return details.isEmpty() ? json : json.put("details", details);
   }
 
+  /** Findings that older versions stored have no title. */
+  private String titleOf(FindingReport report) {
+    return kinds.byName().containsKey(report.kind())
+        ? kinds.get(report.kind()).title()
+        : report.title();
+  }
+
   /** The finding's notes, and the changes just before it. */
   private static List<String> details(Finding finding) {
     return Stream.concat(
-            finding.report().notes().stream().map(Note::sentence),
+            finding.report().notes().stream()
+                .filter(each -> each.type() != Note.Type.CHECK)
+                .map(Note::sentence),
             finding.changes().stream().map(change -> "Before: " + change.sentence()))
         .toList();
   }
@@ -66,7 +74,7 @@ record AlertText(FindingKinds kinds, String page) {
         "[%s] %s (%s%s): %s"
             .formatted(
                 state,
-                kinds.get(report.kind()).title(),
+                titleOf(report),
                 report.confidence().text(),
                 mesh,
                 Stream.concat(Stream.of(report.sentence()), details(finding).stream())

@@ -10,7 +10,7 @@ import io.meshspan.diagnosis.SpanQueue;
 import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.settings.SettingsSource;
 import io.meshspan.diagnosis.silence.Silences;
 import io.meshspan.model.consumers.GroupLag;
 import io.meshspan.store.model.Span;
@@ -53,13 +53,14 @@ public final class LocalDiagnosis implements BackendDiagnosis, FindingSource {
   public LocalDiagnosis(
       Scheduler scheduler,
       Optional<Path> directory,
-      DiagnosisSettings settings,
+      SettingsSource settings,
       Consumer<List<Span>> allSpans) {
     this.scheduler = scheduler;
     this.loop = new RepeatingTask(scheduler.monitor("diagnosis"), this::poll);
     this.allSpans = allSpans;
     this.silences =
-        Silences.open(scheduler.clock(), directory.map(each -> each.resolve("silences.json")));
+        Silences.open(scheduler.clock(), directory.map(each -> each.resolve("silences.json")))
+            .muting(key -> settings.current().rules().mutes(key));
     this.files =
         new LocalFiles(directory, new Diagnosis(FindingKinds.ofBuild(), settings), scheduler.now());
     this.evaluator = files.evaluator();

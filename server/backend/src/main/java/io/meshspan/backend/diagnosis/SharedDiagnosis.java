@@ -14,7 +14,7 @@ import io.meshspan.diagnosis.FindingSource;
 import io.meshspan.diagnosis.coverage.BlindSpot.Reason;
 import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.finding.FindingKinds;
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.settings.SettingsSource;
 import io.meshspan.diagnosis.silence.Silences;
 import io.meshspan.model.consumers.GroupLag;
 import io.meshspan.query.ServerAddresses;
@@ -52,7 +52,7 @@ public final class SharedDiagnosis implements BackendDiagnosis {
 
   private final SpanFeed feed;
   private final Observers observers;
-  private final DiagnosisSettings settings;
+  private final SettingsSource settings;
   private final Scheduler scheduler;
   private final JsonDocuments documents;
   private final Interruptions interruptions = new Interruptions();
@@ -102,7 +102,7 @@ public final class SharedDiagnosis implements BackendDiagnosis {
       RuleEvaluator evaluator, SpanFeedReader reader, RepeatingTask loop, Set<String> forgotten) {}
 
   private SharedDiagnosis(
-      Store store, Observers observers, DiagnosisSettings settings, Scheduler scheduler) {
+      Store store, Observers observers, SettingsSource settings, Scheduler scheduler) {
     this.feed = store.feed();
     this.observers = observers;
     this.settings = settings;
@@ -113,7 +113,9 @@ public final class SharedDiagnosis implements BackendDiagnosis {
         new HeartbeatExchange(
             documents, interruptions, store.canStore(), store.writeDelay(), scheduler::now);
     this.silenceStore = new SharedSilences(documents, scheduler.clock());
-    this.silences = new Silences(scheduler.clock(), silenceStore);
+    this.silences =
+        new Silences(scheduler.clock(), silenceStore)
+            .muting(key -> settings.current().rules().mutes(key));
     this.nodes = new SharedNodes(documents);
     this.processes =
         new SharedProcesses(
@@ -123,7 +125,7 @@ public final class SharedDiagnosis implements BackendDiagnosis {
 
   /** Reads the current findings, silences and processes, if the store responds. */
   public static SharedDiagnosis open(
-      Store store, Observers observers, DiagnosisSettings settings, Scheduler scheduler) {
+      Store store, Observers observers, SettingsSource settings, Scheduler scheduler) {
     SharedDiagnosis shared = new SharedDiagnosis(store, observers, settings, scheduler);
     try {
       long requestedAt = scheduler.now();

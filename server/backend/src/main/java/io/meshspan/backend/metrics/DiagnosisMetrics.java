@@ -78,8 +78,13 @@ final class DiagnosisMetrics {
   private void countCauses(Series series, boolean areSilenced) {
     List<Finding> findings = diagnosis.findings();
     Map<Long, String> silencedBy = silences.silencedBy(findings);
+    // The consequences of a finding that the settings mute alert by themselves.
     Set<Long> open =
-        findings.stream().filter(Finding::isOpen).map(Finding::id).collect(Collectors.toSet());
+        findings.stream()
+            .filter(Finding::isOpen)
+            .map(Finding::id)
+            .filter(id -> !Silences.SETTINGS.equals(silencedBy.get(id)))
+            .collect(Collectors.toSet());
     findings.stream()
         .filter(each -> each.isOpen() && !open.contains(each.cause().orElse(0)))
         // An alert rule that only excludes "likely" must not fire on "possible".

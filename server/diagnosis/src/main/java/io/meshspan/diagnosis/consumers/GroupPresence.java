@@ -57,10 +57,10 @@ final class GroupPresence {
     return activeAt != NEVER && at - activeAt < ABANDONED;
   }
 
-  boolean isOverdue(long at) {
+  boolean isOverdue(long at, long minAbsence) {
     return !isActive()
         && isInUse(at)
-        && at - absentSince >= Math.max(ABSENT, isBatch() ? 2 * previousPause : 0);
+        && at - absentSince >= Math.max(minAbsence, isBatch() ? 2 * previousPause : 0);
   }
 
   /**

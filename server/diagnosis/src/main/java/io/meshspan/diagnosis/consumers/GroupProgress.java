@@ -35,7 +35,8 @@ final class GroupProgress {
   private long at = NEVER;
   private long endWhenActive;
 
-  void add(GroupLag group) {
+  /** Takes the wait from which a partition is stuck, and the lag from which a backlog counts. */
+  void add(GroupLag group, long minWait, long minLag) {
     at = group.at();
     // A single report may lack a partition.
     byPartition.values().removeIf(each -> at - each.seenAt() > ConsumerCluster.CURRENT_NANOS);
@@ -62,16 +63,16 @@ final class GroupProgress {
     for (PartitionProgress each : current) {
       // A member with a backlog reads one partition after the other.
       boolean isQueued =
-          busyAt.containsKey(each.lag().owner()) && !each.isBlocked() && !each.isStuck(at);
+          busyAt.containsKey(each.lag().owner()) && !each.isBlocked() && !each.isStuck(at, minWait);
       if (!isActive || isQueued) {
         each.restartWait(at);
       }
     }
-    updateBacklogs();
+    updateBacklogs(minLag);
   }
 
   /** A trend belongs to a set of partitions, so a new assignment starts a new one. */
-  private void updateBacklogs() {
+  private void updateBacklogs(long minLag) {
     List<PartitionLag> known =
         current.stream().map(PartitionProgress::lag).filter(PartitionLag::isKnown).toList();
     List<List<PartitionLag>> sets = new ArrayList<>(List.of(known));
@@ -89,7 +90,7 @@ final class GroupProgress {
                 backlogs.containsKey(names) && !hasStalledBesideHealthy(set)
                     ? backlogs.get(names).trend()
                     : new LagTrend();
-            trend.add(set, at);
+            trend.add(set, minLag, at);
             return new Backlog(set, trend);
           });
     }

@@ -7,6 +7,7 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
@@ -40,6 +41,11 @@ record GroupReporter(MeshId mesh, String group, Reporter reporter, ConsumerSpans
 
   FindingKey keyOf(String kind) {
     return FindingKey.of(mesh, kind, new Subject.OfConsumerGroup(group));
+  }
+
+  /** Returns a limit of this group, in nanoseconds. */
+  long limit(String kind, Limit limit) {
+    return reporter.limits(keyOf(kind)).nanos(limit);
   }
 
   boolean isOpen(String kind) {

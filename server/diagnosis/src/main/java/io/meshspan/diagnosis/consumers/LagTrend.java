@@ -29,7 +29,7 @@ final class LagTrend {
   private long keptUpAt;
   private boolean isFallingBehind;
 
-  void add(List<PartitionLag> partitions, long at) {
+  void add(List<PartitionLag> partitions, long minLag, long at) {
     Sample sample =
         new Sample(
             at,
@@ -51,7 +51,7 @@ final class LagTrend {
           isFallingBehind ? last().backlog() > samples.get(0).backlog() : growsInEachPeriod();
     }
     committed = sample.committed();
-    isFallingBehind &= nanos >= PartitionProgress.BEHIND;
+    isFallingBehind &= nanos >= minLag;
   }
 
   private boolean growsInEachPeriod() {

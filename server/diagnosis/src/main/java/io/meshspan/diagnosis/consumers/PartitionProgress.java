@@ -1,6 +1,5 @@
 package io.meshspan.diagnosis.consumers;
 
-import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
@@ -11,8 +10,6 @@ import io.meshspan.model.consumers.PartitionLag;
 final class PartitionProgress {
   /** A lag that no usual commit interval explains. */
   static final long BEHIND = 30 * SECOND;
-
-  private static final long STUCK = 2 * MINUTE;
 
   /** Fewer records than this at the end of an idle log may all belong to aborted transactions. */
   private static final long MANY_RECORDS = 100;
@@ -77,7 +74,7 @@ final class PartitionProgress {
   }
 
   /** Whether a whole interval between two commits was seen, so that the usual wait is known. */
-  boolean hasRhythm() {
+  boolean isIntervalKnown() {
     return moves >= 2;
   }
 
@@ -85,8 +82,8 @@ final class PartitionProgress {
    * A consumer that commits rarely, such as one that writes a file every ten minutes, gets more
    * time.
    */
-  boolean isStuck(long at) {
-    long limit = Math.max(STUCK, previousWait * 5 / 2);
+  boolean isStuck(long at, long minWait) {
+    long limit = Math.max(minWait, previousWait * 5 / 2);
     return grewAt == NEVER
         ? waited(at) >= limit && lag.records() >= MANY_RECORDS
         : waited(at) >= limit && at - grewAt >= limit / 2;

@@ -7,6 +7,7 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Sentence;
@@ -51,6 +52,9 @@ final class WatchedGroup {
   private long firstSeenAt = NEVER;
   private long seenAt;
 
+  /** An open {@code empty-group} ends for its lag only if the threshold is raised. */
+  private long lastMinLag = Long.MAX_VALUE;
+
   WatchedGroup(GroupReporter findings, BlockingTransactions transactions, long now) {
     this.findings = findings;
     this.transactions = transactions;
@@ -77,7 +81,10 @@ final class WatchedGroup {
     firstSeenAt = firstSeenAt == NEVER ? next.at() : firstSeenAt;
     lag = next;
     evidence = List.of(ref);
-    progress.add(next);
+    progress.add(
+        next,
+        findings.limit(KindNames.STUCK_CONSUMER, Limit.FOR),
+        findings.limit(KindNames.LAGGING_GROUP, Limit.THRESHOLD));
     if (next.memberCount() == 0
         && next.isKnown()
         && next.nanos() <= next.idleNanos() + 2 * SECOND) {
@@ -117,14 +124,18 @@ final class WatchedGroup {
 
   private void checkAbsence(Collection<WatchedGroup> others, long now) {
     GroupPresence presence = progress.presence();
-    if (!presence.isOverdue(lag.at())) {
+    long minLag = findings.limit(KindNames.EMPTY_GROUP, Limit.THRESHOLD);
+    boolean isNowAllowed = minLag > lastMinLag && lag.nanos() < minLag;
+    lastMinLag = minLag;
+    if (!presence.isOverdue(lag.at(), findings.limit(KindNames.EMPTY_GROUP, Limit.FOR))
+        || isNowAllowed) {
       findings.end(KindNames.EMPTY_GROUP);
       return;
     }
     List<PartitionLag> waiting = lag.partitions().stream().filter(PartitionLag::isBehind).toList();
     // Consumers that scale to zero start only once records wait.
     if (progress.arrivedSinceActive() > 0
-        && (lag.nanos() >= 90 * SECOND || findings.isOpen(KindNames.EMPTY_GROUP))) {
+        && (lag.nanos() >= minLag || findings.isOpen(KindNames.EMPTY_GROUP))) {
       boolean isMissed = presence.isExpectedBack() && others.stream().noneMatch(this::isReplacedBy);
       Statement statement =
           Sentence.EMPTY_GROUP.with(
@@ -156,8 +167,15 @@ final class WatchedGroup {
 
   private void checkStuck(long now) {
     long at = lag.at();
+    long minWait = findings.limit(KindNames.STUCK_CONSUMER, Limit.FOR);
+    long minLag = findings.limit(KindNames.STUCK_CONSUMER, Limit.THRESHOLD);
     List<PartitionProgress> stuck =
-        progress.partitions().stream().filter(each -> each.isStuck(at)).toList();
+        progress.partitions().stream()
+            .filter(
+                each ->
+                    each.isStuck(at, minWait)
+                        && Math.max(each.lag().nanos(), each.waited(at)) >= minLag)
+            .toList();
     if (stuck.isEmpty()) {
       boolean mayBeStuck =
           progress.partitions().stream()
@@ -168,11 +186,11 @@ final class WatchedGroup {
     List<PartitionLag> partitions = stuck.stream().map(PartitionProgress::lag).toList();
     List<PartitionProgress> moving =
         progress.partitions().stream().filter(each -> each.hasMovedWithin(MINUTE, at)).toList();
-    // Without either witness, this may be the usual time between two commits.
+    // The wait may be usual, unless this partition or another of its topic has shown the interval.
     List<String> usual =
         topicsOf(
             moving.stream()
-                .filter(PartitionProgress::hasRhythm)
+                .filter(PartitionProgress::isIntervalKnown)
                 .map(PartitionProgress::lag)
                 .toList());
     boolean isUnusual =
@@ -180,7 +198,7 @@ final class WatchedGroup {
             .anyMatch(
                 each ->
                     each.hasGrown()
-                        && (each.hasRhythm()
+                        && (each.isIntervalKnown()
                             || usual.contains(each.lag().topic())
                             || each.waited(at) > 60 * MINUTE));
     long waited = stuck.stream().mapToLong(each -> each.waited(at)).max().orElseThrow();
@@ -227,11 +245,10 @@ final class WatchedGroup {
       endOnceKnown(KindNames.LAGGING_GROUP, !lag.isKnown() || lag.nanos() > 0, now);
       return;
     }
+    long minLag = findings.limit(KindNames.LAGGING_GROUP, Limit.THRESHOLD);
     GroupProgress.Backlog backlog = growing.get(0);
     List<PartitionLag> behind =
-        backlog.partitions().stream()
-            .filter(each -> each.nanos() >= PartitionProgress.BEHIND)
-            .toList();
+        backlog.partitions().stream().filter(each -> each.nanos() >= minLag).toList();
     boolean isWhole = backlog.partitions().size() == lag.partitions().size();
     Statement statement =
         Sentence.LAGGING_GROUP.with(

@@ -33,6 +33,12 @@ public record BlindSpot(Reason reason, long count) {
         "Services so busy that only a sample of their requests is compared with their past: %,d."),
     WITHOUT_PEERS(
         false, "Nodes whose absence would go unnoticed, as they have no peer or replica: %,d."),
+    INVALID_SETTINGS(
+        false,
+        "The settings file has a mistake, so its earlier settings apply. The backend's log names it."),
+    RULES_WITHOUT_SPANS(
+        false,
+        "Rules of the settings file whose span, event or attributes have not been seen: %,d."),
     IGNORED_KINDS(false, "Kinds of finding that the settings leave out: %,d."),
     IGNORED_SERVICES(true, "Spans of services that the settings leave out: %,d."),
     REPLICAS_LEFT(

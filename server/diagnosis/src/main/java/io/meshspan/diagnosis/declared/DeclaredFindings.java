@@ -4,6 +4,8 @@ import io.meshspan.diagnosis.finding.Evidence;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingKind;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Limits;
+import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
@@ -22,19 +24,22 @@ import java.util.stream.Stream;
 public final class DeclaredFindings {
   private static final int MAX_SUBJECTS = 2_000;
 
-  /** Clients choose their names, and must not fill the finding log. */
+  /** Neither clients, who choose their names, nor an operator's rule may fill the finding log. */
   private static final int MAX_OPEN = 50;
 
   private final FindingKind kind;
+  private final boolean isOwn;
   private final Nodes nodes;
   private final Reporter reporter;
   private final Runnable onDropped;
   private final BoundedMap<FindingKey, WatchedSubject> subjects;
   private final Set<WatchedSubject> updated = new LinkedHashSet<>();
   private final Set<FindingKey> reported = new HashSet<>();
+  private boolean hasInput;
 
   public DeclaredFindings(FindingKind kind, Nodes nodes, Reporter reporter, Runnable onDropped) {
     this.kind = kind;
+    this.isOwn = reporter.settings().rules().ownKinds().contains(kind);
     this.nodes = nodes;
     this.reporter = reporter;
     this.onDropped = onDropped;
@@ -58,7 +63,10 @@ public final class DeclaredFindings {
   }
 
   private void add(SpanReport report) {
-    if (report.evidence().test(report::get, kind.limits())) {
+    hasInput = hasInput || report.hasTestedAttributes();
+    // Finding the subject costs more than the test, but a tuned threshold depends on it.
+    if (reporter.settings().rules().tunings().containsKey(kind.name())
+        || report.evidence().test(report::get, kind.limits())) {
       subjectOf(report)
           .ifPresent(
               subject -> add(FindingKey.of(report.node().mesh(), kind.name(), subject), report));
@@ -66,9 +74,13 @@ public final class DeclaredFindings {
   }
 
   private void add(FindingKey key, SpanReport report) {
+    Limits limits = reporter.limits(key);
+    if (!report.evidence().test(report::get, limits)) {
+      return;
+    }
     WatchedSubject subject =
         subjects.getOrAdd(key, any -> new WatchedSubject(kind, key, reporter), report.at());
-    subject.add(report, reporter.limits(key));
+    subject.add(report, limits);
     updated.add(subject);
   }
 
@@ -98,13 +110,26 @@ public final class DeclaredFindings {
       if (reporter.isOpen(each.key)) {
         reported.add(each.key);
       }
+      if (isOwn && !kind.check().isEmpty()) {
+        reporter.annotate(each.key, List.of(new Note(Note.Type.CHECK, kind.check())));
+      }
     }
     updated.clear();
     subjects.values().removeIf(each -> each.expire(now));
   }
 
+  /** Whether a span with the tested attributes has arrived, healthy or not. */
+  public boolean hasInput() {
+    return hasInput;
+  }
+
+  /** Ends the open findings, because the kind is no longer declared. */
+  public void endAll() {
+    reported.forEach(reporter::expire);
+  }
+
   private boolean hasRoom() {
-    boolean isFull = kind.aboutType().equals("client") && reported.size() >= MAX_OPEN;
+    boolean isFull = (isOwn || kind.aboutType().equals("client")) && reported.size() >= MAX_OPEN;
     if (isFull) {
       onDropped.run();
     }

@@ -10,6 +10,7 @@ import io.meshspan.store.model.Span;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A span or one of its events, as a declaration reads it.
@@ -42,6 +43,12 @@ record SpanReport(Evidence evidence, Span span, List<Attribute> ofEvent, Node no
         .filter(each -> each != null && !each.text().isEmpty())
         .findFirst()
         .orElse(null);
+  }
+
+  boolean hasTestedAttributes() {
+    return Stream.concat(Stream.of(evidence.condition()), evidence.and().stream())
+        .flatMap(each -> Stream.of(each.attribute(), each.whole()))
+        .allMatch(key -> key.isEmpty() || get(key) != null);
   }
 
   /** How bad the fault is; 0 if the span does not say. */

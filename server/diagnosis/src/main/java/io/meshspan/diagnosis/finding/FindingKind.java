@@ -1,8 +1,10 @@
 package io.meshspan.diagnosis.finding;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.meshspan.diagnosis.support.Quantity;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -49,6 +51,14 @@ public record FindingKind(
         json.path("same").asText(),
         json.path("rising").asBoolean(),
         json.path("words"));
+  }
+
+  /** The default that settings may replace. Declared evidence must agree on it. */
+  public Optional<Quantity> threshold() {
+    List<Quantity> bounds =
+        declared().stream().flatMap(each -> each.condition().bound().stream()).distinct().toList();
+    return Optional.ofNullable(
+        bounds.size() == 1 ? bounds.get(0) : limits.given().get(Limit.THRESHOLD));
   }
 
   /** The evidence that is a finding by itself, without a rule in Java. */

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -32,6 +33,24 @@ public record FindingKinds(Map<String, FindingKind> byName, Set<String> spans) {
     } catch (IOException e) {
       throw new UncheckedIOException("the convention registry in this build cannot be read", e);
     }
+  }
+
+  /** Adds the kinds that an operator declares. */
+  public FindingKinds with(List<FindingKind> own) {
+    Map<String, FindingKind> all = new LinkedHashMap<>(byName);
+    own.forEach(each -> all.put(each.name(), each));
+    return new FindingKinds(Collections.unmodifiableMap(all), spans);
+  }
+
+  /**
+   * What to check. The finding of an operator's rule has it as a note, since the rule may be gone.
+   */
+  public String checkOf(FindingReport report) {
+    return report.notes().stream()
+        .filter(each -> each.type() == Note.Type.CHECK)
+        .map(Note::sentence)
+        .findFirst()
+        .orElse(get(report.kind()).check());
   }
 
   /** Reads {@code registry.json}. */

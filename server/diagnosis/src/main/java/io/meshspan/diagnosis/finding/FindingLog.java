@@ -36,7 +36,7 @@ public final class FindingLog {
   /** Crashes that follow each other within this time belong to one incident. */
   private static final long CRASH_LOOP = 5 * MINUTE;
 
-  private final Incidents incidents;
+  private Incidents incidents;
   private final Runnable onDropped;
   private final RecentChanges changes = new RecentChanges();
   private final Map<Long, Finding> all = new LinkedHashMap<>();
@@ -61,6 +61,11 @@ public final class FindingLog {
   public FindingLog(FindingKinds kinds, Runnable onDropped) {
     this.incidents = new Incidents(kinds, this::endOf);
     this.onDropped = onDropped;
+  }
+
+  /** Applies to findings that are linked to their causes from now on. */
+  public void setKinds(FindingKinds kinds) {
+    incidents = new Incidents(kinds, this::endOf);
   }
 
   /**

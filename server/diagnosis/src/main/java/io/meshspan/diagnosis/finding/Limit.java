@@ -1,5 +1,7 @@
 package io.meshspan.diagnosis.finding;
 
+import java.util.Locale;
+
 /** A number that decides when a kind of finding is reported. */
 public enum Limit {
   /** Its meaning and unit depend on the kind. */
@@ -23,5 +25,10 @@ public enum Limit {
   Limit(String field, double fallback) {
     this.field = field;
     this.fallback = fallback;
+  }
+
+  /** Its key in YAML, such as {@code hint_for}. */
+  public String key() {
+    return name().toLowerCase(Locale.ROOT);
   }
 }

@@ -5,6 +5,7 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.diagnosis.support.Quantity;
 import io.meshspan.diagnosis.support.Times;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +22,12 @@ public record Limits(Map<Limit, Quantity> given) {
             .collect(Collectors.toMap(each -> each, each -> Quantity.of(json.get(each.field)))));
   }
 
+  public Limits with(Limits overrides) {
+    Map<Limit, Quantity> all = new HashMap<>(given);
+    all.putAll(overrides.given);
+    return new Limits(all);
+  }
+
   public boolean has(Limit limit) {
     return given.containsKey(limit);
   }
@@ -31,6 +38,11 @@ public record Limits(Map<Limit, Quantity> given) {
 
   public long nanos(Limit limit) {
     return Times.bounded(Math.round(value(limit) * SECOND));
+  }
+
+  /** Whether a count is at least the threshold. */
+  public boolean isReachedBy(long count) {
+    return (double) count >= value(Limit.THRESHOLD);
   }
 
   /** Whether one report says all about a fault. */

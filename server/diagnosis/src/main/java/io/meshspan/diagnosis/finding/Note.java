@@ -16,6 +16,8 @@ public record Note(Type type, String sentence) {
     VERSIONS,
     /** Which members of a group or cluster are affected, or what their own spans show. */
     MEMBER,
+    /** What to check, for a kind that the operator declares. */
+    CHECK,
     /** Why the finding ended although its fault continues. */
     ENDING;
 

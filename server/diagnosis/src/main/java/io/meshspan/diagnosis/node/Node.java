@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /** A cluster member or a service replica. It outlives its processes. */
 public final class Node {
@@ -57,7 +58,7 @@ public final class Node {
       String name,
       ProcessIdentity firstProcess,
       ServiceNodes service,
-      long minSilence,
+      LongSupplier minSilence,
       long now) {
     this.number = number;
     this.key = key;

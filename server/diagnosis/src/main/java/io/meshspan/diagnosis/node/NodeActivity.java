@@ -5,6 +5,7 @@ import static io.meshspan.diagnosis.support.Times.NEVER;
 
 import io.meshspan.store.model.Span;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** Tracks when a node's spans arrive, and learns the normal gaps between them. */
 public final class NodeActivity {
@@ -19,7 +20,7 @@ public final class NodeActivity {
   /** Spools and Collectors deliver late spans within this time. */
   private static final long GAP_RETENTION = 2 * MINUTE;
 
-  private final long minSilence;
+  private final LongSupplier minSilence;
   private final long firstSeenAt;
   private long lastSeenAt;
   private long lastEnd;
@@ -33,7 +34,7 @@ public final class NodeActivity {
   private GracePeriod grace; // null unless the backend was interrupted since the last span
   private boolean wasInterrupted; // during the gap that is yet to be measured
 
-  NodeActivity(long minSilence, long now) {
+  NodeActivity(LongSupplier minSilence, long now) {
     this.minSilence = minSilence;
     this.firstSeenAt = now;
     this.lastSeenAt = now;
@@ -155,8 +156,8 @@ public final class NodeActivity {
   public long silenceLimit(boolean isConfirmedByPeer) {
     long longest = longestGap();
     return isConfirmedByPeer
-        ? Math.max(minSilence / 2, longest * 5 / 4)
-        : Math.max(minSilence, gaps < FEW_GAPS ? longest * 4 : longest * 5 / 2);
+        ? Math.max(minSilence.getAsLong() / 2, longest * 5 / 4)
+        : Math.max(minSilence.getAsLong(), gaps < FEW_GAPS ? longest * 4 : longest * 5 / 2);
   }
 
   /**

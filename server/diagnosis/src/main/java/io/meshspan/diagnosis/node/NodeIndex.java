@@ -10,15 +10,16 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** All nodes, by key and by name. When it is full it evicts the least recently seen. */
 final class NodeIndex {
   private final Map<MeshId, MeshIndex> meshes = new HashMap<>();
   private final BoundedMap<NodeKey, Node> byKey;
-  private final long minSilence;
+  private final LongSupplier minSilence;
   private int lastNumber;
 
-  NodeIndex(long minSilence, Runnable onActiveDropped) {
+  NodeIndex(LongSupplier minSilence, Runnable onActiveDropped) {
     this.minSilence = minSilence;
     this.byKey =
         new BoundedMap<>(

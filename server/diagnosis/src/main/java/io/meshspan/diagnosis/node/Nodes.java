@@ -45,15 +45,28 @@ public final class Nodes {
   private List<Restart> restarts = List.of();
   private List<Node> withAnomalies = List.of();
   private long announcedAt = NEVER;
+  private long minSilence;
   private int downMembers;
   private int nodesInGracePeriod;
 
   public Nodes(DiagnosisSettings settings, BlindSpots blindSpots) {
     this.blindSpots = blindSpots;
+    this.minSilence = settings.minSilence().toNanos();
     this.directory =
-        new NodeIndex(
-            settings.minSilence().toNanos(), blindSpots.counter(BlindSpot.Reason.TOO_MANY_NODES));
+        new NodeIndex(() -> minSilence, blindSpots.counter(BlindSpot.Reason.TOO_MANY_NODES));
     this.senders = new SendingProcesses(settings, directory);
+  }
+
+  /**
+   * Applies changed settings. Nodes that they leave out are forgotten, or they would seem silent.
+   */
+  public void apply(DiagnosisSettings settings) {
+    minSilence = settings.minSilence().toNanos();
+    senders.apply(settings);
+    all().stream()
+        .filter(node -> settings.ignoresService(node.service().name()))
+        .toList()
+        .forEach(directory::remove);
   }
 
   /**

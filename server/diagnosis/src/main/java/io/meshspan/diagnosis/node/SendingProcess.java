@@ -9,7 +9,7 @@ final class SendingProcess {
   private static final int ENOUGH_SPANS = 100;
 
   final ProcessIdentity identity;
-  final boolean isIgnored;
+
   final SpanAge age = new SpanAge();
 
   /** The runs of the nodes that its spans name, by id, if that differs from the resource's. */
@@ -19,6 +19,7 @@ final class SendingProcess {
   ProcessRun main;
 
   long lastSeenAt;
+  boolean isIgnored;
 
   /** Whether its resource names no node, or a span has named another. */
   boolean hostsOthers;

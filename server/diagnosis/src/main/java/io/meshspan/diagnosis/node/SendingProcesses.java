@@ -14,7 +14,7 @@ import java.util.Optional;
 final class SendingProcesses {
   private static final int MAX_PROCESSES = 3 * Nodes.MAX_NODES;
 
-  private final DiagnosisSettings settings;
+  private DiagnosisSettings settings;
   private final NodeIndex directory;
   private final RestartDetector restartDetector;
   private final BoundedMap<ProcessIdentity, SendingProcess> byIdentity =
@@ -31,6 +31,13 @@ final class SendingProcesses {
     this.settings = settings;
     this.directory = directory;
     this.restartDetector = new RestartDetector(this::onOverlap);
+  }
+
+  void apply(DiagnosisSettings changed) {
+    settings = changed;
+    byIdentity
+        .values()
+        .forEach(each -> each.isIgnored = changed.ignoresService(each.identity.service()));
   }
 
   RestartDetector restartDetector() {

@@ -3,41 +3,67 @@ package io.meshspan.diagnosis.report;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
 import io.meshspan.diagnosis.finding.Change;
+import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingKind;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.finding.Limits;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.settings.RuleSettings;
+import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The rules' interface to the finding log: opens, confirms and ends findings. */
 public final class Reporter {
+  private static final int MAX_WAITING = 10_000;
+
   private final FindingLog log;
-  private final FindingKinds kinds;
-  private final Set<String> ignoredKinds;
+  private final FindingKinds builtIn;
   private final BooleanSupplier hasSeveralMeshes;
+
+  /**
+   * Faults that have not yet lasted as long as the settings ask. A report is its time of expiry.
+   */
+  private final BoundedMap<FindingKey, Episode<Long>> waiting =
+      new BoundedMap<>(MAX_WAITING, Episode::worst, () -> {});
+
+  private FindingKinds kinds;
+  private DiagnosisSettings settings;
 
   public Reporter(
       FindingLog log,
-      FindingKinds kinds,
-      Set<String> ignoredKinds,
+      FindingKinds builtIn,
+      DiagnosisSettings settings,
       BooleanSupplier hasSeveralMeshes) {
     this.log = log;
-    this.kinds = kinds;
-    this.ignoredKinds = ignoredKinds;
+    this.builtIn = builtIn;
     this.hasSeveralMeshes = hasSeveralMeshes;
+    apply(settings);
+  }
+
+  public void apply(DiagnosisSettings changed) {
+    settings = changed;
+    kinds = builtIn.with(changed.rules().ownKinds());
+    log.setKinds(kinds);
+  }
+
+  /** The settings in force. Rules must not keep them, since they may be reloaded. */
+  public DiagnosisSettings settings() {
+    return settings;
   }
 
   /** Opens or confirms a finding, which expires after {@link FindingLog#EXPIRY}. */
@@ -48,25 +74,50 @@ public final class Reporter {
   /** Opens or confirms a finding, and keeps it open for this long without another report. */
   public void report(Detection detection, long keepFor, long now) {
     FindingKey findingKey = detection.findingKey();
-    if (ignoredKinds.contains(findingKey.kind())) {
+    if (settings.ignoredKinds().contains(findingKey.kind())) {
       log.withdraw(findingKey, detection.since()); // it may have been open with another kind
       return;
     }
+    if (mustWait(detection, keepFor, now)) {
+      return;
+    }
+    boolean isRaised =
+        detection.confidence() == Confidence.POSSIBLE
+            && settings.rules().alertMode(findingKey) == RuleSettings.AlertMode.TRUE;
     FindingReport report =
         new FindingReport(
             findingKey,
             hasSeveralMeshes.getAsBoolean(),
             kinds.get(findingKey.kind()).title(),
             detection.since(),
-            detection.confidence(),
+            isRaised ? Confidence.LIKELY : detection.confidence(),
             detection.statement().text(),
             detection.evidence());
     log.report(report, detection.lastSeen(), keepFor, now);
   }
 
+  /** Applies the operator's duration to a kind whose rule has none of its own. */
+  private boolean mustWait(Detection detection, long keepFor, long now) {
+    FindingKey key = detection.findingKey().stable();
+    FindingKind kind = kinds.get(detection.findingKey().kind());
+    Limits limits = limits(detection.findingKey());
+    if (!limits.has(Limit.FOR)
+        || kind.limits().has(Limit.FOR)
+        || !kind.declared().isEmpty()
+        || log.isOpen(key)) {
+      return false;
+    }
+    if (waiting.get(key) != null && waiting.get(key).worst() < now) {
+      waiting.remove(key);
+    }
+    Episode<Long> episode = waiting.getOrAdd(key, any -> new Episode<>(detection.since()), now);
+    episode.add(now + keepFor, detection.lastSeen(), (double) (now + keepFor), limits);
+    return !episode.hasLasted(limits);
+  }
+
   /** The limits that apply to a finding. */
   public Limits limits(FindingKey findingKey) {
-    return kinds.get(findingKey.kind()).limits();
+    return settings.rules().limits(findingKey, kinds.get(findingKey.kind()).limits());
   }
 
   public void end(FindingKey findingKey, long at) {

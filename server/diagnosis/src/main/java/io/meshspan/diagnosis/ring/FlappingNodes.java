@@ -4,6 +4,7 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.model.names.AttributeNames.MESH_PEER_ID;
 
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Limits;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
@@ -32,7 +33,7 @@ import java.util.TreeSet;
  */
 final class FlappingNodes {
   private static final long WINDOW = 10 * MINUTE;
-  private static final int MIN_LOSSES = 3;
+
   private static final int MAX_KEPT = 100;
 
   private final Ring ring;
@@ -79,12 +80,13 @@ final class FlappingNodes {
   private void evaluate(RingNode peer, long now) {
     long from = Math.max(now - WINDOW, Math.max(peer.node().startedAt(), peer.stateSince()));
     List<RingNode> serving = ring.serving(now);
+    Limits limits = reporter.limits(ring.keyOf(KindNames.FLAPPING_NODE, peer.name()));
     List<List<ReceivedSpan>> repeated =
         serving.stream()
             .map(observer -> losses.get(new ObserverAndPeer(observer.name(), peer.name())))
             .filter(Objects::nonNull)
             .map(series -> series.stream().filter(each -> each.at() > from).toList())
-            .filter(series -> series.size() >= MIN_LOSSES)
+            .filter(series -> !series.isEmpty() && limits.isReachedBy(series.size()))
             .toList();
     if (2 * repeated.size() > serving.size()) {
       List<ReceivedSpan> fewest = Collections.min(repeated, Comparator.comparingInt(List::size));

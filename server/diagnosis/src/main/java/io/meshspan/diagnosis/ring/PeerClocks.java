@@ -37,17 +37,16 @@ final class PeerClocks {
 
   private final Ring ring;
   private final Reporter reporter;
-  private final long tolerance;
   private final Map<ObserverAndPeer, Lead> leads = new LinkedHashMap<>();
 
-  PeerClocks(Ring ring, Reporter reporter, long tolerance) {
+  PeerClocks(Ring ring, Reporter reporter) {
     this.ring = ring;
     this.reporter = reporter;
-    this.tolerance = tolerance;
   }
 
   void add(PeerReport report) {
-    if (report.status().clockLead() > tolerance && leads.size() < Ring.MAX_PAIRS) {
+    if (report.status().clockLead() > reporter.settings().clockTolerance().toNanos()
+        && leads.size() < Ring.MAX_PAIRS) {
       leads.merge(
           report.pair(),
           new Lead(report.span().at(), report),

@@ -22,12 +22,11 @@ public final class RingFaults {
   private final LostQuorums quorums;
   private final RingNotes notes;
 
-  public RingFaults(
-      MeshId mesh, Reporter reporter, Map<String, DeclaredFindings> declared, long clockTolerance) {
+  public RingFaults(MeshId mesh, Reporter reporter, Map<String, DeclaredFindings> declared) {
     ring = new Ring(mesh);
     reachability = new Reachability(ring);
     commitLogs = new CommitLogs(reporter);
-    clocks = new PeerClocks(ring, reporter, clockTolerance);
+    clocks = new PeerClocks(ring, reporter);
     slowPeers = new SlowPeers(ring, reporter, declared);
     flaps = new FlappingNodes(ring, reporter);
     hints = new ExpiringHints(ring, reporter);

@@ -44,12 +44,12 @@ final class AbsenceRule implements Rule {
   private final PauseReporter pauses;
   private final Map<Node, Absence> absences = new LinkedHashMap<>();
 
-  AbsenceRule(Nodes nodes, Reporter reporter, long minPause) {
+  AbsenceRule(Nodes nodes, Reporter reporter) {
     this.nodes = nodes;
     this.reporter = reporter;
     this.crashes = new CrashReporter(reporter);
     this.returns = new GapClassifier(reporter);
-    this.pauses = new PauseReporter(reporter, minPause);
+    this.pauses = new PauseReporter(reporter);
   }
 
   @Override

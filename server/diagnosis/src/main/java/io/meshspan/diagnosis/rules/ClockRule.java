@@ -51,7 +51,6 @@ final class ClockRule implements Rule {
 
   private final Nodes nodes;
   private final Reporter reporter;
-  private final long tolerance;
   private final Deque<Violation> violations = new ArrayDeque<>();
 
   /** The latest consistent contacts of each node in a violation: one per peer and direction. */
@@ -84,10 +83,9 @@ final class ClockRule implements Rule {
     }
   }
 
-  ClockRule(Nodes nodes, Reporter reporter, long tolerance) {
+  ClockRule(Nodes nodes, Reporter reporter) {
     this.nodes = nodes;
     this.reporter = reporter;
-    this.tolerance = tolerance;
   }
 
   @Override
@@ -102,9 +100,9 @@ final class ClockRule implements Rule {
     long early = -contact.offset() - (beginsWithCause ? 0 : child.duration());
     long late =
         contact.callerWaited() >= child.duration() ? contact.offset() - contact.callerWaited() : 0;
-    if (early > tolerance) {
+    if (early > tolerance()) {
       add(new Violation(contact.to(), contact.from(), early, contact));
-    } else if (late > Math.max(tolerance, SECOND)) {
+    } else if (late > Math.max(tolerance(), SECOND)) {
       add(new Violation(contact.from(), contact.to(), late, contact));
     } else if (!inOrder.isEmpty()) {
       remember(contact.from(), new Peer(contact.to(), false), contact);
@@ -274,5 +272,9 @@ final class ClockRule implements Rule {
                     now);
               }
             });
+  }
+
+  private long tolerance() {
+    return reporter.settings().clockTolerance().toNanos();
   }
 }

@@ -41,13 +41,11 @@ final class LeaderlessRule implements Rule, ElectionTracker.Listener {
   private final Nodes nodes;
   private final ElectionTracker groups;
   private final Reporter reporter;
-  private final long noLeaderFor;
 
-  LeaderlessRule(Nodes nodes, ElectionTracker groups, Reporter reporter, long noLeaderFor) {
+  LeaderlessRule(Nodes nodes, ElectionTracker groups, Reporter reporter) {
     this.nodes = nodes;
     this.groups = groups;
     this.reporter = reporter;
-    this.noLeaderFor = noLeaderFor;
     groups.addListener(this);
   }
 
@@ -102,7 +100,7 @@ final class LeaderlessRule implements Rule, ElectionTracker.Listener {
     }
     boolean isSplitVote =
         failed.highestTerm > failed.lowestTerm && reporter.isOpen(group.findingKey(SPLIT_VOTE));
-    if (failed.lastAt - failed.beganAt >= noLeaderFor && !isSplitVote) {
+    if (failed.lastAt - failed.beganAt >= noLeaderFor() && !isSplitVote) {
       List<Node> silent =
           group.servers.stream()
               .filter(node -> !node.isRetired() && !failed.candidates.contains(node))
@@ -187,8 +185,8 @@ final class LeaderlessRule implements Rule, ElectionTracker.Listener {
         Collections.max(down, Comparator.comparingLong(node -> node.activity().lastSeenAt()));
     long lostAt = last.activity().lastSeenAt();
     // A commit after that proves that the group has servers that send no spans.
-    if (now - Math.max(lostAt, group.progressAt) >= noLeaderFor
-        && group.progressAt < lostAt + noLeaderFor) {
+    if (now - Math.max(lostAt, group.progressAt) >= noLeaderFor()
+        && group.progressAt < lostAt + noLeaderFor()) {
       if (!group.isReported) {
         groups.name(group);
       }
@@ -206,5 +204,9 @@ final class LeaderlessRule implements Rule, ElectionTracker.Listener {
                   .toList()),
           now);
     }
+  }
+
+  private long noLeaderFor() {
+    return reporter.settings().noLeaderFor().toNanos();
   }
 }

@@ -47,20 +47,19 @@ final class PauseReporter {
   private static final int MAX_RECENT = 128;
 
   private final Reporter reporter;
-  private final long minPause;
   private final Map<Node, Deque<Span>> recent = new HashMap<>();
   private final Map<Node, Span> pending = new LinkedHashMap<>();
 
-  PauseReporter(Reporter reporter, long minPause) {
+  PauseReporter(Reporter reporter) {
     this.reporter = reporter;
-    this.minPause = minPause;
   }
 
   void add(Span span, Node node, long now) {
     Deque<Span> own = recent.computeIfAbsent(node, any -> new ArrayDeque<>());
     own.removeIf(
         each ->
-            span.startEpochNanos() - each.startEpochNanos() > WINDOW || lengthOf(each) >= minPause);
+            span.startEpochNanos() - each.startEpochNanos() > WINDOW
+                || lengthOf(each) >= minPause());
     own.addLast(span);
     if (own.size() > MAX_RECENT) {
       own.removeFirst();
@@ -86,7 +85,7 @@ final class PauseReporter {
     boolean explainsAbsence =
         absence != null
             && absence.gap != null
-            && Math.abs(absence.gap.until() - pause.endEpochNanos()) < minPause
+            && Math.abs(absence.gap.until() - pause.endEpochNanos()) < minPause()
             && 2 * lengthOf(pause) > absence.gap.until() - absence.gap.from();
     boolean wasMissed = explainsAbsence && absence.isReported;
     if (explainsAbsence) {
@@ -97,10 +96,10 @@ final class PauseReporter {
         Sentence.STOOD_STILL.with(node, Duration.ofNanos(lengthOf(pause)), causeOf(List.of(pause)));
     List<Span> series = List.copyOf(recent.get(node));
     long total = series.stream().mapToLong(PauseReporter::lengthOf).sum();
-    if (wasMissed || lengthOf(pause) >= minPause) {
+    if (wasMissed || lengthOf(pause) >= minPause()) {
       report(
           node, wasMissed ? absence.since : pause.startEpochNanos(), paused, List.of(pause), now);
-    } else if (series.size() > 1 && total >= Math.max(minPause, WINDOW / 3)) {
+    } else if (series.size() > 1 && total >= Math.max(minPause(), WINDOW / 3)) {
       long since = series.get(0).startEpochNanos();
       Duration within = Duration.ofNanos(series.get(series.size() - 1).endEpochNanos() - since);
       report(
@@ -177,5 +176,9 @@ final class PauseReporter {
   private static long part(Span pause, String key) {
     return Math.max(
         0, Math.min(pause.durationNanos(), (long) (Attributes.number(pause, key) * SECOND)));
+  }
+
+  private long minPause() {
+    return reporter.settings().minSilence().toNanos();
   }
 }

@@ -5,15 +5,21 @@ import static io.meshspan.diagnosis.support.Times.NEVER;
 
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.BlindSpots;
+import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.Limit;
+import io.meshspan.diagnosis.finding.Limits;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.requests.faults.Deployments;
 import io.meshspan.diagnosis.requests.faults.FaultReporter;
+import io.meshspan.diagnosis.requests.graph.Measure;
 import io.meshspan.diagnosis.requests.graph.RequestGraph;
+import io.meshspan.diagnosis.requests.graph.Signal;
 import io.meshspan.diagnosis.requests.graph.Signals;
 import io.meshspan.diagnosis.requests.graph.TracedService;
 import io.meshspan.diagnosis.requests.measure.RequestAssembler;
 import io.meshspan.diagnosis.requests.profile.Profiles;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.model.names.KindNames;
 import java.util.function.DoubleSupplier;
 import java.util.function.Predicate;
 
@@ -31,16 +37,13 @@ final class RequestRule implements Rule {
   private final RequestAssembler requests;
   private long evaluatedAt = NEVER;
 
-  RequestRule(
-      DiagnosisSettings settings,
-      Reporter reporter,
-      BlindSpots blindSpots,
-      DoubleSupplier orphanShare) {
+  RequestRule(Reporter reporter, BlindSpots blindSpots, DoubleSupplier orphanShare) {
     this.orphanShare = orphanShare;
     this.blindSpots = blindSpots;
     signals =
         new Signals(
-            settings.minErrorShare(), blindSpots.counter(BlindSpot.Reason.TOO_MANY_OPERATIONS));
+            signal -> minErrorShare(reporter.settings(), signal),
+            blindSpots.counter(BlindSpot.Reason.TOO_MANY_OPERATIONS));
     faults =
         new FaultReporter(
             signals, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_FINDINGS));
@@ -50,8 +53,17 @@ final class RequestRule implements Rule {
             graph,
             signals,
             profiles,
-            settings.minSlowdown().toNanos(),
+            () -> reporter.settings().minSlowdown().toNanos(),
             blindSpots.counter(BlindSpot.Reason.OVERLOAD));
+  }
+
+  /** A threshold for {@code failing-requests} replaces the share that applies to all failures. */
+  private static double minErrorShare(DiagnosisSettings settings, Signal signal) {
+    FindingKey key = signal.service.findingKey(KindNames.FAILING_REQUESTS);
+    Limits tuned = settings.rules().limits(key, Limits.DEFAULTS);
+    return signal.measure == Measure.OWN_FAILURE && tuned.has(Limit.THRESHOLD)
+        ? tuned.value(Limit.THRESHOLD)
+        : settings.minErrorShare();
   }
 
   @Override

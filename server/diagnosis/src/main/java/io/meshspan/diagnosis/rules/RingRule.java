@@ -6,7 +6,6 @@ import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.ring.Reachability;
 import io.meshspan.diagnosis.ring.RingFaults;
 import io.meshspan.diagnosis.servers.ReceivedSpan;
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.node.MeshId;
 import java.util.LinkedHashMap;
@@ -20,13 +19,13 @@ import java.util.function.BiConsumer;
  */
 final class RingRule implements Rule {
   private final Reporter reporter;
-  private final long clockTolerance;
+
   private final Map<String, DeclaredFindings> declared;
   private final Map<MeshId, RingFaults> rings = new LinkedHashMap<>();
 
-  RingRule(Reporter reporter, DiagnosisSettings settings, Map<String, DeclaredFindings> declared) {
+  RingRule(Reporter reporter, Map<String, DeclaredFindings> declared) {
     this.reporter = reporter;
-    clockTolerance = settings.clockTolerance().toNanos();
+
     this.declared = declared;
   }
 
@@ -36,8 +35,7 @@ final class RingRule implements Rule {
         SpanNames.REPLICATION_RING_STATUS,
         (span, node, now) ->
             rings
-                .computeIfAbsent(
-                    node.mesh(), mesh -> new RingFaults(mesh, reporter, declared, clockTolerance))
+                .computeIfAbsent(node.mesh(), mesh -> new RingFaults(mesh, reporter, declared))
                 .onStatus(new ReceivedSpan(node, span, now)));
     spans.add(SpanNames.REPLICATION_PEER_STATUS, inKnownRing(RingFaults::onPeerStatus));
     spans.add(SpanNames.MESH_NODE_DISCOVERY, inKnownRing(RingFaults::onDiscovery));

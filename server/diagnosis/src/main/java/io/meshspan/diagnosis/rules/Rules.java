@@ -40,6 +40,8 @@ public final class Rules {
   private final Nodes nodes;
   private final RuleSet rules;
   private final RuleGuard ofNodes;
+  private final Reporter reporter;
+  private final OwnRules own;
   private final RecentSpans recent = new RecentSpans();
   private final ContactFinder contacts;
   private final KindInference spanKinds;
@@ -65,17 +67,17 @@ public final class Rules {
             span -> rules.handlersOf(span.name()) != null,
             blindSpots.counter(BlindSpot.Reason.WITHOUT_KIND));
     contacts = new ContactFinder(recent, rules::onContact, rules::onServerSpan);
-    Reporter reporter = new Reporter(log, kinds, settings.ignoredKinds(), nodes::hasSeveralMeshes);
+    reporter = new Reporter(log, kinds, settings, nodes::hasSeveralMeshes);
     Runnable onLinkDropped = blindSpots.counter(BlindSpot.Reason.TOO_MANY_LINKS);
     Runnable onOperationDropped = blindSpots.counter(BlindSpot.Reason.TOO_MANY_OPERATIONS);
-    long minSlowdown = settings.minSlowdown().toNanos();
 
     // Rules are evaluated in this order. A rule must come after those whose results it uses.
     LastContacts lastContacts = rules.add("nodes", new LastContacts(onLinkDropped));
     rules.add("nodes", new PeerReports(nodes, lastContacts));
-    Map<String, DeclaredFindings> declared = addDeclared(kinds, reporter);
-    rules.add("absence", new AbsenceRule(nodes, reporter, settings.minSilence().toNanos()));
-    RingRule rings = new RingRule(reporter, settings, declared);
+    Map<String, DeclaredFindings> declared = addDeclared(kinds);
+    own = rules.add("own-rules", new OwnRules(this::findingsOf));
+    rules.add("absence", new AbsenceRule(nodes, reporter));
+    RingRule rings = new RingRule(reporter, declared);
     PartitionRule partitions =
         rules.add("partition", new PartitionRule(nodes, lastContacts, rings, reporter));
     LinkFaultFilter linkFaults = new LinkFaultFilter(partitions, rings, reporter);
@@ -84,25 +86,21 @@ public final class Rules {
     rules.add(
         "messages",
         new MessageRule(nodes, reporter, recent, contacts, linkFaults, linkStates, onLinkDropped));
-    rules.add("clock", new ClockRule(nodes, reporter, settings.clockTolerance().toNanos()));
+    rules.add("clock", new ClockRule(nodes, reporter));
     groups =
         rules.add(
             "raft",
             new ElectionTracker(
                 nodes, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_GROUPS)));
-    rules.add(
-        "raft", new LeaderlessRule(nodes, groups, reporter, settings.noLeaderFor().toNanos()));
+    rules.add("raft", new LeaderlessRule(nodes, groups, reporter));
     rules.add("raft", new UnstableLeaderRule(groups, partitions, reporter));
 
     rules.add("controllers", new ReconcileRule(reporter));
-    rules.add("servers", new ServerRule(nodes, reporter, settings));
+    rules.add("servers", new ServerRule(nodes, reporter));
     rules.add("servers", rings);
-    rules.add(
-        KindNames.SLOW_REPLICA, new SlowReplicaRule(reporter, minSlowdown, onOperationDropped));
+    rules.add(KindNames.SLOW_REPLICA, new SlowReplicaRule(reporter, onOperationDropped));
     rules.add("models", new ModelRule(reporter, onOperationDropped));
-    requests =
-        rules.add(
-            "requests", new RequestRule(settings, reporter, blindSpots, contacts::orphanShare));
+    requests = rules.add("requests", new RequestRule(reporter, blindSpots, contacts::orphanShare));
     consumers =
         rules.add(
             "consumers",
@@ -113,25 +111,36 @@ public final class Rules {
     for (FindingKind kind : kinds.byName().values()) {
       for (Evidence each : kind.evidence()) {
         if (!each.slow().isEmpty() && !each.sentence().isEmpty()) {
-          rules.add(kind.name(), new SlowMemberRule(reporter, kind, each, minSlowdown));
+          rules.add(kind.name(), new SlowMemberRule(reporter, kind, each));
         }
       }
     }
   }
 
-  private Map<String, DeclaredFindings> addDeclared(FindingKinds kinds, Reporter reporter) {
+  private Map<String, DeclaredFindings> addDeclared(FindingKinds kinds) {
     ExpectedReports expected = rules.add("clients", new ExpectedReports());
-    Runnable onDropped = blindSpots.counter(BlindSpot.Reason.TOO_MANY_SUBJECTS);
+
     Map<String, DeclaredFindings> byKind = new HashMap<>();
     for (FindingKind kind : kinds.byName().values()) {
       if (!kind.declared().isEmpty()) {
-        DeclaredFindings findings = new DeclaredFindings(kind, nodes, reporter, onDropped);
+        DeclaredFindings findings = findingsOf(kind);
         byKind.put(kind.name(), findings);
         rules.add(kind.name(), new DeclaredRule(kind, findings, expected));
         kind.declared().forEach(each -> events.add(each.event()));
       }
     }
     return byKind;
+  }
+
+  private DeclaredFindings findingsOf(FindingKind kind) {
+    return new DeclaredFindings(
+        kind, nodes, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_SUBJECTS));
+  }
+
+  /** Applies settings. Rules keep what they have learnt. */
+  public void apply(DiagnosisSettings settings) {
+    reporter.apply(settings);
+    own.apply(settings.rules().ownKinds());
   }
 
   /** Restores a finding that was open in an earlier run, or in another backend. */
@@ -224,6 +233,9 @@ public final class Rules {
 
   /** Returns a copy of the span with only the fields that rules read, to save memory. */
   public Span reduce(Span span, Resource resource) {
+    if (own.reads(span)) {
+      return span;
+    }
     List<Rule.Handler> handlers = rules.handlersOf(span.name());
     boolean isRead = handlers != null && !handlers.isEmpty();
     return Span.builder(span.traceId(), span.spanId(), span.name())
@@ -257,6 +269,7 @@ public final class Rules {
   /** Updates the counts of services that are not fully monitored. */
   public void countBlindSpots(long now) {
     requests.countBlindSpots(now);
+    blindSpots.set(BlindSpot.Reason.RULES_WITHOUT_SPANS, own.withoutInput());
     blindSpots.set(BlindSpot.Reason.MISSING_PARENTS, (long) (100 * contacts.orphanShare()));
   }
 

@@ -19,7 +19,6 @@ import io.meshspan.diagnosis.servers.Handshakes;
 import io.meshspan.diagnosis.servers.Quorums;
 import io.meshspan.diagnosis.servers.ReplicatedClusters;
 import io.meshspan.diagnosis.servers.SlowDisks;
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
 
 /** Finds the faults of servers that report their own state once a second. */
 final class ServerRule implements Rule {
@@ -30,12 +29,12 @@ final class ServerRule implements Rule {
   private final Quorums quorums;
   private final ReplicatedClusters clusters;
 
-  ServerRule(Nodes nodes, Reporter reporter, DiagnosisSettings settings) {
-    disks = new SlowDisks(reporter, settings.minSlowdown().toNanos());
+  ServerRule(Nodes nodes, Reporter reporter) {
+    disks = new SlowDisks(reporter);
     directories = new Directories(reporter);
     certificates = new Certificates(reporter);
     handshakes = new Handshakes(certificates, reporter);
-    quorums = new Quorums(nodes, reporter, settings.noLeaderFor().toNanos());
+    quorums = new Quorums(nodes, reporter);
     clusters = new ReplicatedClusters(nodes, quorums, reporter);
   }
 

@@ -34,18 +34,16 @@ final class SlowMemberRule implements Rule {
   private final Reporter reporter;
   private final FindingKind kind;
   private final Evidence evidence;
-  private final long minSlowdown;
   private final boolean readsDuration;
   private final Map<MeshId, PeerComparison> byMesh = new HashMap<>();
   private final Map<Node, OperationTimings> byNode = new HashMap<>();
   private final Set<OperationTimings> slow = new LinkedHashSet<>();
   private long cleanedAt;
 
-  SlowMemberRule(Reporter reporter, FindingKind kind, Evidence evidence, long minSlowdown) {
+  SlowMemberRule(Reporter reporter, FindingKind kind, Evidence evidence) {
     this.reporter = reporter;
     this.kind = kind;
     this.evidence = evidence;
-    this.minSlowdown = minSlowdown;
     this.readsDuration = evidence.slow().equals("duration");
   }
 
@@ -73,7 +71,7 @@ final class SlowMemberRule implements Rule {
               .add(node, reporter.isOpen(node.findingKey(kind.name())), now);
       byNode.put(node, own);
     }
-    if (own.operation.prepare(own) && own.add(span, (long) value, minSlowdown, now)) {
+    if (own.operation.prepare(own) && own.add(span, (long) value, minSlowdown(), now)) {
       slow.add(own);
     }
   }
@@ -108,12 +106,16 @@ final class SlowMemberRule implements Rule {
     boolean isStreak = own.isReported || (own.streak >= minStreak && PeerComparison.lasts(own));
     boolean wasFrozen = own.node.missingAt() > now - own.fastestSlow - SECOND;
     if (isStreak
-        ? excess > minSlowdown
+        ? excess > minSlowdown()
         : own.interval > RARE && excess > MIN_EXCESS_OF_ONE && !wasFrozen) {
       own.isReported = isStreak;
       Confidence confidence = isStreak ? Confidence.VERY_LIKELY : Confidence.LIKELY;
       own.operation.report(
           own, peers.getAsLong(), kind.name(), evidence.sentence(), confidence, reporter, now);
     }
+  }
+
+  private long minSlowdown() {
+    return reporter.settings().minSlowdown().toNanos();
   }
 }

@@ -39,7 +39,6 @@ final class SlowReplicaRule implements Rule {
   private static final long IDLE = 30 * MINUTE;
 
   private final Reporter reporter;
-  private final long minSlowdown;
   private final BoundedMap<Key, Replica> replicas;
   private final Map<Key, Operation> operations = new HashMap<>();
   private final Set<Replica> slow = new LinkedHashSet<>();
@@ -52,9 +51,8 @@ final class SlowReplicaRule implements Rule {
 
   private record Replica(OperationTimings timings, Operation operation) {}
 
-  SlowReplicaRule(Reporter reporter, long minSlowdown, Runnable onActiveDropped) {
+  SlowReplicaRule(Reporter reporter, Runnable onActiveDropped) {
     this.reporter = reporter;
-    this.minSlowdown = minSlowdown;
     this.replicas =
         new BoundedMap<>(MAX_TIMINGS, each -> each.timings().lastAt, onActiveDropped, this::remove);
   }
@@ -81,7 +79,7 @@ final class SlowReplicaRule implements Rule {
     if (!own.operation.prepare(own)) {
       return;
     }
-    if (own.add(span, span.durationNanos(), minSlowdown, now)) {
+    if (own.add(span, span.durationNanos(), minSlowdown(), now)) {
       slow.add(replica);
     }
     if (!own.isReported) {
@@ -135,7 +133,7 @@ final class SlowReplicaRule implements Rule {
     long startedAfter =
         own.isReported ? Long.MIN_VALUE : own.streakStart + (own.lastStart - own.streakStart) / 4;
     OptionalLong peers = own.operation.ofPeers(own, startedAfter, now);
-    if (peers.isPresent() && own.fastestSlow - 2 * peers.getAsLong() > minSlowdown) {
+    if (peers.isPresent() && own.fastestSlow - 2 * peers.getAsLong() > minSlowdown()) {
       own.isReported = true;
       Confidence confidence =
           own.lastEnd - own.streakStart > LASTING ? Confidence.VERY_LIKELY : Confidence.LIKELY;
@@ -154,5 +152,9 @@ final class SlowReplicaRule implements Rule {
     return own.streak >= MIN_STREAK
         && PeerComparison.lasts(own)
         && Math.pow(past.chanceOf(own.fastestSlow, own.streak), own.streak) < MAX_CHANCE;
+  }
+
+  private long minSlowdown() {
+    return reporter.settings().minSlowdown().toNanos();
   }
 }

@@ -4,8 +4,10 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.NodePair;
 import io.meshspan.diagnosis.report.Detection;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,7 +27,7 @@ import java.util.stream.Collectors;
 /** Finds a Raft group that keeps electing new leaders although the previous one was healthy. */
 final class UnstableLeaderRule implements Rule, ElectionTracker.Listener {
   private static final String KIND = KindNames.UNSTABLE_LEADER;
-  private static final int MIN_ELECTIONS = 4;
+
   private static final long WINDOW = 3 * MINUTE;
 
   /** How long to wait for evidence that the previous leader has stopped, crashed or is cut off. */
@@ -86,12 +89,16 @@ final class UnstableLeaderRule implements Rule, ElectionTracker.Listener {
     while (recent.size() > 64 || election.at() - recent.peekFirst().at() > WINDOW) {
       recent.removeFirst();
     }
-    if (recent.size() < MIN_ELECTIONS) {
+    FindingKey key =
+        new FindingKey(
+            group.mesh, KIND, List.of(Subject.Whole.MESH, new Subject.OfGroup(group.id)));
+    if (!reporter.limits(key).isReachedBy(recent.size())) {
       return;
     }
     if (group.subjects == null) {
       groups.name(group);
     }
+
     long since = recent.peekFirst().end();
     Set<Node> winners = recent.stream().map(Election::winner).collect(Collectors.toSet());
     reporter.report(
@@ -104,7 +111,8 @@ final class UnstableLeaderRule implements Rule, ElectionTracker.Listener {
                 group.name(), recent.size(), Duration.ofNanos(election.end() - since), winners),
             recent.stream().map(Election::span).toList()),
         Math.max(
-            FindingLog.EXPIRY, 3 * (election.at() - recent.peekFirst().at()) / (recent.size() - 1)),
+            FindingLog.EXPIRY,
+            3 * (election.at() - recent.peekFirst().at()) / Math.max(1, recent.size() - 1)),
         now);
   }
 }

@@ -7,6 +7,7 @@ import static io.meshspan.model.names.AttributeNames.MESH_CERTIFICATE_REMAINING;
 import static io.meshspan.model.names.AttributeNames.MESH_CERTIFICATE_SUBJECT;
 
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
@@ -28,7 +29,6 @@ import java.util.Optional;
 
 /** Finds {@code expiring-certificate}, and knows when each node's certificate has expired. */
 public final class Certificates {
-  private static final double WARNING_SECONDS = 14 * 24 * 3600;
 
   /** Automatic renewals usually come with a third of the lifetime left, so half of that is late. */
   private static final int WARNING_PART = 6;
@@ -40,12 +40,14 @@ public final class Certificates {
       DateTimeFormatter.ofPattern("uuuu-MM-dd 'at' HH:mm 'UTC'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
+  private final Reporter reporter;
   private final SustainedFindings expiring;
 
   /** The latest status of each node whose certificate expires soon. */
   private final Map<Node, ReceivedSpan> statuses = new LinkedHashMap<>();
 
   public Certificates(Reporter reporter) {
+    this.reporter = reporter;
     this.expiring = new SustainedFindings(reporter);
   }
 
@@ -53,8 +55,10 @@ public final class Certificates {
     ReceivedSpan status = new ReceivedSpan(node, span, now);
     long lifetime = status.count(MESH_CERTIFICATE_LIFETIME);
     double remaining = Attributes.number(span, MESH_CERTIFICATE_REMAINING);
+    double warning =
+        reporter.limits(node.findingKey(KindNames.EXPIRING_CERTIFICATE)).value(Limit.THRESHOLD);
     if (remaining > -MAX_AGE_SECONDS
-        && remaining < Math.min(WARNING_SECONDS, (double) lifetime / WARNING_PART)) {
+        && remaining < Math.min(warning, (double) lifetime / WARNING_PART)) {
       statuses.put(node, status);
     } else {
       statuses.remove(node);

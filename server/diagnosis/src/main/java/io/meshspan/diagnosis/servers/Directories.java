@@ -9,6 +9,7 @@ import static io.meshspan.model.names.AttributeNames.MESH_DISK_SIZE;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
@@ -79,7 +80,8 @@ public final class Directories {
     long free = status.count(MESH_DISK_FREE);
     long end = status.span().endEpochNanos();
     space.add(end, free);
-    OptionalLong left = space.timeUntilFull(size);
+    FindingKey key = status.node().findingKey(KindNames.FILLING_DISK);
+    OptionalLong left = space.timeUntilFull(size, reporter.limits(key).nanos(Limit.THRESHOLD));
     if (left.isPresent() && !failed.isOpen(status.node().findingKey(KindNames.FAILED_DISK))) {
       Statement statement =
           Sentence.DIRECTORY_FILLS.with(
@@ -87,7 +89,7 @@ public final class Directories {
               path,
               Duration.ofNanos(Math.max(SECOND, left.getAsLong())),
               Math.round(100.0 * free / size));
-      FindingKey key = status.node().findingKey(KindNames.FILLING_DISK);
+
       reporter.report(
           new Detection(key, Confidence.LIKELY, end, end, statement, List.of(status.ref())),
           KEEP_FILLING,

@@ -17,7 +17,7 @@ final class FreeSpace {
   private static final long PERIOD = 6 * MINUTE;
 
   private static final long MIN_INTERVAL = 4 * SECOND;
-  private static final long SLOW_HORIZON = 60 * MINUTE;
+
   private static final double LOW_SHARE = 0.2;
   private static final long FAST_HORIZON = 2 * MINUTE;
   private static final int FAST_SAMPLES = 4;
@@ -35,14 +35,14 @@ final class FreeSpace {
   }
 
   /** The nanoseconds that are left, if they are few enough for a warning. */
-  OptionalLong timeUntilFull(long size) {
+  OptionalLong timeUntilFull(long size, long horizon) {
     long free = samples.peekLast().free();
     double fast = fastRate();
-    if (fast > 0 && free / fast <= FAST_HORIZON) {
+    if (fast > 0 && free / fast <= Math.min(horizon, FAST_HORIZON)) {
       return OptionalLong.of((long) (free / fast));
     }
     double slow = slowRate();
-    return slow > 0 && free / slow <= SLOW_HORIZON && free < LOW_SHARE * size
+    return slow > 0 && free / slow <= horizon && free < LOW_SHARE * size
         ? OptionalLong.of((long) (free / slow))
         : OptionalLong.empty();
   }

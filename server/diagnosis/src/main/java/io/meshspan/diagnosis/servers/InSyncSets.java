@@ -67,7 +67,6 @@ final class InSyncSets {
   /** A removal that has not arrived within this time happened before anybody watched. */
   private static final long UNSEEN_DELAY = 10 * SECOND;
 
-  private static final int MIN_FLAPS = 3;
   private static final long FLAPS_WITHIN = 10 * MINUTE;
 
   private final Brokers brokers;
@@ -204,7 +203,9 @@ final class InSyncSets {
       return;
     }
     recent.addLast(removal);
-    if (recent.size() >= MIN_FLAPS) {
+    if (reporter
+        .limits(brokers.findingKey(KindNames.FLAPPING_IN_SYNC, cause))
+        .isReachedBy(recent.size())) {
       long since = recent.peekFirst().span().endEpochNanos();
       long until = removal.span().endEpochNanos();
       Statement statement =
@@ -225,7 +226,9 @@ final class InSyncSets {
               recent.stream().map(ReceivedSpan::ref).toList());
       reporter.report(
           detection,
-          Math.max(MINUTE, 2 * (removal.at() - recent.peekFirst().at()) / (recent.size() - 1)),
+          Math.max(
+              MINUTE,
+              2 * (removal.at() - recent.peekFirst().at()) / Math.max(1, recent.size() - 1)),
           now);
     }
   }

@@ -44,7 +44,6 @@ final class Quorum {
   private final Reporter reporter;
   private final MeshId mesh;
   private final Statement name;
-  private final long noLeaderFor;
   private final long firstSeenAt;
   private final Map<Node, Member> members = new LinkedHashMap<>();
   private long leaderlessAt = NEVER;
@@ -62,12 +61,11 @@ final class Quorum {
     }
   }
 
-  Quorum(Nodes nodes, Reporter reporter, MeshId mesh, Statement name, long noLeaderFor, long now) {
+  Quorum(Nodes nodes, Reporter reporter, MeshId mesh, Statement name, long now) {
     this.nodes = nodes;
     this.reporter = reporter;
     this.mesh = mesh;
     this.name = name;
-    this.noLeaderFor = noLeaderFor;
     this.firstSeenAt = now;
   }
 
@@ -146,7 +144,7 @@ final class Quorum {
         members.values().stream().mapToLong(each -> each.hadLeaderAt).max().orElse(NEVER);
     long nanos = now - Math.max(hadLeaderAt, firstSeenAt);
     long since = last.status.node().activity().spanTime(now - nanos);
-    if (nanos >= noLeaderFor + SECOND && last.status.at() - hadLeaderAt >= noLeaderFor) {
+    if (nanos >= noLeaderFor() + SECOND && last.status.at() - hadLeaderAt >= noLeaderFor()) {
       leaderlessAt = now;
       Duration length = Duration.ofNanos(nanos);
       boolean lacksMajority = 2 * (voters.size() - gone.size()) <= voters.size();
@@ -174,7 +172,7 @@ final class Quorum {
     Node node = member.status.node();
     long limit =
         member.hadLeaderAt >= node.startedAt()
-            ? Math.max(MIN_TIME_WITHOUT_LEADER, noLeaderFor)
+            ? Math.max(MIN_TIME_WITHOUT_LEADER, noLeaderFor())
             : JOINING;
     if (member.status.at() - Math.max(member.firstWithoutLeader.at(), leaderlessAt) >= limit) {
       long since = member.firstWithoutLeader.span().endEpochNanos();
@@ -196,9 +194,9 @@ final class Quorum {
     Optional<ReceivedSpan> stalled =
         current.stream()
             .map(each -> each.status)
-            .filter(status -> status.nanos(RAFT_COMMIT_WAIT_TIME) >= noLeaderFor)
+            .filter(status -> status.nanos(RAFT_COMMIT_WAIT_TIME) >= noLeaderFor())
             // After a pause, the wait time includes the leader's own pause.
-            .filter(status -> status.at() - status.node().steadyAt() >= noLeaderFor)
+            .filter(status -> status.at() - status.node().steadyAt() >= noLeaderFor())
             .findFirst();
     if (stalled.isEmpty()) {
       reporter.expire(findingKey);
@@ -212,5 +210,9 @@ final class Quorum {
         new Detection(
             findingKey, Confidence.CERTAIN, end - waited, end, statement, List.of(leader.ref())),
         now);
+  }
+
+  private long noLeaderFor() {
+    return reporter.settings().noLeaderFor().toNanos();
   }
 }

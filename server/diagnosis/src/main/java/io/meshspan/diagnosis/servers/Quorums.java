@@ -30,15 +30,12 @@ import java.util.stream.Collectors;
  * lost-leader}, {@code stalled-log} and {@code expired-sessions}.
  */
 public final class Quorums {
-  /** Clients crash, so a few sessions expire in any cluster. */
-  private static final int MANY_SESSIONS = 10;
 
   /** Sessions that expire for the same reason do so within one session timeout. */
   private static final long BURST_WINDOW = 30 * SECOND;
 
   private final Nodes nodes;
   private final Reporter reporter;
-  private final long noLeaderFor;
   private final Map<Key, Quorum> groups = new LinkedHashMap<>();
   private final Map<Key, Burst> bursts = new HashMap<>();
 
@@ -51,10 +48,9 @@ public final class Quorums {
 
   private record Burst(ReceivedSpan first, long sessions) {}
 
-  public Quorums(Nodes nodes, Reporter reporter, long noLeaderFor) {
+  public Quorums(Nodes nodes, Reporter reporter) {
     this.nodes = nodes;
     this.reporter = reporter;
-    this.noLeaderFor = noLeaderFor;
   }
 
   /** Whether a span belongs to a group that reports its status, and so is evaluated here. */
@@ -75,8 +71,7 @@ public final class Quorums {
     if (covers(span)) {
       groups
           .computeIfAbsent(
-              Key.of(span, node),
-              key -> new Quorum(nodes, reporter, key.mesh(), nameOf(span), noLeaderFor, now))
+              Key.of(span, node), key -> new Quorum(nodes, reporter, key.mesh(), nameOf(span), now))
           .onStatus(span, node, now);
     }
   }
@@ -93,7 +88,7 @@ public final class Quorums {
             (old, one) -> new Burst(old.first(), old.sessions() + one.sessions()));
     boolean followsFault =
         groups.containsKey(key) && groups.get(key).hadFaultSince(now - BURST_WINDOW);
-    if (burst.sessions() >= MANY_SESSIONS || followsFault) {
+    if (reporter.limits(findingKey).isReachedBy(burst.sessions()) || followsFault) {
       Statement statement =
           (burst.sessions() == 1 ? Sentence.EXPIRED_SESSION : Sentence.EXPIRED_SESSIONS)
               .with(burst.sessions());

@@ -8,6 +8,7 @@ import static io.meshspan.model.names.EnumValues.REPLICATION_DISK_OPERATION_APPE
 import static io.meshspan.model.names.EnumValues.REPLICATION_DISK_OPERATION_READ;
 
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.NodeActivity;
@@ -38,7 +39,6 @@ import java.util.stream.LongStream;
  * Finds {@code slow-disk}: a server whose flushes, appends or reads stay slow, or keep stalling.
  */
 public final class SlowDisks {
-  private static final long SLOW = 100 * MILLI;
 
   /** A consumer that is behind reads what is not in the page cache. */
   private static final long SLOW_READ = 500 * MILLI;
@@ -76,22 +76,27 @@ public final class SlowDisks {
   }
 
   private final Reporter reporter;
-  private final long slow;
+
   private final Map<Node, Server> servers = new LinkedHashMap<>();
   private final Deque<Pending> pending = new ArrayDeque<>();
   private long cleanedAt;
 
   private record Pending(Operation operation, ReceivedSpan slow) {}
 
-  public SlowDisks(Reporter reporter, long minSlowdown) {
+  public SlowDisks(Reporter reporter) {
     this.reporter = reporter;
-    this.slow = Math.max(SLOW, minSlowdown);
+  }
+
+  private long threshold(Node node) {
+    return Math.max(
+        reporter.limits(node.findingKey(KindNames.SLOW_DISK)).nanos(Limit.THRESHOLD),
+        reporter.settings().minSlowdown().toNanos());
   }
 
   public void onFlush(Span span, Node node, long now) {
     Server server = servers.computeIfAbsent(node, any -> new Server());
     long nanos = span.durationNanos();
-    if (nanos >= slow && nanos >= FACTOR * usualFlush(node).orElse(SECOND / FACTOR)) {
+    if (nanos >= threshold(node) && nanos >= FACTOR * usualFlush(node).orElse(SECOND / FACTOR)) {
       add(Operation.FLUSH, span, node, now);
     } else {
       server.usualFlush =
@@ -118,10 +123,11 @@ public final class SlowDisks {
   /** Ignores flushes: a full segment is flushed in the background, and slowly on any disk. */
   public void onSlowIo(Span span, Node node, long now) {
     String operation = Attributes.text(span, REPLICATION_DISK_OPERATION);
-    if (operation.equals(REPLICATION_DISK_OPERATION_APPEND) && span.durationNanos() >= slow) {
+    if (operation.equals(REPLICATION_DISK_OPERATION_APPEND)
+        && span.durationNanos() >= threshold(node)) {
       add(Operation.APPEND, span, node, now);
     } else if (operation.equals(REPLICATION_DISK_OPERATION_READ)
-        && span.durationNanos() >= Math.max(slow, SLOW_READ)) {
+        && span.durationNanos() >= Math.max(threshold(node), SLOW_READ)) {
       add(Operation.READ, span, node, now);
     }
   }

@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What the diagnosis ignores, and the lower bounds of its thresholds. The thresholds themselves are
- * learnt.
+ * What the diagnosis ignores, its thresholds, and the operator's rules.
  *
  * @param ignoredServices names in which {@code *} matches any text
  * @param minSilence a shorter time without spans is not reported; half of it is enough if a peer
@@ -24,7 +23,9 @@ public record DiagnosisSettings(
     Duration minSlowdown,
     Duration clockTolerance,
     Duration noLeaderFor,
-    double minErrorShare) {
+    double minErrorShare,
+    RuleSettings rules)
+    implements SettingsSource {
   public static final DiagnosisSettings DEFAULTS =
       new DiagnosisSettings(
           Set.of(),
@@ -38,6 +39,31 @@ public record DiagnosisSettings(
   public DiagnosisSettings {
     ignoredKinds = Set.copyOf(ignoredKinds);
     ignoredServices = List.copyOf(ignoredServices);
+  }
+
+  /** Creates settings without rules. */
+  public DiagnosisSettings(
+      Set<String> ignoredKinds,
+      List<String> ignoredServices,
+      Duration minSilence,
+      Duration minSlowdown,
+      Duration clockTolerance,
+      Duration noLeaderFor,
+      double minErrorShare) {
+    this(
+        ignoredKinds,
+        ignoredServices,
+        minSilence,
+        minSlowdown,
+        clockTolerance,
+        noLeaderFor,
+        minErrorShare,
+        RuleSettings.NONE);
+  }
+
+  @Override
+  public DiagnosisSettings current() {
+    return this;
   }
 
   public boolean ignoresService(String service) {

@@ -6,7 +6,12 @@ public final class InvalidSettingsException extends RuntimeException {
   private static final int MAX_QUOTED = 60;
 
   InvalidSettingsException(int line, String message) {
-    super("line " + line + ": " + message);
+    this("line " + line + ": " + message);
+  }
+
+  /** Has no stack trace, which would bury the message in the log. */
+  InvalidSettingsException(String message) {
+    super(message, null, false, false);
   }
 
   /** Quotes and shortens a part of the file for a message. */

@@ -3,19 +3,16 @@ package io.meshspan.diagnosis.settings;
 import static io.meshspan.diagnosis.settings.InvalidSettingsException.quote;
 
 import io.meshspan.diagnosis.support.DurationText;
-import java.math.BigDecimal;
+import io.meshspan.diagnosis.support.Quantity;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Parses the file of {@link DiagnosisSettings}. Settings that it lacks keep their defaults. */
@@ -28,13 +25,12 @@ public final class SettingsParser {
   private static final String NO_LEADER = "no-leader-for";
   private static final String ERRORS = "min-error-share";
   private static final List<String> KEYS =
-      List.of(KINDS, SERVICES, SILENCE, SLOWDOWN, CLOCK, NO_LEADER, ERRORS);
+      List.of(KINDS, SERVICES, SILENCE, SLOWDOWN, CLOCK, NO_LEADER, ERRORS, RulesSection.KEY);
 
   private static final Duration MAX_DURATION = Duration.ofHours(1);
-  private static final Pattern SHARE = Pattern.compile("(\\d{0,9}\\.?\\d{1,9}) *(%?)");
 
   private final Set<String> kinds;
-  private final BiFunction<String, Collection<String>, Optional<String>> nearestName;
+  private final Spelling spelling;
 
   /**
    * @param kinds all kinds of finding
@@ -43,7 +39,7 @@ public final class SettingsParser {
   public SettingsParser(
       Set<String> kinds, BiFunction<String, Collection<String>, Optional<String>> nearestName) {
     this.kinds = new TreeSet<>(kinds);
-    this.nearestName = nearestName;
+    this.spelling = new Spelling(nearestName);
   }
 
   /**
@@ -52,49 +48,35 @@ public final class SettingsParser {
    * @throws InvalidSettingsException for the first mistake
    */
   public DiagnosisSettings parse(String text) {
+    RulesSection section = RulesSection.of(text);
     Map<String, SettingsEntry> entries = new HashMap<>();
-    for (SettingsEntry each : SettingsEntry.parseAll(text)) {
-      String key = known("setting", each.key(), KEYS, each.line());
+    for (SettingsEntry each : SettingsEntry.parseAll(section.otherLines())) {
+      String key = spelling.known("setting", each.key(), KEYS, each.line());
       SettingsEntry earlier = entries.put(key, each);
       if (earlier != null) {
         throw new InvalidSettingsException(
             each.line(), key + " is already set in line " + earlier.line() + "; keep one of them");
       }
     }
+    RuleSettings rules =
+        section
+            .parse(spelling)
+            .map(root -> new RulesParser(spelling).parse(root))
+            .orElse(RuleSettings.NONE);
+    Set<String> allKinds = new TreeSet<>(kinds);
+    rules.ownKinds().forEach(each -> allKinds.add(each.name()));
     DiagnosisSettings defaults = DiagnosisSettings.DEFAULTS;
     return new DiagnosisSettings(
         names(entries.get(KINDS)).stream()
-            .map(each -> known("kind", each.text(), kinds, each.line()))
+            .map(each -> spelling.known("kind", each.text(), allKinds, each.line()))
             .collect(Collectors.toSet()),
         names(entries.get(SERVICES)).stream().map(SettingsEntry.Value::text).toList(),
         duration(entries.get(SILENCE), "1s", defaults.minSilence()),
         duration(entries.get(SLOWDOWN), "1ms", defaults.minSlowdown()),
         duration(entries.get(CLOCK), "1ms", defaults.clockTolerance()),
         duration(entries.get(NO_LEADER), "1s", defaults.noLeaderFor()),
-        entries.containsKey(ERRORS) ? share(entries.get(ERRORS)) : defaults.minErrorShare());
-  }
-
-  /**
-   * Returns the canonical name, ignoring case and separators: {@code minSilence} and {@code
-   * MIN_SILENCE} both match.
-   */
-  private String known(String what, String name, Collection<String> names, int line) {
-    for (String each : names) {
-      if (letters(each).equals(letters(name))) {
-        return each;
-      }
-    }
-    String hint =
-        nearestName
-            .apply(name.toLowerCase(Locale.ROOT), names)
-            .map(nearest -> "did you mean " + nearest + "?")
-            .orElse("the " + what + "s are " + String.join(", ", names));
-    throw new InvalidSettingsException(
-        line, "there is no " + what + " " + quote(name) + "; " + hint);
-  }
-
-  private static String letters(String name) {
-    return name.toLowerCase(Locale.ROOT).replaceAll("[-_. ]", "");
+        entries.containsKey(ERRORS) ? share(entries.get(ERRORS)) : defaults.minErrorShare(),
+        rules);
   }
 
   private static List<SettingsEntry.Value> names(SettingsEntry entry) {
@@ -125,15 +107,11 @@ public final class SettingsParser {
 
   private static double share(SettingsEntry entry) {
     String expected = "a share above 0 and up to 100%, such as 20% or 0.2";
-    Matcher number = SHARE.matcher(single(entry, expected));
-    if (number.matches()) {
-      int digits = number.group(2).isEmpty() ? 0 : 2;
-      double share = new BigDecimal(number.group(1)).movePointLeft(digits).doubleValue();
-      if (share > 0 && share <= 1) {
-        return share;
-      }
-    }
-    throw invalid(entry, expected);
+    return Quantity.parse(single(entry, expected))
+        .filter(each -> each.unit() == Quantity.Unit.SHARE || each.unit() == Quantity.Unit.NUMBER)
+        .map(Quantity::value)
+        .filter(share -> share > 0 && share <= 1)
+        .orElseThrow(() -> invalid(entry, expected));
   }
 
   private static String single(SettingsEntry entry, String expected) {

@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.silence;
 
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.support.Wildcards;
@@ -29,25 +30,25 @@ public record FindingMatcher(String kind, String subject, String mesh) {
   }
 
   boolean test(FindingReport report) {
-    return (kind.isEmpty() || kind.equals(report.kind()) || kind.equals(stableKind(report)))
-        && (mesh.isEmpty() || mesh.equals(report.mesh().name()))
-        && (subject.isEmpty() || report.subjects().stream().anyMatch(each -> test(report, each)));
+    return test(report.findingKey());
   }
 
-  private static String stableKind(FindingReport report) {
-    return report.findingKey().stable().kind();
+  public boolean test(FindingKey key) {
+    return (kind.isEmpty() || kind.equals(key.kind()) || kind.equals(key.stable().kind()))
+        && (mesh.isEmpty() || mesh.equals(key.mesh().name()))
+        && (subject.isEmpty() || key.subjects().stream().anyMatch(each -> test(key, each)));
   }
 
-  private boolean test(FindingReport report, Subject about) {
-    if (matches(report, about.text())
+  private boolean test(FindingKey key, Subject about) {
+    if (matches(key, about.text())
         || (about instanceof Subject.OfLink link
-            && matches(report, link.second() + "--" + link.first()))) {
+            && matches(key, link.second() + "--" + link.first()))) {
       return true;
     }
     for (String node : about.nodes()) {
       // A replica's name is that of its service, a space and a label.
       int space = node.lastIndexOf(' ');
-      if (matches(report, node) || (space > 0 && matches(report, node.substring(0, space)))) {
+      if (matches(key, node) || (space > 0 && matches(key, node.substring(0, space)))) {
         return true;
       }
     }
@@ -55,8 +56,8 @@ public record FindingMatcher(String kind, String subject, String mesh) {
   }
 
   /** Without an at sign, {@code *eu} must not match all nodes of the mesh {@code eu}. */
-  private boolean matches(FindingReport report, String name) {
+  private boolean matches(FindingKey key, String name) {
     return Wildcards.matches(subject, name)
-        || (subject.contains("@") && Wildcards.matches(subject, name + "@" + report.mesh().name()));
+        || (subject.contains("@") && Wildcards.matches(subject, name + "@" + key.mesh().name()));
   }
 }

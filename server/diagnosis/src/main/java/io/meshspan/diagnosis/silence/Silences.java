@@ -3,6 +3,7 @@ package io.meshspan.diagnosis.silence;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKey;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -14,10 +15,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The silences of a backend. Thread-safe; readers never wait for the store. */
 public final class Silences {
+  /** Stands for the id of a silence if the settings switch a finding's alerts off. */
+  public static final String SETTINGS = "settings";
+
   static final int MAX_SILENCES = 1_000;
   private static final int MAX_COMMENT = 1_000;
   private static final Duration MAX_DURATION = Duration.ofDays(366);
@@ -27,10 +32,21 @@ public final class Silences {
 
   private final Clock clock;
   private final SilenceStore store;
+  private final Predicate<FindingKey> isMuted;
 
   public Silences(Clock clock, SilenceStore store) {
+    this(clock, store, any -> false);
+  }
+
+  private Silences(Clock clock, SilenceStore store, Predicate<FindingKey> isMuted) {
     this.clock = clock;
     this.store = store;
+    this.isMuted = isMuted;
+  }
+
+  /** Returns silences that also mute these findings, but not their consequences. */
+  public Silences muting(Predicate<FindingKey> bySettings) {
+    return new Silences(clock, store, bySettings);
   }
 
   /**
@@ -108,14 +124,18 @@ public final class Silences {
    * @param findings must include their causes
    */
   public Map<Long, String> silencedBy(List<Finding> findings) {
+    Map<Long, String> silenced = new HashMap<>();
+    findings.stream()
+        .filter(each -> isMuted.test(each.report().findingKey()))
+        .forEach(each -> silenced.put(each.id(), SETTINGS));
     List<Silence> active = active();
     if (active.isEmpty()) {
-      return Map.of();
+      return silenced;
     }
     Map<Long, Finding> byId = new HashMap<>();
     findings.forEach(each -> byId.put(each.id(), each));
     long now = TimeUnit.MILLISECONDS.toNanos(clock.millis());
-    Map<Long, String> silenced = new HashMap<>();
+
     for (Finding each : findings) {
       long end = each.until().orElse(now);
       // Late spans reveal a fault after its end.

@@ -24,7 +24,10 @@ public record Quantity(double value, Unit unit) {
   public static Optional<Quantity> parse(String text) {
     Matcher number = NUMBER.matcher(text);
     if (!number.matches()) {
-      return DurationText.parse(text).map(time -> new Quantity(time.toMillis() / 1e3, Unit.TIME));
+      // "5M" may mean five million, or megabytes.
+      return DurationText.parse(text)
+          .filter(any -> !text.endsWith("M"))
+          .map(time -> new Quantity(time.toMillis() / 1e3, Unit.TIME));
     }
     BigDecimal value = new BigDecimal(number.group(1));
     String unit = Objects.toString(number.group(2), "");

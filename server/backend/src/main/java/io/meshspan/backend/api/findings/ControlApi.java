@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /** The routes with which an operator silences findings and forgets members. */
 final class ControlApi {
@@ -35,10 +36,11 @@ final class ControlApi {
 
   private final FindingSource diagnosis;
   private final Silences silences;
-  private final FindingKinds kinds;
+  private final Supplier<FindingKinds> kinds;
   private final Clock clock;
 
-  ControlApi(FindingSource diagnosis, Silences silences, FindingKinds kinds, Clock clock) {
+  ControlApi(
+      FindingSource diagnosis, Silences silences, Supplier<FindingKinds> kinds, Clock clock) {
     this.diagnosis = diagnosis;
     this.silences = silences;
     this.kinds = kinds;
@@ -64,12 +66,12 @@ final class ControlApi {
   private ResponseBody addSilence(ApiRequest request) {
     Map<String, String> fields = fields(request, SILENCE_FIELDS);
     String kind = fields.get("kind");
-    if (!kind.isEmpty() && !kinds.byName().containsKey(kind)) {
+    if (!kind.isEmpty() && !kinds.get().byName().containsKey(kind)) {
       throw new InvalidParameterException(
           "there is no kind \""
               + kind
               + "\"; the kinds are "
-              + String.join(", ", new TreeSet<>(kinds.byName().keySet())));
+              + String.join(", ", new TreeSet<>(kinds.get().byName().keySet())));
     }
     String mesh = fields.get("mesh");
     if (!mesh.isEmpty()) {

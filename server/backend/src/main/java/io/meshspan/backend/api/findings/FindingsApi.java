@@ -17,6 +17,7 @@ import io.meshspan.diagnosis.summary.SummaryJson;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Serves the findings of the diagnosis as a list and as a stream, and an operator's controls. */
@@ -27,7 +28,10 @@ public final class FindingsApi implements AutoCloseable {
   private final FindingStream stream;
 
   public FindingsApi(
-      FindingSource diagnosis, Silences silences, FindingKinds kinds, Scheduler scheduler) {
+      FindingSource diagnosis,
+      Silences silences,
+      Supplier<FindingKinds> kinds,
+      Scheduler scheduler) {
     this.diagnosis = diagnosis;
     this.silences = silences;
     this.controls = new ControlApi(diagnosis, silences, kinds, scheduler.clock());

@@ -8,6 +8,7 @@ import io.meshspan.diagnosis.finding.Change;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.node.MeshId;
@@ -87,7 +88,9 @@ record FindingsText(TimeRange range, Optional<MeshId> mesh, ToolResult answer) {
   }
 
   static void writeNotes(FindingReport report, ToolResult answer) {
-    report.notes().forEach(note -> answer.line("    %s: %s", note.type().label(), note.sentence()));
+    report.notes().stream()
+        .filter(note -> note.type() != Note.Type.CHECK)
+        .forEach(note -> answer.line("    %s: %s", note.type().label(), note.sentence()));
   }
 
   private String meshOf(FindingReport report) {
@@ -153,7 +156,7 @@ record FindingsText(TimeRange range, Optional<MeshId> mesh, ToolResult answer) {
           ToolResult.time(change.at()), change.sentence(), change.trace().hex());
     }
     if (isCause) {
-      answer.line("    what to check: %s", kinds.get(report.kind()).check());
+      answer.line("    what to check: %s", kinds.checkOf(report));
     }
   }
 }

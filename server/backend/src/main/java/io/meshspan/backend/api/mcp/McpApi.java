@@ -18,7 +18,7 @@ import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.backend.page.TraceLink;
 import io.meshspan.diagnosis.FindingSource;
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.settings.SettingsSource;
 import io.meshspan.diagnosis.silence.Silences;
 import io.meshspan.query.QueryService;
 import io.netty.util.AttributeKey;
@@ -53,7 +53,7 @@ public final class McpApi {
   public McpApi(
       QueryService queries,
       FindingSource diagnosis,
-      DiagnosisSettings settings,
+      SettingsSource settings,
       Silences silences,
       Clock clock,
       String version,

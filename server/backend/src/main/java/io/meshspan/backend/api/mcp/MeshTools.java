@@ -3,7 +3,7 @@ package io.meshspan.backend.api.mcp;
 import io.meshspan.diagnosis.FindingSource;
 import io.meshspan.diagnosis.Replay;
 import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.settings.SettingsSource;
 import io.meshspan.diagnosis.silence.Silences;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.protocols.NodeRoles;
@@ -25,10 +25,10 @@ final class MeshTools {
   private static final int MAX_REPLAYED = 200_000;
 
   private final FindingSource live;
-  private final DiagnosisSettings settings;
+  private final SettingsSource settings;
   private final Silences silences;
 
-  MeshTools(FindingSource live, DiagnosisSettings settings, Silences silences) {
+  MeshTools(FindingSource live, SettingsSource settings, Silences silences) {
     this.live = live;
     this.settings = settings;
     this.silences = silences;
@@ -73,7 +73,7 @@ final class MeshTools {
   }
 
   private Replay replay(QueryService queries, TimeRange range, ToolResult answer) {
-    Replay replay = new Replay(settings);
+    Replay replay = new Replay(settings.current());
     queries.scan(
         range,
         SpanPredicate.anything(),

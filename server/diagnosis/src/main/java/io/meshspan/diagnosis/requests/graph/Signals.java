@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /** Passes observations to signals, and evaluates the signals with a recent bad one. */
@@ -54,24 +55,28 @@ public final class Signals {
   private static final ChangePolicy SKIPPED =
       new ChangePolicy(0.01, 4, 0.0005, 0, 1, 10 * MINUTE, 1, false, false);
 
-  private final ChangePolicy failing;
+  private final ToDoubleFunction<Signal> minErrorShare;
   private final Runnable onDropped;
   private final Set<Signal> active = new LinkedHashSet<>();
   private int comparisons;
 
-  public Signals(double minErrorShare, Runnable onDropped) {
-    this.failing =
-        new ChangePolicy(
-            minErrorShare,
-            4,
-            0.005,
-            0,
-            0.5,
-            FAILURES_NORMAL_AFTER,
-            Math.max(minErrorShare, MAX_NORMAL_FAILURES),
-            true,
-            false);
+  public Signals(ToDoubleFunction<Signal> minErrorShare, Runnable onDropped) {
+    this.minErrorShare = minErrorShare;
     this.onDropped = onDropped;
+  }
+
+  private ChangePolicy failing(Signal signal) {
+    double share = minErrorShare.applyAsDouble(signal);
+    return new ChangePolicy(
+        share,
+        4,
+        0.005,
+        0,
+        0.5,
+        FAILURES_NORMAL_AFTER,
+        Math.max(share, MAX_NORMAL_FAILURES),
+        true,
+        false);
   }
 
   /**
@@ -133,7 +138,7 @@ public final class Signals {
           unlessOneGroup(signal, signal.edge.callee instanceof TracedService ? SLOW_LINK : SLOW);
       case DEGRADATION -> unlessOneGroup(signal, DEGRADED);
       case STALLS, QUEUE_WAIT -> SLOW;
-      case OWN_FAILURE, CALL_FAILURE -> failing;
+      case OWN_FAILURE, CALL_FAILURE -> failing(signal);
       case SKIPPED_CALLS -> SKIPPED;
     };
   }
@@ -166,7 +171,9 @@ public final class Signals {
     return active.stream()
         .filter(each -> each.measure == Measure.OWN_FAILURE && !each.label.isEmpty())
         .filter(
-            each -> !each.detector.isChanged() && each.detector.usualShare() >= failing.minShare())
+            each ->
+                !each.detector.isChanged()
+                    && each.detector.usualShare() >= failing(each).minShare())
         .count();
   }
 }

@@ -19,6 +19,7 @@ import io.meshspan.store.node.CallTarget;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,7 +45,7 @@ final class CallScorer {
   private final SignalRecorder recorder;
 
   /** Half of the minimum slowdown, because a request usually makes several calls. */
-  private final long margin;
+  private final LongSupplier margin;
 
   /**
    * A call and its callee.
@@ -63,10 +64,10 @@ final class CallScorer {
     }
   }
 
-  CallScorer(RequestGraph graph, SignalRecorder recorder, long minSlowdown) {
+  CallScorer(RequestGraph graph, SignalRecorder recorder, LongSupplier minSlowdown) {
     this.graph = graph;
     this.recorder = recorder;
-    this.margin = minSlowdown / 2;
+    this.margin = () -> minSlowdown.getAsLong() / 2;
   }
 
   /**
@@ -189,7 +190,7 @@ final class CallScorer {
     boolean isWarm = request.process.isWarm(startedAt) && other.isWarm(startedAt);
     return recorder.time(
         request,
-        new SignalRecorder.Timing(value, call.start, call.end, margin, isWarm),
+        new SignalRecorder.Timing(value, call.start, call.end, margin.getAsLong(), isWarm),
         stats.time,
         stats.slow,
         stats.edge.slow,

@@ -19,6 +19,7 @@ import io.meshspan.store.model.SpanKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * Assembles the spans of a request. Spans of the same process end, and so arrive, before it. The
@@ -53,7 +54,7 @@ public final class RequestAssembler {
       RequestGraph graph,
       Signals signals,
       Profiles profiles,
-      long minSlowdown,
+      LongSupplier minSlowdown,
       Runnable onSkipped) {
     this.graph = graph;
     this.onSkipped = onSkipped;

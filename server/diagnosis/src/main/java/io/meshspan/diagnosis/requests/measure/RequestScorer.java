@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -33,9 +34,10 @@ final class RequestScorer {
   private final SignalRecorder recorder;
   private final CallScorer calls;
   private final Profiles profiles;
-  private final long minSlowdown;
+  private final LongSupplier minSlowdown;
 
-  RequestScorer(RequestGraph graph, SignalRecorder recorder, Profiles profiles, long minSlowdown) {
+  RequestScorer(
+      RequestGraph graph, SignalRecorder recorder, Profiles profiles, LongSupplier minSlowdown) {
     this.profiles = profiles;
     this.graph = graph;
     this.recorder = recorder;
@@ -154,7 +156,7 @@ final class RequestScorer {
       recorder.record(
           request,
           request.observation(
-              operation.totalTime.isSlow(total, minSlowdown)
+              operation.totalTime.isSlow(total, minSlowdown.getAsLong())
                   && isSlowInSeveralPlaces(isSlowItself, scored),
               span.startEpochNanos(),
               span.endEpochNanos(),
@@ -199,7 +201,7 @@ final class RequestScorer {
         value,
         span.startEpochNanos(),
         span.endEpochNanos(),
-        minSlowdown,
+        minSlowdown.getAsLong(),
         request.process.isWarm(request.arrivedAt - span.durationNanos()));
   }
 

@@ -1,0 +1,52 @@
+package io.meshspan.diagnosis.settings;
+
+import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingKind;
+import io.meshspan.diagnosis.finding.Limits;
+import io.meshspan.diagnosis.silence.FindingMatcher;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The section {@code rules} of a settings file.
+ *
+ * @param ownKinds the kinds that the operator declares
+ * @param tunings by kind; a later one overrides an earlier one
+ */
+public record RuleSettings(List<FindingKind> ownKinds, Map<String, List<Tuning>> tunings) {
+  static final RuleSettings NONE = new RuleSettings(List.of(), Map.of());
+
+  /** Whether findings fire alerts. By default all do, except hints. */
+  public enum AlertMode {
+    TRUE,
+    FALSE,
+    DEFAULT
+  }
+
+  /** What the operator has set for some findings of a kind. */
+  public record Tuning(FindingMatcher matcher, Limits limits, Optional<AlertMode> alert) {}
+
+  /** Overrides the defaults with what is set for this finding. */
+  public Limits limits(FindingKey key, Limits defaults) {
+    return tunings.containsKey(key.kind())
+        ? matching(key).map(Tuning::limits).reduce(defaults, Limits::with)
+        : defaults;
+  }
+
+  public AlertMode alertMode(FindingKey key) {
+    return matching(key)
+        .flatMap(each -> each.alert().stream())
+        .reduce(AlertMode.DEFAULT, (earlier, later) -> later);
+  }
+
+  public boolean mutes(FindingKey key) {
+    return alertMode(key) == AlertMode.FALSE;
+  }
+
+  private Stream<Tuning> matching(FindingKey key) {
+    return tunings.getOrDefault(key.kind(), List.of()).stream()
+        .filter(each -> each.matcher().test(key));
+  }
+}

@@ -1,0 +1,120 @@
+package io.meshspan.diagnosis.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.meshspan.diagnosis.finding.FindingKinds;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class RulesParserTest {
+  private final SettingsParser parser =
+      new SettingsParser(
+          FindingKinds.ofBuild().byName().keySet(), (name, names) -> Optional.empty());
+
+  private static List<String> examplesOfTheManual() throws IOException {
+    return Pattern.compile("(?s)```yaml\\R(.*?)```")
+        .matcher(Files.readString(Path.of("../../docs/diagnosis/rules.md")))
+        .results()
+        .map(each -> each.group(1))
+        .toList();
+  }
+
+  @Test
+  void theExamplesOfTheManualAreValid() throws IOException {
+    assertThat(examplesOfTheManual())
+        .hasSizeGreaterThan(3)
+        .noneMatch(each -> parser.parse(each).equals(DiagnosisSettings.DEFAULTS));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "min-silence = 9s\nrules:\n- kind: lagging-group\n  subjects: etl-*, b\n  threshold: 60 min\n  alert: no",
+        "  Rules:\r\n    - Kind: lagging_group\t\r\n# a: b\r\n      subjects: “etl-*”, “b”\r\n      threshold: '1h'\r\n      alert: FALSE\r\n  min-silence: 9s",
+        "---\nrules:\n  id: finding.lagging-group\n  subjects:\n    - etl-*\n    - b\n  threshold: 1h\n  alert: off\n\nmin-silence: 9s"
+      })
+  void everySpellingGivesTheSameRules(String text) {
+    assertThat(parser.parse(text))
+        .isEqualTo(
+            parser.parse(
+                "rules: [{kind: lagging-group, subjects: [etl-*, b], threshold: 1h, alert: false}]\nmin-silence: 9s"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          kind: lag~for: 1m                      | line 3: there is no kind "lag"
+          kind: cut~fro: 1m                      | line 4: there is no key "fro"
+          for: 1m                                | line 3: this entry has no kind
+          kind: cut                              | line 3: this entry changes nothing
+          kind: cut~for: 60                      | line 4: for cannot be "60"; write a time
+          kind: cut~for:                         | line 4: for takes one value
+          kind: cut~for: 1m~kind: drop           | line 5: kind is already set in line 3
+          kind: cut~threshold: 3                 | line 4: cut has no threshold; it takes "for" and "alert"
+          kind: cut~alert: never                 | line 4: alert cannot be "never"
+          kind: cut~sentence: Cut.               | line 4: sentence belongs to a new kind
+          kind: cut~for: 1m~subjects: a b        | line 5: "a b" is not one name
+          kind: cut~for: 1m~subjects: []         | line 5: subjects lacks a name
+          kind: cut~for: 1m~subjects: *-eu       | line 5: invalid YAML
+          kind: lagging-group~threshold: 1000    | line 4: threshold cannot be "1000"; write a time
+          kind: hot-partition~threshold: 1,000   | line 4: threshold cannot be "1,000"
+          kind: dead-cleaner~reports: 0          | line 4: reports cannot be "0"
+          kind: cut~evidence: {span: a}          | line 3: the kind cut exists
+          kind: own~evidence: {span: a}          | line 3: this entry has no sentence
+          kind: own~evidence: []                 | line 4: evidence is empty
+          kind: own~evidence: {span: a, is: b}   | line 4: this entry has no attribute
+          kind: own~evidence: {attribute: b}     | line 4: an attribute needs exactly one of
+          kind: own~evidence: {attribute: b, above: 5M}        | line 4: above cannot be "5M"
+          kind: own~evidence: {attribute: duration, above: 50} | line 4: above cannot be "50"; write a time
+          kind: own~evidence: {span: a}~sentence: A {b         | line 5: the sentence has a stray brace
+          kind: own~evidence: {span: a}~sentence: A {b:hex}    | line 5: there is no format "hex"
+          kind: own~evidence: {span: a}~subjects: b            | line 5: subjects only selects what to tune
+          """)
+  void aMistakeNamesItsLine(String entry, String message) {
+    assertThatExceptionOfType(InvalidSettingsException.class)
+        .isThrownBy(
+            () -> parser.parse("min-silence: 9s\nrules:\n  - " + entry.replace("~", "\n    ")))
+        .withMessageStartingWith(message);
+  }
+
+  @Test
+  void damagedTextIsReadOrRefusedWithOneOfItsLines() throws IOException {
+    long seed = Long.getLong("test.seed", 20_261_231L);
+    Random random = new Random(seed);
+    String noise = "\"'[]{},:=#-%&!|>?\\ \n\t.09sm*“\u0001";
+    int refused = 0;
+    for (String example : examplesOfTheManual()) {
+      for (int round = 0; round < 400; round++) {
+        StringBuilder text = new StringBuilder(example);
+        for (int edits = 1 + random.nextInt(3); edits > 0; edits--) {
+          int at = random.nextInt(text.length());
+          text.replace(
+              at, at + random.nextInt(3), "" + noise.charAt(random.nextInt(noise.length())));
+        }
+        try {
+          assertThat(parser.parse(text.toString()).rules().ownKinds())
+              .noneMatch(each -> each.declared().isEmpty());
+        } catch (InvalidSettingsException e) {
+          refused++;
+          assertThat(Long.parseLong(e.getMessage().replaceAll("(?s)^line (\\d+): .*", "$1")))
+              .as("-Dtest.seed=%d: %s", seed, text)
+              .isBetween(1L, text.toString().lines().count());
+        }
+      }
+    }
+    assertThat(refused).isPositive();
+  }
+}
