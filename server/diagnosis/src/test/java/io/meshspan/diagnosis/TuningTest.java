@@ -6,9 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.settings.RuleSettings;
+import io.meshspan.diagnosis.silence.Silences;
 import io.meshspan.store.model.SpanKind;
 import java.io.IOException;
+import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -103,6 +108,22 @@ final class TuningTest {
                         "rules: [{kind: failing-requests, subjects: crawler, threshold: 80%}]"))))
         .containsExactly("failing-requests shop");
     assertThat(scene.findingsWithReload("", 60, "min-error-share: 80%")).isEmpty();
+  }
+
+  @Test
+  void switchingAnAlertOffLeavesThoseOfItsConsequences() throws IOException {
+    List<Finding> findings = replay("kafka-faults", "");
+    RuleSettings rules = settings("rules: [{kind: partition, alert: false}]").rules();
+
+    Set<Long> muted =
+        Silences.open(Clock.systemUTC(), Optional.empty())
+            .muting(rules::mutes)
+            .silencedBy(findings)
+            .keySet();
+
+    assertThat(names(findings.stream().filter(each -> muted.contains(each.id())).toList()))
+        .containsExactly("partition kafka-3");
+    assertThat(findings).anyMatch(each -> muted.contains(each.cause().orElse(0)));
   }
 
   @Test

@@ -104,7 +104,7 @@ public final class ReferencePages {
   }
 
   private static void defaults(Markdown page, List<FindingDefinition> findings) {
-    page.heading(2, "Defaults");
+    page.blank().heading(2, "Defaults");
     page.paragraph(
         "The [settings](../diagnosis/rules.md) can change these. Every kind takes `for` and `alert`."
             + " A declared kind also takes `reports`, `spacing`, `gap`, `keep` and `hint_for`.");

@@ -61,7 +61,8 @@ public record Evidence(
 
   /** Tests a span's attributes. A threshold among the limits replaces the condition's bound. */
   public boolean test(Function<String, AttributeValue> attributes, Limits limits) {
-    return (condition.bound().isPresent() && limits.has(Limit.THRESHOLD)
+    boolean isTuned = condition.bound().isPresent() && limits.has(Limit.THRESHOLD);
+    return (isTuned
             ? condition.test(attributes, limits.value(Limit.THRESHOLD))
             : condition.test(attributes))
         && and.stream().allMatch(each -> each.test(attributes))
