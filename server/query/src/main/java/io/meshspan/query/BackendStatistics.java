@@ -2,11 +2,14 @@ package io.meshspan.query;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.meshspan.store.model.Resource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Counters of a backend since its start.
@@ -17,31 +20,42 @@ import java.util.Optional;
  */
 public record BackendStatistics(
     String version,
-    long startedEpochNanos,
-    int otlpGrpcPort,
-    int otlpHttpPort,
+    @JsonProperty("startedUnixNano") long startedEpochNanos,
+    @JsonIgnore int otlpGrpcPort,
+    @JsonIgnore int otlpHttpPort,
     long spansReceived,
     Map<String, Long> spansRefused,
     Optional<DiskStatistics> disk,
     Optional<ClickHouseStatistics> clickHouse,
-    long limitBytes,
-    Optional<Duration> retention,
+    @JsonIgnore long limitBytes,
+    @JsonIgnore Optional<Duration> retention,
     List<Intake> protocols,
     List<QueryTime> queries,
-    List<Exporter> exporters) {
+    @JsonIgnore List<Exporter> exporters) {
   /** The spans and bytes received over a protocol, and the refused messages by reason. */
   public record Intake(
-      String protocol, long spans, long bytes, Map<String, Long> messagesRefused) {}
+      @JsonProperty("name") String protocol,
+      @JsonProperty("spanCount") long spans,
+      long bytes,
+      Map<String, Long> messagesRefused) {
+    public Intake {
+      messagesRefused = new TreeMap<>(messagesRefused);
+      messagesRefused.values().removeIf(count -> count == 0);
+    }
+  }
 
   /** The queries of a route with one outcome. */
   public record QueryTime(String path, String outcome, long count, long meanNanos) {}
 
   /** The last report of an exporter: its pending spans, and its lost spans by reason. */
   public record Exporter(
-      Resource sender, long atEpochNanos, long pending, Map<String, Long> lost) {}
+      @JsonIgnore Resource sender,
+      @JsonProperty("reportedUnixNano") long atEpochNanos,
+      @JsonProperty("spansPending") long pending,
+      @JsonProperty("spansLost") Map<String, Long> lost) {}
 
   public BackendStatistics {
-    spansRefused = Map.copyOf(spansRefused);
+    spansRefused = new TreeMap<>(spansRefused);
     requireNonNull(disk, "disk");
   }
 }

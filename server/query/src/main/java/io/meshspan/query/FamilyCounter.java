@@ -73,9 +73,12 @@ final class FamilyCounter {
         counter.add(new FamilyCount(FamilyClassifier.OTHER, spans, errors));
       }
     }
+    double seconds = ((double) range.endEpochNanos() - range.startEpochNanos() + 1) / 1e9;
     return new FamilyCounts(
-        List.copyOf(counter.sums.values()),
-        counter.isIncomplete ? Completeness.OUT_OF_TIME : Completeness.COMPLETE);
+        counter.sums.values().stream()
+            .map(each -> new FamilyCounts.Family(each, each.spans() / seconds))
+            .toList(),
+        counter.isIncomplete);
   }
 
   private void countByAttributes(

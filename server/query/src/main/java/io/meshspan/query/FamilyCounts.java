@@ -1,13 +1,10 @@
 package io.meshspan.query;
 
-import static java.util.Objects.requireNonNull;
-
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 
-/** Span counts, sorted by family. */
-public record FamilyCounts(List<FamilyCount> sorted, Completeness completeness) {
-  public FamilyCounts {
-    sorted = List.copyOf(sorted);
-    requireNonNull(completeness, "coverage");
-  }
+/** Span counts, sorted by family. They are partial if the time limit was reached. */
+public record FamilyCounts(List<Family> families, boolean isPartial) {
+  /** The spans of one family. */
+  public record Family(@JsonUnwrapped FamilyCount count, double spansPerSecond) {}
 }

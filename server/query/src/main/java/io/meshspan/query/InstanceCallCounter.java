@@ -54,22 +54,22 @@ final class InstanceCallCounter implements ServiceCallObserver {
   }
 
   /** Omits calls within an instance. With a mesh, keeps only calls that begin or end in it. */
-  InstanceCalls result(Optional<MeshId> mesh) {
+  InstanceCalls<Resource> result(Optional<MeshId> mesh) {
     Dependencies all = count.result();
-    return new InstanceCalls(
+    return new InstanceCalls<>(
         all.sorted().stream()
             .filter(each -> !each.parent().equals(each.child()))
             .sorted(Comparator.comparingLong(Dependency::calls).reversed())
             .map(
                 each ->
-                    new InstanceCalls.Edge(
+                    new InstanceCalls.Edge<>(
                         instances.get(each.parent()), instances.get(each.child()), each.calls()))
             .filter(edge -> mesh.map(each -> touches(edge, each)).orElse(true))
             .toList(),
-        all.completeness());
+        all.completeness() != Completeness.COMPLETE);
   }
 
-  private static boolean touches(InstanceCalls.Edge edge, MeshId mesh) {
+  private static boolean touches(InstanceCalls.Edge<Resource> edge, MeshId mesh) {
     return MeshId.of(edge.caller()).equals(mesh) || MeshId.of(edge.callee()).equals(mesh);
   }
 }

@@ -1,17 +1,25 @@
 package io.meshspan.query;
 
-import static java.util.Objects.requireNonNull;
-
-import io.meshspan.store.model.Resource;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Calls between processes, most frequent first. */
-public record InstanceCalls(List<Edge> sorted, Completeness completeness) {
-  public InstanceCalls {
-    sorted = List.copyOf(sorted);
-    requireNonNull(completeness, "coverage");
+public record InstanceCalls<P>(List<Edge<P>> calls, boolean isPartial) {
+  /** Each end is a service on a node, represented by one of its processes. */
+  public record Edge<P>(P caller, P callee, long callCount) {}
+
+  public List<P> processes() {
+    return calls.stream().flatMap(edge -> Stream.of(edge.caller, edge.callee)).toList();
   }
 
-  /** Each end is a service on a node, represented by the resource of one of its processes. */
-  public record Edge(Resource caller, Resource callee, long calls) {}
+  public <N> InstanceCalls<N> map(Function<P, N> name) {
+    return new InstanceCalls<>(
+        calls.stream()
+            .map(
+                each ->
+                    new Edge<>(name.apply(each.caller), name.apply(each.callee), each.callCount))
+            .toList(),
+        isPartial);
+  }
 }

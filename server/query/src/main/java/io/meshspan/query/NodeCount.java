@@ -1,5 +1,8 @@
 package io.meshspan.query;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.Trace;
@@ -14,7 +17,11 @@ import java.util.function.Function;
  *
  * @param process the resource of one of the processes that sent the spans
  */
-public record NodeCount(String node, Resource process, int spans, int errors) {
+public record NodeCount(
+    @JsonIgnore String node,
+    @JsonIgnore Resource process,
+    @JsonProperty("spanCount") int spans,
+    @JsonProperty("errorCount") int errors) {
   /** Sorted by service and node. */
   public static List<NodeCount> of(Trace trace, Function<Span, String> nodeOf) {
     Map<List<String>, NodeCount> counts = new HashMap<>();
@@ -30,5 +37,10 @@ public record NodeCount(String node, Resource process, int spans, int errors) {
             Comparator.comparing((NodeCount each) -> each.process().service())
                 .thenComparing(NodeCount::node))
         .toList();
+  }
+
+  @JsonUnwrapped
+  ProcessName name() {
+    return ProcessName.of(process, node);
   }
 }

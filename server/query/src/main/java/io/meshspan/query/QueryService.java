@@ -25,6 +25,7 @@ import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TraceIdSample;
 import io.meshspan.store.TraceQuery;
 import io.meshspan.store.TraceVisitor;
+import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
@@ -464,7 +465,7 @@ public final class QueryService implements SpanAccess {
   }
 
   /** Counts calls between processes, within the time limit. */
-  public InstanceCalls callsBetweenInstances(TimeRange range) {
+  public InstanceCalls<Resource> callsBetweenInstances(TimeRange range) {
     InstanceCallCounter count = new InstanceCallCounter(new Deadline(scanTime), nodes);
     readCalls(range, count);
     return count.result(mesh);

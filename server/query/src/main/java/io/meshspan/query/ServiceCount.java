@@ -1,5 +1,6 @@
 package io.meshspan.query;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.Trace;
 import java.util.List;
@@ -7,7 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The number of spans and errors of a service in a trace. */
-public record ServiceCount(String name, int spans, int errors) {
+public record ServiceCount(
+    String name, @JsonProperty("spanCount") int spans, @JsonProperty("errorCount") int errors) {
   /** Counts by service, sorted by name. */
   public static List<ServiceCount> of(Trace trace) {
     Map<String, ServiceCount> counts = new TreeMap<>();

@@ -1,5 +1,7 @@
 package io.meshspan.query;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.meshspan.model.Json;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.Trace;
@@ -12,21 +14,26 @@ import java.util.TreeMap;
 /**
  * A trace without its spans.
  *
- * @param root the earliest span without a parent; empty if it is missing
+ * @param rootService of the earliest span without a parent; empty if that is missing
  * @param first the span that represents the trace: the request at or directly below the root, or
  *     the earliest span if there is no root
  * @param durationNanos from the earliest start to the latest end
  * @param families number of spans by family, sorted
  */
 public record TraceSummary(
-    TraceId id,
-    Optional<Span> root,
-    Span first,
+    TraceId traceId,
+    Optional<String> rootService,
+    Optional<String> rootName,
+    Optional<String> rootOutcome,
+    @JsonIgnore Span first,
+    String firstService,
+    String firstName,
+    String family,
     TraceGroup group,
-    long startEpochNanos,
+    @Json.UnixNano long start,
     long durationNanos,
-    int spans,
-    int errors,
+    int spanCount,
+    int errorCount,
     List<ServiceCount> services,
     Map<String, Integer> families) {
 
@@ -37,10 +44,17 @@ public record TraceSummary(
       families.merge(FamilyClassifier.of(span), 1, Integer::sum);
       errors += span.failed() ? 1 : 0;
     }
+    Optional<Span> root = trace.root();
+    Span first = first(trace);
     return new TraceSummary(
         trace.id(),
-        trace.root(),
-        first(trace),
+        root.map(Span::service),
+        root.map(Span::name),
+        root.flatMap(TraceSummary::outcomeOf),
+        first,
+        first.service(),
+        first.name(),
+        FamilyClassifier.of(first),
         TraceGroup.of(trace),
         trace.startEpochNanos(),
         trace.endEpochNanos() - trace.startEpochNanos(),
@@ -71,5 +85,13 @@ public record TraceSummary(
       }
     }
     return root;
+  }
+
+  /** By convention, the attribute with the result of an operation ends in {@code .outcome}. */
+  private static Optional<String> outcomeOf(Span root) {
+    return root.attributes().stream()
+        .filter(attribute -> attribute.key().endsWith(".outcome"))
+        .map(attribute -> attribute.value().text())
+        .findFirst();
   }
 }

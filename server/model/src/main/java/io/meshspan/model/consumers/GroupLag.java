@@ -1,5 +1,8 @@
 package io.meshspan.model.consumers;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshspan.model.Json;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -13,15 +16,15 @@ import java.util.Optional;
  * @param partitions without those of topics that the group has stopped subscribing to
  */
 public record GroupLag(
-    long at,
+    @JsonProperty("lastReportUnixNano") long at,
     String name,
     String coordinator,
     String state,
-    String protocol,
+    @Json.OmitUnknown String protocol,
     long memberCount,
-    long idleNanos,
-    List<GroupMember> members,
-    List<PartitionLag> partitions) {
+    @Json.OmitUnknown @Json.Seconds @JsonProperty("idleSeconds") long idleNanos,
+    @JsonIgnore List<GroupMember> members,
+    @JsonIgnore List<PartitionLag> partitions) {
   /** Whether the lag of any partition is known. */
   public boolean isKnown() {
     return partitions.stream().anyMatch(PartitionLag::isKnown);
@@ -38,10 +41,12 @@ public record GroupLag(
   }
 
   /** Whether {@link #nanos} is an estimate. */
+  @JsonProperty("lagEstimated")
   public boolean isEstimate() {
     return furthestBehind().map(PartitionLag::isEstimate).orElse(false);
   }
 
+  @JsonProperty
   public List<String> topics() {
     return partitions.stream().map(PartitionLag::topic).distinct().sorted().toList();
   }

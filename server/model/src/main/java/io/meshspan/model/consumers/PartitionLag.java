@@ -1,5 +1,8 @@
 package io.meshspan.model.consumers;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshspan.model.Json;
 import java.util.Optional;
 
 /**
@@ -12,12 +15,12 @@ import java.util.Optional;
  *     the rate of writes
  */
 public record PartitionLag(
-    String partition,
-    long committed,
-    Optional<GroupMember> owner,
-    Optional<LogStatus> log,
-    long nanos,
-    boolean isEstimate) {
+    @JsonProperty("name") String partition,
+    @Json.OmitUnknown @JsonProperty("committedOffset") long committed,
+    @JsonProperty("member") Optional<GroupMember> owner,
+    @JsonIgnore Optional<LogStatus> log,
+    @JsonIgnore long nanos,
+    @JsonProperty("lagEstimated") boolean isEstimate) {
   /** Transaction markers have offsets, and a consumer may never commit past the last ones. */
   private static final int MAX_MARKERS = 10;
 
@@ -48,6 +51,7 @@ public record PartitionLag(
   }
 
   /** Whether the group stands at the first record of an open transaction. */
+  @JsonProperty
   public boolean isAtOpenTransaction() {
     if (!isBehind()) {
       return false;

@@ -1,5 +1,7 @@
 package io.meshspan.model.consumers;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshspan.model.Json;
 import java.util.SortedMap;
 
 /**
@@ -9,4 +11,8 @@ import java.util.SortedMap;
  * @param partitionsByLeader how many of its partitions each broker leads
  */
 public record TopicLoad(
-    String name, int partitions, double rate, SortedMap<String, Integer> partitionsByLeader) {}
+    String name,
+    @JsonProperty("partitionCount") int partitions,
+    @JsonProperty("recordsPerSecond") double rate,
+    @JsonProperty("leaders") @Json.Entries(key = "broker", value = "partitionCount")
+        SortedMap<String, Integer> partitionsByLeader) {}

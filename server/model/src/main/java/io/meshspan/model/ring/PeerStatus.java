@@ -9,6 +9,9 @@ import static io.meshspan.model.names.AttributeNames.REPLICATION_PEER_PENDING;
 import static io.meshspan.model.names.AttributeNames.REPLICATION_PEER_TIMEOUTS;
 import static io.meshspan.model.names.AttributeNames.REPLICATION_PEER_WAIT;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshspan.model.Json;
 import io.meshspan.model.consumers.SpanFields;
 import java.time.Duration;
 
@@ -17,14 +20,14 @@ import java.time.Duration;
  * {@link SpanFields#ABSENT}.
  */
 public record PeerStatus(
-    String peer,
-    long longestWait,
-    long pendingRequests,
-    long timeouts,
-    long createdHints,
-    long hintAge,
-    long hintWindow,
-    long clockLead) {
+    @JsonIgnore String peer,
+    @Json.OmitUnknown @JsonProperty("waitNano") long longestWait,
+    @Json.OmitUnknown long pendingRequests,
+    @JsonIgnore long timeouts,
+    @JsonIgnore long createdHints,
+    @Json.OmitUnknown @JsonProperty("hintAgeNano") long hintAge,
+    @Json.OmitUnknown @JsonProperty("hintWindowNano") long hintWindow,
+    @Json.OmitUnknown @JsonProperty("clockLeadNano") long clockLead) {
   private static final long MIN_SLOW_WAIT = Duration.ofMillis(100).toNanos();
   private static final int SLOW_FACTOR = 5;
 

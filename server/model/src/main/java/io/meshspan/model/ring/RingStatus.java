@@ -16,6 +16,9 @@ import static io.meshspan.model.names.AttributeNames.REPLICATION_UNAVAILABLE_KEY
 import static io.meshspan.model.names.AttributeNames.REPLICATION_WRITES_BLOCKED;
 import static io.meshspan.model.names.AttributeNames.REPLICATION_WRITES_DROPPED;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshspan.model.Json;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.EnumValues;
 import java.time.Duration;
@@ -35,19 +38,19 @@ import java.util.TreeMap;
  * @param opinions the peers that are not {@link PeerOpinion#UP}, by their IDs
  */
 public record RingStatus(
-    String state,
-    String datacenter,
-    String rack,
-    String address,
-    String schemaVersion,
-    long peerCount,
-    Map<String, PeerOpinion> opinions,
-    long usualWait,
-    List<String> unavailableKeyspaces,
-    long failedRequests,
-    long droppedWrites,
-    long blockedWrites,
-    long syncTime) {
+    @JsonIgnore String state,
+    @Json.OmitUnknown String datacenter,
+    @Json.OmitUnknown String rack,
+    @Json.OmitUnknown String address,
+    @Json.OmitUnknown String schemaVersion,
+    @JsonIgnore long peerCount,
+    @JsonIgnore Map<String, PeerOpinion> opinions,
+    @Json.OmitUnknown @JsonProperty("usualWaitNano") long usualWait,
+    @JsonIgnore List<String> unavailableKeyspaces,
+    @Json.OmitUnknown long failedRequests,
+    @Json.OmitUnknown long droppedWrites,
+    @Json.OmitUnknown long blockedWrites,
+    @Json.OmitUnknown @JsonProperty("syncNano") long syncTime) {
 
   public static RingStatus of(SpanFields span) {
     Map<String, PeerOpinion> opinions = new TreeMap<>();

@@ -1,11 +1,14 @@
 package io.meshspan.query.analysis;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshspan.store.model.SpanId;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 
 /** A commit of a send's topic, and how well it matches the send's record. */
-public record CommitCandidate(ProducerSend send, PartitionCommit commit) {
+public record CommitCandidate(@JsonIgnore ProducerSend send, @JsonIgnore PartitionCommit commit) {
   /** Orders the candidates of one cluster, the best first. */
   static final Comparator<CommitCandidate> IN_CLUSTER =
       Comparator.comparing(CommitCandidate::match)
@@ -35,6 +38,12 @@ public record CommitCandidate(ProducerSend send, PartitionCommit commit) {
     OTHER_PARTITION
   }
 
+  @JsonProperty
+  SpanId spanId() {
+    return send.span().spanId();
+  }
+
+  @JsonProperty
   public Match match() {
     if (send.partition().isEmpty()) {
       return Match.TOPIC;
@@ -46,10 +55,11 @@ public record CommitCandidate(ProducerSend send, PartitionCommit commit) {
   }
 
   private boolean isOfPartition() {
-    return send.partition().equals(Optional.of(commit.partition()));
+    return send.partition().equals(Optional.of(commit.partitionId()));
   }
 
   /** Nanoseconds from the send to the commit: negative if that was earlier, 0 if they overlap. */
+  @JsonProperty("gapNano")
   public long gap() {
     long distance = Math.max(0, -overlap());
     return commit.start() < send.span().startEpochNanos() ? -distance : distance;
@@ -59,6 +69,7 @@ public record CommitCandidate(ProducerSend send, PartitionCommit commit) {
    * How long the record took to reach the leader's log, if that explains more of the send than the
    * commit does: it waited in the producer, on the network, or for a paused leader.
    */
+  @JsonProperty("beforeAppendNano")
   public Optional<Long> waitBeforeAppend() {
     long wait = commit.start() - send.span().startEpochNanos();
     return match() == Match.RECORD && gap() == 0 && wait > commit.duration()

@@ -9,6 +9,8 @@ import static io.meshspan.model.names.AttributeNames.REPLICATION_TRIGGER;
 import static io.meshspan.model.names.SpanNames.REPLICATION_COMMIT;
 import static io.meshspan.query.analysis.SpanValues.text;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.node.MeshId;
@@ -19,12 +21,12 @@ import java.util.Optional;
 public record PartitionCommit(
     TraceId traceId,
     MeshId mesh,
-    long start,
-    long duration,
-    String topic,
-    long partition,
-    Optional<Long> firstOffset,
-    Optional<Long> lastOffset,
+    @JsonIgnore long start,
+    @JsonProperty("durationNano") long duration,
+    @JsonIgnore String topic,
+    @JsonIgnore long partitionId,
+    @JsonIgnore Optional<Long> firstOffset,
+    @JsonIgnore Optional<Long> lastOffset,
     Optional<String> trigger,
     Optional<String> outcome) {
   static final String NAME = REPLICATION_COMMIT;
@@ -57,5 +59,11 @@ public record PartitionCommit(
                     text(span, 3).flatMap(SpanValues::nonNegative),
                     text(span, 4),
                     text(span, 5)));
+  }
+
+  /** Such as {@code orders-3}. */
+  @JsonProperty
+  public String partition() {
+    return topic + "-" + partitionId;
   }
 }

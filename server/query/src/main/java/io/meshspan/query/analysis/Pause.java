@@ -8,6 +8,9 @@ import static io.meshspan.model.names.AttributeNames.MESH_PAUSE_TIME;
 import static io.meshspan.model.names.SpanNames.MESH_NODE_PAUSE;
 import static io.meshspan.query.analysis.SpanValues.text;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshspan.model.Json;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.TraceId;
@@ -23,13 +26,13 @@ import java.util.Optional;
  */
 public record Pause(
     TraceId traceId,
-    Resource process,
-    String nodeId,
-    long start,
-    long duration,
-    long stoodStill,
-    Optional<Long> gcTime,
-    Optional<Long> throttledTime,
+    @JsonIgnore Resource process,
+    @JsonIgnore String nodeId,
+    @Json.UnixNano long start,
+    @JsonProperty("durationNano") long duration,
+    @JsonProperty("stoodStillNano") long stoodStill,
+    @JsonProperty("gcNano") Optional<Long> gcTime,
+    @JsonProperty("throttledNano") Optional<Long> throttledTime,
     Optional<String> collector,
     Optional<String> gcCause) {
   static final String NAME = MESH_NODE_PAUSE;

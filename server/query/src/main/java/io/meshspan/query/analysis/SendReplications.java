@@ -2,6 +2,11 @@ package io.meshspan.query.analysis;
 
 import static io.meshspan.model.names.SpanNames.REPLICATION_APPEND;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.meshspan.model.Json;
+import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.SharedSpanIds;
 import io.meshspan.query.analysis.CommitCandidate.Match;
@@ -46,14 +51,26 @@ public final class SendReplications {
    *
    * @param otherMeshes other clusters with such a topic, to which the record may have gone instead
    */
-  public record Found(CommitCandidate candidate, Waits waits, List<MeshId> otherMeshes) {}
+  public record Found(
+      @JsonUnwrapped CommitCandidate candidate, @JsonIgnore Waits waits, List<MeshId> otherMeshes) {
+    @JsonProperty
+    CommitWaits commit() {
+      return new CommitWaits(candidate.commit(), waits);
+    }
+  }
+
+  record CommitWaits(@JsonUnwrapped PartitionCommit commit, @JsonUnwrapped Waits waits) {}
 
   /**
    * What a commit waited for.
    *
    * @param follower the slowest in-sync follower; empty if it waited for none
    */
-  public record Waits(String leader, long appendNanos, Optional<String> follower, long fetchNanos) {
+  public record Waits(
+      String leader,
+      long appendNanos,
+      Optional<String> follower,
+      @Json.OmitUnknown long fetchNanos) {
     private static Waits of(Trace commit, QueryService queries) {
       Span root = commit.spans().get(0);
       long append = 0;
@@ -66,11 +83,12 @@ public final class SendReplications {
           append = span.durationNanos();
         }
       }
+      Optional<String> follower = fetch.flatMap(Followers::awaitedIn);
       return new Waits(
           NodeNames.of(queries, commit.spans()).apply(root),
           append,
-          fetch.flatMap(Followers::awaitedIn),
-          fetch.map(Span::durationNanos).orElse(0L));
+          follower,
+          follower.isPresent() ? fetch.orElseThrow().durationNanos() : SpanFields.ABSENT);
     }
   }
 

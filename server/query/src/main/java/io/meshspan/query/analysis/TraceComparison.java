@@ -1,10 +1,16 @@
 package io.meshspan.query.analysis;
 
+import io.meshspan.model.Json;
+import io.meshspan.query.QueryService;
 import io.meshspan.query.SharedSpanIds;
+import io.meshspan.query.TraceSummary;
+import io.meshspan.query.protocols.NodeNames;
 import io.meshspan.query.traceql.evaluate.TraceTree;
 import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Two traces, aligned by the names and kinds on the path from the root. Nodes do not count: leaders
@@ -23,41 +30,81 @@ import java.util.function.Function;
  * @param rows a parent before its children
  * @param isPartial whether the traces have more operations than rows
  */
-public record TraceComparison(List<Row> rows, boolean isPartial) {
+public record TraceComparison(Header first, Header second, List<Row> rows, boolean isPartial) {
   private static final int MAX_ROWS = 500;
 
-  /** The spans with one path, in the first and in the second trace. */
-  public record Row(int depth, String name, SpanKind kind, List<Span> first, List<Span> second) {}
-
-  private record Operation(String name, SpanKind kind) {}
-
-  private record Branch(Row row, Map<Operation, Branch> below) {
-    Branch(int depth, Operation operation) {
-      this(
-          new Row(depth, operation.name(), operation.kind(), new ArrayList<>(), new ArrayList<>()),
-          new LinkedHashMap<>());
+  /** One of the two traces. */
+  public record Header(
+      TraceId traceId, String name, @Json.UnixNano long start, long durationNanos, int spanCount) {
+    static Header of(Trace trace) {
+      long start = trace.startEpochNanos();
+      long nanos = Math.max(0, trace.endEpochNanos() - start);
+      return new Header(
+          trace.id(), TraceSummary.first(trace).name(), start, nanos, trace.spans().size());
     }
   }
 
-  public static TraceComparison of(Trace first, Trace second) {
+  /** The spans with one path, in the first and in the second trace. */
+  public record Row(
+      int depth, String name, SpanKind kind, Optional<Side> first, Optional<Side> second) {}
+
+  /** Some spans, and the longest. They often run at the same time, so their sum says little. */
+  public record Side(int spanCount, long errorCount, long maxNanos, SpanId spanId, String node) {
+    static Optional<Side> of(List<Span> spans, NodeNames names) {
+      long errors = spans.stream().filter(Span::failed).count();
+      return spans.stream()
+          .max(Comparator.comparingLong(Span::durationNanos))
+          .map(
+              max ->
+                  new Side(
+                      spans.size(), errors, max.durationNanos(), max.spanId(), names.apply(max)));
+    }
+  }
+
+  private record Operation(String name, SpanKind kind) {}
+
+  private record Branch(
+      int depth,
+      Operation operation,
+      List<Span> first,
+      List<Span> second,
+      Map<Operation, Branch> below) {
+    Branch(int depth, Operation operation) {
+      this(depth, operation, new ArrayList<>(), new ArrayList<>(), new LinkedHashMap<>());
+    }
+
+    Row toRow(NodeNames names) {
+      return new Row(
+          depth, operation.name, operation.kind, Side.of(first, names), Side.of(second, names));
+    }
+  }
+
+  public static TraceComparison of(Trace first, Trace second, QueryService queries) {
+    NodeNames names =
+        NodeNames.of(
+            queries, Stream.concat(first.spans().stream(), second.spans().stream()).toList());
     Branch top = new Branch(-1, new Operation("", SpanKind.UNSPECIFIED));
-    add(first, top, Row::first);
-    add(second, top, Row::second);
+    add(first, top, Branch::first);
+    add(second, top, Branch::second);
     List<Row> rows = new ArrayList<>();
     Deque<Iterator<Branch>> open = new ArrayDeque<>(List.of(top.below().values().iterator()));
     while (!open.isEmpty() && rows.size() <= MAX_ROWS) {
       if (open.peek().hasNext()) {
         Branch next = open.peek().next();
-        rows.add(next.row());
+        rows.add(next.toRow(names));
         open.push(next.below().values().iterator());
       } else {
         open.pop();
       }
     }
-    return new TraceComparison(rows.stream().limit(MAX_ROWS).toList(), rows.size() > MAX_ROWS);
+    return new TraceComparison(
+        Header.of(first),
+        Header.of(second),
+        rows.stream().limit(MAX_ROWS).toList(),
+        rows.size() > MAX_ROWS);
   }
 
-  private static void add(Trace trace, Branch top, Function<Row, List<Span>> side) {
+  private static void add(Trace trace, Branch top, Function<Branch, List<Span>> side) {
     TraceTree tree = new TraceTree(SharedSpanIds.separate(trace));
     Branch[] branches = new Branch[tree.size()];
     for (int i : tree.preOrder()) {
@@ -68,13 +115,8 @@ public record TraceComparison(List<Row> rows, boolean isPartial) {
               .below()
               .computeIfAbsent(
                   new Operation(span.name(), span.kind()),
-                  operation -> new Branch(parent.row().depth() + 1, operation));
-      side.apply(branches[i].row()).add(span);
+                  operation -> new Branch(parent.depth() + 1, operation));
+      side.apply(branches[i]).add(span);
     }
-  }
-
-  /** The longest of some spans; they often run at the same time, so their sum says little. */
-  public static Optional<Span> slowest(List<Span> spans) {
-    return spans.stream().max(Comparator.comparingLong(Span::durationNanos));
   }
 }

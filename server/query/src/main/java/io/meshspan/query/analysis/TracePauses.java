@@ -1,5 +1,7 @@
 package io.meshspan.query.analysis;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.nodes.NodeDirectory;
 import io.meshspan.query.protocols.NodeNames;
@@ -51,7 +53,11 @@ public final class TracePauses {
    * @param spans those that overlap it, and ran in its process or waited for that
    * @param criticalNanos how much of the critical path these spans spent in it
    */
-  public record Found(Pause pause, String node, List<Span> spans, long criticalNanos) {}
+  public record Found(
+      @JsonUnwrapped Pause pause,
+      String node,
+      @JsonProperty("spanIds") List<Span> spans,
+      long criticalNanos) {}
 
   private TracePauses(Trace trace, NodeDirectory directory) {
     this.trace = trace;

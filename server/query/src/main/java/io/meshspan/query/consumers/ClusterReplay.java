@@ -23,6 +23,9 @@ import java.util.Optional;
  * Passes one cluster's reports to the model in the order of their times, and records the results.
  */
 final class ClusterReplay {
+  private static final int MAX_TOPICS = 1_000;
+  private static final int MAX_CHARTED = 6;
+
   private final TimeSteps steps;
   private final ConsumerCluster model;
   private final Map<String, GroupHistory> groups = new HashMap<>();
@@ -50,7 +53,8 @@ final class ClusterReplay {
   }
 
   void add(MemberChange change, TraceId trace) {
-    timeline.ifPresent(each -> each.add(new TracedChange(change, trace)));
+    timeline.ifPresent(
+        each -> each.add(new TracedChange(change.at(), change.change(), change.member(), trace)));
   }
 
   private void record(GroupLag lag, TraceId trace) {
@@ -63,27 +67,35 @@ final class ClusterReplay {
     timeline.ifPresent(each -> each.add(lag, trace));
   }
 
-  ClusterGroups result(MeshId mesh, NameFilter filter) {
+  ClusterGroups result(MeshId mesh, NameFilter filter, int limit) {
     List<TopicLoad> topics =
         model.topics(lastReport).stream()
             .sorted(Comparator.comparingDouble(TopicLoad::rate).reversed())
             .toList();
-    if (timeline.isPresent()) {
-      // Also a group that is no longer reported: an old incident may link to it.
-      Optional<GroupHistory> group = groups.values().stream().findAny();
-      return new ClusterGroups(
-          mesh,
-          lastReport,
-          topics,
-          group.stream().toList(),
-          group.map(each -> timeline.get().toDetail(each.lag(), filter)));
-    }
-    List<GroupHistory> current =
-        model.groups(lastReport).stream()
-            .filter(filter::accepts)
-            .sorted(GroupOrder.FURTHEST_BEHIND)
-            .map(each -> groups.get(each.name()))
-            .toList();
-    return new ClusterGroups(mesh, lastReport, topics, current, Optional.empty());
+    // One group is shown even if it is no longer reported: an old incident may link to it.
+    List<GroupHistory> matching =
+        timeline.isPresent()
+            ? groups.values().stream().limit(1).toList()
+            : model.groups(lastReport).stream()
+                .filter(filter::accepts)
+                .sorted(GroupOrder.FURTHEST_BEHIND)
+                .map(each -> groups.get(each.name()))
+                .toList();
+    List<GroupHistory> listed = matching.stream().limit(limit).toList();
+    LagHistory.chartHighest(
+        listed.stream()
+            .filter(each -> listed.size() == 1 || !each.isInactive())
+            .map(GroupHistory::history),
+        MAX_CHARTED);
+    return new ClusterGroups(
+        mesh,
+        lastReport,
+        topics.size(),
+        matching.size(),
+        topics.stream().limit(MAX_TOPICS).toList(),
+        listed,
+        timeline
+            .filter(any -> !listed.isEmpty())
+            .map(each -> each.toDetail(listed.get(0).lag(), filter, limit)));
   }
 }

@@ -72,6 +72,7 @@ final class ConsumerScan {
   private record PendingSpan(long at, String name, String node, Runnable replay) {}
 
   private final QueryService queries;
+  private final TimeRange wanted;
   private final TimeRange range;
   private final String group;
   private final SpanSenders senders;
@@ -82,6 +83,7 @@ final class ConsumerScan {
 
   ConsumerScan(QueryService queries, TimeRange wanted, String group) {
     this.queries = queries;
+    this.wanted = wanted;
     this.group = group;
     this.senders = new SpanSenders(queries);
     this.range =
@@ -97,7 +99,7 @@ final class ConsumerScan {
         wanted.endEpochNanos());
   }
 
-  Consumers run(NameFilter filter) {
+  Consumers run(NameFilter filter, int limit) {
     long start = range.startEpochNanos();
     Predicate<String> isLog = CONSUMER_GROUP_LOG_STATUS::equals;
     SpanPredicate logs = new SpanPredicate.OnName(isLog);
@@ -124,10 +126,10 @@ final class ConsumerScan {
     }
     List<ClusterGroups> found =
         clusters.entrySet().stream()
-            .map(each -> each.getValue().result(each.getKey(), filter))
+            .map(each -> each.getValue().result(each.getKey(), filter, limit))
             .filter(each -> each.lastReport() >= start)
             .toList();
-    return new Consumers(start, found, isPartial);
+    return new Consumers(ScanBudget.cutAt(start, wanted), found, isPartial);
   }
 
   private void read(TimeRange time, Predicate<String> frequent, List<SpanPredicate> predicates) {

@@ -1,5 +1,8 @@
 package io.meshspan.query.consumers;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.meshspan.model.Json;
 import io.meshspan.model.consumers.GroupLag;
 import io.meshspan.model.consumers.TopicLoad;
 import io.meshspan.query.QueryService;
@@ -12,14 +15,15 @@ import java.util.Optional;
 /**
  * The clusters that have spans of the family {@code consumer_group} in a time range.
  *
- * @param readFrom later than the start of the range if it has more reports than a query reads
+ * @param readFrom present if the range has more reports than a query reads
  * @param clusters one for each mesh, sorted
  * @param isPartial whether there were too many clusters, groups, partitions or members, so that
  *     some are missing
  */
-public record Consumers(long readFrom, List<ClusterGroups> clusters, boolean isPartial) {
+public record Consumers(
+    @Json.UnixNano Optional<Long> readFrom, List<ClusterGroups> clusters, boolean isPartial) {
   /**
-   * One cluster at the time of its newest report.
+   * One cluster at the time of its newest report. The counts include what is not listed.
    *
    * @param topics the busiest first
    * @param groups in the order of {@link GroupOrder#FURTHEST_BEHIND}
@@ -27,17 +31,36 @@ public record Consumers(long readFrom, List<ClusterGroups> clusters, boolean isP
    */
   public record ClusterGroups(
       MeshId mesh,
-      long lastReport,
+      @Json.UnixNano long lastReport,
+      int topicCount,
+      int groupCount,
       List<TopicLoad> topics,
       List<GroupHistory> groups,
-      Optional<GroupDetail> detail) {}
+      @JsonProperty("group") Optional<GroupDetail> detail) {}
 
   /**
    * A group at its last report, which is in {@code trace}.
    *
    * @param history empty if its lag was never known
    */
-  public record GroupHistory(GroupLag lag, TraceId trace, LagHistory history) {}
+  public record GroupHistory(
+      @JsonUnwrapped GroupLag lag, TraceId trace, @JsonUnwrapped LagHistory history) {
+    @JsonProperty
+    public boolean isInactive() {
+      return GroupOrder.isInactive(lag);
+    }
+
+    @JsonProperty
+    public int partitionCount() {
+      return lag.partitions().size();
+    }
+
+    @JsonUnwrapped
+    Optional<LagHistory.Amount> amount() {
+      return Optional.of(new LagHistory.Amount(lag.nanos(), lag.records()))
+          .filter(any -> lag.isKnown());
+    }
+  }
 
   /**
    * Reads the newest reports of a range.
@@ -45,8 +68,10 @@ public record Consumers(long readFrom, List<ClusterGroups> clusters, boolean isP
    * @param group the only group to read, with its details; "" for all
    * @param filter a part of the name of a group or of its topic; with a group, of a partition or
    *     its member; "" for all
+   * @param limit of the groups of a cluster, and of the partitions of a group
    */
-  public static Consumers of(QueryService queries, TimeRange range, String group, String filter) {
-    return new ConsumerScan(queries, range, group).run(new NameFilter(filter));
+  public static Consumers of(
+      QueryService queries, TimeRange range, String group, String filter, int limit) {
+    return new ConsumerScan(queries, range, group).run(new NameFilter(filter), limit);
   }
 }

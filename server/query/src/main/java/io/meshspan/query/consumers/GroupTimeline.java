@@ -31,6 +31,7 @@ final class GroupTimeline {
   private static final int MAX_MEMBERS = 1_000;
   private static final int MAX_PERIODS = 200;
   private static final int MAX_CHANGES = 500;
+  private static final int MAX_CHARTED = 8;
 
   /** A longer time without a report is a gap in every period. */
   private static final long MAX_GAP = Duration.ofSeconds(35).toNanos();
@@ -101,19 +102,22 @@ final class GroupTimeline {
     }
   }
 
-  GroupDetail toDetail(GroupLag last, NameFilter filter) {
+  GroupDetail toDetail(GroupLag last, NameFilter filter, int limit) {
+    List<PartitionLag> matching = filter.select(last.partitions());
     List<PartitionHistory> selected =
-        filter.select(last.partitions()).stream()
+        matching.stream()
             .sorted(
                 Comparator.comparingLong(PartitionLag::nanos)
                     .thenComparingLong(PartitionLag::records)
                     .reversed()
                     .thenComparing(PartitionLag::partition, NodeIds.NATURAL_ORDER))
+            .limit(limit)
             .map(
                 each ->
                     new PartitionHistory(
                         each, partitions.getOrDefault(each.partition(), new LagHistory(steps))))
             .toList();
+    LagHistory.chartHighest(selected.stream().map(PartitionHistory::history), MAX_CHARTED);
     Map<GroupMember, Long> held = partitionsByMember(last);
     List<MemberHistory> listed = new ArrayList<>();
     members.forEach(
@@ -129,7 +133,7 @@ final class GroupTimeline {
             .reversed()
             .thenComparing(each -> each.member().text(), NodeIds.NATURAL_ORDER));
     return new GroupDetail(
-        selected, List.copyOf(states), listed, List.copyOf(changes), changeCount);
+        selected, matching.size(), List.copyOf(states), listed, List.copyOf(changes), changeCount);
   }
 
   private static Map<GroupMember, Long> partitionsByMember(GroupLag group) {

@@ -1,5 +1,7 @@
 package io.meshspan.query.protocols;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.nodes.ResourcePredicates;
@@ -9,6 +11,7 @@ import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.node.MeshId;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -17,7 +20,7 @@ import java.util.TreeSet;
  *
  * @param isPartial whether the limit of time or of meshes was reached
  */
-public record Meshes(List<MeshId> sorted, boolean isPartial) {
+public record Meshes(@JsonIgnore List<MeshId> sorted, boolean isPartial) {
   private static final int MAX_MESHES = 1_000;
 
   /** After this many spans a scan starts again, so that the store skips the meshes found so far. */
@@ -41,5 +44,10 @@ public record Meshes(List<MeshId> sorted, boolean isPartial) {
               }));
     }
     return new Meshes(List.copyOf(found), spans[0] == SPANS_PER_SCAN || deadline.isExpired());
+  }
+
+  @JsonProperty
+  List<Map<String, MeshId>> meshes() {
+    return sorted.stream().map(mesh -> Map.of("name", mesh)).toList();
   }
 }

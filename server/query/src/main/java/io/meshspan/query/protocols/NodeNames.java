@@ -1,9 +1,12 @@
 package io.meshspan.query.protocols;
 
+import io.meshspan.query.ProcessName;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.ServerAddresses;
 import io.meshspan.query.nodes.NodeDirectory;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.NodeKey;
 import io.meshspan.store.node.NodeLabels;
@@ -114,6 +117,24 @@ public final class NodeNames implements Function<Span, String> {
   public String name(Resource process) {
     complete();
     return name(sender(process, ""));
+  }
+
+  public ProcessName processName(Resource process) {
+    return ProcessName.of(process, name(process));
+  }
+
+  /** The process that a client span has called, if its address is known. */
+  public Optional<ProcessName> calledBy(Span span, QueryService queries) {
+    return span.kind() == SpanKind.CLIENT
+        ? queries.calledBy(span).map(server -> nameOf(server, span))
+        : Optional.empty();
+  }
+
+  private ProcessName nameOf(ServerAddresses.Server server, Span client) {
+    String service = server.process().service();
+    return server.hasReplicas()
+        ? new ProcessName(service, "", "", service, MeshId.of(client.resource()))
+        : processName(server.process());
   }
 
   /** The mesh of a process. */

@@ -13,6 +13,8 @@ import static java.util.stream.Collectors.toCollection;
 import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toMap;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshspan.model.Json;
 import io.meshspan.model.systems.TracedSystem.Consensus;
 import io.meshspan.model.systems.TracedSystem.ReplicationWords;
 import io.meshspan.query.FamilyClassifier;
@@ -43,8 +45,8 @@ import java.util.function.BinaryOperator;
 public record NodeRoles(
     String name,
     MeshId mesh,
-    long lastSeenAt,
-    boolean hasStopped,
+    @JsonProperty("lastHeardUnixNano") long lastSeenAt,
+    @JsonProperty("stopped") boolean hasStopped,
     boolean isLeader,
     List<String> roles,
     Set<String> families) {
@@ -59,9 +61,10 @@ public record NodeRoles(
    *
    * @param nodes sorted by name
    * @param readFrom nodes and roles whose last spans are older may be missing
-   * @param isPartial whether a limit was reached, so that {@code readFrom} is within the range
+   * @param isPartial whether a limit was reached, so that {@code readFrom} is present
    */
-  public record Result(List<NodeRoles> nodes, long readFrom, boolean isPartial) {}
+  public record Result(
+      List<NodeRoles> nodes, @Json.UnixNano Optional<Long> readFrom, boolean isPartial) {}
 
   /** What a cluster knows about its brokers. */
   public interface BrokerStateLookup {
@@ -115,7 +118,8 @@ public record NodeRoles(
                   families(history)));
         });
     nodes.sort(Comparator.comparing(NodeRoles::name, NodeIds.NATURAL_ORDER));
-    return new Result(nodes, scan.readFrom(), scan.readFrom() > range.startEpochNanos());
+    Optional<Long> cut = ScanBudget.cutAt(scan.readFrom(), range);
+    return new Result(nodes, cut, cut.isPresent());
   }
 
   /** Ignores leadership from before {@code readFrom}: the span that ended it may be unread. */

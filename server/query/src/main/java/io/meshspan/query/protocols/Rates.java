@@ -1,5 +1,7 @@
 package io.meshspan.query.protocols;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshspan.model.Json;
 import io.meshspan.query.FamilyClassifier;
 import io.meshspan.query.QueryService;
 import io.meshspan.store.SpanRollup;
@@ -17,11 +19,14 @@ import java.util.function.Predicate;
  * Spans, errors and durations over time, from the store's sums by minute.
  *
  * @param start of the first step, at a full minute
- * @param readFrom later than the start of the range if it has too many spans to read those of a
- *     mesh
- * @param groups the steps of each family or service; null for a step without spans
+ * @param readFrom present if the range has too many spans to read those of a mesh
+ * @param groups by family or service
  */
-public record Rates(long start, long stepNanos, long readFrom, Map<String, Step[]> groups) {
+public record Rates(
+    @Json.UnixNano long start,
+    long stepNanos,
+    @Json.UnixNano Optional<Long> readFrom,
+    @Json.Entries(key = "name") Map<String, Group> groups) {
   private static final int MAX_STEPS = 120;
   private static final int MAX_GROUPS = 200;
 
@@ -31,31 +36,27 @@ public record Rates(long start, long stepNanos, long readFrom, Map<String, Step[
     SERVICE
   }
 
+  /** The steps that have spans. */
+  public record Group(@Json.Entries(key = "step") Map<Integer, Step> cells) {}
+
   /** The spans that started in a step. */
   public static final class Step {
     private final long[] durations = new long[Long.SIZE];
-    private long spans;
-    private long errors;
+    @JsonProperty private long spanCount;
+    @JsonProperty private long errorCount;
 
     private void add(SpanRollup rollup) {
-      spans += rollup.spans();
-      errors += rollup.status() == Status.Code.ERROR ? rollup.spans() : 0;
+      spanCount += rollup.spans();
+      errorCount += rollup.status() == Status.Code.ERROR ? rollup.spans() : 0;
       for (int i = 0; i < rollup.durations().size(); i++) {
         durations[i] += rollup.durations().get(i);
       }
     }
 
-    public long spans() {
-      return spans;
-    }
-
-    public long errors() {
-      return errors;
-    }
-
     /** Interpolated between powers of two. */
+    @JsonProperty
     public long p95Nanos() {
-      double left = 0.95 * (double) spans;
+      double left = 0.95 * (double) spanCount;
       int bucket = 0;
       while (bucket < durations.length - 1 && (double) durations[bucket] < left) {
         left -= (double) durations[bucket++];
@@ -69,7 +70,7 @@ public record Rates(long start, long stepNanos, long readFrom, Map<String, Step[
     long first = Math.max(0, SpanRollup.minuteOf(range.startEpochNanos() + 1));
     long minutes = SpanRollup.minuteOf(range.endEpochNanos()) - first + 1;
     long perStep = Math.max(1, (minutes + MAX_STEPS - 1) / MAX_STEPS);
-    Map<String, Step[]> groups = new TreeMap<>();
+    Map<String, Group> groups = new TreeMap<>();
     Map<String, String> families = new HashMap<>();
     Function<String, String> familyOf =
         name ->
@@ -85,17 +86,14 @@ public record Rates(long start, long stepNanos, long readFrom, Map<String, Step[
     Consumer<SpanRollup> add =
         each -> {
           String name = by == By.FAMILY ? familyOf.apply(each.name()) : each.service();
-          Step[] steps =
+          Group group =
               groups.computeIfAbsent(
                   groups.size() < MAX_GROUPS || groups.containsKey(name)
                       ? name
                       : FamilyClassifier.OTHER,
-                  any -> new Step[MAX_STEPS]);
+                  any -> new Group(new TreeMap<>()));
           int index = (int) (Math.max(0, each.epochMinute() - first) / perStep);
-          if (steps[index] == null) {
-            steps[index] = new Step();
-          }
-          steps[index].add(each);
+          group.cells().computeIfAbsent(index, any -> new Step()).add(each);
         };
     if (by == By.FAMILY) {
       queries.forEachRollupByName(read, isWanted, add);
@@ -103,6 +101,9 @@ public record Rates(long start, long stepNanos, long readFrom, Map<String, Step[
       queries.forEachRollupByService(read, isWanted, add);
     }
     return new Rates(
-        first * SpanRollup.MINUTE_NANOS, perStep * SpanRollup.MINUTE_NANOS, readFrom, groups);
+        first * SpanRollup.MINUTE_NANOS,
+        perStep * SpanRollup.MINUTE_NANOS,
+        ScanBudget.cutAt(readFrom, range),
+        groups);
   }
 }

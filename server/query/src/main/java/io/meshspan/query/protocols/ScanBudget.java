@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -82,6 +83,11 @@ public final class ScanBudget {
       end = from - 1;
     }
     return start;
+  }
+
+  /** Returns the time from which a range was read, unless that is its start. */
+  public static Optional<Long> cutAt(long readFrom, TimeRange range) {
+    return readFrom > range.startEpochNanos() ? Optional.of(readFrom) : Optional.empty();
   }
 
   /** Assumes that the spans are spread evenly over the range. */

@@ -1,5 +1,8 @@
 package io.meshspan.query.protocols;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.meshspan.model.Json;
 import io.meshspan.query.QueryService;
 import io.meshspan.store.SeriesKey;
 import io.meshspan.store.SpanCursor;
@@ -12,12 +15,13 @@ import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.ProcessIdentity;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -25,18 +29,22 @@ import java.util.stream.Stream;
  * Sums of spans by node, name, kind, attributes and time.
  *
  * @param start of the first step; a multiple of the step, so that a live view does not jitter
- * @param readFrom later than the start of the range if it has more spans than the query reads
+ * @param readFrom present if the range has more spans than the query reads
  * @param isPartial whether there were too many cells, so that arbitrary ones are missing
  */
 public record SpanSums(
-    long start, long stepNanos, long readFrom, List<Series> series, boolean isPartial) {
+    @Json.UnixNano long start,
+    long stepNanos,
+    @Json.UnixNano Optional<Long> readFrom,
+    List<Series> series,
+    boolean isPartial) {
   private static final int MAX_CELLS = 20_000;
   private static final int MAX_TEXT = 200;
 
   /**
    * The spans of a node that are alike. A node that has restarted has several equal series.
    *
-   * @param by the values of {@link SumsQuery#by}; "" for none
+   * @param by the values of {@link SumsQuery#by} that the spans have
    * @param cells by step
    */
   public record Series(
@@ -45,8 +53,26 @@ public record SpanSums(
       String service,
       String name,
       SpanKind kind,
-      List<String> by,
-      Map<Integer, Cell> cells) {}
+      Map<String, String> by,
+      @Json.Entries(key = "step") Map<Integer, Step> cells) {}
+
+  /** The spans of one step, with those of {@link SumsQuery#values} that they have. */
+  public record Step(@JsonUnwrapped Cell spans, Map<String, Value> values) {}
+
+  /** The values of a numeric attribute; {@code last} is that of the newest span. */
+  public record Value(
+      long count, double min, double max, double sum, double last, @JsonIgnore long lastAt) {
+    private Value plus(Value other) {
+      Value newer = other.lastAt >= lastAt ? other : this;
+      return new Value(
+          count + other.count,
+          Math.min(min, other.min),
+          Math.max(max, other.max),
+          sum + other.sum,
+          newer.last,
+          newer.lastAt);
+    }
+  }
 
   private record Key(NodeNames.Sender sender, String name, SpanKind kind, List<String> by) {}
 
@@ -68,7 +94,8 @@ public record SpanSums(
             new SpanPredicate.OnName(query::accepts).and(query.filter()),
             keys),
         collector);
-    return new SpanSums(start, step, readFrom, collector.series(), collector.isFull);
+    return new SpanSums(
+        start, step, ScanBudget.cutAt(readFrom, range), collector.series(), collector.isFull);
   }
 
   private static final class Collector implements SpanObserver {
@@ -77,7 +104,7 @@ public record SpanSums(
     private final long start;
     private final long step;
 
-    private final Map<Key, Map<Integer, Cell>> cells = new HashMap<>();
+    private final Map<Key, Map<Integer, Step>> cells = new HashMap<>();
     private int size;
     private boolean isFull;
 
@@ -102,38 +129,48 @@ public record SpanSums(
               series.name(),
               series.kind(),
               Arrays.asList(texts).subList(1, texts.length));
-      Cell cell =
+      long at = span.startEpochNanos();
+      Step cell =
           cells
               .computeIfAbsent(key, any -> new TreeMap<>())
-              .computeIfAbsent(
-                  (int) ((span.startEpochNanos() - start) / step),
-                  any -> new Cell(query.values().size()));
-      size += cell.count() == 0 ? 1 : 0;
-      cell.add(span, texts.length);
+              .computeIfAbsent((int) ((at - start) / step), any -> newStep());
+      cell.spans().add(span);
+      for (int i = 0; i < query.values().size(); i++) {
+        double number = span.attribute(texts.length + i).map(Cell::number).orElse(Double.NaN);
+        if (Math.abs(number) < 1e300) { // sums stay finite
+          Value one = new Value(1, number, number, number, number, at);
+          cell.values().merge(query.values().get(i), one, Value::plus);
+        }
+      }
       isFull = size >= MAX_CELLS;
       return isFull ? TraceVisitor.Next.STOP : TraceVisitor.Next.CONTINUE;
     }
 
+    private Step newStep() {
+      size++;
+      return new Step(new Cell(), new TreeMap<>());
+    }
+
     List<Series> series() {
-      List<Series> series = new ArrayList<>();
-      cells.forEach(
-          (key, steps) -> {
-            ProcessIdentity process = key.sender().process();
-            series.add(
-                new Series(
-                    names.name(key.sender()),
-                    process.mesh(),
-                    process.service(),
-                    key.name(),
-                    key.kind(),
-                    key.by(),
-                    steps));
-          });
-      series.sort(
-          Comparator.comparing(Series::node)
-              .thenComparing(Series::name)
-              .thenComparing(each -> each.by().toString()));
-      return series;
+      return cells.keySet().stream()
+          .sorted(
+              Comparator.comparing((Key key) -> names.name(key.sender()))
+                  .thenComparing(Key::name)
+                  .thenComparing(key -> key.by().toString()))
+          .map(this::toSeries)
+          .toList();
+    }
+
+    private Series toSeries(Key key) {
+      Map<String, String> by = new LinkedHashMap<>();
+      for (int i = 0; i < key.by().size(); i++) {
+        by.put(query.by().get(i), key.by().get(i));
+      }
+      by.values().removeIf(String::isEmpty);
+      ProcessIdentity process = key.sender().process();
+      String node = names.name(key.sender());
+      return new Series(
+          node, process.mesh(), process.service(), key.name(), key.kind(), by, cells.get(key));
     }
   }
 }

@@ -1,5 +1,7 @@
 package io.meshspan.query.replication;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshspan.model.Json;
 import io.meshspan.store.model.TraceId;
 import java.util.List;
 import java.util.Map;
@@ -19,20 +21,24 @@ import java.util.Optional;
  */
 public record Broker(
     String name,
-    String state,
-    Optional<StatusReport> report,
+    @Json.OmitUnknown String state,
+    @JsonProperty("partitions") Optional<PartitionCounts> report,
     Optional<Timing> commits,
-    Map<Integer, Timing> commitsByStep,
-    long slowCommits,
+    @JsonProperty("steps") @Json.Entries(key = "step") Map<Integer, Timing> commitsByStep,
+    @JsonProperty("slowCount") long slowCommits,
     List<Period> periods,
     List<Event> events) {
+
+  /** The partitions that a broker leads and follows, and the faults of those that it leads. */
+  public record PartitionCounts(long leading, long following, long stalled, long underReplicated) {}
 
   /**
    * A time in one state. Interruptions shorter than half a step are bridged.
    *
    * @param state as above, or {@code stalling} or {@code out_of_sync}, which overlap the others
    */
-  public record Period(String state, long from, long to, TraceId trace) {}
+  public record Period(
+      String state, @Json.UnixNano long from, @Json.UnixNano long to, TraceId trace) {}
 
   /**
    * The sum of equal events in one step.
@@ -44,7 +50,8 @@ public record Broker(
    * @param maxNanos the duration of the longest
    * @param trace of the longest
    */
-  public record Event(String kind, long at, long count, long maxNanos, TraceId trace) {
+  public record Event(
+      String kind, @Json.UnixNano long at, long count, long maxNanos, TraceId trace) {
     static final String SLOW = "slow_";
 
     public boolean isSlowIo() {

@@ -45,7 +45,7 @@ final class BrokerSpans {
     return new Broker(
         name,
         history.state(name),
-        history.report(name),
+        history.report(name).map(StatusReport::counts),
         commits.timing(),
         byStep,
         slowCommits,

@@ -1,9 +1,11 @@
 package io.meshspan.query.replication;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.meshspan.model.Json;
 import io.meshspan.store.node.MeshId;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 
 /**
  * The brokers of one mesh, and their partitions.
@@ -15,9 +17,9 @@ import java.util.OptionalLong;
  */
 public record Cluster(
     MeshId mesh,
-    OptionalLong lastReport,
+    @Json.UnixNano Optional<Long> lastReport,
     List<Problem> problems,
-    Map<Integer, Map<Problem.Kind, Long>> counts,
+    @Json.Entries(key = "step") Map<Integer, Map<Problem.Kind, Long>> counts,
     List<Broker> brokers,
     FetchMatrix fetches,
-    Partitions partitions) {}
+    @JsonUnwrapped Partitions partitions) {}

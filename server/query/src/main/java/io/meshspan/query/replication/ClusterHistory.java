@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -133,8 +132,8 @@ final class ClusterHistory {
         snapshot.reporting(fault), Comparator.comparingLong(each -> each.partitions(fault)));
   }
 
-  OptionalLong lastReport() {
-    return reportTimes.isEmpty() ? OptionalLong.empty() : OptionalLong.of(reportTimes.last());
+  Optional<Long> lastReport() {
+    return reportTimes.isEmpty() ? Optional.empty() : Optional.of(reportTimes.last());
   }
 
   Map<Integer, Map<Kind, Long>> counts() {

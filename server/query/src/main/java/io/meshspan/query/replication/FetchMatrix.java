@@ -3,6 +3,9 @@ package io.meshspan.query.replication;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.meshspan.model.Json;
 import io.meshspan.model.systems.TracedSystem.ReplicationWords;
 import io.meshspan.store.node.NodeIds;
 import java.util.ArrayList;
@@ -18,7 +21,7 @@ import java.util.function.Function;
 public record FetchMatrix(List<Pair> pairs, List<String> slowFollowers, List<String> slowLeaders) {
 
   /** A leader's waits for one follower. */
-  public record Pair(String leader, String follower, Timing timing) {}
+  public record Pair(String leader, String follower, @JsonUnwrapped Timing timing) {}
 
   static FetchMatrix of(Map<String, BrokerSpans> brokers) {
     List<Pair> pairs = new ArrayList<>();
@@ -54,6 +57,8 @@ public record FetchMatrix(List<Pair> pairs, List<String> slowFollowers, List<Str
   }
 
   /** Summarizes the matrix in words. Returns "" if it has no pairs. */
+  @JsonProperty
+  @Json.OmitUnknown
   public String verdict() {
     List<String> sentences = new ArrayList<>();
     if (!slowFollowers.isEmpty()) {

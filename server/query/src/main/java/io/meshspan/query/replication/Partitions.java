@@ -1,5 +1,7 @@
 package io.meshspan.query.replication;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshspan.model.Json;
 import io.meshspan.store.model.TraceId;
 import java.util.List;
 import java.util.Optional;
@@ -15,9 +17,9 @@ import java.util.Optional;
 public record Partitions(
     List<Topic> topics,
     int topicCount,
-    List<Partition> worst,
+    @JsonProperty("partitions") List<Partition> worst,
     int partitionCount,
-    List<Commit> slowest,
+    @JsonProperty("slowCommits") List<Commit> slowest,
     long slowCount) {
 
   /**
@@ -26,7 +28,11 @@ public record Partitions(
    * @param commits of probes
    * @param slowCommits probes or not
    */
-  public record Topic(String name, int partitions, Optional<Timing> commits, long slowCommits) {}
+  public record Topic(
+      String name,
+      @JsonProperty("partitionCount") int partitions,
+      Optional<Timing> commits,
+      @JsonProperty("slowCount") long slowCommits) {}
 
   /**
    * A partition.
@@ -37,10 +43,10 @@ public record Partitions(
    */
   public record Partition(
       String name,
-      String leader,
+      @Json.OmitUnknown String leader,
       Optional<Problem.Kind> problem,
       Optional<Timing> commits,
-      long slowCommits,
+      @JsonProperty("slowCount") long slowCommits,
       Optional<Commit> longest) {}
 
   /**
@@ -53,10 +59,10 @@ public record Partitions(
   public record Commit(
       String partition,
       String leader,
-      long at,
-      long nanos,
-      String outcome,
-      String waitedFor,
+      @Json.UnixNano long at,
+      @JsonProperty("durationNano") long nanos,
+      @Json.OmitUnknown String outcome,
+      @Json.OmitUnknown String waitedFor,
       TraceId trace) {
     Commit waitingFor(String follower) {
       return new Commit(partition, leader, at, nanos, outcome, follower, trace);

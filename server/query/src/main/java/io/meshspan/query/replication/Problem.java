@@ -1,5 +1,6 @@
 package io.meshspan.query.replication;
 
+import io.meshspan.model.Json;
 import io.meshspan.model.replication.PartitionFault;
 import io.meshspan.store.model.TraceId;
 import java.util.List;
@@ -19,7 +20,7 @@ public record Problem(
     long count,
     String sentence,
     List<String> suspects,
-    long since,
+    @Json.UnixNano long since,
     boolean isOlder,
     TraceId trace) {
 

@@ -1,22 +1,28 @@
 package io.meshspan.query.replication;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.meshspan.model.Json;
 import io.meshspan.query.QueryService;
 import io.meshspan.store.TimeRange;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The clusters that have spans of the family {@code replication} in a time range. Times are epoch
  * nanoseconds.
  *
- * @param readFrom later than the start of the range if it has more reports and changes than a query
- *     reads
+ * @param readFrom present if the range has more reports and changes than a query reads
  * @param commitsFrom the same for commits and fetches, which are far more frequent
  * @param clusters one for each mesh, sorted
  * @param isPartial whether there were too many clusters, brokers, partitions or events, so that
  *     some are missing
  */
 public record Replication(
-    TimeSteps steps, long readFrom, long commitsFrom, List<Cluster> clusters, boolean isPartial) {
+    @JsonUnwrapped TimeSteps steps,
+    @Json.UnixNano Optional<Long> readFrom,
+    @Json.UnixNano Optional<Long> commitsFrom,
+    List<Cluster> clusters,
+    boolean isPartial) {
 
   /**
    * Reads the newest spans of a range.

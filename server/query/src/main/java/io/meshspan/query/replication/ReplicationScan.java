@@ -92,7 +92,12 @@ final class ReplicationScan {
     List<Cluster> found = new ArrayList<>();
     clusters.forEach((mesh, spans) -> found.add(spans.toCluster(mesh)));
     boolean isPartial = isFull || clusters.values().stream().anyMatch(ClusterSpans::isFull);
-    return new Replication(steps, readFrom, commitsFrom, found, isPartial);
+    return new Replication(
+        steps,
+        ScanBudget.cutAt(readFrom, range),
+        ScanBudget.cutAt(commitsFrom, range),
+        found,
+        isPartial);
   }
 
   private void read(Set<String> spanNames, long from) {

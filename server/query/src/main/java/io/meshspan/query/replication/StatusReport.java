@@ -56,4 +56,8 @@ public record StatusReport(
   public List<String> outOfSync() {
     return faults.outOfSync;
   }
+
+  Broker.PartitionCounts counts() {
+    return new Broker.PartitionCounts(leading, following, faults.stalled, faults.underReplicated);
+  }
 }

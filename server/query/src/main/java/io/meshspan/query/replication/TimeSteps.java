@@ -1,5 +1,7 @@
 package io.meshspan.query.replication;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshspan.model.Json;
 import io.meshspan.store.TimeRange;
 import java.time.Duration;
 
@@ -8,7 +10,7 @@ import java.time.Duration;
  *
  * @param start of the first step; a multiple of the step, so that a live view does not jitter
  */
-public record TimeSteps(long start, long nanos) {
+public record TimeSteps(@Json.UnixNano long start, @JsonProperty("stepNano") long nanos) {
   private static final int COUNT = 120;
 
   /** Each step then has a report of every broker. */

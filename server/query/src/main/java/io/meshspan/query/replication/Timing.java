@@ -1,5 +1,6 @@
 package io.meshspan.query.replication;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.meshspan.store.model.TraceId;
 import java.util.Arrays;
 import java.util.Optional;
@@ -9,10 +10,16 @@ import java.util.Optional;
  *
  * @param slowest the trace of the longest
  */
-public record Timing(int count, long p50, long p99, long max, TraceId slowest) {
+public record Timing(
+    int count,
+    @JsonProperty("p50Nano") long p50,
+    @JsonProperty("p99Nano") long p99,
+    @JsonProperty("maxNano") long max,
+    @JsonProperty("traceId") TraceId slowest) {
   /** Brokers record a batch as slow from this duration on. */
   public static final long SLOW_NANOS = 250_000_000;
 
+  @JsonProperty
   public boolean isSlow() {
     return p99 >= SLOW_NANOS;
   }

@@ -1,5 +1,7 @@
 package io.meshspan.query.ring;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.meshspan.model.Json;
 import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.ring.RingStatus;
 import io.meshspan.store.model.TraceId;
@@ -19,7 +21,7 @@ public record RingMember(String id, String state, Optional<Report> report) {
   public static final String UNKNOWN = "unknown";
 
   /** A status with its time in epoch nanoseconds. */
-  public record Report(long at, TraceId trace, RingStatus status) {}
+  public record Report(@Json.UnixNano long at, TraceId trace, @JsonUnwrapped RingStatus status) {}
 
   /** Returns "" if it is unknown. */
   public String datacenter() {

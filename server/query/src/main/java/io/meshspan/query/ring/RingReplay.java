@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -157,10 +158,10 @@ final class RingReplay {
     Optional<PeerStatus> status =
         Optional.ofNullable(node.peers().get(peer)).map(NodeReports.Detail::status);
     Totals sum = totals.getOrDefault(new Pair(observer, peer), new Totals(0, 0));
+    String id = node.isSlow(peer) ? "slow" : opinion.name().toLowerCase(Locale.ROOT);
     return opinion == PeerOpinion.UP && status.isEmpty() && sum.timeouts() + sum.hints() == 0
         ? Optional.empty()
         : Optional.of(
-            new RingSnapshot.Relation(
-                observer, peer, opinion, node.isSlow(peer), status, sum.timeouts(), sum.hints()));
+            new RingSnapshot.Relation(observer, peer, id, status, sum.timeouts(), sum.hints()));
   }
 }

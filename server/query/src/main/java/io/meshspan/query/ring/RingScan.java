@@ -63,6 +63,7 @@ final class RingScan {
   private record PendingReport(long at, String node, boolean isDetail, Runnable replay) {}
 
   private final QueryService queries;
+  private final TimeRange wanted;
   private final TimeRange range;
   private final String selected;
   private final SpanSenders senders;
@@ -73,6 +74,7 @@ final class RingScan {
 
   RingScan(QueryService queries, TimeRange wanted, String selected) {
     this.queries = queries;
+    this.wanted = wanted;
     this.selected = selected;
     this.senders = new SpanSenders(queries);
     this.range =
@@ -119,7 +121,8 @@ final class RingScan {
             isPartial |= ring.isFull();
           }
         });
-    return new Rings(TimeSteps.of(range), range.startEpochNanos(), found, isPartial);
+    return new Rings(
+        TimeSteps.of(range), ScanBudget.cutAt(range.startEpochNanos(), wanted), found, isPartial);
   }
 
   private Next add(SpanCursor span) {

@@ -1,10 +1,11 @@
 package io.meshspan.query.ring;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.meshspan.model.Json;
 import io.meshspan.model.ring.PeerOpinion;
 import io.meshspan.model.ring.PeerStatus;
 import io.meshspan.store.node.MeshId;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -18,7 +19,7 @@ import java.util.Optional;
  */
 public record RingSnapshot(
     MeshId mesh,
-    long lastReport,
+    @Json.UnixNano long lastReport,
     String summary,
     List<RingMember> nodes,
     List<RingProblem> problems,
@@ -26,25 +27,20 @@ public record RingSnapshot(
     List<Relation> relations) {
 
   /** The first problem of a kind at one time. */
-  public record Moment(int step, long at, RingProblem.Kind kind, String sentence) {}
+  public record Moment(int step, @Json.UnixNano long at, RingProblem.Kind kind, String sentence) {}
 
   /**
    * What one node reports of another.
    *
+   * @param opinion "slow", or a {@link PeerOpinion} in lower case
    * @param status empty if the observer has not reported on the peer in the last seconds
    * @param timeouts in all the time that was read, like {@code createdHints}
    */
   public record Relation(
       String observer,
       String peer,
-      PeerOpinion opinion,
-      boolean isSlow,
-      Optional<PeerStatus> status,
+      String opinion,
+      @JsonUnwrapped Optional<PeerStatus> status,
       long timeouts,
-      long createdHints) {
-    /** Returns "slow", or the opinion in lower case. */
-    public String opinionId() {
-      return isSlow ? "slow" : opinion.name().toLowerCase(Locale.ROOT);
-    }
-  }
+      long createdHints) {}
 }

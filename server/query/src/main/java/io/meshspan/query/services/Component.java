@@ -1,5 +1,6 @@
 package io.meshspan.query.services;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.meshspan.store.node.CallTarget;
 import io.meshspan.store.node.MeshId;
 import java.util.Locale;
@@ -10,7 +11,7 @@ import java.util.Locale;
  * @param mesh for a dependency, that of its callers
  * @param name the name that findings also use
  */
-public record Component(Type type, MeshId mesh, String name) {
+public record Component(Type type, MeshId mesh, @JsonIgnore String name) {
   public enum Type {
     SERVICE,
     DATABASE,

@@ -1,5 +1,7 @@
 package io.meshspan.query.services;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshspan.model.Json;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.model.TraceId;
 import java.util.Arrays;
@@ -16,9 +18,9 @@ import java.util.stream.Stream;
  * @param failedTrace the trace of the newest failed span
  */
 public record Figures(
-    double count,
+    @Json.Rounded double count,
     double rate,
-    double errors,
+    @Json.Rounded double errors,
     long p50Nanos,
     long p95Nanos,
     Optional<TraceId> slowTrace,
@@ -66,6 +68,7 @@ public record Figures(
   }
 
   /** From 0 to 1; 0 without spans. */
+  @JsonProperty
   public double errorShare() {
     return count == 0 ? 0 : errors / count;
   }

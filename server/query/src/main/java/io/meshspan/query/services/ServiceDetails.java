@@ -1,5 +1,9 @@
 package io.meshspan.query.services;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.meshspan.query.QueryService;
 import io.meshspan.store.TimeRange;
 import java.util.List;
@@ -18,17 +22,17 @@ import java.util.function.ToLongFunction;
  */
 public record ServiceDetails(
     String name,
-    Component component,
-    TimeRange range,
-    long dividingTime,
+    @JsonUnwrapped Component component,
+    @JsonUnwrapped TimeRange range,
+    @JsonIgnore long dividingTime,
     long stepNanos,
-    Summary total,
+    @JsonUnwrapped Summary total,
     List<Operation> operations,
     int moreOperations,
     List<Neighbour> callers,
     List<Neighbour> callees,
     List<Version> versions,
-    Precision precision) {
+    @JsonUnwrapped Precision precision) {
 
   /**
    * The figures of a set of requests or calls.
@@ -38,23 +42,33 @@ public record ServiceDetails(
    * @param time empty for a dependency
    */
   public record Summary(
-      Figures figures, List<Step> series, Figures now, Figures before, Optional<Times> time) {}
+      @JsonUnwrapped Figures figures,
+      List<Step> series,
+      @JsonIgnore Figures now,
+      @JsonIgnore Figures before,
+      Optional<Times> time) {}
 
   /** One point of a series. */
-  public record Step(long startEpochNanos, Figures figures) {}
+  public record Step(
+      @JsonProperty("at") @JsonFormat(shape = JsonFormat.Shape.STRING) long startEpochNanos,
+      @JsonUnwrapped Figures figures) {}
 
   /** The time breakdown after and before the dividing time. */
   public record Times(TimeBreakdown now, TimeBreakdown before) {}
 
   /** The requests or calls with one span name. */
-  public record Operation(String name, Summary summary) {}
+  public record Operation(String name, @JsonUnwrapped Summary summary) {}
 
   /** The calls from a caller, or to a callee. */
-  public record Neighbour(String name, Component.Type type, Figures figures) {}
+  public record Neighbour(String name, Component.Type type, @JsonUnwrapped Figures figures) {}
 
   /** The requests that one version served, with the starts of the first and the last. */
   public record Version(
-      String version, int replicas, long firstSeen, long lastSeen, Figures figures) {}
+      String version,
+      int replicas,
+      @JsonFormat(shape = JsonFormat.Shape.STRING) long firstSeen,
+      @JsonFormat(shape = JsonFormat.Shape.STRING) long lastSeen,
+      @JsonUnwrapped Figures figures) {}
 
   /**
    * Describes a service or dependency.

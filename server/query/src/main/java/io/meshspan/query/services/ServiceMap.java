@@ -2,6 +2,8 @@ package io.meshspan.query.services;
 
 import static java.util.stream.Collectors.groupingBy;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.meshspan.query.QueryService;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.node.MeshId;
@@ -21,7 +23,11 @@ import java.util.regex.Pattern;
  * @param nodes services first, then the busiest first
  * @param edges the busiest first
  */
-public record ServiceMap(TimeRange range, List<Node> nodes, List<Edge> edges, Precision precision) {
+public record ServiceMap(
+    @JsonUnwrapped TimeRange range,
+    List<Node> nodes,
+    List<Edge> edges,
+    @JsonUnwrapped Precision precision) {
   private static final int MAX_NODES = 2_000;
   private static final int MAX_EDGES = 10_000;
 
@@ -39,10 +45,14 @@ public record ServiceMap(TimeRange range, List<Node> nodes, List<Edge> edges, Pr
    * @param isEntry whether nothing else calls the service, or most of its requests have no caller
    */
   public record Node(
-      String name, Component component, boolean isEntry, int replicas, Figures figures) {}
+      String name,
+      @JsonUnwrapped Component component,
+      @JsonProperty("isEntry") boolean isEntry,
+      int replicas,
+      @JsonUnwrapped Figures figures) {}
 
   /** The calls from one node to another, by their names. */
-  public record Edge(String from, String to, Figures figures) {}
+  public record Edge(String from, String to, @JsonUnwrapped Figures figures) {}
 
   private record Ends(Component from, Component to) {}
 

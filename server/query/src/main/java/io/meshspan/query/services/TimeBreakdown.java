@@ -1,5 +1,8 @@
 package io.meshspan.query.services;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.meshspan.model.Json;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
@@ -13,7 +16,11 @@ import java.util.Map;
  *
  * @param parts the largest first; they add up to {@code meanNanos}
  */
-public record TimeBreakdown(TimeRange range, double requests, long meanNanos, List<Part> parts) {
+public record TimeBreakdown(
+    @JsonUnwrapped TimeRange range,
+    @Json.Rounded double requests,
+    long meanNanos,
+    List<Part> parts) {
   private static final int MAX_PARTS = 100;
 
   public enum Type {
@@ -30,7 +37,8 @@ public record TimeBreakdown(TimeRange range, double requests, long meanNanos, Li
    *
    * @param trace the trace in which this part was longest
    */
-  public record Part(Type type, String name, long meanNanos, TraceId trace) {}
+  public record Part(
+      Type type, String name, long meanNanos, @JsonProperty("trace") TraceId trace) {}
 
   private record Key(Type type, Component component) {}
 

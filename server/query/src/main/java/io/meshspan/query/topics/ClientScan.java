@@ -70,7 +70,7 @@ final class ClientScan {
     List<MeshId> meshes =
         directory.meshes().stream().filter(mesh -> only.orElse(mesh).equals(mesh)).toList();
     if (meshes.isEmpty()) {
-      return new Topics(steps, range.startEpochNanos(), List.of(), directory.isFull());
+      return new Topics(steps, Optional.empty(), List.of(), directory.isFull());
     }
     long from =
         ScanBudget.readFrom(
@@ -86,7 +86,10 @@ final class ClientScan {
             KEYS),
         span -> add(span, meshes));
     return new Topics(
-        steps, from, meshes.stream().map(this::toCluster).toList(), isFull || directory.isFull());
+        steps,
+        ScanBudget.cutAt(from, range),
+        meshes.stream().map(this::toCluster).toList(),
+        isFull || directory.isFull());
   }
 
   private Next add(SpanCursor span, List<MeshId> wanted) {

@@ -71,7 +71,7 @@ final class ConsumersTest {
 
   private Consumers read(int seconds, String group, String filter) {
     return Consumers.of(
-        QueryService.of(store), new TimeRange(START, START + seconds * SECOND), group, filter);
+        QueryService.of(store), new TimeRange(START, START + seconds * SECOND), group, filter, 100);
   }
 
   @Test
@@ -82,7 +82,7 @@ final class ConsumersTest {
 
     Consumers found = read(24_000, "", "");
 
-    assertThat((found.readFrom() - START) / SECOND).isBetween(3_940L, 4_060L);
+    assertThat((found.readFrom().orElseThrow() - START) / SECOND).isBetween(3_940L, 4_060L);
     assertThat(found.clusters().get(0).groups().get(0).history().samples())
         .map(LagSample::records)
         .containsExactly(90L);

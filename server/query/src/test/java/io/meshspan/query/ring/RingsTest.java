@@ -2,7 +2,6 @@ package io.meshspan.query.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.model.ring.PeerOpinion;
 import io.meshspan.query.QueryService;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.TimeRange;
@@ -178,8 +177,7 @@ final class RingsTest {
         .extracting(RingSnapshot.Moment::at)
         .containsExactly(nanos(10), nanos(12), nanos(14));
     assertThat(read(12, 30, "b1").rings().get(0).relations())
-        .containsExactly(
-            new RingSnapshot.Relation("a1", "b1", PeerOpinion.UP, false, Optional.empty(), 6, 0));
+        .containsExactly(new RingSnapshot.Relation("a1", "b1", "up", Optional.empty(), 6, 0));
   }
 
   @Test
@@ -225,7 +223,7 @@ final class RingsTest {
 
     Rings found = read(0, 240, "");
 
-    assertThat(found.readFrom()).isBetween(nanos(39), nanos(41));
+    assertThat(found.readFrom().orElseThrow()).isBetween(nanos(39), nanos(41));
     assertThat(found.isPartial()).isFalse();
     assertThat(found.rings().get(0).nodes()).hasSize(100);
     assertThat(found.rings().get(0).history()).isEmpty();

@@ -7,7 +7,6 @@ import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.model.consumers.GroupLag;
 import io.meshspan.model.consumers.GroupMember;
 import io.meshspan.model.consumers.LogStatus;
-import io.meshspan.model.consumers.MemberChange;
 import io.meshspan.model.consumers.PartitionLag;
 import io.meshspan.query.consumers.Consumers;
 import io.meshspan.query.consumers.Consumers.ClusterGroups;
@@ -15,7 +14,6 @@ import io.meshspan.query.consumers.Consumers.GroupHistory;
 import io.meshspan.query.consumers.GroupDetail;
 import io.meshspan.query.consumers.GroupDetail.MemberHistory;
 import io.meshspan.query.consumers.GroupDetail.TracedChange;
-import io.meshspan.query.consumers.GroupOrder;
 import io.meshspan.query.consumers.LagHistory.LagSample;
 import java.util.Collections;
 import java.util.Comparator;
@@ -61,7 +59,8 @@ final class ConsumersTool {
             MeshArgument.queries(call),
             call.range(),
             group,
-            call.text("filter").orElse("").strip());
+            call.text("filter").orElse("").strip(),
+            Integer.MAX_VALUE);
     if (!group.isEmpty() && found.clusters().stream().allMatch(each -> each.detail().isEmpty())) {
       throw new NotFoundException(
           "The group \""
@@ -81,11 +80,10 @@ final class ConsumersTool {
           .forEach(each -> answer.line("- %s: %s", each.report().kind(), each.report().sentence()));
       cluster.detail().ifPresent(detail -> detail(cluster.groups().get(0), detail));
     }
-    answer.cutIf(
-        found.readFrom() > call.range().startEpochNanos(),
-        "reports before "
-            + ToolResult.time(found.readFrom())
-            + " were not read. Give a group, an earlier end or a shorter time.");
+    answer.cutBefore(
+        found.readFrom(),
+        "reports",
+        "were not read. Give a group, an earlier end or a shorter time.");
     answer.cutIf(
         found.isPartial(),
         "too many clusters, groups, partitions or members. Give a mesh, a group or a shorter time.");
@@ -120,9 +118,9 @@ final class ConsumersTool {
                 + ToolResult.duration(history.history().peakNanos())
             : "lag unknown",
         answer.value(group.state()),
-        GroupOrder.isInactive(group) ? ", inactive" : "",
+        history.isInactive() ? ", inactive" : "",
         group.memberCount(),
-        group.partitions().size(),
+        history.partitionCount(),
         answer.value(String.join(", ", group.topics())));
   }
 
@@ -144,8 +142,8 @@ final class ConsumersTool {
     answer.line(
         "Changes of members, which cause rebalances, the last %d of %d:",
         shown, detail.changeCount());
-    for (TracedChange each : changes.subList(changes.size() - shown, changes.size())) {
-      MemberChange change = each.change();
+    for (TracedChange change : changes.subList(changes.size() - shown, changes.size())) {
+
       answer.line(
           "- %s %s: %s",
           ToolResult.time(change.at()),

@@ -106,11 +106,10 @@ final class MeshTools {
           ToolResult.time(node.lastSeenAt()),
           String.join(" ", node.families()));
     }
-    answer.cutIf(
-        found.isPartial(),
-        "not all spans before "
-            + ToolResult.time(found.readFrom())
-            + " were read, so nodes and roles may be missing. Give an earlier end, a shorter time or a mesh.");
+    answer.cutBefore(
+        found.readFrom(),
+        "not all spans",
+        "were read, so nodes and roles may be missing. Give an earlier end, a shorter time or a mesh.");
     new FindingsText(new TimeRange(end, end), queries.mesh(), answer)
         .writeSentences(live.findings());
   }

@@ -75,7 +75,7 @@ final class RelatedTracesText {
             case OTHER_PARTITION -> "the nearest traced batch of its topic, in ANOTHER partition";
           },
           answer.value(commit.topic()),
-          commit.partition(),
+          commit.partitionId(),
           answer.value(commit.mesh().name()),
           when(candidate.gap()),
           duration(commit.duration()),

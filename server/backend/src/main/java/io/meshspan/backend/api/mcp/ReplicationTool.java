@@ -66,17 +66,10 @@ final class ReplicationTool {
     rings.rings().forEach(ring -> new RingText(ring, answer).problems());
     found.clusters().forEach(this::details);
     rings.rings().forEach(ring -> new RingText(ring, answer).details(node));
-    long start = call.range().startEpochNanos();
-    String advice = " were not read. Give an earlier end or a shorter time.";
-    answer.cutIf(
-        found.readFrom() > start,
-        "states and changes before " + ToolResult.time(found.readFrom()) + advice);
-    answer.cutIf(
-        found.commitsFrom() > start,
-        "commits before " + ToolResult.time(found.commitsFrom()) + advice);
-    answer.cutIf(
-        rings.readFrom() > start,
-        "reports of rings before " + ToolResult.time(rings.readFrom()) + advice);
+    String advice = "were not read. Give an earlier end or a shorter time.";
+    answer.cutBefore(found.readFrom(), "states and changes", advice);
+    answer.cutBefore(found.commitsFrom(), "commits", advice);
+    answer.cutBefore(rings.readFrom(), "reports of rings", advice);
     answer.cutIf(
         rings.isPartial(), "too many rings, nodes or opinions. Give a mesh or a shorter time.");
     answer.cutIf(
@@ -92,7 +85,7 @@ final class ReplicationTool {
       answer.line(
           "Cluster %s at its last report, %s: %s",
           mesh,
-          ToolResult.time(cluster.lastReport().getAsLong()),
+          ToolResult.time(cluster.lastReport().get()),
           cluster.problems().isEmpty() ? "all partitions are in sync." : "problems:");
     }
     for (Problem problem : cluster.problems()) {

@@ -82,7 +82,7 @@ final class RingText {
     answer.line(
         "- %s is %s for %s; timeouts %d, hints %d%s",
         answer.value(relation.peer()),
-        relation.opinionId(),
+        relation.opinion(),
         answer.value(relation.observer()),
         relation.timeouts(),
         relation.createdHints(),

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -77,6 +78,11 @@ final class ToolResult {
     if (isCut) {
       note("Cut: " + advice);
     }
+  }
+
+  /** Notes that a query has read only the end of its range, if it has. */
+  void cutBefore(Optional<Long> readFrom, String what, String advice) {
+    readFrom.ifPresent(at -> note("Cut: " + what + " before " + time(at) + " " + advice));
   }
 
   /** Returns a value of a span, truncated if it is long. */

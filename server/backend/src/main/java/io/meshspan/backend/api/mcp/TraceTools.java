@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** The tools about single traces, from their outline to one span. */
 final class TraceTools {
@@ -177,11 +176,7 @@ final class TraceTools {
   }
 
   private static void compare(Trace first, Trace second, ToolRequest call, ToolResult answer) {
-    TraceComparison comparison = TraceComparison.of(first, second);
-    Function<Span, String> nodeOf =
-        NodeNames.of(
-            call.queries(),
-            Stream.concat(first.spans().stream(), second.spans().stream()).toList());
+    TraceComparison comparison = TraceComparison.of(first, second, call.queries());
     answer.line("operation: first trace | second trace (spans, failed ones, and the slowest)");
     for (TraceComparison.Row row : comparison.rows()) {
       answer.line(
@@ -189,25 +184,17 @@ final class TraceTools {
           " ".repeat(Math.min(row.depth(), MAX_INDENT)),
           answer.value(row.name()),
           row.kind().name().toLowerCase(Locale.ROOT),
-          side(row.first(), nodeOf),
-          side(row.second(), nodeOf));
+          row.first().map(TraceTools::side).orElse("absent"),
+          row.second().map(TraceTools::side).orElse("absent"));
     }
     answer.cutIf(
         comparison.isPartial(),
         "the traces have more operations. trace_topology shows all spans of each.");
   }
 
-  private static String side(List<Span> spans, Function<Span, String> nodeOf) {
-    long failed = spans.stream().filter(Span::failed).count();
-    return TraceComparison.slowest(spans)
-        .map(
-            span ->
-                spans.size()
-                    + "x, "
-                    + (failed > 0 ? failed + " failed, " : "")
-                    + ToolResult.duration(span.durationNanos())
-                    + " on "
-                    + nodeOf.apply(span))
-        .orElse("absent");
+  private static String side(TraceComparison.Side side) {
+    String failed = side.errorCount() > 0 ? side.errorCount() + " failed, " : "";
+    return "%sx, %s%s on %s"
+        .formatted(side.spanCount(), failed, ToolResult.duration(side.maxNanos()), side.node());
   }
 }

@@ -1,5 +1,7 @@
 package io.meshspan.backend.api.meshspan;
 
+import static io.meshspan.backend.api.meshspan.MeshspanResponse.route;
+
 import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.meshspan.backend.api.endpoint.ApiRequest;
@@ -9,8 +11,14 @@ import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.backend.task.TaskHealth;
 import io.meshspan.query.BackendStatistics;
+import io.meshspan.query.FamilyCounts;
+import io.meshspan.query.InstanceCalls;
+import io.meshspan.query.ProcessName;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.ServiceList;
+import io.meshspan.query.protocols.NodeNames;
 import io.meshspan.store.TimeRange;
+import io.meshspan.store.model.Resource;
 import java.io.InputStream;
 import java.time.Clock;
 import java.time.Duration;
@@ -41,19 +49,15 @@ public final class MeshspanApi {
 
   public void mount(ServerBuilder server) {
     server
-        .service("/api/meshspan/registry", get(MeshspanApi::registry))
-        .service("/api/meshspan/services", get(this::services))
-        .service("/api/meshspan/families", get(this::families))
-        .service("/api/meshspan/calls", get(this::calls))
-        .service("/api/meshspan/status", get(this::status));
+        .service("/api/meshspan/registry", Endpoint.get(PlainText::of, MeshspanApi::registry))
+        .service("/api/meshspan/services", route(this::services))
+        .service("/api/meshspan/families", route(this::families))
+        .service("/api/meshspan/calls", route(this::calls))
+        .service("/api/meshspan/status", route(this::status));
     new TraceApi(queries, this::range).mount(server);
     new ProtocolApi(queries, this::range).mount(server);
     new ServiceApi(queries, this::range).mount(server);
     new ExportApi(queries, this::range).mount(server);
-  }
-
-  private static Endpoint get(Endpoint.Handler handler) {
-    return Endpoint.get(PlainText::of, handler);
   }
 
   private static ResponseBody registry(ApiRequest request) {
@@ -69,34 +73,23 @@ public final class MeshspanApi {
         });
   }
 
-  private ResponseBody services(ApiRequest request) {
-    return MeshspanResponse.of(
-        request, json -> StatisticsJson.writeServices(queries.askedBy(request), json));
+  private ServiceList services(ApiRequest request) {
+    return ServiceList.of(queries.askedBy(request));
   }
 
-  private ResponseBody families(ApiRequest request) {
-    TimeRange range = range(request);
-    return MeshspanResponse.of(
-        request,
-        json ->
-            StatisticsJson.writeFamilies(queries.askedBy(request).families(range), range, json));
+  private FamilyCounts families(ApiRequest request) {
+    return queries.askedBy(request).families(range(request));
   }
 
-  private ResponseBody calls(ApiRequest request) {
-    TimeRange range = range(request);
+  private InstanceCalls<ProcessName> calls(ApiRequest request) {
     QueryService scoped = MeshParameter.queriesOf(request, queries);
-    return MeshspanResponse.of(
-        request,
-        json -> StatisticsJson.writeCalls(scoped.callsBetweenInstances(range), scoped, json));
+    InstanceCalls<Resource> calls = scoped.callsBetweenInstances(range(request));
+    return calls.map(NodeNames.ofProcesses(scoped, calls.processes())::processName);
   }
 
-  private ResponseBody status(ApiRequest request) {
+  private BackendStatus status(ApiRequest request) {
     int queryPort = request.context().localAddress().getPort();
-    return MeshspanResponse.of(
-        request,
-        json ->
-            StatisticsJson.writeStatus(
-                statistics.get(), tasks.get(), queryPort, queries.askedBy(request), json));
+    return BackendStatus.of(statistics.get(), tasks.get(), queryPort, queries.askedBy(request));
   }
 
   private TimeRange range(ApiRequest request) {

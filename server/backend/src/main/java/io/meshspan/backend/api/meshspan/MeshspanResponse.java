@@ -3,17 +3,26 @@ package io.meshspan.backend.api.meshspan;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import io.meshspan.backend.api.endpoint.ApiRequest;
+import io.meshspan.backend.api.endpoint.Endpoint;
 import io.meshspan.backend.api.endpoint.JsonResponse;
 import io.meshspan.backend.api.endpoint.ResponseBody;
+import io.meshspan.backend.http.PlainText;
 import io.meshspan.query.StoreWarnings;
-import io.meshspan.store.StoreWarning;
 import java.io.IOException;
-import java.util.List;
-import java.util.Locale;
 
 /** A JSON object that ends with the field {@code warnings} if the store has any. */
 final class MeshspanResponse {
   private MeshspanResponse() {}
+
+  interface View {
+    Object query(ApiRequest request) throws IOException;
+  }
+
+  /** Returns a GET route that responds with a record; see {@link ViewJson}. */
+  static Endpoint route(View view) {
+    return Endpoint.get(
+        PlainText::of, request -> of(request, json -> ViewJson.write(view.query(request), json)));
+  }
 
   static ResponseBody of(ApiRequest request, JsonResponse.Writer object) {
     return JsonResponse.of(json -> object.write(new WarningsAtEnd(json, request.warnings())));
@@ -30,24 +39,10 @@ final class MeshspanResponse {
 
     @Override
     public void writeEndObject() throws IOException {
-      if (getOutputContext().getParent().inRoot()) {
-        write(warnings.list());
+      if (getOutputContext().getParent().inRoot() && !warnings.list().isEmpty()) {
+        ViewJson.writeField("warnings", warnings.list(), delegate);
       }
       super.writeEndObject();
-    }
-
-    private void write(List<StoreWarning> all) throws IOException {
-      if (all.isEmpty()) {
-        return;
-      }
-      writeArrayFieldStart("warnings");
-      for (StoreWarning each : all) {
-        writeStartObject();
-        writeStringField("kind", each.kind().name().toLowerCase(Locale.ROOT));
-        writeStringField("message", each.message());
-        writeEndObject();
-      }
-      writeEndArray();
     }
   }
 }

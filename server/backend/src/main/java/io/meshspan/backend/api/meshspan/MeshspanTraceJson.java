@@ -2,6 +2,7 @@ package io.meshspan.backend.api.meshspan;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.meshspan.query.FamilyClassifier;
+import io.meshspan.query.ProcessName;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.ServiceCount;
 import io.meshspan.query.SharedSpanIds;
@@ -55,6 +56,16 @@ final class MeshspanTraceJson {
   private final Set<SpanId> answered = new HashSet<>();
 
   private record Sender(int resource, ServiceInstance instance) {}
+
+  /** A section of the critical path, from the start of its span. */
+  record Wait(SpanId spanId, Optional<String> follower, long offsetNanos, long durationNanos) {
+    static Wait of(CriticalPath.Section section) {
+      Span span = section.span();
+      long offset = section.start() - span.startEpochNanos();
+      return new Wait(
+          span.spanId(), Followers.awaitedIn(span), offset, section.end() - section.start());
+    }
+  }
 
   /** The fields that many spans share. */
   private record Source(
@@ -114,10 +125,12 @@ final class MeshspanTraceJson {
       json.writeEndObject();
     }
     json.writeEndArray();
-    AnalysisJson.writeCriticalPath(path, json);
-    RelatedTracesJson.writePauses(pauses, json);
-    RelatedTracesJson.writeSends(sends, json);
-    SearchResultJson.writeServices(ServiceCount.of(trace), json);
+    ViewJson.writeField("criticalPath", path.sections().stream().map(Wait::of).toList(), json);
+    ViewJson.writeField("beyondQuorum", path.beyondQuorum(), json);
+    ViewJson.writeField("outOfSync", path.outOfSync(), json);
+    ViewJson.writeField("pauses", pauses, json);
+    ViewJson.writeField("sends", sends, json);
+    ViewJson.writeField("services", ServiceCount.of(trace), json);
     json.writeEndObject();
   }
 
@@ -133,8 +146,10 @@ final class MeshspanTraceJson {
     } else {
       writeSource(source, json);
     }
-    if (!answered.contains(span.spanId())) {
-      ProcessJson.writeCalled(span, queries, names, json);
+    Optional<ProcessName> called =
+        answered.contains(span.spanId()) ? Optional.empty() : names.calledBy(span, queries);
+    if (called.isPresent()) {
+      ViewJson.writeField("called", called.get(), json);
     }
     writeText("follower", Followers.awaitedIn(span).orElse(""), json);
     json.writeStringField("startUnixNano", Long.toString(span.startEpochNanos()));

@@ -1,18 +1,16 @@
 package io.meshspan.backend.api.meshspan;
 
+import static io.meshspan.backend.api.meshspan.MeshspanResponse.route;
+
 import com.linecorp.armeria.server.ServerBuilder;
 import io.meshspan.backend.api.endpoint.ApiRequest;
-import io.meshspan.backend.api.endpoint.Endpoint;
-import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.api.parameters.QueryParameters;
-import io.meshspan.backend.http.PlainText;
 import io.meshspan.model.consumers.ConsumerCluster;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.consumers.Consumers;
 import io.meshspan.query.protocols.Completion;
 import io.meshspan.query.protocols.Meshes;
-import io.meshspan.query.protocols.NodeNames;
 import io.meshspan.query.protocols.NodeRoles;
 import io.meshspan.query.protocols.Rates;
 import io.meshspan.query.protocols.SpanSearch;
@@ -26,6 +24,7 @@ import io.meshspan.query.traceql.TraceQl;
 import io.meshspan.query.traceql.parse.TraceQlException;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
+import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -51,37 +50,24 @@ final class ProtocolApi {
   }
 
   void mount(ServerBuilder server) {
-    Map.<String, Endpoint.Handler>of(
-            "sums",
-            this::sums,
-            "rates",
-            this::rates,
-            "nodes",
-            this::nodes,
-            "replication",
-            this::replication,
-            "rings",
-            this::rings,
-            "consumers",
-            this::consumers,
-            "meshes",
-            this::meshes,
-            "spans",
-            this::spans,
-            "topics",
-            this::topics,
-            "completion",
-            this::completion)
-        .forEach(
-            (path, handler) ->
-                server.service("/api/meshspan/" + path, Endpoint.get(PlainText::of, handler)));
+    server
+        .service("/api/meshspan/sums", route(this::sums))
+        .service("/api/meshspan/rates", route(this::rates))
+        .service("/api/meshspan/nodes", route(this::nodes))
+        .service("/api/meshspan/replication", route(this::replication))
+        .service("/api/meshspan/rings", route(this::rings))
+        .service("/api/meshspan/consumers", route(this::consumers))
+        .service("/api/meshspan/meshes", route(this::meshes))
+        .service("/api/meshspan/spans", route(this::spans))
+        .service("/api/meshspan/topics", route(this::topics))
+        .service("/api/meshspan/completion", route(this::completion));
   }
 
   private QueryService queriesOf(ApiRequest request) {
     return MeshParameter.queriesOf(request, queries);
   }
 
-  private ResponseBody sums(ApiRequest request) {
+  private SpanSums sums(ApiRequest request) {
     QueryParameters parameters = request.parameters();
     SumsQuery query =
         new SumsQuery(
@@ -92,8 +78,7 @@ final class ProtocolApi {
             attributes(parameters, "value"),
             number(parameters, "steps", 1, SumsQuery.MAX_STEPS),
             number(parameters, "spans", SumsQuery.MAX_SPANS, SumsQuery.MAX_SPANS));
-    return MeshspanResponse.of(
-        request, json -> ProtocolJson.write(SpanSums.of(queriesOf(request), query), query, json));
+    return SpanSums.of(queriesOf(request), query);
   }
 
   private static List<String> attributes(QueryParameters parameters, String name) {
@@ -120,74 +105,62 @@ final class ProtocolApi {
     return (int) number;
   }
 
-  private ResponseBody rates(ApiRequest request) {
+  private Rates rates(ApiRequest request) {
     String by = request.parameters().text("by").orElse("family");
     if (!List.of("family", "service").contains(by)) {
       throw new InvalidParameterException("param 'by' must be family or service, not " + by);
     }
     TimeRange range = ranges.apply(request);
-    Rates rates =
-        Rates.of(
-            queriesOf(request),
-            range,
-            Rates.By.valueOf(by.toUpperCase(Locale.ROOT)),
-            request.parameters().text("family"));
-    return MeshspanResponse.of(request, json -> ProtocolJson.write(rates, range, json));
+    return Rates.of(
+        queriesOf(request),
+        range,
+        Rates.By.valueOf(by.toUpperCase(Locale.ROOT)),
+        request.parameters().text("family"));
   }
 
-  private ResponseBody nodes(ApiRequest request) {
-    NodeRoles.Result nodes = BrokerRoles.nodes(queriesOf(request), ranges.apply(request));
-    return MeshspanResponse.of(request, json -> ProtocolJson.write(nodes, json));
+  private NodeRoles.Result nodes(ApiRequest request) {
+    return BrokerRoles.nodes(queriesOf(request), ranges.apply(request));
   }
 
-  private ResponseBody replication(ApiRequest request) {
+  private Replication replication(ApiRequest request) {
     TimeRange range = ranges.apply(request);
     String topic = request.parameters().text("topic").orElse("").strip();
-    Replication found = Replication.of(queriesOf(request), range, topic);
-    return MeshspanResponse.of(request, json -> ReplicationJson.write(found, range, json));
+    return Replication.of(queriesOf(request), range, topic);
   }
 
-  private ResponseBody rings(ApiRequest request) {
+  private Rings rings(ApiRequest request) {
     TimeRange range = ranges.apply(request);
-    Rings found = Rings.of(queriesOf(request), range, request.parameters().text("node").orElse(""));
-    return MeshspanResponse.of(request, json -> RingsJson.write(found, range, json));
+    return Rings.of(queriesOf(request), range, request.parameters().text("node").orElse(""));
   }
 
-  private ResponseBody consumers(ApiRequest request) {
+  private Consumers consumers(ApiRequest request) {
     TimeRange range = ranges.apply(request);
     QueryParameters parameters = request.parameters();
     int limit = number(parameters, "limit", DEFAULT_GROUPS, ConsumerCluster.MAX_GROUPS);
-    Consumers found =
-        Consumers.of(
-            queriesOf(request),
-            range,
-            parameters.text("group").orElse(""),
-            parameters.text("filter").orElse("").strip());
-    return MeshspanResponse.of(request, json -> ConsumersJson.write(found, range, limit, json));
+    return Consumers.of(
+        queriesOf(request),
+        range,
+        parameters.text("group").orElse(""),
+        parameters.text("filter").orElse("").strip(),
+        limit);
   }
 
-  private ResponseBody meshes(ApiRequest request) {
-    Meshes meshes = Meshes.of(queries.askedBy(request), ranges.apply(request));
-    return MeshspanResponse.of(request, json -> ProtocolJson.write(meshes, json));
+  private Meshes meshes(ApiRequest request) {
+    return Meshes.of(queries.askedBy(request), ranges.apply(request));
   }
 
-  private ResponseBody topics(ApiRequest request) {
+  private Topics topics(ApiRequest request) {
     TimeRange range = ranges.apply(request);
-    Topics found = Topics.of(queriesOf(request), range);
-    return MeshspanResponse.of(request, json -> TopicsJson.write(found, range, json));
+    return Topics.of(queriesOf(request), range);
   }
 
-  private ResponseBody spans(ApiRequest request) {
+  private FoundSpans spans(ApiRequest request) throws IOException {
     TraceQl query = QueryParameters.traceQl(request.parameters().required("q"));
     SpanPredicate filter = filter(request.parameters());
     int limit = number(request.parameters(), "limit", 100, MAX_FOUND_SPANS);
-    return MeshspanResponse.of(
-        request,
-        json -> {
-          QueryService scoped = queriesOf(request);
-          SpanSearch found = SpanSearch.of(scoped, query, filter, ranges.apply(request), limit);
-          ProtocolJson.write(found, NodeNames.of(scoped, found.spans()), json);
-        });
+    QueryService scoped = queriesOf(request);
+    return FoundSpans.of(
+        SpanSearch.of(scoped, query, filter, ranges.apply(request), limit), scoped);
   }
 
   private static SpanPredicate filter(QueryParameters parameters) {
@@ -200,7 +173,7 @@ final class ProtocolApi {
         .orElse(SpanPredicate.anything());
   }
 
-  private ResponseBody completion(ApiRequest request) {
+  private Map<String, List<String>> completion(ApiRequest request) {
     Optional<String> name = request.parameters().text("name");
     TimeRange range = ranges.apply(request);
     try {
@@ -208,13 +181,7 @@ final class ProtocolApi {
           name.isPresent()
               ? Completion.values(queriesOf(request), range, name.get())
               : Completion.names(queries.askedBy(request), range, "");
-      return MeshspanResponse.of(
-          request,
-          json -> {
-            json.writeStartObject();
-            ProtocolJson.writeTexts("completions", found, json);
-            json.writeEndObject();
-          });
+      return Map.of("completions", found);
     } catch (TraceQlException e) {
       throw new InvalidParameterException(
           "param 'name' is neither an attribute nor an intrinsic: " + e.getMessage());

@@ -1,12 +1,11 @@
 package io.meshspan.backend.api.meshspan;
 
+import static io.meshspan.backend.api.meshspan.MeshspanResponse.route;
+
 import com.linecorp.armeria.server.ServerBuilder;
 import io.meshspan.backend.api.endpoint.ApiRequest;
-import io.meshspan.backend.api.endpoint.Endpoint;
 import io.meshspan.backend.api.endpoint.NotFoundException;
-import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
-import io.meshspan.backend.http.PlainText;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.services.ServiceDetails;
 import io.meshspan.query.services.ServiceMap;
@@ -26,16 +25,15 @@ final class ServiceApi {
 
   void mount(ServerBuilder server) {
     server
-        .service("/api/meshspan/service-map", Endpoint.get(PlainText::of, this::map))
-        .service("/api/meshspan/service", Endpoint.get(PlainText::of, this::service));
+        .service("/api/meshspan/service-map", route(this::map))
+        .service("/api/meshspan/service", route(this::service));
   }
 
-  private ResponseBody map(ApiRequest request) {
-    ServiceMap map = ServiceMap.of(MeshParameter.queriesOf(request, queries), range(request));
-    return MeshspanResponse.of(request, json -> ServiceJson.write(map, json));
+  private ServiceMap map(ApiRequest request) {
+    return ServiceMap.of(MeshParameter.queriesOf(request, queries), range(request));
   }
 
-  private ResponseBody service(ApiRequest request) {
+  private ServiceDetails service(ApiRequest request) {
     String name =
         request
             .parameters()
@@ -47,9 +45,9 @@ final class ServiceApi {
     TimeRange range = range(request);
     long before = request.parameters().integer("before").orElse(ServiceDetails.middleOf(range));
     try {
-      ServiceDetails details =
-          ServiceDetails.of(MeshParameter.queriesOf(request, queries), name, range, any -> before);
-      return MeshspanResponse.of(request, json -> ServiceJson.write(details, json));
+      return ServiceDetails.of(
+          MeshParameter.queriesOf(request, queries), name, range, any -> before);
+
     } catch (UnknownComponentException e) {
       throw new NotFoundException(e.getMessage());
     }

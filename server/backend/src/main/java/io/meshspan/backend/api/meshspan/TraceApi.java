@@ -16,6 +16,7 @@ import io.meshspan.query.SpanFilter;
 import io.meshspan.query.TraceLimit;
 import io.meshspan.query.TraceReader;
 import io.meshspan.query.analysis.LinkedReplications;
+import io.meshspan.query.analysis.TraceComparison;
 import io.meshspan.query.protocols.NodeSearch;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
@@ -90,7 +91,7 @@ final class TraceApi {
     }
     registerNodes(file.queries());
     json.writeStartObject();
-    ProtocolJson.writeTexts("problems", file.problems(), json);
+    ViewJson.writeField("problems", file.problems(), json);
     json.writeFieldName("answer");
     writer.write(file.queries().askedBy(request), json);
     json.writeEndObject();
@@ -171,7 +172,7 @@ final class TraceApi {
                 read(
                     queries.whileReading(first),
                     secondId,
-                    second -> AnalysisJson.writeComparison(first, second, queries, json)));
+                    second -> ViewJson.write(TraceComparison.of(first, second, queries), json)));
   }
 
   static TraceId traceId(String text) {

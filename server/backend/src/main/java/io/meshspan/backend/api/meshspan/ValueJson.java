@@ -1,6 +1,8 @@
 package io.meshspan.backend.api.meshspan;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.AttributeValue.ArrayValue;
@@ -14,8 +16,12 @@ import java.io.IOException;
 import java.util.List;
 
 /** Writes attributes with the types of their values. */
-final class ValueJson {
-  private ValueJson() {}
+final class ValueJson extends JsonSerializer<Attribute> {
+  @Override
+  public void serialize(Attribute entry, JsonGenerator json, SerializerProvider provider)
+      throws IOException {
+    writeEntry(entry, json);
+  }
 
   static void writeAttributes(List<Attribute> attributes, JsonGenerator json) throws IOException {
     json.writeFieldName("attributes");
@@ -25,12 +31,16 @@ final class ValueJson {
   private static void writeEntries(List<Attribute> entries, JsonGenerator json) throws IOException {
     json.writeStartArray();
     for (Attribute entry : entries) {
-      json.writeStartObject();
-      json.writeStringField("key", entry.key());
-      writeTyped(entry.value(), json);
-      json.writeEndObject();
+      writeEntry(entry, json);
     }
     json.writeEndArray();
+  }
+
+  private static void writeEntry(Attribute entry, JsonGenerator json) throws IOException {
+    json.writeStartObject();
+    json.writeStringField("key", entry.key());
+    writeTyped(entry.value(), json);
+    json.writeEndObject();
   }
 
   private static void writeTyped(AttributeValue value, JsonGenerator json) throws IOException {

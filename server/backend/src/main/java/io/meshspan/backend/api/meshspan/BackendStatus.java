@@ -1,0 +1,52 @@
+package io.meshspan.backend.api.meshspan;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.meshspan.backend.task.TaskHealth;
+import io.meshspan.model.Json;
+import io.meshspan.query.BackendStatistics;
+import io.meshspan.query.BackendStatistics.Exporter;
+import io.meshspan.query.ProcessName;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.protocols.NodeNames;
+import io.meshspan.store.StoreCounts;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The response of the route {@code status}. */
+record BackendStatus(
+    @JsonUnwrapped BackendStatistics statistics,
+    PortNumbers ports,
+    long spansHeld,
+    long tracesHeld,
+    long spansDropped,
+    @Json.UnixNano Optional<Long> oldest,
+    Optional<Long> limitBytes,
+    Optional<Long> retentionSeconds,
+    List<TaskHealth> tasks,
+    List<NamedExporter> exporters) {
+  record PortNumbers(int query, int otlpGrpc, int otlpHttp) {}
+
+  record NamedExporter(@JsonUnwrapped ProcessName process, @JsonUnwrapped Exporter report) {}
+
+  static BackendStatus of(
+      BackendStatistics statistics, List<TaskHealth> tasks, int queryPort, QueryService queries) {
+    StoreCounts store = queries.counts();
+    List<Exporter> exporters = statistics.exporters();
+    NodeNames names =
+        NodeNames.ofProcesses(queries, exporters.stream().map(Exporter::sender).toList());
+    return new BackendStatus(
+        statistics,
+        new PortNumbers(queryPort, statistics.otlpGrpcPort(), statistics.otlpHttpPort()),
+        store.spans(),
+        store.traces(),
+        store.spansDropped(),
+        queries.earliestStart().stream().boxed().findAny(),
+        Optional.of(statistics.limitBytes()).filter(any -> statistics.clickHouse().isEmpty()),
+        statistics.retention().map(Duration::toSeconds),
+        tasks,
+        exporters.stream()
+            .map(each -> new NamedExporter(names.processName(each.sender()), each))
+            .toList());
+  }
+}
