@@ -13,7 +13,8 @@ import java.lang.annotation.Retention;
  *       {@code traceId}.
  *   <li>A field that ends in {@code Nano} is a string, since JavaScript would round the number.
  *   <li>An empty {@code Optional} is omitted.
- *   <li>IDs and meshes are strings. Enums are in lower case, except for span kinds.
+ *   <li>IDs and meshes are strings, and a span is its ID. Enums are in lower case, except for span
+ *       kinds.
  * </ul>
  */
 public final class Json {

@@ -33,20 +33,6 @@ public record GroupStatus(
     long idleNanos,
     List<GroupMember> members,
     List<Position> positions) {
-  /** The attributes that {@link #read} needs. */
-  public static final List<String> KEYS =
-      List.of(
-          MESSAGING_CONSUMER_GROUP_NAME,
-          CONSUMER_GROUP_STATE,
-          CONSUMER_GROUP_PROTOCOL,
-          CONSUMER_GROUP_MEMBER_COUNT,
-          CONSUMER_GROUP_PARTITION_COUNT,
-          CONSUMER_GROUP_IDLE_TIME,
-          CONSUMER_GROUP_PARTITIONS,
-          CONSUMER_GROUP_OFFSETS_COMMITTED,
-          CONSUMER_GROUP_OWNERS,
-          CONSUMER_GROUP_MEMBERS_NAMES,
-          CONSUMER_GROUP_MEMBERS_HOSTS);
 
   /** The group's place in one partition. {@code committed} is -1 before the first commit. */
   public record Position(String partition, long committed, Optional<GroupMember> owner) {}

@@ -15,13 +15,6 @@ import java.util.List;
  */
 public record LogStatus(
     long at, String leader, String partition, long start, long stable, long end) {
-  /** The attributes that {@link #read} needs. */
-  public static final List<String> KEYS =
-      List.of(
-          CONSUMER_GROUP_PARTITIONS,
-          CONSUMER_GROUP_OFFSETS_START,
-          CONSUMER_GROUP_OFFSETS_STABLE,
-          CONSUMER_GROUP_OFFSETS_END);
 
   /** Reads a span that started at {@code at}. */
   public static List<LogStatus> read(long at, String leader, SpanFields span) {

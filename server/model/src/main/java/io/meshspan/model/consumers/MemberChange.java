@@ -7,8 +7,6 @@ import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_MEMBER_ID;
 import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_MEMBER_NAME;
 import static io.meshspan.model.names.AttributeNames.MESSAGING_CONSUMER_GROUP_NAME;
 
-import java.util.List;
-
 /**
  * A {@code consumer_group.member_change}.
  *
@@ -17,15 +15,6 @@ import java.util.List;
  */
 public record MemberChange(
     long at, String group, String change, GroupMember member, String memberId, long memberCount) {
-  /** The attributes that {@link #read} needs. */
-  public static final List<String> KEYS =
-      List.of(
-          MESSAGING_CONSUMER_GROUP_NAME,
-          CONSUMER_GROUP_MEMBER_CHANGE,
-          CONSUMER_GROUP_MEMBER_NAME,
-          CONSUMER_GROUP_MEMBER_HOST,
-          CONSUMER_GROUP_MEMBER_ID,
-          CONSUMER_GROUP_MEMBER_COUNT);
 
   public static MemberChange read(long at, SpanFields span) {
     return new MemberChange(

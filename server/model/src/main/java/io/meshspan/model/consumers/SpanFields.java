@@ -1,8 +1,11 @@
 package io.meshspan.model.consumers;
 
+import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.Span;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The attributes of one span. Malformed values read as absent, and texts and lists are bounded. */
 @FunctionalInterface
@@ -18,9 +21,49 @@ public interface SpanFields {
   /** Returns null if the span lacks the attribute. */
   AttributeValue get(String key);
 
+  static SpanFields of(Span span) {
+    return key -> {
+      for (Attribute attribute : span.attributes()) {
+        if (attribute.key().equals(key)) {
+          return attribute.value();
+        }
+      }
+      return null;
+    };
+  }
+
   /** Returns "" if it is absent. */
   default String text(String key) {
     return textOf(get(key));
+  }
+
+  /** Returns the first of these attributes that has a text. */
+  default Optional<String> firstText(List<String> keys) {
+    for (String key : keys) {
+      String text = text(key);
+      if (!text.isEmpty()) {
+        return Optional.of(text);
+      }
+    }
+    return Optional.empty();
+  }
+
+  default Optional<String> optionalText(String key) {
+    return firstText(List.of(key));
+  }
+
+  default Optional<Long> optionalNumber(String key) {
+    return Optional.of(number(key)).filter(number -> number != ABSENT);
+  }
+
+  /** Reads a count that senders omit when it is 0. It is capped, so that sums cannot overflow. */
+  default long count(String key) {
+    return Math.max(0, (long) Math.min(decimal(key), 1e9));
+  }
+
+  /** Reads a number of any sign. Returns NaN if it is absent. */
+  default double decimal(String key) {
+    return decimalOf(get(key));
   }
 
   default long number(String key) {
@@ -62,18 +105,21 @@ public interface SpanFields {
   }
 
   private static long scaled(AttributeValue value, double factor) {
-    if (value == null) {
-      return ABSENT;
+    double number = factor * decimalOf(value);
+    return number >= 0 && number < 1e18 ? (long) number : ABSENT;
+  }
+
+  /** Zipkin and Micrometer send numbers as strings. */
+  private static double decimalOf(AttributeValue value) {
+    if (value instanceof AttributeValue.LongValue whole) {
+      return (double) whole.value();
+    } else if (value instanceof AttributeValue.DoubleValue real) {
+      return real.value();
     }
     try {
-      double number =
-          factor
-              * (value instanceof AttributeValue.LongValue whole
-                  ? (double) whole.value()
-                  : Double.parseDouble(value.text()));
-      return number >= 0 && number < 1e18 ? (long) number : ABSENT;
+      return value == null ? Double.NaN : Double.parseDouble(value.text());
     } catch (NumberFormatException e) {
-      return ABSENT;
+      return Double.NaN;
     }
   }
 }

@@ -4,6 +4,7 @@ import static io.meshspan.model.names.AttributeNames.RAFT_FOLLOWER_ID;
 import static io.meshspan.model.names.AttributeNames.RAFT_REPLICATION_OUTCOME;
 import static io.meshspan.model.names.EnumValues.RAFT_REPLICATION_OUTCOME_MATCHED;
 
+import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.query.traceql.evaluate.TraceTree;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
@@ -243,7 +244,7 @@ public record CriticalPath(List<Section> sections, List<Span> beyondQuorum, List
     }
 
     private String text(int i, String key) {
-      return SpanValues.text(tree.span(i), key).orElse("");
+      return SpanFields.of(tree.span(i)).text(key);
     }
   }
 }

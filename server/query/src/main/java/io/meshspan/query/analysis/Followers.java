@@ -6,6 +6,7 @@ import static io.meshspan.model.names.AttributeNames.REPLICATION_FOLLOWER_IN_SYN
 import static io.meshspan.model.names.SpanNames.RAFT_LOG_REPLICATE;
 import static io.meshspan.model.names.SpanNames.REPLICATION_FETCH;
 
+import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import java.util.Optional;
@@ -17,9 +18,11 @@ public final class Followers {
   /** The follower's ID; empty for other spans. */
   public static Optional<String> awaitedIn(Span span) {
     if (isFetch(span)) {
-      return SpanValues.text(span, REPLICATION_FOLLOWER_ID);
+      return SpanFields.of(span).optionalText(REPLICATION_FOLLOWER_ID);
     }
-    return isRaftReplication(span) ? SpanValues.text(span, RAFT_FOLLOWER_ID) : Optional.empty();
+    return isRaftReplication(span)
+        ? SpanFields.of(span).optionalText(RAFT_FOLLOWER_ID)
+        : Optional.empty();
   }
 
   static boolean isFetch(Span span) {
@@ -32,7 +35,6 @@ public final class Followers {
 
   /** Whether this is the fetch of a follower that a partition's commit does not wait for. */
   static boolean isOutOfSync(Span span) {
-    return isFetch(span)
-        && SpanValues.text(span, REPLICATION_FOLLOWER_IN_SYNC).orElse("").equals("false");
+    return isFetch(span) && SpanFields.of(span).text(REPLICATION_FOLLOWER_IN_SYNC).equals("false");
   }
 }

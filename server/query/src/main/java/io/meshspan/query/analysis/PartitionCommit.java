@@ -7,15 +7,16 @@ import static io.meshspan.model.names.AttributeNames.REPLICATION_OFFSET_LAST;
 import static io.meshspan.model.names.AttributeNames.REPLICATION_OUTCOME;
 import static io.meshspan.model.names.AttributeNames.REPLICATION_TRIGGER;
 import static io.meshspan.model.names.SpanNames.REPLICATION_COMMIT;
-import static io.meshspan.query.analysis.SpanValues.text;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.query.protocols.SpanColumns;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.node.MeshId;
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** A stored {@code replication.commit}. Times are nanoseconds. */
 public record PartitionCommit(
@@ -31,21 +32,12 @@ public record PartitionCommit(
     Optional<String> outcome) {
   static final String NAME = REPLICATION_COMMIT;
   static final String TOPIC = MESSAGING_DESTINATION_NAME;
-
-  /** The attributes that {@link #of} reads. */
-  static final List<String> KEYS =
-      List.of(
-          TOPIC,
-          MESSAGING_DESTINATION_PARTITION_ID,
-          REPLICATION_OFFSET_FIRST,
-          REPLICATION_OFFSET_LAST,
-          REPLICATION_TRIGGER,
-          REPLICATION_OUTCOME);
+  static final SpanColumns COLUMNS = SpanColumns.declaredFor(Set.of(NAME));
 
   /** Empty without a partition. */
-  static Optional<PartitionCommit> of(SpanCursor span, MeshId mesh) {
-    return text(span, 1)
-        .flatMap(SpanValues::nonNegative)
+  static Optional<PartitionCommit> of(SpanCursor span, SpanFields fields, MeshId mesh) {
+    return fields
+        .optionalNumber(MESSAGING_DESTINATION_PARTITION_ID)
         .map(
             partition ->
                 new PartitionCommit(
@@ -53,12 +45,12 @@ public record PartitionCommit(
                     mesh,
                     span.startEpochNanos(),
                     span.durationNanos(),
-                    text(span, 0).orElse(""),
+                    fields.text(TOPIC),
                     partition,
-                    text(span, 2).flatMap(SpanValues::nonNegative),
-                    text(span, 3).flatMap(SpanValues::nonNegative),
-                    text(span, 4),
-                    text(span, 5)));
+                    fields.optionalNumber(REPLICATION_OFFSET_FIRST),
+                    fields.optionalNumber(REPLICATION_OFFSET_LAST),
+                    fields.optionalText(REPLICATION_TRIGGER),
+                    fields.optionalText(REPLICATION_OUTCOME)));
   }
 
   /** Such as {@code orders-3}. */

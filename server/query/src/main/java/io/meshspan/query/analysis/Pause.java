@@ -6,17 +6,18 @@ import static io.meshspan.model.names.AttributeNames.MESH_PAUSE_GC_TIME;
 import static io.meshspan.model.names.AttributeNames.MESH_PAUSE_THROTTLED_TIME;
 import static io.meshspan.model.names.AttributeNames.MESH_PAUSE_TIME;
 import static io.meshspan.model.names.SpanNames.MESH_NODE_PAUSE;
-import static io.meshspan.query.analysis.SpanValues.text;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.meshspan.model.Json;
+import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.query.protocols.SpanColumns;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.node.ProcessIdentity;
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A stored {@code mesh.node_pause}. Times are nanoseconds; no part is longer than the whole.
@@ -36,34 +37,27 @@ public record Pause(
     Optional<String> collector,
     Optional<String> gcCause) {
   static final String NAME = MESH_NODE_PAUSE;
+  static final SpanColumns COLUMNS = SpanColumns.declaredFor(Set.of(NAME));
 
-  /** The attributes that {@link #of} reads. */
-  static final List<String> KEYS =
-      List.of(
-          ProcessIdentity.NODE_ID,
-          MESH_PAUSE_TIME,
-          MESH_PAUSE_GC_TIME,
-          MESH_PAUSE_THROTTLED_TIME,
-          JVM_GC_NAME,
-          JVM_GC_CAUSE);
-
-  static Pause of(SpanCursor span) {
-    long stoodStill = time(span, 1, span.durationNanos()).orElse(span.durationNanos());
+  static Pause of(SpanCursor span, SpanFields fields) {
+    long stoodStill =
+        time(fields, MESH_PAUSE_TIME, span.durationNanos()).orElse(span.durationNanos());
     return new Pause(
         span.traceId(),
         span.series().resource(),
-        text(span, 0).orElse(""),
+        fields.text(ProcessIdentity.NODE_ID),
         span.startEpochNanos(),
         span.durationNanos(),
         stoodStill,
-        time(span, 2, stoodStill),
-        time(span, 3, stoodStill),
-        text(span, 4),
-        text(span, 5));
+        time(fields, MESH_PAUSE_GC_TIME, stoodStill),
+        time(fields, MESH_PAUSE_THROTTLED_TIME, stoodStill),
+        fields.optionalText(JVM_GC_NAME),
+        fields.optionalText(JVM_GC_CAUSE));
   }
 
-  private static Optional<Long> time(SpanCursor span, int key, long max) {
-    return text(span, key).flatMap(SpanValues::nanos).map(nanos -> Math.min(nanos, max));
+  private static Optional<Long> time(SpanFields fields, String key, long max) {
+    double seconds = fields.decimal(key);
+    return seconds >= 0 ? Optional.of(Math.min(Math.round(seconds * 1e9), max)) : Optional.empty();
   }
 
   /** How much of an interval is within the pause's span. */

@@ -2,8 +2,8 @@ package io.meshspan.query.analysis;
 
 import static io.meshspan.model.names.AttributeNames.MESSAGING_DESTINATION_NAME;
 import static io.meshspan.model.names.AttributeNames.MESSAGING_DESTINATION_PARTITION_ID;
-import static io.meshspan.query.analysis.SpanValues.text;
 
+import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.systems.TracedSystem;
 import io.meshspan.model.systems.TracedSystem.Messaging;
 import io.meshspan.store.model.Span;
@@ -35,24 +35,28 @@ public record ProducerSend(
     if (span.kind() != SpanKind.PRODUCER) {
       return Optional.empty();
     }
-    return text(span, SYSTEM_KEYS)
+    return SpanFields.of(span)
+        .firstText(SYSTEM_KEYS)
         .flatMap(TracedSystem::ofMessagingSystem)
         .flatMap(system -> of(span, system.id(), system.messaging().orElseThrow()));
   }
 
   private static Optional<ProducerSend> of(Span span, String system, Messaging keys) {
+    SpanFields fields = SpanFields.of(span);
     Optional<Long> partition =
-        text(span, MESSAGING_DESTINATION_PARTITION_ID)
-            .or(() -> text(span, keys.partitionAttributes()))
-            .flatMap(SpanValues::nonNegative);
-    Optional<Long> offset =
-        partition
-            .flatMap(any -> text(span, keys.offsetAttributes()))
-            .flatMap(SpanValues::nonNegative);
+        fields
+            .optionalNumber(MESSAGING_DESTINATION_PARTITION_ID)
+            .or(() -> firstNumber(fields, keys.partitionAttributes()));
+    Optional<Long> offset = partition.flatMap(any -> firstNumber(fields, keys.offsetAttributes()));
     Optional<String> mesh =
-        text(span, keys.clusterIdAttributes()).map(id -> defaultMeshOf(system, id));
-    return text(span, TOPIC_KEYS)
+        fields.firstText(keys.clusterIdAttributes()).map(id -> defaultMeshOf(system, id));
+    return fields
+        .firstText(TOPIC_KEYS)
         .map(topic -> new ProducerSend(span, topic, partition, offset, mesh));
+  }
+
+  private static Optional<Long> firstNumber(SpanFields fields, List<String> keys) {
+    return keys.stream().flatMap(key -> fields.optionalNumber(key).stream()).findFirst();
   }
 
   /**

@@ -12,9 +12,7 @@ import io.meshspan.query.SharedSpanIds;
 import io.meshspan.query.analysis.CommitCandidate.Match;
 import io.meshspan.query.protocols.NodeNames;
 import io.meshspan.store.SpanPredicate;
-import io.meshspan.store.SpanProjection;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
@@ -150,19 +148,18 @@ public final class SendReplications {
             Set.of(SpanPredicate.Place.SPAN),
             PartitionCommit.TOPIC,
             topic -> byTopic.containsKey(topic.text()));
-    queries.observe(
-        new SpanProjection(
-            new TimeRange(first, Math.max(first, last)).widenedBy(MAX_GAP + MAX_COMMIT),
-            new SpanPredicate.OnName(PartitionCommit.NAME::equals).and(ofTopics),
-            PartitionCommit.KEYS),
-        span -> {
-          PartitionCommit.of(span, queries.nodes().processOf(span.series().resource()).mesh())
+    PartitionCommit.COLUMNS.read(
+        queries,
+        new TimeRange(first, Math.max(first, last)).widenedBy(MAX_GAP + MAX_COMMIT),
+        new SpanPredicate.OnName(PartitionCommit.NAME::equals).and(ofTopics),
+        (span, fields) -> {
+          MeshId mesh = queries.nodes().processOf(span.series().resource()).mesh();
+          PartitionCommit.of(span, fields, mesh)
               .ifPresent(
                   commit ->
                       byTopic
                           .getOrDefault(commit.topic(), List.of())
                           .forEach(search -> search.offer(commit)));
-          return TraceVisitor.Next.CONTINUE;
         });
   }
 

@@ -6,9 +6,7 @@ import io.meshspan.query.QueryService;
 import io.meshspan.query.nodes.NodeDirectory;
 import io.meshspan.query.protocols.NodeNames;
 import io.meshspan.store.SpanPredicate;
-import io.meshspan.store.SpanProjection;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
@@ -84,17 +82,15 @@ public final class TracePauses {
       return List.of();
     }
     List<Pause> pauses = new ArrayList<>();
-    queries.observe(
-        new SpanProjection(
-            new TimeRange(Math.max(0, start - LOOK_BACK), end),
-            new SpanPredicate.OnName(Pause.NAME::equals),
-            Pause.KEYS),
-        span -> {
+    Pause.COLUMNS.read(
+        queries,
+        new TimeRange(Math.max(0, start - LOOK_BACK), end),
+        new SpanPredicate.OnName(Pause.NAME::equals),
+        (span, fields) -> {
           if (span.startEpochNanos() + span.durationNanos() > start
               && !span.traceId().equals(trace.id())) {
-            pauses.add(Pause.of(span));
+            pauses.add(Pause.of(span, fields));
           }
-          return TraceVisitor.Next.CONTINUE;
         });
     if (pauses.isEmpty()) {
       return List.of();

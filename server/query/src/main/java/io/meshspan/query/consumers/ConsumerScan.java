@@ -11,36 +11,23 @@ import io.meshspan.model.consumers.MemberChange;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.consumers.Consumers.ClusterGroups;
+import io.meshspan.query.protocols.ReportScan;
+import io.meshspan.query.protocols.ReportScan.Report;
+import io.meshspan.query.protocols.ReportScan.Selection;
+import io.meshspan.query.protocols.ReportScan.Update;
 import io.meshspan.query.protocols.ScanBudget;
-import io.meshspan.query.protocols.SpanSenders;
 import io.meshspan.query.replication.TimeSteps;
-import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanPredicate;
-import io.meshspan.store.SpanProjection;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.TraceVisitor.Next;
-import io.meshspan.store.model.TraceId;
-import io.meshspan.store.node.MeshId;
-import io.meshspan.store.node.ProcessIdentity;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
-/**
- * Reads the family's spans from columns. A store returns them in any order, and a range has too
- * many to sort in memory, so they are read and sorted in consecutive windows. Used once.
- */
+/** Replays the reports of logs and consumer groups. */
 final class ConsumerScan {
   private static final long MAX_GROUP_REPORTS = 60_000;
   private static final long MAX_LOG_REPORTS = 20_000;
-  private static final long MAX_PASSED = 15_000_000;
-  private static final int MAX_CLUSTERS = 20;
 
   /** The store skips the reports of other groups, which costs less than reading them. */
   private static final long MAX_REPORTS_FOR_ONE_GROUP = 600_000;
@@ -51,133 +38,64 @@ final class ConsumerScan {
   private static final long MAX_LOOKBACK_REPORTS = 2_500;
   private static final long SPANS_OF_A_WINDOW = 1_500;
 
-  /** Of partitions and members in the spans of a window, which is at least a minute long. */
-  private static final long MAX_ENTRIES = 600_000;
+  private static final Selection LOGS = Selection.of(CONSUMER_GROUP_LOG_STATUS);
 
-  private static final List<String> KEYS =
-      Stream.of(
-              List.of(ProcessIdentity.NODE_ID), LogStatus.KEYS, GroupStatus.KEYS, MemberChange.KEYS)
-          .flatMap(List::stream)
-          .distinct()
-          .toList();
+  /** At equal times, logs come before the groups that read them. */
+  private static final Comparator<Report> TIES =
+      Comparator.comparing(Report::name).thenComparing(Report::node);
 
-  /**
-   * At equal times, logs come before the groups that read them. The node makes all stores agree.
-   */
-  private static final Comparator<PendingSpan> ORDER =
-      Comparator.comparingLong(PendingSpan::at)
-          .thenComparing(PendingSpan::name)
-          .thenComparing(PendingSpan::node);
+  private ConsumerScan() {}
 
-  private record PendingSpan(long at, String name, String node, Runnable replay) {}
-
-  private final QueryService queries;
-  private final TimeRange wanted;
-  private final TimeRange range;
-  private final String group;
-  private final SpanSenders senders;
-  private final Map<MeshId, ClusterReplay> clusters = new TreeMap<>();
-  private final List<PendingSpan> window = new ArrayList<>();
-  private long entries;
-  private boolean isPartial;
-
-  ConsumerScan(QueryService queries, TimeRange wanted, String group) {
-    this.queries = queries;
-    this.wanted = wanted;
-    this.group = group;
-    this.senders = new SpanSenders(queries);
-    this.range =
-        affordable(
-            affordable(wanted, CONSUMER_GROUP_LOG_STATUS, MAX_LOG_REPORTS),
-            CONSUMER_GROUP_STATUS,
-            group.isEmpty() ? MAX_GROUP_REPORTS : MAX_REPORTS_FOR_ONE_GROUP);
-  }
-
-  private TimeRange affordable(TimeRange wanted, String name, long spans) {
-    return new TimeRange(
-        ScanBudget.readFrom(queries, wanted, name::equals, spans, MAX_PASSED),
-        wanted.endEpochNanos());
-  }
-
-  Consumers run(NameFilter filter, int limit) {
+  static Consumers run(
+      QueryService queries, TimeRange wanted, String group, NameFilter filter, int limit) {
+    long budget = group.isEmpty() ? MAX_GROUP_REPORTS : MAX_REPORTS_FOR_ONE_GROUP;
+    TimeRange ofLogs = LOGS.newest(queries, wanted, MAX_LOG_REPORTS);
+    TimeRange range = Selection.of(CONSUMER_GROUP_STATUS).newest(queries, ofLogs, budget);
+    TimeSteps steps = TimeSteps.of(range);
+    ReportScan<ClusterReplay> scan =
+        new ReportScan<>(
+            queries, onDropped -> new ClusterReplay(steps, !group.isEmpty(), onDropped));
     long start = range.startEpochNanos();
-    Predicate<String> isLog = CONSUMER_GROUP_LOG_STATUS::equals;
-    SpanPredicate logs = new SpanPredicate.OnName(isLog);
     if (start > LOOKBACK) {
-      read(
-          affordable(
-              new TimeRange(start - LOOKBACK, start - 1),
-              CONSUMER_GROUP_LOG_STATUS,
-              MAX_LOOKBACK_REPORTS),
-          isLog,
-          List.of(logs));
+      TimeRange before =
+          LOGS.newest(queries, new TimeRange(start - LOOKBACK, start - 1), MAX_LOOKBACK_REPORTS);
+      scan.replay(before, List.of(LOGS), SPANS_OF_A_WINDOW, TIES, ConsumerScan::parse);
     }
-    if (group.isEmpty()) {
-      Predicate<String> isReport = isLog.or(CONSUMER_GROUP_STATUS::equals);
-      read(range, isReport, List.of(new SpanPredicate.OnName(isReport)));
-    } else {
-      SpanPredicate ofGroup =
-          new SpanPredicate.OnName(
-                  Set.of(CONSUMER_GROUP_STATUS, CONSUMER_GROUP_MEMBER_CHANGE)::contains)
-              .and(
-                  SpanPredicate.OnAttribute.ofText(
-                      Set.of(SpanPredicate.Place.SPAN), MESSAGING_CONSUMER_GROUP_NAME, group));
-      read(range, isLog, List.of(logs, ofGroup));
-    }
+    scan.replay(range, reportsOf(group), SPANS_OF_A_WINDOW, TIES, ConsumerScan::parse);
     List<ClusterGroups> found =
-        clusters.entrySet().stream()
+        scan.clusters().entrySet().stream()
             .map(each -> each.getValue().result(each.getKey(), filter, limit))
             .filter(each -> each.lastReport() >= start)
             .toList();
-    return new Consumers(ScanBudget.cutAt(start, wanted), found, isPartial);
+    return new Consumers(ScanBudget.cutAt(start, wanted), found, scan.isPartial());
   }
 
-  private void read(TimeRange time, Predicate<String> frequent, List<SpanPredicate> predicates) {
-    for (TimeRange each : ScanBudget.windowsOf(queries, time, frequent, SPANS_OF_A_WINDOW)) {
-      predicates.forEach(
-          predicate -> queries.observe(new SpanProjection(each, predicate, KEYS), this::add));
-      window.sort(ORDER);
-      window.forEach(span -> span.replay().run());
-      window.clear();
-      entries = 0;
+  private static List<Selection> reportsOf(String group) {
+    if (group.isEmpty()) {
+      return List.of(Selection.of(CONSUMER_GROUP_LOG_STATUS, CONSUMER_GROUP_STATUS));
     }
+    SpanPredicate ofGroup =
+        SpanPredicate.OnAttribute.ofText(
+            Set.of(SpanPredicate.Place.SPAN), MESSAGING_CONSUMER_GROUP_NAME, group);
+    return List.of(
+        LOGS, Selection.of(CONSUMER_GROUP_STATUS, CONSUMER_GROUP_MEMBER_CHANGE).and(ofGroup));
   }
 
-  private Next add(SpanCursor span) {
-    MeshId mesh = senders.meshOf(span);
-    if (++entries > MAX_ENTRIES
-        || (clusters.size() >= MAX_CLUSTERS && !clusters.containsKey(mesh))) {
-      isPartial = true;
-      return Next.CONTINUE;
-    }
-    ClusterReplay cluster =
-        clusters.computeIfAbsent(
-            mesh,
-            any ->
-                new ClusterReplay(TimeSteps.of(range), !group.isEmpty(), () -> isPartial = true));
-    SpanFields fields = key -> span.attribute(KEYS.indexOf(key)).orElse(null);
-    String node = senders.nodeOf(span, fields.text(ProcessIdentity.NODE_ID));
-    String name = span.series().name();
-    long at = span.startEpochNanos();
-    TraceId trace = span.traceId();
-    Runnable replay =
-        switch (name) {
-          case CONSUMER_GROUP_LOG_STATUS -> {
-            List<LogStatus> logs = LogStatus.read(at, node, fields);
-            entries += logs.size();
-            yield () -> logs.forEach(cluster::add);
-          }
-          case CONSUMER_GROUP_STATUS -> {
-            GroupStatus status = GroupStatus.read(at, node, fields);
-            entries += status.positions().size() + status.members().size();
-            yield () -> cluster.add(status, trace);
-          }
-          default -> {
-            MemberChange change = MemberChange.read(at, fields);
-            yield () -> cluster.add(change, trace);
-          }
-        };
-    window.add(new PendingSpan(at, name, node, replay));
-    return Next.CONTINUE;
+  private static Update<ClusterReplay> parse(Report span, SpanFields fields) {
+    return switch (span.name()) {
+      case CONSUMER_GROUP_LOG_STATUS -> {
+        List<LogStatus> logs = LogStatus.read(span.at(), span.node(), fields);
+        yield new Update<>(span, logs.size(), cluster -> logs.forEach(cluster::add));
+      }
+      case CONSUMER_GROUP_STATUS -> {
+        GroupStatus status = GroupStatus.read(span.at(), span.node(), fields);
+        int items = status.positions().size() + status.members().size();
+        yield new Update<>(span, items, cluster -> cluster.add(status, span.trace()));
+      }
+      default -> {
+        MemberChange change = MemberChange.read(span.at(), fields);
+        yield new Update<>(span, 0, cluster -> cluster.add(change, span.trace()));
+      }
+    };
   }
 }

@@ -72,6 +72,6 @@ public record Consumers(
    */
   public static Consumers of(
       QueryService queries, TimeRange range, String group, String filter, int limit) {
-    return new ConsumerScan(queries, range, group).run(new NameFilter(filter), limit);
+    return ConsumerScan.run(queries, range, group, new NameFilter(filter), limit);
   }
 }

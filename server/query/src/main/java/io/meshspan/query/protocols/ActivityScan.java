@@ -1,5 +1,6 @@
 package io.meshspan.query.protocols;
 
+import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.raft.RaftGroup;
@@ -10,10 +11,8 @@ import io.meshspan.query.nodes.ResourcePredicates;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate;
-import io.meshspan.store.SpanProjection;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceVisitor.Next;
-import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.node.NodeKey;
 import io.meshspan.store.node.ProcessIdentity;
@@ -27,6 +26,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads what each node did last. It reads the newest spans, and then goes back in growing windows
@@ -35,7 +35,6 @@ import java.util.stream.Collectors;
 final class ActivityScan {
   private static final int NEWEST_SPANS = 20_000;
   private static final int MAX_ACTIVITIES = 100_000;
-  private static final int MAX_TEXT = 200;
   private static final long FIRST_WINDOW = Duration.ofSeconds(8).toNanos();
 
   /** Wider, since each window is a round trip. */
@@ -65,32 +64,20 @@ final class ActivityScan {
           NodeRoles.BLOCK,
           NodeRoles.VOTE);
 
-  private static final List<String> KEYS =
-      List.of(
-          ProcessIdentity.NODE_ID,
-          AttributeNames.RAFT_GROUP_ID,
-          AttributeNames.RAFT_TERM,
-          AttributeNames.RAFT_ROLE,
-          AttributeNames.RAFT_ELECTION_OUTCOME,
-          AttributeNames.RAFT_PRE_VOTE_OUTCOME,
-          AttributeNames.RAFT_ENTRIES_REPLAYED,
-          AttributeNames.LEDGER_BLOCK_HEIGHT,
-          AttributeNames.FL_ROUND,
-          AttributeNames.RAFT_PROTOCOL,
-          AttributeNames.REPLICATION_BROKER_STATE,
-          AttributeNames.REPLICATION_PARTITIONS_LEADING);
-  private static final int NODE = 0;
-  private static final int GROUP = 1;
-  private static final int TERM = 2;
-  private static final int ROLE = 3;
-  private static final int ELECTION_OUTCOME = 4;
-  private static final int PRE_VOTE_OUTCOME = 5;
-  private static final int REPLAYED = 6;
-  private static final int HEIGHT = 7;
-  private static final int ROUND = 8;
-  private static final int PROTOCOL = 9;
-  private static final int BROKER_STATE = 10;
-  private static final int LEADING = 11;
+  private static final SpanColumns COLUMNS =
+      new SpanColumns(
+          Stream.of(
+              AttributeNames.RAFT_GROUP_ID,
+              AttributeNames.RAFT_TERM,
+              AttributeNames.RAFT_ROLE,
+              AttributeNames.RAFT_ELECTION_OUTCOME,
+              AttributeNames.RAFT_PRE_VOTE_OUTCOME,
+              AttributeNames.RAFT_ENTRIES_REPLAYED,
+              AttributeNames.LEDGER_BLOCK_HEIGHT,
+              AttributeNames.FL_ROUND,
+              AttributeNames.RAFT_PROTOCOL,
+              AttributeNames.REPLICATION_BROKER_STATE,
+              AttributeNames.REPLICATION_PARTITIONS_LEADING));
 
   private record Key(NodeNames.Sender sender, Activity.Type type) {}
 
@@ -170,7 +157,7 @@ final class ActivityScan {
     Map<Key, Sum> older = new HashMap<>();
     long[] spans = {0};
     queries.observe(
-        new SpanProjection(range, wanted, KEYS),
+        COLUMNS.projection(range, wanted),
         SpanObserver.asLongAs(
             () -> !deadline.isExpired(),
             span -> ++spans[0] > maxSpans ? Next.STOP : add(span, older)));
@@ -256,17 +243,19 @@ final class ActivityScan {
   }
 
   private Next add(SpanCursor span, Map<Key, Sum> into) {
+    SpanFields fields = COLUMNS.fieldsOf(span);
     long start = span.startEpochNanos();
-    NodeNames.Sender sender = names.add(span.series().resource(), text(span, NODE), start);
-    Sum sum = into.computeIfAbsent(new Key(sender, typeOf(span)), any -> new Sum());
+    NodeNames.Sender sender =
+        names.add(span.series().resource(), SpanSums.label(fields, ProcessIdentity.NODE_ID), start);
+    Sum sum = into.computeIfAbsent(new Key(sender, typeOf(span, fields)), any -> new Sum());
     if (start >= sum.last && ROLES.contains(span.series().name())) {
       sum.number =
           number(
-              span,
+              fields,
               switch (span.series().name()) {
-                case NodeRoles.BLOCK -> HEIGHT;
-                case NodeRoles.BROKER -> LEADING;
-                default -> ROUND;
+                case NodeRoles.BLOCK -> AttributeNames.LEDGER_BLOCK_HEIGHT;
+                case NodeRoles.BROKER -> AttributeNames.REPLICATION_PARTITIONS_LEADING;
+                default -> AttributeNames.FL_ROUND;
               });
     }
     sum.first = Math.min(sum.first, start);
@@ -275,36 +264,35 @@ final class ActivityScan {
     return into.size() < MAX_ACTIVITIES ? Next.CONTINUE : Next.STOP;
   }
 
-  private static Activity.Type typeOf(SpanCursor span) {
+  private static Activity.Type typeOf(SpanCursor span, SpanFields fields) {
     String name = span.series().name();
     if (!name.startsWith("raft.")) {
-      String state = name.equals(NodeRoles.BROKER) ? text(span, BROKER_STATE) : "";
+      String state =
+          name.equals(NodeRoles.BROKER)
+              ? SpanSums.label(fields, AttributeNames.REPLICATION_BROKER_STATE)
+              : "";
       return new Activity.Type(name, span.series().kind(), "", "", state, Activity.NO_TERM);
     }
     String state =
         switch (name) {
-          case Activity.ELECTION -> text(span, ELECTION_OUTCOME);
-          case Activity.PRE_VOTE -> text(span, PRE_VOTE_OUTCOME);
-          default -> text(span, ROLE);
+          case Activity.ELECTION -> SpanSums.label(fields, AttributeNames.RAFT_ELECTION_OUTCOME);
+          case Activity.PRE_VOTE -> SpanSums.label(fields, AttributeNames.RAFT_PRE_VOTE_OUTCOME);
+          default -> SpanSums.label(fields, AttributeNames.RAFT_ROLE);
         };
     boolean isReplay =
-        !state.equals(EnumValues.RAFT_ROLE_LEADER) && span.attribute(REPLAYED).isPresent();
+        !state.equals(EnumValues.RAFT_ROLE_LEADER)
+            && fields.get(AttributeNames.RAFT_ENTRIES_REPLAYED) != null;
     return new Activity.Type(
         name,
         span.series().kind(),
-        text(span, GROUP),
-        text(span, PROTOCOL),
+        SpanSums.label(fields, AttributeNames.RAFT_GROUP_ID),
+        SpanSums.label(fields, AttributeNames.RAFT_PROTOCOL),
         isReplay ? Activity.REPLAYED : state,
-        number(span, TERM).orElse(Activity.NO_TERM));
+        number(fields, AttributeNames.RAFT_TERM).orElse(Activity.NO_TERM));
   }
 
-  private static String text(SpanCursor span, int key) {
-    String text = span.attribute(key).map(AttributeValue::text).orElse("");
-    return text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) : text;
-  }
-
-  private static OptionalLong number(SpanCursor span, int key) {
-    double number = span.attribute(key).map(Cell::number).orElse(Double.NaN);
+  private static OptionalLong number(SpanFields fields, String key) {
+    double number = fields.decimal(key);
     return Double.isFinite(number) ? OptionalLong.of((long) number) : OptionalLong.empty();
   }
 

@@ -2,7 +2,6 @@ package io.meshspan.query.protocols;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.meshspan.store.SpanCursor;
-import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.Status;
 import io.meshspan.store.model.TraceId;
 
@@ -32,20 +31,6 @@ public final class Cell {
     totalNanos += (double) nanos;
     maxNano = Math.max(maxNano, nanos);
     lastUnixNano = Math.max(lastUnixNano, span.startEpochNanos());
-  }
-
-  /** Zipkin has numbers as text. NaN for anything else. */
-  public static double number(AttributeValue value) {
-    if (value instanceof AttributeValue.LongValue whole) {
-      return (double) whole.value();
-    }
-    try {
-      return value instanceof AttributeValue.DoubleValue real
-          ? real.value()
-          : Double.parseDouble(value.text());
-    } catch (NumberFormatException e) {
-      return Double.NaN;
-    }
   }
 
   @JsonProperty

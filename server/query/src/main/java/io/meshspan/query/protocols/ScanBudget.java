@@ -85,6 +85,12 @@ public final class ScanBudget {
     return start;
   }
 
+  /** Returns the end of a range, from {@link #readFrom} on. */
+  public static TimeRange newest(
+      QueryService queries, TimeRange range, Predicate<String> names, long spans, long passed) {
+    return new TimeRange(readFrom(queries, range, names, spans, passed), range.endEpochNanos());
+  }
+
   /** Returns the time from which a range was read, unless that is its start. */
   public static Optional<Long> cutAt(long readFrom, TimeRange range) {
     return readFrom > range.startEpochNanos() ? Optional.of(readFrom) : Optional.empty();
@@ -138,7 +144,7 @@ public final class ScanBudget {
   }
 
   /** Divides a time at whole minutes, by the store's counts of the spans with these names. */
-  public static List<TimeRange> windowsOf(
+  static List<TimeRange> windowsOf(
       QueryService queries, TimeRange time, Predicate<String> names, long spansOfAWindow) {
     Map<Long, Long> byMinute = new TreeMap<>();
     queries

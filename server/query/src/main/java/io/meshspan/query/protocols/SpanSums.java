@@ -3,19 +3,18 @@ package io.meshspan.query.protocols;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.meshspan.model.Json;
+import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.query.QueryService;
 import io.meshspan.store.SeriesKey;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate;
-import io.meshspan.store.SpanProjection;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceVisitor;
-import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.ProcessIdentity;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -84,22 +83,22 @@ public record SpanSums(
         range.startEpochNanos() - (query.steps() == 1 ? 0 : range.startEpochNanos() % step);
     long readFrom = ScanBudget.readFrom(queries, range, query::accepts, query.spans());
     Collector collector = new Collector(query, NodeNames.of(queries, List.of()), start, step);
-    List<String> keys =
-        Stream.of(List.of(ProcessIdentity.NODE_ID), query.by(), query.values())
-            .flatMap(List::stream)
-            .toList();
-    queries.observe(
-        new SpanProjection(
-            new TimeRange(readFrom, range.endEpochNanos()),
-            new SpanPredicate.OnName(query::accepts).and(query.filter()),
-            keys),
-        collector);
+    SpanPredicate wanted = new SpanPredicate.OnName(query::accepts).and(query.filter());
+    TimeRange newest = new TimeRange(readFrom, range.endEpochNanos());
+    queries.observe(collector.columns.projection(newest, wanted), collector);
     return new SpanSums(
         start, step, ScanBudget.cutAt(readFrom, range), collector.series(), collector.isFull);
   }
 
+  /** Reads a text that spans are grouped by. It is short, since each group keeps its own. */
+  static String label(SpanFields fields, String key) {
+    String text = fields.text(key);
+    return text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) : text;
+  }
+
   private static final class Collector implements SpanObserver {
     private final SumsQuery query;
+    private final SpanColumns columns;
     private final NodeNames names;
     private final long start;
     private final long step;
@@ -110,6 +109,7 @@ public record SpanSums(
 
     Collector(SumsQuery query, NodeNames names, long start, long step) {
       this.query = query;
+      this.columns = new SpanColumns(Stream.concat(query.by().stream(), query.values().stream()));
       this.names = names;
       this.start = start;
       this.step = step;
@@ -117,29 +117,22 @@ public record SpanSums(
 
     @Override
     public TraceVisitor.Next accept(SpanCursor span) {
-      String[] texts = new String[1 + query.by().size()];
-      for (int i = 0; i < texts.length; i++) {
-        String text = span.attribute(i).map(AttributeValue::text).orElse("");
-        texts[i] = text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) : text;
-      }
+      SpanFields fields = columns.fieldsOf(span);
+      List<String> by = new ArrayList<>(query.by().size());
+      query.by().forEach(key -> by.add(label(fields, key)));
       SeriesKey series = span.series();
-      Key key =
-          new Key(
-              names.add(series.resource(), texts[0], span.startEpochNanos()),
-              series.name(),
-              series.kind(),
-              Arrays.asList(texts).subList(1, texts.length));
       long at = span.startEpochNanos();
+      String nodeId = label(fields, ProcessIdentity.NODE_ID);
+      Key key = new Key(names.add(series.resource(), nodeId, at), series.name(), series.kind(), by);
       Step cell =
           cells
               .computeIfAbsent(key, any -> new TreeMap<>())
               .computeIfAbsent((int) ((at - start) / step), any -> newStep());
       cell.spans().add(span);
-      for (int i = 0; i < query.values().size(); i++) {
-        double number = span.attribute(texts.length + i).map(Cell::number).orElse(Double.NaN);
+      for (String name : query.values()) {
+        double number = fields.decimal(name);
         if (Math.abs(number) < 1e300) { // sums stay finite
-          Value one = new Value(1, number, number, number, number, at);
-          cell.values().merge(query.values().get(i), one, Value::plus);
+          cell.values().merge(name, new Value(1, number, number, number, number, at), Value::plus);
         }
       }
       isFull = size >= MAX_CELLS;

@@ -2,11 +2,13 @@ package io.meshspan.query.replication;
 
 import static io.meshspan.model.names.EnumValues.REPLICATION_TRIGGER_SLOW;
 
+import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.names.AttributeNames;
+import io.meshspan.query.protocols.ReportScan.Report;
 import io.meshspan.query.replication.Broker.Event;
 import io.meshspan.query.replication.Partitions.Commit;
 import io.meshspan.query.replication.Problem.Kind;
 import io.meshspan.query.replication.StatusReport.Faults;
-import io.meshspan.store.SpanCursor;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.NodeIds;
@@ -23,21 +25,24 @@ import java.util.TreeMap;
 final class ClusterSpans {
   private static final int MAX_BROKERS = 100;
   private static final int MAX_EVENTS = 10_000;
+  private static final int MAX_NAMES = 128;
 
   private final TimeSteps steps;
   private final TopicFilter filter;
   private final Map<String, BrokerSpans> brokers = new HashMap<>();
-  private final PartitionSpans partitions = new PartitionSpans();
+  private final PartitionSpans partitions;
+  private final Runnable onDropped;
 
   /** The traces of probes. A fetch does not have its commit's trigger. */
   private final Set<TraceId> probes = new HashSet<>();
 
   private int events;
-  private boolean isFull;
 
-  ClusterSpans(TimeSteps steps, TopicFilter filter) {
+  ClusterSpans(TimeSteps steps, TopicFilter filter, Runnable onDropped) {
     this.steps = steps;
     this.filter = filter;
+    this.onDropped = onDropped;
+    this.partitions = new PartitionSpans(onDropped);
   }
 
   private Optional<BrokerSpans> broker(String name) {
@@ -45,43 +50,44 @@ final class ClusterSpans {
       if (brokers.size() < MAX_BROKERS) {
         brokers.put(name, new BrokerSpans());
       } else {
-        isFull = true;
+        onDropped.run();
       }
     }
     return Optional.ofNullable(brokers.get(name));
   }
 
-  void addStatus(String node, SpanCursor span) {
-    BrokerSpans broker = broker(node).orElse(null);
+  void addStatus(Report span, SpanFields fields) {
+    BrokerSpans broker = broker(span.node()).orElse(null);
     if (broker == null) {
       return;
     }
-    String state = Field.STATE.text(span);
+    String state = fields.text(AttributeNames.REPLICATION_BROKER_STATE);
     StatusReport report =
         new StatusReport(
-            node,
-            span.startEpochNanos(),
-            span.traceId(),
+            span.node(),
+            span.at(),
+            span.trace(),
             state.isEmpty() || state.equals(BrokerStates.ACTIVE) ? BrokerStates.ACTIVE : state,
-            Field.LEADING.count(span),
-            Field.FOLLOWING.count(span),
-            faults(span));
+            fields.count(AttributeNames.REPLICATION_PARTITIONS_LEADING),
+            fields.count(AttributeNames.REPLICATION_PARTITIONS_FOLLOWING),
+            faults(fields));
     broker.reports.add(report);
     if (!report.faults().equals(Faults.NONE) && report.at() > broker.faultyAt) {
       broker.faultyAt = report.at();
       broker.faultyPartitions =
           Map.of(
-              Kind.OFFLINE, Field.OFFLINE_NAMES.texts(span),
-              Kind.STALLED, Field.STALLED_NAMES.texts(span),
-              Kind.UNDER_REPLICATED, Field.UNDER_REPLICATED_NAMES.texts(span));
+              Kind.OFFLINE, names(AttributeNames.REPLICATION_OFFLINE_NAMES, fields),
+              Kind.STALLED, names(AttributeNames.REPLICATION_STALLED_NAMES, fields),
+              Kind.UNDER_REPLICATED,
+                  names(AttributeNames.REPLICATION_UNDER_REPLICATED_NAMES, fields));
     }
   }
 
-  private Faults faults(SpanCursor span) {
-    long offline = Field.OFFLINE.count(span);
-    long belowMinimum = Field.BELOW_MINIMUM.count(span);
-    long stalled = Field.STALLED.count(span);
-    long underReplicated = Field.UNDER_REPLICATED.count(span);
+  private Faults faults(SpanFields fields) {
+    long offline = fields.count(AttributeNames.REPLICATION_PARTITIONS_OFFLINE);
+    long belowMinimum = fields.count(AttributeNames.REPLICATION_PARTITIONS_BELOW_MINIMUM);
+    long stalled = fields.count(AttributeNames.REPLICATION_PARTITIONS_STALLED);
+    long underReplicated = fields.count(AttributeNames.REPLICATION_PARTITIONS_UNDER_REPLICATED);
     if (offline + belowMinimum + stalled + underReplicated == 0) {
       return Faults.NONE;
     }
@@ -90,22 +96,27 @@ final class ClusterSpans {
         belowMinimum,
         stalled,
         underReplicated,
-        (long) (Field.STALLED_TIME.number(span) * 1e9),
-        followers(Field.WAITING_FOR, span),
-        followers(Field.OUT_OF_SYNC, span));
+        Math.max(0, fields.nanos(AttributeNames.REPLICATION_STALLED_TIME)),
+        followers(AttributeNames.REPLICATION_STALLED_BROKERS, fields),
+        followers(AttributeNames.REPLICATION_OUT_OF_SYNC_BROKERS, fields));
   }
 
   /** Also registers the followers, so that one without any span in the range is listed. */
-  private List<String> followers(Field field, SpanCursor span) {
-    return field.texts(span).stream().filter(name -> broker(name).isPresent()).toList();
+  private List<String> followers(String key, SpanFields fields) {
+    return names(key, fields).stream().filter(name -> broker(name).isPresent()).toList();
   }
 
-  void addBrokerChange(String node, SpanCursor span) {
-    String state = Field.STATE.text(span);
+  private static List<String> names(String key, SpanFields fields) {
+    return fields.texts(key).stream().limit(MAX_NAMES).filter(name -> !name.isEmpty()).toList();
+  }
+
+  void addBrokerChange(Report span, SpanFields fields) {
+    String state = fields.text(AttributeNames.REPLICATION_BROKER_STATE);
     if (!state.isEmpty()) {
       BrokerStates.Observation observation =
-          new BrokerStates.Observation(span.startEpochNanos(), state, node, span.traceId());
-      broker(Field.BROKER.text(span)).ifPresent(broker -> broker.changes.add(observation));
+          new BrokerStates.Observation(span.at(), state, span.node(), span.trace());
+      broker(fields.text(AttributeNames.REPLICATION_BROKER_ID))
+          .ifPresent(broker -> broker.changes.add(observation));
     }
   }
 
@@ -116,47 +127,61 @@ final class ClusterSpans {
     }
   }
 
-  void addInSyncChange(SpanCursor span) {
-    addEvent(Field.FOLLOWER.text(span), Field.CHANGE.text(span), changed(span), span);
+  void addInSyncChange(Report span, SpanFields fields) {
+    addEvent(
+        fields.text(AttributeNames.REPLICATION_FOLLOWER_ID),
+        fields.text(AttributeNames.REPLICATION_IN_SYNC_CHANGE),
+        changed(fields),
+        span);
   }
 
-  void addLeaderChange(SpanCursor span) {
-    addEvent(Field.LEADER.text(span), "leader", changed(span), span);
+  void addLeaderChange(Report span, SpanFields fields) {
+    addEvent(fields.text(AttributeNames.REPLICATION_LEADER_ID), "leader", changed(fields), span);
   }
 
-  private long changed(SpanCursor span) {
-    return filter.countOf(Field.COUNT.count(span), Field.NAMES.texts(span));
+  private long changed(SpanFields fields) {
+    return filter.countOf(
+        fields.count(AttributeNames.REPLICATION_PARTITIONS_COUNT),
+        names(AttributeNames.REPLICATION_PARTITIONS_NAMES, fields));
   }
 
-  void addSlowIo(String node, SpanCursor span) {
-    if (filter.accepts(partition(span))) {
-      addEvent(node, Event.SLOW + Field.OPERATION.text(span), 1, span);
+  void addSlowIo(Report span, SpanFields fields) {
+    if (filter.accepts(partition(fields))) {
+      addEvent(
+          span.node(),
+          Event.SLOW + fields.text(AttributeNames.REPLICATION_DISK_OPERATION),
+          1,
+          span);
     }
   }
 
-  private void addEvent(String name, String kind, long count, SpanCursor span) {
-    isFull |= events >= MAX_EVENTS;
-    if (count > 0 && events < MAX_EVENTS) {
-      long at = span.startEpochNanos();
-      Event event = new Event(kind, at, count, span.durationNanos(), span.traceId());
+  private void addEvent(String name, String kind, long count, Report span) {
+    if (events >= MAX_EVENTS) {
+      onDropped.run();
+    } else if (count > 0) {
+      long at = span.at();
+      Event event = new Event(kind, at, count, span.nanos(), span.trace());
       broker(name).ifPresent(broker -> events += broker.add(event, steps.indexOf(at)) ? 1 : 0);
     }
   }
 
-  private static String partition(SpanCursor span) {
-    return Field.TOPIC.text(span) + "-" + Field.PARTITION.text(span);
+  private static String partition(SpanFields fields) {
+    return fields.text(AttributeNames.MESSAGING_DESTINATION_NAME)
+        + "-"
+        + fields.text(AttributeNames.MESSAGING_DESTINATION_PARTITION_ID);
   }
 
-  void addCommit(String node, SpanCursor span) {
-    String partition = partition(span);
-    BrokerSpans leader = broker(node).orElse(null);
+  void addCommit(Report span, SpanFields fields) {
+    String partition = partition(fields);
+    BrokerSpans leader = broker(span.node()).orElse(null);
     if (leader == null || !filter.accepts(partition)) {
       return;
     }
-    long at = span.startEpochNanos();
-    long nanos = span.durationNanos();
-    TraceId trace = span.traceId();
-    boolean isProbe = !Field.TRIGGER.text(span).equals(REPLICATION_TRIGGER_SLOW);
+    long at = span.at();
+    long nanos = span.nanos();
+    TraceId trace = span.trace();
+    boolean isProbe =
+        !fields.text(AttributeNames.REPLICATION_TRIGGER).equals(REPLICATION_TRIGGER_SLOW);
     boolean isSlow = !isProbe || nanos >= Timing.SLOW_NANOS;
     if (isProbe) {
       probes.add(trace);
@@ -167,31 +192,26 @@ final class ClusterSpans {
           .add(nanos, trace);
     }
     leader.slowCommits += isSlow ? 1 : 0;
-    String outcome = isSlow ? Field.OUTCOME.text(span) : "";
+    String outcome = isSlow ? fields.text(AttributeNames.REPLICATION_OUTCOME) : "";
     partitions.addCommit(
-        new Commit(partition, node, at, nanos, outcome, "", trace), isProbe, isSlow);
+        new Commit(partition, span.node(), at, nanos, outcome, "", trace), isProbe, isSlow);
   }
 
-  void addFetch(String node, SpanCursor span) {
-    TraceId trace = span.traceId();
-    String follower = Field.FOLLOWER.text(span);
-    if (!Field.IS_IN_SYNC.text(span).equals("false")) {
-      partitions.addFetch(trace, follower, span.durationNanos());
+  void addFetch(Report span, SpanFields fields) {
+    TraceId trace = span.trace();
+    String follower = fields.text(AttributeNames.REPLICATION_FOLLOWER_ID);
+    if (!fields.text(AttributeNames.REPLICATION_FOLLOWER_IN_SYNC).equals("false")) {
+      partitions.addFetch(trace, follower, span.nanos());
     }
     if (probes.contains(trace) && broker(follower).isPresent()) {
-      broker(node)
+      broker(span.node())
           .ifPresent(
               leader ->
                   leader
                       .fetchesByFollower
                       .computeIfAbsent(follower, any -> new Timing.Collector())
-                      .add(span.durationNanos(), trace));
+                      .add(span.nanos(), trace));
     }
-  }
-
-  /** Whether some brokers, partitions or events were left out. */
-  boolean isFull() {
-    return isFull || partitions.isFull();
   }
 
   Cluster toCluster(MeshId mesh) {

@@ -42,13 +42,17 @@ final class PartitionSpans {
   private final Map<String, Sum> topics = new HashMap<>();
   private final PriorityQueue<Commit> slowest = new PriorityQueue<>(BY_DURATION);
   private final Map<TraceId, Fetch> longestFetches = new HashMap<>();
+  private final Runnable onDropped;
   private long slowCount;
-  private boolean isFull;
+
+  PartitionSpans(Runnable onDropped) {
+    this.onDropped = onDropped;
+  }
 
   private Optional<Sum> partition(String name) {
     if (!partitions.containsKey(name)) {
       if (partitions.size() >= MAX_KNOWN) {
-        isFull = true;
+        onDropped.run();
         return Optional.empty();
       }
       partitions.put(name, new Sum());
@@ -84,11 +88,6 @@ final class PartitionSpans {
     partition(name)
         .filter(sum -> sum.problem == null || kind.compareTo(sum.problem) < 0)
         .ifPresent(sum -> sum.problem = kind);
-  }
-
-  /** Whether some partitions were left out. */
-  boolean isFull() {
-    return isFull;
   }
 
   Partitions toPartitions() {

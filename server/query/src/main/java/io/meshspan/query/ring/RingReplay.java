@@ -36,6 +36,7 @@ final class RingReplay {
   private final long start;
   private final TimeSteps steps;
   private final String selected;
+  private final Runnable onDropped;
   private final Map<String, NodeReports> nodes = new HashMap<>();
   private final Map<Pair, Totals> totals = new HashMap<>();
   private final Map<RingProblem.Kind, Map<Integer, Worst>> history =
@@ -44,10 +45,11 @@ final class RingReplay {
   private long nextComparison;
   private boolean isFull;
 
-  RingReplay(TimeRange range, String selected) {
+  RingReplay(TimeRange range, String selected, Runnable onDropped) {
     this.start = range.startEpochNanos();
     this.steps = TimeSteps.of(range);
     this.selected = selected;
+    this.onDropped = onDropped;
   }
 
   void add(String node, RingMember.Report report) {
@@ -103,10 +105,6 @@ final class RingReplay {
     return !nodes.isEmpty() && lastReport >= start;
   }
 
-  boolean isFull() {
-    return isFull;
-  }
-
   private void record(RingProblems problems) {
     int step = steps.indexOf(lastReport);
     for (RingProblem.Kind kind : problems.kinds()) {
@@ -125,7 +123,9 @@ final class RingReplay {
 
   RingSnapshot finish(MeshId mesh) {
     RingMembers members = new RingMembers(nodes, lastReport);
-    isFull |= members.nodes().size() >= RingMembers.MAX_NODES;
+    if (isFull || members.nodes().size() >= RingMembers.MAX_NODES) {
+      onDropped.run();
+    }
     RingProblems found = new RingProblems(members);
     record(found);
     List<RingProblem> problems =

@@ -26,6 +26,6 @@ public record Rings(
    * @param node the ID of the node whose {@link RingSnapshot#relations} are wanted; "" for none
    */
   public static Rings of(QueryService queries, TimeRange range, String node) {
-    return new RingScan(queries, range, node).run();
+    return RingScan.run(queries, range, node);
   }
 }

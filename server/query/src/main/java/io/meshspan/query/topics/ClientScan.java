@@ -1,5 +1,6 @@
 package io.meshspan.query.topics;
 
+import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.systems.TracedSystem;
 import io.meshspan.query.FamilyClassifier;
@@ -7,16 +8,14 @@ import io.meshspan.query.QueryService;
 import io.meshspan.query.analysis.ProducerSend;
 import io.meshspan.query.protocols.Cell;
 import io.meshspan.query.protocols.ScanBudget;
+import io.meshspan.query.protocols.SpanColumns;
 import io.meshspan.query.replication.TimeSteps;
 import io.meshspan.query.topics.Topics.Consumer;
 import io.meshspan.query.topics.Topics.Producer;
 import io.meshspan.query.topics.Topics.Queue;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanPredicate;
-import io.meshspan.store.SpanProjection;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.TraceVisitor.Next;
-import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.CallTarget;
 import io.meshspan.store.node.MeshId;
@@ -28,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reads the spans of producers and consumers, and assigns each to its cluster. Used once. */
@@ -35,10 +35,10 @@ final class ClientScan {
   private static final List<String> CLUSTER_KEYS = TracedSystem.clusterIdAttributes();
   private static final List<String> GROUP_KEYS =
       List.of(AttributeNames.MESSAGING_CONSUMER_GROUP_NAME);
-  private static final List<String> KEYS =
-      Stream.of(ProducerSend.SYSTEM_KEYS, ProducerSend.TOPIC_KEYS, CLUSTER_KEYS, GROUP_KEYS)
-          .flatMap(List::stream)
-          .toList();
+  private static final SpanColumns COLUMNS =
+      new SpanColumns(
+          Stream.of(ProducerSend.SYSTEM_KEYS, ProducerSend.TOPIC_KEYS, CLUSTER_KEYS, GROUP_KEYS)
+              .flatMap(List::stream));
 
   private static final int MAX_SPANS = 250_000;
   private static final int MAX_ROUTES = 10_000;
@@ -72,43 +72,34 @@ final class ClientScan {
     if (meshes.isEmpty()) {
       return new Topics(steps, Optional.empty(), List.of(), directory.isFull());
     }
-    long from =
-        ScanBudget.readFrom(
-            queries,
-            range,
-            name -> FamilyClassifier.ofName(name).isEmpty(),
-            MAX_SPANS,
-            ScanBudget.MAX_PASSED);
-    queries.observe(
-        new SpanProjection(
-            new TimeRange(from, range.endEpochNanos()),
-            new SpanPredicate.OnKind(Set.of(SpanKind.PRODUCER, SpanKind.CONSUMER)),
-            KEYS),
-        span -> add(span, meshes));
+    Predicate<String> isUntyped = name -> FamilyClassifier.ofName(name).isEmpty();
+    TimeRange newest =
+        ScanBudget.newest(queries, range, isUntyped, MAX_SPANS, ScanBudget.MAX_PASSED);
+    SpanPredicate clients = new SpanPredicate.OnKind(Set.of(SpanKind.PRODUCER, SpanKind.CONSUMER));
+    COLUMNS.read(queries, newest, clients, (span, fields) -> add(span, fields, meshes));
     return new Topics(
         steps,
-        ScanBudget.cutAt(from, range),
+        ScanBudget.cutAt(newest.startEpochNanos(), range),
         meshes.stream().map(this::toCluster).toList(),
         isFull || directory.isFull());
   }
 
-  private Next add(SpanCursor span, List<MeshId> wanted) {
+  private void add(SpanCursor span, SpanFields fields, List<MeshId> wanted) {
     ProcessIdentity client = queries.nodes().processOf(span.series().resource());
     Route route =
         new Route(
             client.mesh(),
             client.service(),
-            text(span, ProducerSend.SYSTEM_KEYS),
-            text(span, ProducerSend.TOPIC_KEYS),
-            text(span, CLUSTER_KEYS),
-            text(span, GROUP_KEYS));
+            fields.firstText(ProducerSend.SYSTEM_KEYS).orElse("").strip(),
+            fields.firstText(ProducerSend.TOPIC_KEYS).orElse("").strip(),
+            fields.firstText(CLUSTER_KEYS).orElse("").strip(),
+            fields.firstText(GROUP_KEYS).orElse("").strip());
     if (hasRoom(routes, route, MAX_ROUTES)) {
       routes
           .computeIfAbsent(route, this::clusterOf)
           .filter(cluster -> span.series().kind() == SpanKind.PRODUCER && wanted.contains(cluster))
           .ifPresent(cluster -> addSend(cluster, route, span));
     }
-    return Next.CONTINUE;
   }
 
   private Optional<MeshId> clusterOf(Route route) {
@@ -140,17 +131,6 @@ final class ClientScan {
     boolean hasRoom = map.size() < limit || map.containsKey(key);
     isFull |= !hasRoom;
     return hasRoom;
-  }
-
-  /** Returns the value of the first of these keys that the span has, or "". */
-  private static String text(SpanCursor span, List<String> keys) {
-    for (String key : keys) {
-      Optional<AttributeValue> value = span.attribute(KEYS.indexOf(key));
-      if (value.isPresent()) {
-        return value.get().text().strip();
-      }
-    }
-    return "";
   }
 
   private Topics.OfCluster toCluster(MeshId mesh) {

@@ -11,15 +11,14 @@ import static io.meshspan.model.names.SpanNames.REPLICATION_BROKER_CHANGE;
 import static io.meshspan.model.names.SpanNames.REPLICATION_COMMIT;
 import static io.meshspan.model.names.SpanNames.REPLICATION_STATUS;
 
+import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.analysis.ProducerSend;
 import io.meshspan.query.protocols.ScanBudget;
+import io.meshspan.query.protocols.SpanColumns;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanPredicate;
-import io.meshspan.store.SpanProjection;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.TraceVisitor.Next;
-import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.ProcessIdentity;
 import java.time.Duration;
@@ -30,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Which cluster has which topics, from the spans of its brokers. Not thread-safe. */
 final class TopicDirectory {
@@ -37,19 +37,15 @@ final class TopicDirectory {
       Set.of(REPLICATION_COMMIT, REPLICATION_STATUS, REPLICATION_BROKER_CHANGE, RAFT_STATUS);
 
   /** A faulty partition may have no commits, so the lists of a status count too. */
+  private static final List<String> LISTS =
+      List.of(
+          REPLICATION_OFFLINE_NAMES, REPLICATION_STALLED_NAMES, REPLICATION_UNDER_REPLICATED_NAMES);
+
   private static final List<String> KEYS =
       List.of(
-          MESSAGING_DESTINATION_NAME,
-          MESSAGING_DESTINATION_PARTITION_ID,
-          REPLICATION_BROKER_ID,
-          REPLICATION_OFFLINE_NAMES,
-          REPLICATION_STALLED_NAMES,
-          REPLICATION_UNDER_REPLICATED_NAMES);
-
-  private static final int TOPIC = 0;
-  private static final int PARTITION = 1;
-  private static final int BROKER = 2;
-  private static final int FIRST_LIST = 3;
+          MESSAGING_DESTINATION_NAME, MESSAGING_DESTINATION_PARTITION_ID, REPLICATION_BROKER_ID);
+  private static final SpanColumns COLUMNS =
+      new SpanColumns(Stream.concat(KEYS.stream(), LISTS.stream()));
 
   /** A partition of a large cluster has about one probe a minute. */
   private static final long LOOKBACK = Duration.ofSeconds(70).toNanos();
@@ -57,7 +53,6 @@ final class TopicDirectory {
   private static final int MAX_SPANS = 100_000;
   private static final int MAX_CLUSTERS = 20;
   private static final int MAX_TOPICS = 2_000;
-  private static final int MAX_NAME = 300;
 
   private record Leader(String name, long at) {}
 
@@ -73,26 +68,25 @@ final class TopicDirectory {
   static TopicDirectory read(QueryService queries, TimeRange range) {
     long end = range.endEpochNanos();
     TimeRange wider = new TimeRange(range.widenedBy(LOOKBACK).startEpochNanos(), end);
-    long from =
-        ScanBudget.readFrom(queries, wider, NAMES::contains, MAX_SPANS, ScanBudget.MAX_PASSED);
+    TimeRange newest =
+        ScanBudget.newest(queries, wider, NAMES::contains, MAX_SPANS, ScanBudget.MAX_PASSED);
     TopicDirectory directory = new TopicDirectory();
-    queries.observe(
-        new SpanProjection(
-            new TimeRange(from, end), new SpanPredicate.OnName(NAMES::contains), KEYS),
-        span -> {
-          directory.add(queries.nodes().processOf(span.series().resource()), span);
-          return Next.CONTINUE;
-        });
+    COLUMNS.read(
+        queries,
+        newest,
+        new SpanPredicate.OnName(NAMES::contains),
+        (span, fields) ->
+            directory.add(queries.nodes().processOf(span.series().resource()), span, fields));
     return directory;
   }
 
-  private void add(ProcessIdentity broker, SpanCursor span) {
+  private void add(ProcessIdentity broker, SpanCursor span, SpanFields fields) {
     Map<String, String> services = nodes.computeIfAbsent(broker.mesh(), any -> new TreeMap<>());
     if (!broker.nodeId().isEmpty()) {
       services.put(broker.nodeId(), broker.service());
     }
     // Others name a fenced broker, which may have no spans of its own.
-    span.attribute(BROKER).ifPresent(name -> services.putIfAbsent(name.text(), ""));
+    fields.optionalText(REPLICATION_BROKER_ID).ifPresent(name -> services.putIfAbsent(name, ""));
     if (span.series().name().equals(RAFT_STATUS)) {
       return; // a quorum alone is no cluster
     }
@@ -105,29 +99,26 @@ final class TopicDirectory {
     if (!span.series().name().equals(REPLICATION_BROKER_CHANGE)) {
       cluster.services().add(broker.service());
     }
-    String topic = span.attribute(TOPIC).map(AttributeValue::text).orElse("");
+    String topic = fields.text(MESSAGING_DESTINATION_NAME);
     if (addTopic(cluster, topic) && !broker.nodeId().isEmpty()) {
       cluster
           .leaders()
           .get(topic)
           .merge(
-              span.attribute(PARTITION).map(AttributeValue::text).orElse(""),
+              fields.text(MESSAGING_DESTINATION_PARTITION_ID),
               new Leader(broker.nodeId(), span.startEpochNanos()),
               (one, other) -> one.at() >= other.at() ? one : other);
     }
-    for (int key = FIRST_LIST; key < KEYS.size(); key++) {
-      if (span.attribute(key).orElse(null) instanceof AttributeValue.ArrayValue partitions) {
-        for (AttributeValue partition : partitions.values()) {
-          String name = partition.text();
-          addTopic(cluster, name.substring(0, Math.max(0, name.lastIndexOf('-'))));
-        }
+    for (String key : LISTS) {
+      for (String name : fields.texts(key)) {
+        addTopic(cluster, name.substring(0, Math.max(0, name.lastIndexOf('-'))));
       }
     }
   }
 
   /** Returns whether the topic is listed now. */
   private boolean addTopic(Entry cluster, String topic) {
-    if (topic.isEmpty() || topic.length() > MAX_NAME) {
+    if (topic.isEmpty() || topic.length() >= SpanFields.MAX_TEXT) {
       return false;
     }
     if (cluster.leaders().size() >= MAX_TOPICS && !cluster.leaders().containsKey(topic)) {

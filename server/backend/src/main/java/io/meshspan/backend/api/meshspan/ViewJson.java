@@ -61,6 +61,7 @@ final class ViewJson {
 
   private ViewJson() {}
 
+  /** The annotations of {@link TimeRange}, which belongs to the store. */
   record RangeFields(
       @JsonProperty("start") @JsonFormat(shape = JsonFormat.Shape.STRING) long startEpochNanos,
       @JsonProperty("end") @JsonFormat(shape = JsonFormat.Shape.STRING) long endEpochNanos) {}

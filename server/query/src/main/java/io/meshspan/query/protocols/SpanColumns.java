@@ -1,0 +1,72 @@
+package io.meshspan.query.protocols;
+
+import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.names.ConventionRegistry;
+import io.meshspan.store.SpanCursor;
+import io.meshspan.store.SpanPredicate;
+import io.meshspan.store.SpanProjection;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.node.ProcessIdentity;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The attributes that a scan reads, for access by name. */
+public final class SpanColumns {
+  private static final Map<String, List<String>> DECLARED =
+      ConventionRegistry.read()
+          .path("spans")
+          .propertyStream()
+          .collect(
+              Collectors.toMap(
+                  Map.Entry::getKey,
+                  span -> span.getValue().path("attributes").findValuesAsText("name")));
+
+  private final List<String> keys;
+  private final Map<String, Integer> indexes = new HashMap<>();
+
+  /** Selects these attributes, and the span's own node ID. */
+  public SpanColumns(Stream<String> keys) {
+    this.keys = Stream.concat(Stream.of(ProcessIdentity.NODE_ID), keys).distinct().toList();
+    this.keys.forEach(key -> indexes.put(key, indexes.size()));
+  }
+
+  /** Selects all attributes that the registry declares for spans with these names. */
+  public static SpanColumns declaredFor(Set<String> names) {
+    return new SpanColumns(names.stream().sorted().flatMap(name -> DECLARED.get(name).stream()));
+  }
+
+  /** Visits spans in any order. The visitor's arguments are valid only until it returns. */
+  public void read(
+      QueryService queries,
+      TimeRange range,
+      SpanPredicate wanted,
+      BiConsumer<SpanCursor, SpanFields> visitor) {
+    queries.observe(
+        projection(range, wanted),
+        span -> {
+          visitor.accept(span, fieldsOf(span));
+          return Next.CONTINUE;
+        });
+  }
+
+  SpanProjection projection(TimeRange range, SpanPredicate wanted) {
+    return new SpanProjection(range, wanted, keys);
+  }
+
+  SpanFields fieldsOf(SpanCursor span) {
+    return key -> {
+      Integer index = indexes.get(key);
+      if (index == null) {
+        throw new IllegalStateException("the scan reads " + keys + ", but not " + key);
+      }
+      return span.attribute(index).orElse(null);
+    };
+  }
+}
