@@ -2,6 +2,7 @@ package io.meshspan.query.protocols;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.nodes.ResourcePredicates;
@@ -20,6 +21,7 @@ import java.util.TreeSet;
  *
  * @param isPartial whether the limit of time or of meshes was reached
  */
+@JsonPropertyOrder("meshes")
 public record Meshes(@JsonIgnore List<MeshId> sorted, boolean isPartial) {
   private static final int MAX_MESHES = 1_000;
 
