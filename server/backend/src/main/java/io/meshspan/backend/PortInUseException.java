@@ -4,8 +4,6 @@ package io.meshspan.backend;
 public final class PortInUseException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final int port;
-
   PortInUseException(int port, String purpose, Throwable cause) {
     super(
         "Port "
@@ -14,10 +12,5 @@ public final class PortInUseException extends RuntimeException {
             + purpose
             + ") is in use: stop what listens there, or choose other ports with --port-offset N.",
         cause);
-    this.port = port;
-  }
-
-  public int port() {
-    return port;
   }
 }

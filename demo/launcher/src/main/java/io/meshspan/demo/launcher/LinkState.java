@@ -9,8 +9,6 @@ import java.util.List;
  * @param loss share of frames that are dropped, 0 to 1
  */
 record LinkState(Duration delay, double loss, boolean isCut) {
-  static final LinkState HEALTHY = new LinkState(Duration.ZERO, 0, false);
-
   /** The state of a link such as {@code node-1--node-2} under the active faults. */
   static LinkState of(String link, List<Fault> active) {
     List<String> ends = Fault.ends(link);

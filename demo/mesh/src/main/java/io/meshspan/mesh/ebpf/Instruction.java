@@ -68,11 +68,6 @@ record Instruction(int opcode, int target, int source, short offset, int immedia
     };
   }
 
-  boolean isJump() {
-    int is = instructionClass();
-    return (is == JMP || is == JMP32) && operation() != CALL && operation() != EXIT;
-  }
-
   boolean isExit() {
     return instructionClass() == JMP && operation() == EXIT;
   }

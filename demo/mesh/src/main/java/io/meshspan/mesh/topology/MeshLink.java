@@ -17,20 +17,6 @@ public record MeshLink(NodeId low, NodeId high) implements Comparable<MeshLink> 
     return one.compareTo(other) < 0 ? new MeshLink(one, other) : new MeshLink(other, one);
   }
 
-  /**
-   * Parses the result of {@link #toString()}.
-   *
-   * @throws IllegalArgumentException if it is malformed
-   */
-  public static MeshLink parse(String name) {
-    String[] ends = name.split("--", -1);
-    if (ends.length != 2) {
-      throw new IllegalArgumentException(
-          "a link must be like node-1--node-2, got \"" + name + "\"");
-    }
-    return new MeshLink(NodeId.parse(ends[0]), NodeId.parse(ends[1]));
-  }
-
   public boolean touches(NodeId node) {
     return low.equals(node) || high.equals(node);
   }

@@ -41,7 +41,7 @@ class TopologyTest {
     NodeId low = new NodeId(2);
     NodeId high = new NodeId(10);
     assertThat(MeshLink.between(high, low)).isEqualTo(MeshLink.between(low, high));
-    assertThat(MeshLink.parse("node-2--node-10")).isEqualTo(new MeshLink(low, high));
+    assertThat(MeshLink.between(high, low)).hasToString("node-2--node-10");
     assertThat(new MeshLink(low, high).otherEnd(low)).isEqualTo(high);
   }
 

@@ -14,8 +14,6 @@ public record RejectionThreshold(long value) {
   /** The threshold that rejects no trace. */
   public static final RejectionThreshold KEEPS_ALL = new RejectionThreshold(0);
 
-  static final RejectionThreshold KEEPS_NOTHING = new RejectionThreshold(RANGE);
-
   private static final int DIGITS = 14;
 
   /** Checks the range. */

@@ -37,7 +37,8 @@ public final class TailSampling implements SpanProcessor {
   private final LongSupplier nanoTime;
   private final ScheduledExecutorService clock;
 
-  private TailSampling(
+  /** Starts no timer, so that tests can control the time and call {@link #decideUntil}. */
+  TailSampling(
       SpanProcessor next,
       TailRules rules,
       int maxBuffered,
@@ -89,16 +90,6 @@ public final class TailSampling implements SpanProcessor {
   /** Whether tail sampling is enabled. */
   public static boolean isWanted(ConfigProperties settings) {
     return TailSettings.isEnabled(settings);
-  }
-
-  /** For tests, which control the time and call {@link #decideUntil}. */
-  static TailSampling at(
-      LongSupplier nanoTime,
-      SpanProcessor next,
-      TailRules rules,
-      int maxBuffered,
-      LongConsumer notKept) {
-    return new TailSampling(next, rules, maxBuffered, notKept, nanoTime);
   }
 
   @Override

@@ -64,12 +64,12 @@ final class TailSamplingTest {
 
   private Tracer keeping(String keep, double share, int mostWaiting, Sampler sampler) {
     tail =
-        TailSampling.at(
-            now::get,
+        new TailSampling(
             SimpleSpanProcessor.create(exporter),
             TailRules.parse(keep, share),
             mostWaiting,
-            notKept::addAndGet);
+            notKept::addAndGet,
+            now::get);
     provider =
         SdkTracerProvider.builder()
             .setIdGenerator(new Ids(new Random(20_261_217)))

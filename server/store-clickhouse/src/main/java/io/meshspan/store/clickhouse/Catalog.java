@@ -92,10 +92,6 @@ final class Catalog {
       return sources;
     }
 
-    Set<Resource> resources() {
-      return resources.keySet();
-    }
-
     Set<CatalogEntry> operations() {
       return operations;
     }

@@ -76,10 +76,6 @@ public record ClickHouseOptions(
     return new ClickHouseOptions(urls, database, user, secret, tls, keepFor);
   }
 
-  public ClickHouseOptions withTls(SSLContext context) {
-    return new ClickHouseOptions(urls, database, user, password, Optional.of(context), keepFor);
-  }
-
   public ClickHouseOptions withKeepFor(Duration age) {
     return new ClickHouseOptions(urls, database, user, password, tls, Optional.of(age));
   }

@@ -129,10 +129,6 @@ public final class SegmentWriter implements AutoCloseable {
     write(bytes);
   }
 
-  public long spans() {
-    return spans;
-  }
-
   /** Completes the segment. */
   public void finish(SegmentLineage lineage) throws IOException {
     endBlock();

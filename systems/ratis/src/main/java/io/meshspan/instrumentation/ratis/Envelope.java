@@ -36,10 +36,6 @@ record Envelope(TraceContext cause, ByteString payload) {
         : new Envelope(TraceContext.none(), content);
   }
 
-  static ByteString payloadOf(ByteString content) {
-    return of(content).payload;
-  }
-
   /** Returns the trace context in an entry; absent without an envelope. */
   static TraceContext causeOf(LogEntryProto entry) {
     return entry.hasStateMachineLogEntry()

@@ -84,7 +84,7 @@ final class EnvelopeTest {
     for (int length = 0; length < head; length++) {
       ByteString cut = whole.substring(0, length);
       assertThat(Envelope.of(cut).isPresent()).isFalse();
-      assertThat(Envelope.payloadOf(cut)).isEqualTo(cut);
+      assertThat(Envelope.of(cut).payload()).isEqualTo(cut);
     }
   }
 
