@@ -8,6 +8,7 @@ import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.SessionProtocol;
 import com.linecorp.armeria.common.TlsKeyPair;
+import com.linecorp.armeria.internal.common.util.SelfSignedCertificate;
 import com.linecorp.armeria.server.Server;
 import com.sun.net.httpserver.HttpServer;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,6 +160,7 @@ final class CheckCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void stopsAtTheTimeout() throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
       String address = "http://localhost:" + silent.getLocalPort();
@@ -244,7 +247,8 @@ final class CheckCommandTest {
 
   @Test
   void reportsTlsErrors() throws Exception {
-    TlsKeyPair keys = TlsKeyPair.ofSelfSigned("localhost");
+    SelfSignedCertificate signed = new SelfSignedCertificate("localhost", "EC", 256);
+    TlsKeyPair keys = TlsKeyPair.of(signed.key(), signed.cert());
     try (Server server = secured(keys)) {
       String secure = "https://localhost:" + server.activeLocalPort() + "/v1/traces";
       assertFails(check(secure), "tls", "--ca-cert FILE");
@@ -258,7 +262,8 @@ final class CheckCommandTest {
 
   @Test
   void rejectsCertificateForAnotherName() throws Exception {
-    TlsKeyPair keys = TlsKeyPair.ofSelfSigned("other.example");
+    SelfSignedCertificate signed = new SelfSignedCertificate("other.example", "EC", 256);
+    TlsKeyPair keys = TlsKeyPair.of(signed.key(), signed.cert());
     try (Server server = secured(keys)) {
       String address = "https://localhost:" + server.activeLocalPort();
       assertFails(check(address, "--ca-cert", pem(keys)), "tls", "not for \"localhost\"");

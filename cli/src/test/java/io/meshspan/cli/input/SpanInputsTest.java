@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +102,7 @@ final class SpanInputsTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void shuffledAndOverlappingFilesHaveTheFindingsOfTheCleanTrace(Form form) throws IOException {
     List<String> lines = recording(form);
     Collections.shuffle(lines, new Random(1));

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.SessionProtocol;
+import com.linecorp.armeria.common.TlsKeyPair;
+import com.linecorp.armeria.internal.common.util.SelfSignedCertificate;
 import com.linecorp.armeria.server.Server;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,13 +21,15 @@ final class RemoteBackendTest {
     "https, HTTPS, specify its certificate with --ca-cert FILE",
     "https, HTTP, use http:// if it has no TLS"
   })
-  void aMistakeAboutTlsGetsItsOwnRemedy(String scheme, SessionProtocol spoken, String remedy) {
+  void aMistakeAboutTlsGetsItsOwnRemedy(String scheme, SessionProtocol spoken, String remedy)
+      throws Exception {
     InetSocketAddress loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    SelfSignedCertificate signed = new SelfSignedCertificate("localhost", "EC", 256);
     try (Server server =
         Server.builder()
             .https(loopback)
             .http(loopback)
-            .tlsSelfSigned()
+            .tls(TlsKeyPair.of(signed.key(), signed.cert()))
             .serviceUnder("/", (context, request) -> HttpResponse.of(200))
             .build()) {
       server.start().join();

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ final class ExportCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void allHasTracesOfAnyTimeInEveryFormat() throws IOException {
     Instant now = Instant.now();
     StringBuilder lines = new StringBuilder(line(1, Instant.ofEpochSecond(1)));

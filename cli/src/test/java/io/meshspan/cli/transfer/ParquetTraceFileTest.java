@@ -14,6 +14,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import org.apache.parquet.example.data.Group;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ final class ParquetTraceFileTest {
   @TempDir Path folder;
 
   @Test
+  @Tag("slow")
   void readsManyRowGroupsInOrder() throws Exception {
     // Random values, which no dictionary compresses, and more than fit into memory.
     Random random = new Random(Long.getLong("test.seed", 20_261_127L));

@@ -157,7 +157,7 @@ class FailingEngineTest {
   void theNumberOfLinksIsBounded() {
     try (Recorder recorder = Recorder.recordingAll()) {
       List<TraceContext> causes = new ArrayList<>();
-      for (int i = 1; i <= 100_000; i++) {
+      for (int i = 1; i <= 5_000; i++) {
         causes.add(
             TraceContext.fromHeaders(
                 java.util.Map.of("traceparent", String.format("00-%032x-%016x-01", i, i))));

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -58,6 +59,7 @@ final class FrameReaderTest {
   /** The longer text has more starts than a search keeps in memory. */
   @ParameterizedTest
   @ValueSource(ints = {100_000, 13 << 20})
+  @Tag("slow")
   void findsTheFrameBehindTextThatRepeatsTheStartOfAFrame(int length) throws IOException {
     FrameFormat format = formats().get(0);
     byte[] next = {1, 2, 3};

@@ -187,6 +187,7 @@ final class ApplicationIsUnchangedTest {
   }
 
   @Test
+  @Tag("slow")
   void aProcessorThatHangsDoesNotBlockClosing() {
     Set<Thread> earlier = Thread.getAllStackTraces().keySet();
 

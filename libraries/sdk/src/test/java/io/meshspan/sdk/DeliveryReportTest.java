@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -121,6 +122,7 @@ final class DeliveryReportTest {
   }
 
   @Test
+  @Tag("slow")
   void aConcurrentCloseWaitsForTheFirst() throws Exception {
     MeshspanSdk sdk = sdk();
     recordSpans(sdk, 1);

@@ -188,6 +188,7 @@ final class InvalidSettingsTest {
 
   @ParameterizedTest
   @MethodSource("settings")
+  @Tag("slow")
   void anInvalidValueIsLoggedByNameAndIgnoredIfThatIsSafe(Setting<?> setting) {
     boolean isUnsafe = setting.variable().matches(UNSAFE_TO_IGNORE);
     for (Start start : Start.values()) {
@@ -212,6 +213,7 @@ final class InvalidSettingsTest {
 
   @ParameterizedTest
   @MethodSource("numericSettings")
+  @Tag("slow")
   void anExtremeValueNeverEndsTheStart(Setting<?> setting) {
     for (String value : EXTREME) {
       Result result = traceWith(Start.CUSTOMIZER, setting, value);

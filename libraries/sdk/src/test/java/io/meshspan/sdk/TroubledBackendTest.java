@@ -36,6 +36,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class TroubledBackendTest {
   private static final int OPERATIONS = Integer.getInteger("trouble.operations", 20_000);
 
+  /** What each operation hashes. Only the benchmark needs realistic work. */
+  private static final int WORK_BYTES =
+      System.getProperty("trouble.operations") == null ? 64 : 4_096;
+
   private final List<AutoCloseable> open = new ArrayList<>();
   private final CountDownLatch over = new CountDownLatch(1);
 
@@ -142,7 +146,7 @@ final class TroubledBackendTest {
   /** Repeats some work with a span; returns the durations in ascending order. */
   private static long[] operate(Meshspan meshspan) throws GeneralSecurityException {
     MessageDigest digest = MessageDigest.getInstance("SHA-256");
-    byte[] message = new byte[4_096];
+    byte[] message = new byte[WORK_BYTES];
     long[] nanos = new long[OPERATIONS];
     for (int i = 0; i < OPERATIONS; i++) {
       long begin = System.nanoTime();

@@ -6,10 +6,12 @@ import io.meshspan.api.Meshspan;
 import io.meshspan.spring.ReceivedSpans.Received;
 import io.meshspan.spring.RunningService.Response;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Hooks;
 
 /** Tests that Actuator's endpoints are not traced, wherever they are. */
+@Tag("slow")
 class ActuatorTest {
   private static final String SECURITY = "spring.autoconfigure.exclude=";
   private static final String OWN_PORT = "management.server.port=0";

@@ -15,6 +15,7 @@ import io.micrometer.tracing.otel.bridge.OtelTracer;
 import io.opentelemetry.api.OpenTelemetry;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,6 +74,7 @@ class MeshspanAutoConfigurationTest {
     "versioned, spring.application.version=1.4.0, 1.4.0",
     "overridden, otel.resource.attributes.service.version=2.0.0, 2.0.0"
   })
+  @Tag("slow")
   void theApplicationsVersionIsTheServicesUnlessOneIsSet(
       String service, String property, String version) {
     application

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ final class DataDirectoryTest {
   }
 
   @Test
+  @Tag("slow")
   void aFullDiskIsReportedUntilThereIsSpaceAgain() throws IOException {
     assumeTrue(Files.exists(FULL), "Linux alone has a device that is always full.");
     try (Backend backend =

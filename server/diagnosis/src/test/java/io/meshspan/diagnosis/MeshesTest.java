@@ -13,6 +13,7 @@ import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.MeshId;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -134,6 +135,7 @@ final class MeshesTest {
   }
 
   @Test
+  @Tag("slow")
   void tenThousandNodesAreWatchedAndTheLimitIsReported() {
     Diagnosis diagnosis = new Diagnosis(FindingKinds.ofBuild(), DiagnosisSettings.DEFAULTS);
     for (int i = 0; i < 10_000; i++) {
@@ -169,6 +171,7 @@ final class MeshesTest {
   }
 
   @Test
+  @Tag("slow")
   void idleNodesMakeRoomWithoutABlindSpot() {
     for (int i = 0; i < 10_000; i++) {
       scene.span("job" + i, "copy", 0).add();

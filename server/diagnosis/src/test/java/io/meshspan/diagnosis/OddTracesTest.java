@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -121,6 +122,7 @@ final class OddTracesTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void slowAndFailingServicesAreNamedAndNothingElse(Oddity oddity) {
     graph.sendsLate = during(70, END, "middle");
     graph.fails = during(70, END, "below").and(graph.share(0.5));

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class ProtocolFaultsTest {
@@ -286,6 +287,7 @@ final class ProtocolFaultsTest {
   }
 
   @Test
+  @Tag("slow")
   void arbitraryValuesAndTimesNeverFailAndFindingsAreBounded() throws IOException {
     List<String> names = List.copyOf(new TreeSet<>(FindingKinds.ofBuild().spans()));
     List<String> keys =

@@ -9,6 +9,7 @@ import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.store.model.SpanKind;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +32,7 @@ final class ReplicasTest {
 
   @ParameterizedTest
   @CsvSource({"0.5, 0.3", "0.5, 3", "0.5, 20", "10, 0.3", "10, 3"})
+  @Tag("slow")
   void aSlowReplicaIsOneFindingWhileItLasts(double every, double slow) {
     serve("web a", 0, 1_800, every, 0.02);
     serve("web b", 0, 1_800, every, 0.02);

@@ -9,6 +9,7 @@ import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.Note;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class RingFaultsTest {
@@ -217,6 +218,7 @@ final class RingFaultsTest {
   }
 
   @Test
+  @Tag("slow")
   void aRackThatIsCutOffFromALargeRingIsOnePartition() {
     SimulatedRing large = new SimulatedRing(100);
     large.cut(70, large.nodes.subList(0, 8), large.nodes.subList(8, 100));

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -445,6 +446,7 @@ Caused by: java.net.ConnectException: Connection refused
   }
 
   @Test
+  @Tag("slow")
   void aSlownessThatLastsAnHourIsTheNewNormalAndALaterOneIsFound() {
     shop.slow("stock", 0.3, visit -> visit.at() > 300);
     shop.slow("stock", 3, visit -> visit.at() > 5_000);

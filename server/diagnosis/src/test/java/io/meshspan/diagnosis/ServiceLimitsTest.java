@@ -10,6 +10,7 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Very many services, operations and requests. */
@@ -38,6 +39,7 @@ final class ServiceLimitsTest {
   }
 
   @Test
+  @Tag("slow")
   void namesThatNeverReturnDoNotPushOutAKnownOperation() {
     for (double at = 0; at < 200; at += 0.5) {
       if (at < 70 || at > 160) {
@@ -73,6 +75,7 @@ final class ServiceLimitsTest {
   }
 
   @Test
+  @Tag("slow")
   void aDatabaseThatSlowsHundredsOfServicesIsOneIncident() {
     for (int at = 0; at < 90; at++) {
       for (int i = 0; i < 300; i++) {

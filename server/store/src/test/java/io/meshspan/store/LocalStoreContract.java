@@ -26,6 +26,7 @@ public abstract class LocalStoreContract extends SpanStoreContract {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("rounds")
+  @Tag("slow")
   void matchesTheNaiveModel(long seed) {
     GeneratedHistory history = new GeneratedHistory(seed);
     try (SpanStore store = open(NARROW_TRACES);

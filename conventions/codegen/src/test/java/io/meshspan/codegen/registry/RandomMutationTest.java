@@ -10,6 +10,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class RandomMutationTest {
   private static final int ROUNDS = Boolean.getBoolean("test.soak") ? 10_000 : 1_000;
   private static final String ODD = "{}[]:-#\"'&*!|>%@`\t\u0000\uD83D\uFFFE 0aZ\n";

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("rounds")
+@Tag("slow")
 final class OtlpTargetTest {
   private static final int AT_A_TIME = 4;
 

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -236,6 +237,7 @@ class EvmExecutionTest {
   }
 
   @Test
+  @Tag("slow")
   void blocksAreExecutedAndReadConcurrently() throws Exception {
     EvmExecution evm = chain.evm;
     Address parameters = deployed(PARAMETERS, ALICE.address());

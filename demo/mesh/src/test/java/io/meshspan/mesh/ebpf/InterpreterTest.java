@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -161,6 +162,7 @@ final class InterpreterTest {
   }
 
   @Test
+  @Tag("slow")
   void randomProgramsAreRejectedOrTerminate() {
     Random random = new Random(12);
     int verified = 0;

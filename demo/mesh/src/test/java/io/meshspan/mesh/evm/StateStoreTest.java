@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ class StateStoreTest {
   }
 
   @Test
+  @Tag("slow")
   void theNewestStatesAreAvailableAfterARestart() throws IOException {
     try (StateStore store = open()) {
       addBlocks(store, 1, 2_000);

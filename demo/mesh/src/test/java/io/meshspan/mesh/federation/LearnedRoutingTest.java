@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Minutes of a mesh of five nodes on a clock of its own: the links are those of the demo and of
  * other seeds, and what a route really takes is known.
  */
+@Tag("slow")
 class LearnedRoutingTest {
   private static final Topology FIVE = Topology.ringWithChord(5);
   private static final Meshspan UNSEEN = Meshspan.of(OpenTelemetry.noop());

@@ -142,13 +142,21 @@ class TracedProcessorTest {
         .isEmpty();
   }
 
+  @Test
+  void everySpanCanBeAnnotatedWithAllItsAttributes() throws Exception {
+    StringBuilder methods = new StringBuilder();
+    for (CatalogSpan span : CatalogSpan.all().toList()) {
+      methods.append(annotatedMethod(span)).append('\n');
+    }
+    assertThat(compile(interfaceWith(methods.toString()))).isEmpty();
+  }
+
   /** Uses the parameter types of the typed API. */
-  @ParameterizedTest
-  @MethodSource("io.meshspan.api.CatalogSpan#all")
-  void everySpanCanBeAnnotatedWithAllItsAttributes(CatalogSpan span) throws Exception {
+  private static String annotatedMethod(CatalogSpan span) throws Exception {
     Method start = span.startMethod();
     List<AttributeDescription> required = span.description().required();
-    StringBuilder method = new StringBuilder("@Traced(\"" + span + "\") void f(");
+    String name = span.toString().replace('.', '_');
+    StringBuilder method = new StringBuilder("@Traced(\"" + span + "\") void " + name + "(");
     for (int i = 0; i < required.size(); i++) {
       method.append(parameter(start.getParameterTypes()[i], required.get(i))).append(", ");
     }
@@ -161,7 +169,7 @@ class TracedProcessorTest {
               .getParameterTypes()[0];
       method.append(parameter(type, optional)).append(", ");
     }
-    assertThat(compile(interfaceWith(method + "int last);"))).isEmpty();
+    return method + "int last);";
   }
 
   @Test

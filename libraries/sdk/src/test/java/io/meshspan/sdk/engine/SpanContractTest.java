@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -136,6 +137,7 @@ class SpanContractTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void aSpanSharedByThreadsEndsOnceAndIsThenImmutable(TestedEngine engine)
       throws InterruptedException {
     Tracer tracer = tracer(engine);
@@ -171,6 +173,7 @@ class SpanContractTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void concurrentChangesAreAllRecorded(TestedEngine engine) throws InterruptedException {
     Tracer tracer = tracer(engine);
     for (int round = 0; round < 300; round++) {

@@ -10,6 +10,8 @@ import com.google.protobuf.UnknownFieldSet.Field;
 import com.linecorp.armeria.common.HttpHeaderNames;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.ResponseHeaders;
+import com.linecorp.armeria.common.TlsKeyPair;
+import com.linecorp.armeria.internal.common.util.SelfSignedCertificate;
 import com.linecorp.armeria.server.Server;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
@@ -43,6 +45,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -211,10 +214,11 @@ final class BackendAnswersTest {
 
   @Test
   void aRedirectFromHttpToHttpsIsFollowedOverTls() throws Exception {
+    SelfSignedCertificate signed = new SelfSignedCertificate("localhost", "EC", 256);
     Server secure =
         Server.builder()
             .https(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-            .tlsSelfSigned()
+            .tls(TlsKeyPair.of(signed.key(), signed.cert()))
             .service("/", (context, request) -> HttpResponse.of(200))
             .build();
     secure.start().join();
@@ -228,6 +232,7 @@ final class BackendAnswersTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("slow")
   void retriesWaitForTheRetryAfterOfTheBackend(boolean isDate) throws IOException {
     DateTimeFormatter format = DateTimeFormatter.RFC_1123_DATE_TIME.withZone(ZoneOffset.UTC);
     BatchExport export =
@@ -271,6 +276,7 @@ final class BackendAnswersTest {
   }
 
   @Test
+  @Tag("slow")
   void retriesOverGrpcWaitForTheRetryDelayOfTheBackend() {
     List<Long> requestTimes = new CopyOnWriteArrayList<>();
     Server server =

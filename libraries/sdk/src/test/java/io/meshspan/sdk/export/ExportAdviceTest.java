@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.TlsKeyPair;
+import com.linecorp.armeria.internal.common.util.SelfSignedCertificate;
 import com.linecorp.armeria.server.Server;
 import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
@@ -35,7 +36,8 @@ final class ExportAdviceTest {
 
   /** The certificate for localhost also has its address. */
   private static String messageFor(String scheme, String certifiedHost) throws Exception {
-    TlsKeyPair keys = TlsKeyPair.ofSelfSigned(certifiedHost);
+    SelfSignedCertificate signed = new SelfSignedCertificate(certifiedHost, "EC", 256);
+    TlsKeyPair keys = TlsKeyPair.of(signed.key(), signed.cert());
     try (Server backend =
         Server.builder()
             .https(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks the statistics of all samplers. IDs and arrivals are reproducible by seed. {@code
  * TailSamplingTest} does this for tail sampling.
  */
+@Tag("slow")
 final class SamplerStatisticsTest {
   private static final int TRACES = 100_000;
 

@@ -14,6 +14,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.SpringBootConfiguration;
@@ -43,6 +44,7 @@ import org.springframework.web.client.RestClient;
       "management.health.redis.enabled=false"
     })
 @AutoConfigureObservability
+@Tag("slow")
 class Boot3ServiceTest {
   private static final Backend BACKEND = Backend.start(BackendConfig.onFreePorts());
 

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +81,7 @@ final class AccessFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"RSA", "EC"})
+  @Tag("slow")
   void aKeyOfAnotherCertificateIsRejected(String kind) throws Exception {
     Certificates one = Certificates.make(folder, "first", kind);
     Certificates other = Certificates.make(folder, "second", "EC");

@@ -43,9 +43,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A backend that allows one large response at a time. */
+@Tag("slow")
 final class MemoryLimitTest {
   private static final Duration LONG_WAIT = Duration.ofMinutes(1);
   private static final int SPANS = 2_500;

@@ -234,6 +234,7 @@ final class ZipkinTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Tag("slow")
   void mutatedMessagesGetAResponseAndStoredSpansAreReadable(long seed) {
     Random random = new Random(seed);
     for (int i = 0; i < TRIES; i++) {
@@ -282,6 +283,7 @@ final class ZipkinTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Tag("slow")
   void mutatedProtobufGetsAResponseAndStoredSpansAreReadable(long seed) {
     Random random = new Random(seed);
     byte[] whole = ZipkinCall.inProtobuf();

@@ -35,6 +35,7 @@ final class HealthyClusterTest {
   }
 
   @Test
+  @Tag("slow")
   void anHourWakesNobodyAndASlowPodInItIsFound() {
     Cluster cluster = new Cluster(12);
     cluster.run(3_600);

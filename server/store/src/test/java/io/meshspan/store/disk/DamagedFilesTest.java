@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,6 +83,7 @@ final class DamagedFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void aFlippedBitInALogCostsOneBatchAndIsReported() throws Exception {
     byte[] whole = log();
     List<Span> sent = spans(0, BATCHES);

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ final class FragmentsOnDiskTest {
   @TempDir Path directory;
 
   @Test
+  @Tag("slow")
   void matchesTheStoreInMemoryAcrossFlushesCompactionsAndRestarts() throws IOException {
     long seed = Long.getLong("test.seed", 20_261_127L);
     GeneratedHistory history = new GeneratedHistory(seed);

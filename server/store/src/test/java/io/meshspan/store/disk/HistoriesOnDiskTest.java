@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Generated histories with restarts and retention. */
 @Tag("rounds")
+@Tag("slow")
 final class HistoriesOnDiskTest {
   private static final StoreLimits LIMITS = new StoreLimits(100_000, 9, 1L << 30);
   private static final Duration RETENTION = Duration.ofHours(3);

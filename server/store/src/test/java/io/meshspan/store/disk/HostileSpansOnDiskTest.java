@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Spans with extreme values round-trip through the columnar format and can be searched. */
 @Tag("rounds")
+@Tag("slow")
 final class HostileSpansOnDiskTest {
   private static final StoreLimits LIMITS = new StoreLimits(100_000, 1_000, 1L << 40);
 

@@ -10,11 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The store contract with real periodic syncs, so frequent that they race with appends and flushes.
  */
+@Tag("slow")
 final class IntervalDurabilityContractTest extends LocalStoreContract {
   @TempDir Path directory;
 

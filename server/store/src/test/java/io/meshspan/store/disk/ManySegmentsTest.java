@@ -84,6 +84,7 @@ final class ManySegmentsTest {
 
   @Test
   @Tag("rounds")
+  @Tag("slow")
   void aggregatesSpansWithFewDistinctValues() throws IOException {
     // One task reads 32 blocks of 2,048 spans.
     int tasks = Boolean.getBoolean("test.soak") ? 3 : 2;

@@ -89,6 +89,7 @@ final class SidecarsTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Tag("slow")
   void answersEqualThoseOfTheSpansAcrossMergesRetentionAndDamage(long seed) throws IOException {
     Random random = new Random(seed);
     for (int round = 0; round < 7; round++) {

@@ -24,6 +24,7 @@ import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Stored counts of spans and calls equal those of the spans, in a segment of two block ranges. */
@@ -103,6 +104,7 @@ final class BlockRangeSumsTest {
   }
 
   @Test
+  @Tag("slow")
   void countsByShapeAndOfRareValuesAreExactInEachStep() {
     Random random = new Random(SEED);
     SpanPredicate root = new SpanPredicate.WithoutParent();

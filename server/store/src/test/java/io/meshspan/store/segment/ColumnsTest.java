@@ -15,6 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,6 +33,7 @@ final class ColumnsTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Tag("slow")
   void encodesNumbersOfAnyDistribution(long seed) {
     Random random = new Random(seed);
     for (int round = 0; round < 300; round++) {
@@ -68,6 +70,7 @@ final class ColumnsTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Tag("slow")
   void encodesAnyStrings(long seed) {
     Random random = new Random(seed);
     for (int round = 0; round < 300; round++) {

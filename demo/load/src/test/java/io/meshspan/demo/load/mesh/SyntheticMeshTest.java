@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -49,6 +50,7 @@ final class SyntheticMeshTest {
   }
 
   @Test
+  @Tag("slow")
   void sameSeedCreatesSameSpans() {
     List<SpanData> first = Gathered.of(SyntheticMesh.seeded(5).nodes(7), 2_000).spans();
     List<SpanData> again = Gathered.of(SyntheticMesh.seeded(5).nodes(7), 2_000).spans();
@@ -191,6 +193,7 @@ final class SyntheticMeshTest {
   }
 
   @Test
+  @Tag("slow")
   void hasRareValues() {
     RareValuesSeen seen = new RareValuesSeen();
     try (SyntheticMesh mesh = SyntheticMesh.seeded(1).exportingTo(seen, 512)) {

@@ -61,6 +61,7 @@ final class OtlpDecoderTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Tag("slow")
   void damagedRequestsAreDecodedOrRejectedLikeByTheGeneratedClasses(long seed) {
     // Values beyond the nesting limit are skipped, so damage in them is not detected.
     GeneratedRequests requests = new GeneratedRequests(new Random(seed), DEEP);
