@@ -68,7 +68,10 @@
     <reference.update>false</reference.update>
     <test.groups/>
     <test.parts>process,cluster,browser,clickhouse,release</test.parts>
-    <test.excludedGroups>soak,${test.parts}</test.excludedGroups>
+    <test.excludedGroups>slow,soak,${test.parts}</test.excludedGroups>
+    <!-- The static checks are in the profile "full". -->
+    <surefire.excludeJUnit5Engines>archunit</surefire.excludeJUnit5Engines>
+    <spotless.phase>none</spotless.phase>
     <!-- Makes every jar reproducible: entries carry this time, not the clock's. -->
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
 
@@ -316,16 +319,11 @@
             <release>${maven.compiler.release}</release>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
-            <!-- Loads Error Prone once, into Maven's JVM (see .mvn/jvm.config). As a plugin of javac it would be loaded and
-                 warmed up again for each of 40 compilations. -->
-            <compilerId>javac-with-errorprone</compilerId>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-options</arg>
               <arg>${javac.onWarnings}</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XepDisableWarningsInGeneratedCode</arg>
-              <arg>-XepExcludedPaths:.*/target/generated-.*</arg>
             </compilerArgs>
             <proc>none</proc>
           </configuration>
@@ -399,7 +397,6 @@
             <java>
               <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include><include>src/it/**/*.java</include></includes>
               <googleJavaFormat><version>${google-java-format.version}</version></googleJavaFormat>
-              <removeUnusedImports/>
             </java>
           </configuration>
         </plugin>
@@ -431,7 +428,7 @@
         <executions>
           <execution>
             <id>format</id>
-            <phase>process-sources</phase>
+            <phase>${spotless.phase}</phase>
             <goals><goal>${spotless.goal}</goal></goals>
           </execution>
         </executions>
@@ -441,12 +438,64 @@
 
   <profiles>
     <profile>
-      <!-- Compiles without Error Prone and the formatter: for the launcher's builds, and while you write. -->
-      <id>quick</id>
+      <!-- Adds Error Prone, the formatter, the architecture tests and the slow tests. CI builds with it. -->
+      <id>full</id>
       <properties>
-        <spotless.apply.skip>true</spotless.apply.skip>
-        <spotless.check.skip>true</spotless.check.skip>
+        <test.excludedGroups>soak,${test.parts}</test.excludedGroups>
+        <surefire.excludeJUnit5Engines/>
+        <spotless.phase>process-sources</spotless.phase>
       </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <!-- Loads Error Prone once, into Maven's JVM (see .mvn/jvm.config). As a plugin of javac it would be loaded and
+                     warmed up again for each compilation. -->
+                <compilerId>javac-with-errorprone</compilerId>
+                <compilerArgs combine.children="append">
+                  <arg>-XepDisableWarningsInGeneratedCode</arg>
+                  <arg>-XepExcludedPaths:.*/target/generated-.*</arg>
+                </compilerArgs>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Maven does not compile unchanged code again, so Error Prone would miss what another build has compiled. -->
+                <id>unchecked-classes</id>
+                <phase>initialize</phase>
+                <goals><goal>clean</goal></goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset><directory>${project.build.outputDirectory}</directory></fileset>
+                    <fileset><directory>${project.build.testOutputDirectory}</directory></fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- -Dtest=NAME also runs slow tests and architecture tests. -->
+      <id>named-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <properties>
+        <test.excludedGroups>soak,${test.parts}</test.excludedGroups>
+        <surefire.excludeJUnit5Engines/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Compiles without warnings: for the launcher's builds, and while you write. -->
+      <id>quick</id>
       <build>
         <pluginManagement>
           <plugins>
@@ -551,6 +600,7 @@
             <executions>
               <execution>
                 <id>skipped-tests</id>
+                <inherited>false</inherited>
                 <phase>initialize</phase>
                 <goals><goal>run</goal></goals>
                 <configuration>

@@ -42,7 +42,7 @@ jobs:
           init-shell: none
       - run: PATH="$PATH:$RUNNER_TEMP/bin" .ci/run ${{ matrix.part }}
 
-  # The README's two commands on the other platforms, as a person types them.
+  # The README's two commands on the other platforms, with the slow tests.
   commands:
     needs: verify
     strategy:
@@ -76,7 +76,7 @@ jobs:
           grep -q '5/5 nodes up' demo.log
 
       - if: runner.os != 'Windows'
-        run: ./mvnw --batch-mode --no-transfer-progress verify
+        run: ./mvnw --batch-mode --no-transfer-progress verify -Pfull
       - if: runner.os == 'Windows'
         shell: cmd
-        run: mvnw --batch-mode --no-transfer-progress verify
+        run: mvnw --batch-mode --no-transfer-progress verify -Pfull

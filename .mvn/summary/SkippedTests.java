@@ -20,15 +20,9 @@ import javax.xml.stream.XMLStreamReader;
  * runs in Maven's process: nothing else is left to print once Maven has ended.
  */
 public final class SkippedTests {
-  private static final String REGISTERED = "meshspan.skipped-tests";
-
-  /** Each module of a build calls this; the first call counts. */
   public void execute() throws IOException, XMLStreamException {
-    if (System.getProperty(REGISTERED) == null) {
-      System.setProperty(REGISTERED, "true");
-      reasons(); // loads all classes: when Maven ends, the class path of this task is closed
-      Runtime.getRuntime().addShutdownHook(new Thread(SkippedTests::print));
-    }
+    reasons(); // loads all classes: when Maven ends, the class path of this task is closed
+    Runtime.getRuntime().addShutdownHook(new Thread(SkippedTests::print));
   }
 
   private static void print() {

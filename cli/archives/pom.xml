@@ -14,6 +14,9 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
+    <!-- Only a release has this module, so CI's build with the profile "full" does not check it. -->
+    <maven.compiler.compilerId>javac-with-errorprone</maven.compiler.compilerId>
+    <spotless.phase>process-sources</spotless.phase>
   </properties>
 
   <!-- For the licences of all that their runnable jars hold. -->

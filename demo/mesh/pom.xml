@@ -183,7 +183,8 @@
                         <fileset dir="${project.build.outputDirectory}"/>
                         <file file="${runnable.jar}"/>
                         <!-- at least the sources that ./meshspan compares the jar with -->
-                        <fileset dir="../.." excludes="**/target/**,**/src/test/**,bench/**,cli/**,docs/**,integration-tests/**,server/**"/>
+                        <fileset dir="../.." includes="pom.xml,.mvn/**,conventions/**,libraries/**,systems/**,demo/mesh/**"
+                                 excludes="**/target/**,**/src/test/**"/>
                       </srcresources>
                     </uptodate>
                   </and>
