@@ -1,4 +1,4 @@
-"""Writes a folder of labelled recordings, as score.py reads it."""
+"""Writes a folder of labelled recordings, as `bench/run score` reads it."""
 import datetime
 import gzip
 import json

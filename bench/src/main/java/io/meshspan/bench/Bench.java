@@ -10,6 +10,7 @@ import io.meshspan.bench.diagnosis.ClusterFaultBench;
 import io.meshspan.bench.diagnosis.DiagnosisBench;
 import io.meshspan.bench.diagnosis.DiagnosisCost;
 import io.meshspan.bench.diagnosis.DiagnosisMemory;
+import io.meshspan.bench.diagnosis.RecordingBench;
 import io.meshspan.bench.export.ExportBench;
 import io.meshspan.bench.kafka.KafkaBench;
 import io.meshspan.bench.requests.RequestBench;
@@ -54,6 +55,7 @@ import picocli.CommandLine.Parameters;
       DiagnosisMemory.class,
       DiskBench.class,
       KafkaBench.class,
+      RecordingBench.class,
       StoreBench.class,
       StoreKills.class
     })

@@ -35,6 +35,10 @@ class BenchTest {
     "faults --seed 2 kafka-clients, 'before all options'",
     "faults cassandra --only fire, '--only'",
     "faults cassandra --only cut --healthy 1h, 'either --healthy or --only'",
+    "faults zookeeper --only fire, 'some of [kill-leader,'",
+    "faults kafka --rounds 2 --healthy 1h, 'either --healthy or --rounds'",
+    "faults kafka-clients --only fire, 'some of [stuck-partition,'",
+    "score true, DIR",
     "pears, pears"
   })
   void reportsInvalidArguments(String arguments, String message) {

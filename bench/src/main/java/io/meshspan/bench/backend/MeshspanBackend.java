@@ -1,6 +1,7 @@
 package io.meshspan.bench.backend;
 
 import io.meshspan.bench.process.JavaProcess;
+import io.meshspan.bench.process.Poll;
 import io.meshspan.store.disk.DiskStore;
 import io.meshspan.store.disk.DiskStoreOptions;
 import java.io.IOException;
@@ -48,8 +49,8 @@ record MeshspanBackend(String durability, String name) implements BackendUnderTe
    */
   static void flush(Path data) throws IOException, InterruptedException {
     try (DiskStore store = DiskStore.open(data, DiskStoreOptions.standard().memTableSpans(1))) {
-      Await.until(
-          "Meshspan did not write its log as a segment",
+      Poll.until(
+          "Meshspan has written its log as a segment",
           () -> store.segmentSpans() >= store.counts().spans());
     }
   }

@@ -1,6 +1,7 @@
 package io.meshspan.bench.backend;
 
 import io.meshspan.bench.process.JavaProcess;
+import io.meshspan.bench.process.Poll;
 import io.meshspan.bench.process.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +70,7 @@ public final class StartBench implements Callable<Integer> {
     return (double) (System.nanoTime() - started) / 1e9;
   }
 
-  private static double start(BackendUnderTest backend, Await.Condition mayStop)
+  private static double start(BackendUnderTest backend, Poll.Condition mayStop)
       throws IOException, InterruptedException {
     try (TemporaryDirectory directory =
             TemporaryDirectory.create(Path.of(System.getProperty("java.io.tmpdir")));
@@ -77,7 +78,7 @@ public final class StartBench implements Callable<Integer> {
             BackendProcess.start(
                 backend.launch(Files.createDirectory(directory.path().resolve("data"))),
                 directory.path().resolve("backend.log"))) {
-      Await.until("Meshspan wrote no archive of its classes", mayStop);
+      Poll.until("Meshspan has written an archive of its classes", mayStop);
       return process.startSeconds();
     }
   }

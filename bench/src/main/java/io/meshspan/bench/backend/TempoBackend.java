@@ -1,5 +1,7 @@
 package io.meshspan.bench.backend;
 
+import io.meshspan.backend.receive.Protocol;
+import io.meshspan.bench.process.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,8 +85,8 @@ record TempoBackend(Path executable) implements BackendUnderTest {
       throws IOException, InterruptedException {
     String base = launch.url();
     SpanCounter liveTraces = metric(base, "tempo_live_store_live_traces");
-    Await.until("Tempo did not log its live traces", () -> liveTraces.read() == 0);
-    Await.until("Tempo did not flush its blocks", () -> isFlushed(data));
+    Poll.until("Tempo has logged its live traces", () -> liveTraces.read() == 0);
+    Poll.until("Tempo has flushed its blocks", () -> isFlushed(data));
     long discarded = metric(base, "tempo_discarded_spans_total").read();
     if (discarded > 0) {
       System.out.println("  Tempo discarded " + discarded + " spans; they count as received");

@@ -8,7 +8,8 @@ import io.meshspan.bench.cost.Round;
 import io.meshspan.bench.cost.RoundOptions;
 import io.meshspan.bench.cost.Rounds;
 import io.meshspan.bench.cost.Usage;
-import io.meshspan.bench.process.FaultRuns;
+import io.meshspan.bench.faults.FaultBench;
+import io.meshspan.bench.process.Poll;
 import io.meshspan.cli.common.BundledJar;
 import io.meshspan.fixture.Cluster;
 import io.meshspan.fixture.cassandra.CassandraCluster;
@@ -83,10 +84,10 @@ public final class CassandraBench implements Callable<Integer> {
   private static void start(MeasuredCluster<CassandraCluster> nodes, int traced, String agent)
       throws Exception {
     nodes.cluster.addSetting("dynamic_snitch: false"); // it would move reads off a slower node
-    for (int id : FaultRuns.NODES) {
+    for (int id : FaultBench.NODES) {
       nodes.start(id, id == traced ? List.of(agent) : List.of());
     }
-    for (int id : FaultRuns.NODES) {
+    for (int id : FaultBench.NODES) {
       nodes.cluster.awaitServing(id);
     }
     Poll.until("the nodes agree", nodes.cluster::isHealthy);
@@ -121,7 +122,7 @@ public final class CassandraBench implements Callable<Integer> {
 
   private static long hints(CassandraCluster cluster) throws IOException {
     long sum = 0;
-    for (int id : FaultRuns.NODES) {
+    for (int id : FaultBench.NODES) {
       sum += cluster.admin(id).hints();
     }
     return sum;

@@ -1,6 +1,11 @@
 package io.meshspan.bench.cassandra;
 
-import io.meshspan.bench.process.FaultRuns;
+import static io.meshspan.bench.faults.ExpectedFinding.cause;
+import static io.meshspan.bench.faults.ExpectedFinding.causeOrConsequence;
+
+import io.meshspan.bench.faults.ExpectedFinding;
+import io.meshspan.bench.faults.FaultBench;
+import io.meshspan.bench.process.Poll;
 import io.meshspan.fixture.HostFaults;
 import io.meshspan.fixture.cassandra.CassandraCluster;
 import io.meshspan.fixture.cassandra.NodeAdmin;
@@ -10,15 +15,24 @@ import io.meshspan.fixture.cassandra.ShopLoad.Traffic;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
-/** Injects faults into a cluster of three under load. */
-final class CassandraFaultInjector {
+/**
+ * The faults of Cassandra. Each hits the node {@code id}, some also {@code second}, and none {@code
+ * third}.
+ */
+record CassandraFaultInjector(
+    FaultBench<?> bench,
+    CassandraCluster cluster,
+    ShopClient client,
+    ShopLoad load,
+    int id,
+    int second,
+    int third) {
   private static final String EVENTS = "audit_events";
   private static final String IMAGES = "product_images";
   private static final Duration SYNC_DELAY = Duration.ofSeconds(9);
@@ -26,92 +40,102 @@ final class CassandraFaultInjector {
   private static final Duration CLOCK_OFFSET = Duration.ofSeconds(10);
   private static final Duration HINT_WINDOW = Duration.ofSeconds(45);
 
+  static final List<Fault> FAULTS =
+      List.of(
+          ofNode("kill", "kill", on -> on.kill(List.of(on.id), on.witness()::hints)),
+          ofNode("pause", "pause", on -> on.pause()),
+          new Fault(
+              "cut",
+              on -> List.of(cause("cut", on.cluster.nameOfLink(on.id, on.second))),
+              on -> on.cut()),
+          ofNode("slow-disk", "slow-disk", on -> on.slowDisk()),
+          ofTable("tombstones", "tombstone-reads", ShopLoad.JOBS, on -> on.readTombstones()),
+          ofTable("hot-partition", "hot-partition", ShopLoad.CARTS, on -> on.hotPartition()),
+          new Fault(
+              "two-down",
+              on ->
+                  List.of(
+                      cause("kill", on.name()),
+                      cause("kill", on.cluster.nameOf(on.second)),
+                      causeOrConsequence("lost-quorum", CassandraCluster.DATA_CENTER)),
+              on -> on.kill(List.of(on.id, on.second), on.load::failed)),
+          ofNode("slow-replica", "slow-replica", on -> on.slowReplica()),
+          ofAbsence("flapping-node", on -> on.flap()),
+          ofAbsence("expiring-hints", on -> on.stayDown()),
+          ofTable("large-partition", "large-partition", EVENTS, on -> on.largePartition()),
+          ofTable("compaction-backlog", "compaction-backlog", IMAGES, on -> on.backlog()),
+          ofNode("schema-disagreement", "schema-disagreement", on -> on.missSchemaChange()),
+          ofNode("full-disk", "failed-disk", on -> on.fullDisk()),
+          ofNode("clock-skew", "clock-skew", on -> on.skewClock()));
+
+  record Fault(
+      String name,
+      Function<CassandraFaultInjector, List<ExpectedFinding>> expected,
+      Injection injection) {}
+
+  /** Returns as soon as the fault exists. */
+  interface Injection {
+    ActiveFault run(CassandraFaultInjector on) throws Exception;
+  }
+
   /**
    * A fault that exists.
    *
    * @param symptom whether Cassandra itself shows the fault now; a counter shows it by growing
    * @param undo removes the fault
    */
-  record ActiveFault(Callable<Boolean> symptom, AutoCloseable undo) {}
+  record ActiveFault(Poll.Condition symptom, AutoCloseable undo) {}
 
-  /** A fault on chosen nodes. The injection returns as soon as the fault exists. */
-  record Plan(List<ExpectedFinding> expected, Callable<ActiveFault> injection) {
-    Plan(String kind, String subject, Callable<ActiveFault> injection) {
-      this(List.of(new ExpectedFinding(kind, subject)), injection);
-    }
+  private interface Counter {
+    long read() throws IOException;
   }
 
-  private final CassandraCluster cluster;
-  private final List<String> jvmOptions;
-  private final ShopClient client;
-  private final ShopLoad load;
+  private static Fault ofNode(String name, String kind, Injection injection) {
+    return new Fault(name, on -> List.of(cause(kind, on.name())), injection);
+  }
+
+  private static Fault ofTable(String name, String kind, String table, Injection injection) {
+    return new Fault(name, on -> List.of(cause(kind, qualified(table))), injection);
+  }
+
+  /** What follows from a node's absence also counts as a consequence. */
+  private static Fault ofAbsence(String kind, Injection injection) {
+    return new Fault(kind, on -> List.of(causeOrConsequence(kind, on.name())), injection);
+  }
 
   /** Creates the tables that only faults use. */
-  CassandraFaultInjector(
-      CassandraCluster cluster, List<String> jvmOptions, ShopClient client, ShopLoad load) {
-    this.cluster = cluster;
-    this.jvmOptions = jvmOptions;
-    this.client = client;
-    this.load = load;
+  static void createTables(ShopClient client) {
     client.createTable(EVENTS);
     client.createTable(IMAGES);
-    alter(IMAGES, "compaction = {'class': 'LeveledCompactionStrategy', 'sstable_size_in_mb': 1}");
+    String leveled = "{'class': 'LeveledCompactionStrategy', 'sstable_size_in_mb': 1}";
+    client.execute("ALTER TABLE " + qualified(IMAGES) + " WITH compaction = " + leveled);
   }
 
-  /** Plans a fault of the first of three nodes, or of the first two. */
-  Plan plan(CassandraFault fault, List<Integer> nodes) {
-    int id = nodes.get(0);
-    int second = nodes.get(1);
-    String name = cluster.nameOf(id);
-    NodeAdmin witness = cluster.admin(nodes.get(2));
-    List<NodeAdmin> peers = List.of(cluster.admin(second), witness);
-    return switch (fault) {
-      case KILL -> new Plan("kill", name, () -> kill(List.of(id), witness::hints));
-      case PAUSE -> new Plan("pause", name, () -> pause(id, witness));
-      case CUT -> new Plan("cut", cluster.nameOfLink(id, second), () -> cut(id, second));
-      case SLOW_DISK -> new Plan("slow-disk", name, () -> slowDisk(id));
-      case TOMBSTONES ->
-          new Plan("tombstone-reads", qualified(ShopLoad.JOBS), () -> readTombstones(witness));
-      case HOT_PARTITION ->
-          new Plan("hot-partition", qualified(ShopLoad.CARTS), () -> hotPartition(witness));
-      case TWO_DOWN ->
-          new Plan(
-              List.of(
-                  new ExpectedFinding("kill", name),
-                  new ExpectedFinding("kill", cluster.nameOf(second)),
-                  new ExpectedFinding("lost-quorum", CassandraCluster.DATA_CENTER)),
-              () -> kill(List.of(id, second), load::failed));
-      case SLOW_REPLICA -> new Plan("slow-replica", name, () -> slowReplica(id, witness));
-      case FLAPPING_NODE -> new Plan("flapping-node", name, () -> flap(id, peers));
-      case EXPIRING_HINTS -> new Plan("expiring-hints", name, () -> stayDown(id, peers));
-      case LARGE_PARTITION ->
-          new Plan("large-partition", qualified(EVENTS), () -> largePartition(cluster.admin(id)));
-      case COMPACTION_BACKLOG ->
-          new Plan("compaction-backlog", qualified(IMAGES), () -> backlog(cluster.admin(id)));
-      case SCHEMA_DISAGREEMENT ->
-          new Plan("schema-disagreement", name, () -> missSchemaChange(id, witness));
-      case FULL_DISK -> new Plan("failed-disk", name, () -> fullDisk(id));
-      case CLOCK_SKEW -> new Plan("clock-skew", name, () -> skewClock(id));
-    };
+  private String name() {
+    return cluster.nameOf(id);
   }
 
-  private ActiveFault kill(List<Integer> ids, Callable<Long> counter) {
-    ids.forEach(id -> cluster.process(id).destroyForcibly()); // time counts from the signal
-    return new ActiveFault(grows(counter, 1), () -> FaultRuns.start(cluster, ids, jvmOptions));
+  private NodeAdmin witness() {
+    return cluster.admin(third);
   }
 
-  private ActiveFault pause(int id, NodeAdmin witness) throws IOException {
+  private ActiveFault kill(List<Integer> ids, Counter counter) {
+    ids.forEach(each -> cluster.process(each).destroyForcibly()); // time counts from the signal
+    return new ActiveFault(grows(counter, 1), () -> bench.start(ids));
+  }
+
+  private ActiveFault pause() throws IOException {
     cluster.pause(id);
-    return new ActiveFault(grows(witness::hints, 1), () -> cluster.resume(id));
+    return new ActiveFault(grows(witness()::hints, 1), () -> cluster.resume(id));
   }
 
-  private ActiveFault cut(int one, int other) throws IOException {
-    cluster.setCut(one, other, true);
+  private ActiveFault cut() throws IOException {
+    cluster.setCut(id, second, true);
     return new ActiveFault(
-        grows(cluster.admin(one)::hints, 1), () -> cluster.setCut(one, other, false));
+        grows(cluster.admin(id)::hints, 1), () -> cluster.setCut(id, second, false));
   }
 
-  private ActiveFault slowDisk(int id) throws IOException {
+  private ActiveFault slowDisk() throws IOException {
     HostFaults host = cluster.hostOf(id);
     host.setDiskDelays(SYNC_DELAY, Duration.ZERO);
     return new ActiveFault(
@@ -122,61 +146,61 @@ final class CassandraFaultInjector {
         });
   }
 
-  private ActiveFault readTombstones(NodeAdmin replica) {
+  private ActiveFault readTombstones() {
     load.setRate(Traffic.TOMBSTONE_READS, 4);
     return new ActiveFault(
-        grows(() -> replica.tableMetric(ShopLoad.JOBS, "TombstoneWarnings", "Count"), 1),
+        grows(() -> witness().tableMetric(ShopLoad.JOBS, "TombstoneWarnings", "Count"), 1),
         () -> load.setRate(Traffic.TOMBSTONE_READS, 0));
   }
 
-  private ActiveFault hotPartition(NodeAdmin replica) {
+  private ActiveFault hotPartition() {
     load.setRate(Traffic.HOT_PARTITION, 120);
     return new ActiveFault(
-        grows(() -> replica.tableMetric(ShopLoad.CARTS, "WriteLatency", "Count"), 100),
+        grows(() -> witness().tableMetric(ShopLoad.CARTS, "WriteLatency", "Count"), 100),
         () -> load.setRate(Traffic.HOT_PARTITION, 0));
   }
 
-  private ActiveFault slowReplica(int id, NodeAdmin witness) throws IOException {
+  private ActiveFault slowReplica() throws IOException {
     cluster.hostOf(id).setSendDelay(SEND_DELAY);
-    Callable<Boolean> answersLate =
+    Poll.Condition answersLate =
         () -> {
           long start = System.nanoTime();
-          return witness.schemaGroupSizes().equals(List.of(3))
+          return witness().schemaGroupSizes().equals(List.of(3))
               && System.nanoTime() - start > SEND_DELAY.toNanos();
         };
     return new ActiveFault(answersLate, () -> cluster.hostOf(id).setSendDelay(Duration.ZERO));
   }
 
   /** The peers confirm each step, and the fault leaves nothing to remove. */
-  private ActiveFault flap(int id, List<NodeAdmin> peers) throws Exception {
+  private ActiveFault flap() throws Exception {
     for (int i = 0; i < 3; i++) {
       TimeUnit.SECONDS.sleep(i == 0 ? 0 : 5);
       cluster.pause(id);
-      awaitDownNodes(peers, 1);
+      awaitDownNodes(1);
       cluster.resume(id);
-      awaitDownNodes(peers, 0);
+      awaitDownNodes(0);
     }
     AtomicBoolean isActive = new AtomicBoolean(true);
     return new ActiveFault(isActive::get, () -> isActive.set(false));
   }
 
-  private ActiveFault stayDown(int id, List<NodeAdmin> peers) throws Exception {
-    Duration usual = peers.get(0).setHintWindow(HINT_WINDOW);
-    peers.get(1).setHintWindow(HINT_WINDOW);
+  private ActiveFault stayDown() throws Exception {
+    Duration usual = cluster.admin(second).setHintWindow(HINT_WINDOW);
+    witness().setHintWindow(HINT_WINDOW);
     cluster.process(id).destroy();
-    awaitDownNodes(peers, 1);
+    awaitDownNodes(1);
     TimeUnit.SECONDS.sleep(HINT_WINDOW.toSeconds() * 2 / 3);
     return new ActiveFault(
-        grows(peers.get(0)::hints, 1),
+        grows(cluster.admin(second)::hints, 1),
         () -> {
-          for (NodeAdmin peer : peers) {
-            peer.setHintWindow(usual);
-          }
-          restart(id);
+          cluster.admin(second).setHintWindow(usual);
+          witness().setHintWindow(usual);
+          bench.restart(id);
         });
   }
 
-  private ActiveFault largePartition(NodeAdmin node) throws Exception {
+  private ActiveFault largePartition() throws Exception {
+    NodeAdmin node = cluster.admin(id);
     client.fill(EVENTS, 1, 110);
     node.flush(EVENTS);
     node.compact(EVENTS);
@@ -186,7 +210,8 @@ final class CassandraFaultInjector {
   }
 
   /** In this table, each mebibyte in level 0 after the fourth is a pending compaction. */
-  private ActiveFault backlog(NodeAdmin node) throws Exception {
+  private ActiveFault backlog() throws Exception {
+    NodeAdmin node = cluster.admin(id);
     node.setAutoCompaction(IMAGES, false);
     for (int partition = 0; partition < 30; partition++) {
       client.fill(IMAGES, partition, 1);
@@ -201,17 +226,16 @@ final class CassandraFaultInjector {
   }
 
   /** A node pulls a change that it missed, unless a flag tells it to ignore that version. */
-  private ActiveFault missSchemaChange(int id, NodeAdmin witness) throws Exception {
+  private ActiveFault missSchemaChange() throws Exception {
     cluster.stop(id);
-    alter(EVENTS, "comment = 'missed by one node at " + Instant.now() + "'");
-    List<String> options = new ArrayList<>(jvmOptions);
-    options.add("-Dcassandra.skip_schema_check_for_versions=" + witness.schemaVersion());
-    FaultRuns.start(cluster, List.of(id), options);
-    return new ActiveFault(() -> witness.schemaGroupSizes().size() > 1, () -> restart(id));
+    client.execute("ALTER TABLE " + qualified(EVENTS) + " WITH comment = '" + Instant.now() + "'");
+    bench.start(
+        List.of(id), "-Dcassandra.skip_schema_check_for_versions=" + witness().schemaVersion());
+    return new ActiveFault(() -> witness().schemaGroupSizes().size() > 1, () -> bench.restart(id));
   }
 
   /** The load is too light to fill a memtable, so a flush makes the node write. */
-  private ActiveFault fullDisk(int id) throws IOException {
+  private ActiveFault fullDisk() throws IOException {
     cluster.hostOf(id).setDiskFull(true);
     // The flush fails, but only after the node has stopped serving.
     var unused =
@@ -225,38 +249,29 @@ final class CassandraFaultInjector {
         () -> cluster.logOf(id).contains("Stopping transports as disk_failure_policy"),
         () -> {
           cluster.hostOf(id).setDiskFull(false);
-          restart(id);
+          bench.restart(id);
         });
   }
 
-  private ActiveFault skewClock(int id) throws IOException {
+  private ActiveFault skewClock() throws IOException {
     cluster.hostOf(id).setClockOffset(CLOCK_OFFSET);
     return new ActiveFault(
         () -> client.clockOf(id).isAfter(Instant.now().plus(CLOCK_OFFSET.dividedBy(2))),
         () -> cluster.hostOf(id).setClockOffset(Duration.ZERO));
   }
 
-  private void restart(int id) throws IOException, InterruptedException {
-    cluster.stop(id);
-    FaultRuns.start(cluster, List.of(id), jvmOptions);
-  }
-
-  private void alter(String table, String option) {
-    client.execute("ALTER TABLE " + qualified(table) + " WITH " + option);
-  }
-
-  private static void awaitDownNodes(List<NodeAdmin> peers, int count) throws Exception {
-    for (NodeAdmin peer : peers) {
+  private void awaitDownNodes(int count) throws Exception {
+    for (NodeAdmin peer : List.of(cluster.admin(second), witness())) {
       Poll.until("the number of down nodes is " + count, () -> peer.downNodes() == count);
     }
   }
 
   /** Whether a counter grows by at least an amount in two seconds. */
-  private static Callable<Boolean> grows(Callable<Long> counter, int amount) {
+  private static Poll.Condition grows(Counter counter, int amount) {
     return () -> {
-      long before = counter.call();
+      long before = counter.read();
       TimeUnit.SECONDS.sleep(2);
-      return counter.call() - before >= amount;
+      return counter.read() - before >= amount;
     };
   }
 

@@ -3,13 +3,17 @@ package io.meshspan.bench.diagnosis;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.meshspan.bench.faults.ObservedBackend;
+import io.meshspan.bench.faults.ReportedFinding;
+import io.meshspan.bench.faults.Score;
+import io.meshspan.bench.faults.Timetable;
 import io.meshspan.bench.process.JavaProcess;
+import io.meshspan.fixture.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
@@ -61,25 +65,12 @@ public final class DiagnosisBench implements Callable<Integer> {
               ? JSON.readTree(meshspan("findings", "--json", each.resolve(SPANS).toString()))
               : run.path("findings");
       Instant end = Instant.parse(run.path("end").asText());
-      List<InjectedFault> all = InjectedFault.read(each.resolve("faults.jsonl"));
-      // The run has cut short the time of its last faults, and so their findings do not count.
-      Instant cut =
-          all.stream()
-              .filter(fault -> fault.deadline().isAfter(end))
-              .map(InjectedFault::begin)
-              .min(Comparator.naturalOrder())
-              .orElse(end);
-      score.add(
-          each.getFileName().toString(),
-          all.stream().filter(fault -> fault.begin().isBefore(cut)).toList(),
-          findings
-              .valueStream()
-              .filter(finding -> Instant.parse(finding.path("foundAt").asText()).isBefore(cut))
-              .toList(),
-          run.path("nodes").asInt(),
-          Duration.ofMinutes(run.path("minutes").asInt()));
+      Instant begin = end.minus(Duration.ofMinutes(run.path("minutes").asInt()));
+      Timetable timetable =
+          DemoFaults.read(each.resolve("faults.jsonl"), run.path("nodes").asInt(), begin, end);
+      score.add(each.getFileName().toString(), timetable, ReportedFinding.listOf(findings));
     }
-    System.out.println(score.table());
+    System.out.println(score.text());
     return 0;
   }
 
@@ -93,55 +84,55 @@ public final class DiagnosisBench implements Callable<Integer> {
     System.out.println("Recording " + minutes + " minutes into " + directory);
     // Up to port 32767, above which systems choose ports for connections.
     int offset = ThreadLocalRandom.current().nextInt(10_000, 15_000);
-    String page = "http://127.0.0.1:" + (16_686 + offset);
+    int port = 16_686 + offset;
+    String page = "http://" + Ports.HOST + ":" + port;
     Path log = directory.resolve("demo.log");
+    List<String> arguments =
+        List.of(
+            "demo",
+            "--nodes=" + nodes,
+            "--faults=" + faults,
+            "--data=" + directory,
+            "--port-offset=" + offset,
+            "--for=" + (minutes + 10) + "m");
     Process demo =
-        command(
-                "demo",
-                "--nodes",
-                "" + nodes,
-                "--faults",
-                faults,
-                "--data",
-                directory.toString(),
-                "--port-offset",
-                "" + offset,
-                "--for",
-                (minutes + 10) + "m")
+        JavaProcess.meshspan(arguments)
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
     Runtime.getRuntime().addShutdownHook(new Thread(demo::destroy));
-    try {
-      Instant end = Instant.now().plus(Duration.ofMinutes(minutes));
+    Instant end = Instant.now().plus(Duration.ofMinutes(minutes));
+    while (!Ports.isOpen(port)) {
+      keepRunning(demo, Duration.ofMillis(200), log);
+    }
+    try (ObservedBackend backend = new ObservedBackend(page)) {
       if (isRestarting) {
         restartNodes(demo);
       }
-      if (demo.waitFor(Duration.between(Instant.now(), end).toSeconds(), TimeUnit.SECONDS)) {
-        throw new IOException("the demo ended early; see " + log);
-      }
+      keepRunning(demo, Duration.between(Instant.now(), end), log);
       ObjectNode run =
           JSON.createObjectNode()
               .put("nodes", nodes)
               .put("minutes", minutes)
               .put("end", Instant.now().toString());
-      run.set("findings", JSON.readTree(meshspan("findings", "--json", "--endpoint", page)));
+      run.set("findings", backend.findings());
       Files.writeString(directory.resolve(RUN), run.toPrettyString());
       if (!skipsSpans) {
-        var unused =
-            meshspan(
-                "export",
-                "--endpoint",
-                page,
-                "--since",
-                "24h",
-                directory.resolve(SPANS).toString());
+        String file = directory.resolve(SPANS).toString();
+        var unused = meshspan("export", "--endpoint", page, "--since", "24h", file);
       }
     } finally {
       demo.destroy();
       demo.waitFor();
     }
     return directory;
+  }
+
+  private static void keepRunning(Process demo, Duration time, Path log)
+      throws IOException, InterruptedException {
+    if (demo.waitFor(time.toMillis(), TimeUnit.MILLISECONDS)) {
+      throw new IOException("the demo ended early; see " + log);
+    }
   }
 
   /** Asks one node after the other to stop, evenly over the run. The demo starts each again. */
@@ -160,15 +151,15 @@ public final class DiagnosisBench implements Callable<Integer> {
   }
 
   private static byte[] meshspan(String... arguments) throws IOException, InterruptedException {
-    Process process = command(arguments).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    byte[] output = process.getInputStream().readAllBytes();
-    if (process.waitFor() != 0) {
-      throw new IOException("meshspan " + String.join(" ", arguments) + " failed");
-    }
-    return output;
+    return outputOf(JavaProcess.meshspan(List.of(arguments)));
   }
 
-  private static ProcessBuilder command(String... arguments) {
-    return JavaProcess.meshspan(List.of(arguments));
+  static byte[] outputOf(ProcessBuilder command) throws IOException, InterruptedException {
+    Process process = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    byte[] output = process.getInputStream().readAllBytes();
+    if (process.waitFor() != 0) {
+      throw new IOException(String.join(" ", command.command()) + " failed");
+    }
+    return output;
   }
 }

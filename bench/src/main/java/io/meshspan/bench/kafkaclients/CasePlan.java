@@ -1,10 +1,12 @@
 package io.meshspan.bench.kafkaclients;
 
+import static io.meshspan.bench.faults.FaultBench.shuffled;
+
+import io.meshspan.bench.faults.ExpectedFinding;
 import io.meshspan.fixture.kafka.client.ConsumerApplication.CommitStyle;
 import io.meshspan.fixture.kafka.client.ConsumerApplication.GroupSpec;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
@@ -78,12 +80,6 @@ record CasePlan(ClientCase type, GroupSpec group, Duration delay) {
     return plans;
   }
 
-  private static <T> List<T> shuffled(List<T> values, Random random) {
-    List<T> copy = new ArrayList<>(values);
-    Collections.shuffle(copy, random);
-    return copy;
-  }
-
   String topic() {
     return group.partitions().get(0).topic();
   }
@@ -99,6 +95,15 @@ record CasePlan(ClientCase type, GroupSpec group, Duration delay) {
 
   String transactionalId() {
     return group.name() + "-import";
+  }
+
+  ExpectedFinding expected() {
+    return ExpectedFinding.cause(
+        type.kind + " " + subject(),
+        each ->
+            each.kind().equals(type.kind)
+                && each.isAbout(subject())
+                && each.text().contains(detail()));
   }
 
   /** The subject that the finding must have. */

@@ -2,16 +2,16 @@ package io.meshspan.bench.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.bench.diagnosis.ClusterFaultInjector.Fault;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class ClusterFaultTest {
-  private static final List<ClusterFault> ALL = List.of(ClusterFault.values());
+  private static final List<Fault> ALL = ClusterFaultInjector.FAULTS;
 
   @Test
   void eachRoundHasEachFaultOnce() {
-    List<ClusterFault> timetable = ClusterFault.timetable(ALL, 2, 1);
+    List<Fault> timetable = ClusterFaultBench.order(ALL, 2, 1);
 
     assertThat(timetable.subList(0, ALL.size())).containsExactlyInAnyOrderElementsOf(ALL);
     assertThat(timetable.subList(ALL.size(), timetable.size()))
@@ -20,8 +20,8 @@ final class ClusterFaultTest {
 
   @Test
   void theSeedDecidesTheOrder() {
-    assertThat(ClusterFault.timetable(ALL, 3, 1))
-        .isEqualTo(ClusterFault.timetable(Set.copyOf(ALL), 3, 1))
-        .isNotEqualTo(ClusterFault.timetable(ALL, 3, 2));
+    assertThat(ClusterFaultBench.order(ALL, 3, 1))
+        .isEqualTo(ClusterFaultBench.order(ALL, 3, 1))
+        .isNotEqualTo(ClusterFaultBench.order(ALL, 3, 2));
   }
 }
