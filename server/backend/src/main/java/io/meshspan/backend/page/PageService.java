@@ -1,7 +1,9 @@
 package io.meshspan.backend.page;
 
-import com.linecorp.armeria.common.HttpData;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.linecorp.armeria.common.HttpHeaderNames;
+import com.linecorp.armeria.common.HttpHeaders;
 import com.linecorp.armeria.common.HttpRequest;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpStatus;
@@ -10,8 +12,13 @@ import com.linecorp.armeria.common.ServerCacheControl;
 import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import com.linecorp.armeria.server.file.HttpFile;
-import com.linecorp.armeria.server.file.HttpFileBuilder;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
@@ -24,10 +31,12 @@ import java.util.regex.Pattern;
  *     .build();
  * }</pre>
  *
- * <p>Thread-safe. Files have an entity tag. Browsers may cache libraries for a year, since their
- * path contains the version.
+ * <p>Thread-safe. A file is read and compressed at its first request, and has an entity tag.
+ * Browsers may cache libraries for a year, since their path contains the version.
  */
 public final class PageService implements HttpService {
+  private static final String FOLDER = "io/meshspan/backend/page/";
+  private static final String INDEX = FOLDER + "index.html";
   private static final Pattern DEEP_LINK =
       Pattern.compile(
           "/|/index\\.html|/(traces|services?|diagnosis|health|compare|protocols(/[a-z_]*)?|search|dependencies|trace/[^/]*)/?");
@@ -45,69 +54,73 @@ public final class PageService implements HttpService {
   private final ClassLoader loader = PageService.class.getClassLoader();
   private final Libraries libraries;
   private final IndexPage index;
-  private final HttpFile indexFile;
+
+  /** By resource. Bounded, since only files on the class path are entered. */
+  private final Map<String, PageFile> files = new ConcurrentHashMap<>();
 
   private PageService(Libraries libraries, IndexPage index) {
     this.libraries = libraries;
     this.index = index;
-    this.indexFile =
-        withSecurityHeaders(HttpFile.builder(HttpData.ofUtf8(index.html())))
-            .contentType(MediaType.HTML_UTF_8)
-            .cacheControl(REVALIDATE)
-            .build();
   }
 
   /**
-   * Reads the index page and the versions of Lit's WebJars.
+   * Reads the versions of Lit's WebJars.
    *
    * @throws IllegalStateException when a WebJar is missing on the class path
    */
   public static HttpService create(Optional<TraceLink> link) {
     Libraries libraries = Libraries.onClassPath();
-    return new PageService(libraries, IndexPage.with(libraries.importMap(), link));
+    return new PageService(libraries, new IndexPage(libraries.importMap(), link));
   }
 
   @Override
   public HttpResponse serve(ServiceRequestContext ctx, HttpRequest request) throws Exception {
-    String path = ctx.path();
+    Optional<String> resource =
+        resourceAt(ctx.path(), request.headers())
+            .filter(name -> files.containsKey(name) || loader.getResource(name) != null);
+    if (resource.isEmpty()) {
+      return HttpResponse.of(
+          HttpStatus.NOT_FOUND, MediaType.PLAIN_TEXT_UTF_8, "There is no such page.");
+    }
+    CompletableFuture<HttpFile> file =
+        CompletableFuture.supplyAsync(
+            () -> files.computeIfAbsent(resource.get(), this::read).encodedFor(request.headers()),
+            files.containsKey(resource.get()) ? Runnable::run : ctx.blockingTaskExecutor());
+    return HttpFile.from(file).asService().serve(ctx, request);
+  }
+
+  private Optional<String> resourceAt(String path, HttpHeaders request) {
     if (DEEP_LINK.matcher(path).matches()
         || (DOCUMENT.matcher(path).matches()
-            && request.headers().get(HttpHeaderNames.ACCEPT, "").startsWith("text/html"))) {
-      return indexFile.asService().serve(ctx, request);
+            && request.get(HttpHeaderNames.ACCEPT, "").startsWith("text/html"))) {
+      return Optional.of(INDEX);
     }
-    Optional<HttpFile> file = ownFile(path).or(() -> libraryFile(path));
-    return file.isPresent()
-        ? file.get().asService().serve(ctx, request)
-        : HttpResponse.of(
-            HttpStatus.NOT_FOUND, MediaType.PLAIN_TEXT_UTF_8, "There is no such page.");
+    var own = OWN_FILE.matcher(path);
+    return own.matches() ? Optional.of(FOLDER + own.group(1)) : libraries.resource(path);
   }
 
-  private Optional<HttpFile> ownFile(String path) {
-    var match = OWN_FILE.matcher(path);
-    return match.matches()
-        ? fromClassPath("io/meshspan/backend/page/" + match.group(1), REVALIDATE)
-        : Optional.empty();
-  }
-
-  private Optional<HttpFile> libraryFile(String path) {
-    return libraries.resource(path).flatMap(found -> fromClassPath(found, CACHE_FOR_A_YEAR));
-  }
-
-  private Optional<HttpFile> fromClassPath(String resource, ServerCacheControl cache) {
-    if (loader.getResource(resource) == null) {
-      return Optional.empty();
+  private PageFile read(String resource) {
+    try (InputStream in = loader.getResourceAsStream(resource)) {
+      if (resource.equals(INDEX)) {
+        return PageFile.of(
+            index.html(new String(in.readAllBytes(), UTF_8)).getBytes(UTF_8),
+            headers(MediaType.HTML_UTF_8, REVALIDATE));
+      }
+      MediaType type = resource.endsWith(".css") ? MediaType.CSS_UTF_8 : JAVASCRIPT;
+      ServerCacheControl cache = resource.startsWith(FOLDER) ? REVALIDATE : CACHE_FOR_A_YEAR;
+      return PageFile.of(in.readAllBytes(), headers(type, cache));
+    } catch (IOException e) {
+      throw new UncheckedIOException(resource + " cannot be read from the class path", e);
     }
-    MediaType type = resource.endsWith(".css") ? MediaType.CSS_UTF_8 : JAVASCRIPT;
-    return Optional.of(
-        withSecurityHeaders(HttpFile.builder(loader, resource))
-            .contentType(type)
-            .cacheControl(cache)
-            .build());
   }
 
-  private HttpFileBuilder withSecurityHeaders(HttpFileBuilder file) {
-    return file.addHeader(HttpHeaderNames.CONTENT_SECURITY_POLICY, index.policy())
-        .addHeader(HttpHeaderNames.X_CONTENT_TYPE_OPTIONS, "nosniff")
-        .addHeader(HttpHeaderNames.REFERRER_POLICY, "no-referrer");
+  private HttpHeaders headers(MediaType type, ServerCacheControl cache) {
+    return HttpHeaders.builder()
+        .contentType(type)
+        .add(HttpHeaderNames.CACHE_CONTROL, cache.asHeaderValue())
+        .add(HttpHeaderNames.CONTENT_SECURITY_POLICY, index.policy())
+        .add(HttpHeaderNames.X_CONTENT_TYPE_OPTIONS, "nosniff")
+        .add(HttpHeaderNames.REFERRER_POLICY, "no-referrer")
+        .build();
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,9 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the page's files look like on the wire. */
@@ -55,6 +58,11 @@ class PageServiceTest {
       assertThat(module.headers().firstValue("content-type"))
           .contains("text/javascript; charset=utf-8");
       assertThat(module.headers().firstValue("cache-control").orElse("")).contains("immutable");
+      assertThat(
+              send(request(path.group(1)).header("accept-encoding", "gzip"))
+                  .headers()
+                  .allValues("content-encoding"))
+          .containsExactly("gzip");
       modules++;
     }
     assertThat(modules).isEqualTo(4);
@@ -78,12 +86,69 @@ class PageServiceTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"/", "/page/app.js", "/page/tokens.css"})
+  void aCompressedFileHasTheSameContentAndHeaders(String path) throws Exception {
+    HttpResponse<byte[]> plain = send(request(path));
+    HttpResponse<byte[]> compressed = send(request(path).header("accept-encoding", "gzip"));
+
+    assertThat(plain.headers().allValues("content-encoding")).isEmpty();
+    assertThat(compressed.body()).hasSizeLessThan(plain.body().length);
+    assertThat(new GZIPInputStream(new ByteArrayInputStream(compressed.body())))
+        .hasBinaryContent(plain.body());
+    for (String name :
+        new String[] {"content-type", "cache-control", "content-security-policy", "vary"}) {
+      assertThat(compressed.headers().allValues(name))
+          .as(name)
+          .hasSize(1)
+          .isEqualTo(plain.headers().allValues(name));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "gzip, deflate, br, zstd | gzip",
+        "br;q=1, GZIP ; q=0.5 | gzip",
+        "gzip;q=0 | identity",
+        "*, gzip; Q=0.000 | identity",
+        "br, notgzip | identity",
+        ";,,; | identity"
+      })
+  void onlyAClientThatAcceptsGzipGetsIt(String accepted, String encoding) throws Exception {
+    HttpResponse<byte[]> file = send(request("/page/app.js").header("accept-encoding", accepted));
+
+    assertThat(file.statusCode()).isEqualTo(200);
+    assertThat(file.headers().firstValue("content-encoding").orElse("identity"))
+        .isEqualTo(encoding);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "identity, identity, 304",
+    "gzip, gzip, 304",
+    "gzip, identity, 200",
+    "identity, gzip, 200"
+  })
+  void aFileThatDidNotChangeIsSentAgainOnlyInAnotherEncoding(
+      String cached, String wanted, int status) throws Exception {
+    String tag = tagOf(request("/page/app.js").header("accept-encoding", cached));
+
+    HttpResponse<byte[]> again =
+        send(request("/page/app.js").headers("accept-encoding", wanted, "if-none-match", tag));
+
+    assertThat(again.statusCode()).isEqualTo(status);
+    assertThat(again.headers().allValues("vary")).containsExactly("Accept-Encoding");
+  }
+
   @Test
-  void aFileThatDidNotChangeIsNotSentAgain() throws Exception {
-    String tag = get("/page/app.js").headers().firstValue("etag").orElseThrow();
-    HttpRequest again = request("/page/app.js").header("if-none-match", tag).build();
-    assertThat(CLIENT.send(again, HttpResponse.BodyHandlers.ofString()).statusCode())
-        .isEqualTo(304);
+  void anotherBackendGivesTheSameContentTheSameTag() throws Exception {
+    try (Backend other = Backend.start(BackendConfig.onFreePorts())) {
+      URI index = URI.create("http://localhost:" + other.queryPort() + "/");
+
+      assertThat(tagOf(HttpRequest.newBuilder(index))).isEqualTo(tagOf(request("/")));
+    }
   }
 
   @ParameterizedTest
@@ -100,6 +165,14 @@ class PageServiceTest {
       })
   void whatIsNoPartOfThePageIsNotFound(String path) throws Exception {
     assertThat(get(path).statusCode()).isBetween(400, 404);
+  }
+
+  private static String tagOf(HttpRequest.Builder request) throws Exception {
+    return send(request).headers().firstValue("etag").orElseThrow();
+  }
+
+  private static HttpResponse<byte[]> send(HttpRequest.Builder request) throws Exception {
+    return CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
   }
 
   private HttpResponse<String> get(String path) throws IOException, InterruptedException {
