@@ -131,6 +131,10 @@ final class Chromium implements AutoCloseable {
     driver.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("features", List.of(feature)));
   }
 
+  void clearCache() {
+    driver.executeCdpCommand("Network.clearBrowserCache", Map.of());
+  }
+
   /** Requests to these URLs fail from now on; {@code *} matches any text. */
   void blocks(String... urls) {
     driver.executeCdpCommand("Network.enable", Map.of());

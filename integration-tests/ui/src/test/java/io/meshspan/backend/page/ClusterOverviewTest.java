@@ -35,8 +35,8 @@ class ClusterOverviewTest {
   }
 
   @BeforeEach
-  void sitDown() {
-    person.sitsDown();
+  void resetBrowser() {
+    person.resetsBrowser();
   }
 
   @AfterEach
@@ -75,10 +75,12 @@ class ClusterOverviewTest {
 
   @Test
   void faultyPartsAreMarkedAndShownWithTheirNeighbours() throws IOException {
+    chromium.clearCache();
     person.opens("/?" + cluster.until(60));
 
     person.sees("kafka-8 fenced, leads nothing Cause Frozen");
     person.sees("Affected Sends took up to 8 s");
+    ViewSize.assertWithinLimit(person);
     assertThat(names(".cause"))
         .containsExactlyInAnyOrder(
             "kafka-8",
@@ -93,7 +95,7 @@ class ClusterOverviewTest {
     assertThat(person.count(".line.failing[d]")).isEqualTo(6);
     assertThat(person.count("b")).isZero();
     assertThat(person.text()).contains("leads 9 partitions").doesNotContain("leads 8 partitions");
-    assertThat(AccessibilityTest.violations(person, chromium)).isEmpty();
+    assertThat(Accessibility.violations(person, chromium)).isEmpty();
 
     person.clicks(".groups .fault");
     person.seesAtAddress("incident=" + LargeCluster.STUCK);
@@ -123,11 +125,13 @@ class ClusterOverviewTest {
 
   @Test
   void aBrokersIncidentSaysAndPlotsWhatProducersSuffered() {
+    chromium.clearCache();
     person.opens("/diagnosis?incident=" + LargeCluster.PAUSE);
 
     person.sees("Sends of shop took up to 8 s; before, about 5 ms.");
     person.seesMark("shop", ": 8 s");
     person.seesMark("kafka-8", "fenced");
+    ViewSize.assertWithinLimit(person);
     assertThat(person.text()).doesNotContain("Spans a second");
 
     person.clicks(".impact a");

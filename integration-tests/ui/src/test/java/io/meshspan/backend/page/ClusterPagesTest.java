@@ -28,8 +28,8 @@ class ClusterPagesTest {
   }
 
   @BeforeEach
-  void sitDown() {
-    person.sitsDown();
+  void resetBrowser() {
+    person.resetsBrowser();
   }
 
   @AfterEach

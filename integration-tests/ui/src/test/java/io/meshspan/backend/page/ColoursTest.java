@@ -131,7 +131,7 @@ class ColoursTest {
 
   /** Linear red, green and blue by the name of the token. */
   private Map<String, double[]> resolved(Chromium.Scheme scheme) {
-    person.sitsDown();
+    person.resetsBrowser();
     chromium.prefers(scheme);
     person.opens("/traces");
     @SuppressWarnings("unchecked")

@@ -28,8 +28,8 @@ class ConsumersPageTest {
   }
 
   @BeforeEach
-  void sitDown() {
-    person.sitsDown();
+  void resetBrowser() {
+    person.resetsBrowser();
   }
 
   @AfterEach
@@ -96,6 +96,15 @@ class ConsumersPageTest {
 
     person.sees("Group <img src=x onerror=alert(1)>");
     assertThat(person.count("img")).isZero();
+  }
+
+  @Test
+  void theGroupStaysSelectedWhenAnInvalidTimeIsRemoved() {
+    person.opens("/protocols/consumer_group?group=billing&range=never");
+    person.clicks("button.clear");
+
+    person.sees("Partition or member");
+    person.seesAtAddress("group=billing");
   }
 
   @Test

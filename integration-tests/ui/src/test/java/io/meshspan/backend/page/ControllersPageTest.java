@@ -29,7 +29,7 @@ class ControllersPageTest {
       mesh.send(trace);
       mesh.arrives();
       Person person = new Person(page::url, chromium);
-      person.sitsDown();
+      person.resetsBrowser();
 
       person.opens("/protocols/mape_k");
 

@@ -15,7 +15,7 @@ class DiagnosisPageTest {
 
   DiagnosisPageTest(Person person, Chromium chromium) {
     this.chromium = chromium;
-    person.sitsDown();
+    person.resetsBrowser();
   }
 
   @Test

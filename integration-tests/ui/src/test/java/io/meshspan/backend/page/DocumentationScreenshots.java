@@ -33,8 +33,8 @@ final class DocumentationScreenshots {
   private final Person person = new Person(path -> System.getProperty(OF) + path, chromium);
 
   @BeforeEach
-  void sitDown() {
-    person.sitsDown();
+  void resetBrowser() {
+    person.resetsBrowser();
     chromium.resize(1280, 720);
   }
 

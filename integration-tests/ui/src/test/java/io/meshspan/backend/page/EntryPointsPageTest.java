@@ -15,7 +15,7 @@ class EntryPointsPageTest {
       trace.span(-1, "web", "GET /cart", "SERVER", 0, 2_000).failed("<b>no cart</b>");
       page.sends(trace);
       Person person = new Person(page::url, chromium);
-      person.sitsDown();
+      person.resetsBrowser();
       person.opens("/diagnosis");
 
       person.sees("The failing and the slowest entry points");

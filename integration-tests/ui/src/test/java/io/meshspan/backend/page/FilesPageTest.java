@@ -33,7 +33,7 @@ class FilesPageTest {
               "Browser.setDownloadBehavior",
               Map.of("behavior", "allow", "downloadPath", folder.toString()));
       Person person = new Person(page::url, chromium);
-      person.sitsDown();
+      person.resetsBrowser();
       person.opens("/traces?live=off&minDuration=400ms&operation=PUT+/orders");
       person.sees("20 traces");
       person.clicks("button[title^=Save]");

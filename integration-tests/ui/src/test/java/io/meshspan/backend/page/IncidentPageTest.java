@@ -42,8 +42,8 @@ class IncidentPageTest {
   }
 
   @BeforeEach
-  void sitDown() {
-    person.sitsDown();
+  void resetBrowser() {
+    person.resetsBrowser();
   }
 
   @AfterAll

@@ -21,7 +21,7 @@ class MeshesPageTest {
   MeshesPageTest(Person person, Chromium chromium) {
     this.ofOneMesh = person;
     this.chromium = chromium;
-    person.sitsDown();
+    person.resetsBrowser();
   }
 
   @Test

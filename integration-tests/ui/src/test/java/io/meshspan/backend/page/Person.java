@@ -49,8 +49,8 @@ final class Person {
     this.driver = chromium.driver();
   }
 
-  /** Sits down at a window of the usual size, with nothing chosen and nothing complained about. */
-  void sitsDown() {
+  /** Restores the window's size and the light theme, and empties local storage and the console. */
+  void resetsBrowser() {
     chromium.resize(1280, 800);
     chromium.prefers(Chromium.Scheme.LIGHT);
     String origin = address.apply("");

@@ -38,8 +38,8 @@ class ProtocolPagesTest {
   }
 
   @BeforeEach
-  void sitDown() {
-    person.sitsDown();
+  void resetBrowser() {
+    person.resetsBrowser();
   }
 
   @AfterAll
@@ -266,17 +266,5 @@ class ProtocolPagesTest {
     person.sees("Messages over otlp http");
     person.sees("In memory, at most");
     person.sees("Service Spans Errors lima");
-  }
-
-  @Test
-  void theFirstViewNeedsLessThan150KilobytesOfJavaScript() {
-    person.opens("/");
-    person.sees("Newest requests");
-
-    assertThat(
-            (Long)
-                person.ask(
-                    "performance.getEntriesByType('resource').filter(e => e.name.endsWith('.js')).reduce((sum, e) => sum + e.decodedBodySize, 0)"))
-        .isBetween(10_000L, 150_000L);
   }
 }

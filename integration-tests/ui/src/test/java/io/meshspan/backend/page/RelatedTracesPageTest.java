@@ -44,7 +44,7 @@ class RelatedTracesPageTest {
               KafkaTraces.broker("east", 3), 50, 4_150, "mesh.pause.gc_time=4.0,jvm.gc.name=Copy");
       traces.flush();
       Person person = new Person(page::url, chromium);
-      person.sitsDown();
+      person.resetsBrowser();
 
       person.opens("/trace/" + send.traceId());
       person.sees("The batch with this record (orders-3 in east), during the send.");

@@ -22,7 +22,7 @@ class RingPageTest {
   RingPageTest(Chromium chromium) {
     this.chromium = chromium;
     this.person = new Person(page::url, chromium);
-    person.sitsDown();
+    person.resetsBrowser();
   }
 
   @AfterEach
@@ -44,10 +44,15 @@ class RingPageTest {
     assertThat(person.count(".tile")).isEqualTo(100);
     assertThat(person.count(".tile.failure")).isEqualTo(3);
     assertThat(person.text()).doesNotContain("Brokers", "in-sync", "Topic or partition");
+    assertThat(person.text()).contains("A mark shows the ring at its time.");
+    assertThat(person.ask("getComputedStyle(all(document, '.tile')[0]).display"))
+        .as("the family's styles")
+        .isEqualTo("grid");
 
     person.does("all(document, '.tile')[0].focus()");
     person.presses(Keys.TAB, Keys.ENTER);
     person.sees("What its peers think of it: 1 silent, 95 up.");
+    person.waits("all(document, '.selected')[0].getBoundingClientRect().bottom < innerHeight + 1");
     person.sees("What it thinks of its peers: 1 down, 1 silent, 96 up.");
     person.sees(id(0) + " 10.0.0.1:7000 eu-west/rack1 × silent 2 s 12 1 200 900 30 s");
 
@@ -58,11 +63,11 @@ class RingPageTest {
     assertThat(person.count(".tile.failure")).as("the larger side is not marked").isEqualTo(19);
 
     chromium.driver().manage().timeouts().scriptTimeout(Duration.ofMinutes(2));
-    assertThat(AccessibilityTest.violations(person, chromium)).isEmpty();
+    assertThat(Accessibility.violations(person, chromium)).isEmpty();
     chromium.prefers(Chromium.Scheme.DARK);
     chromium.resize(390, 844);
     person.waits("document.scrollingElement.scrollWidth === 390");
-    assertThat(AccessibilityTest.violations(person, chromium)).isEmpty();
+    assertThat(Accessibility.violations(person, chromium)).isEmpty();
     person.hasNoComplaintFromTheBrowser();
   }
 

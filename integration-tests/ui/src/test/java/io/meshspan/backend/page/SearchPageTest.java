@@ -21,8 +21,8 @@ class SearchPageTest {
   }
 
   @BeforeEach
-  void sitDown() {
-    person.sitsDown();
+  void resetBrowser() {
+    person.resetsBrowser();
     person.opens("/traces");
   }
 

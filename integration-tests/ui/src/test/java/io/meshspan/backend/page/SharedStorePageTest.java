@@ -36,7 +36,7 @@ final class SharedStorePageTest {
       shards.shard(1).kill();
       page.withAMesh();
       Person person = new Person(page::url, chromium);
-      person.sitsDown();
+      person.resetsBrowser();
 
       person.opens("/trace/" + MeshTraces.HEALING);
       person.sees("mape_k.execute");
@@ -60,7 +60,7 @@ final class SharedStorePageTest {
     try (PageUnderTest page =
         PageUnderTest.on(BackendConfig.onFreePorts().withTraceLink(LINK)).withAMesh()) {
       Person person = new Person(page::url, chromium);
-      person.sitsDown();
+      person.resetsBrowser();
 
       person.opens("/trace/" + MeshTraces.HEALING);
       person.sees("Open in other.example");

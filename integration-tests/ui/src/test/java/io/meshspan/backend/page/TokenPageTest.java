@@ -42,7 +42,7 @@ class TokenPageTest {
             Unprotected.REFUSED);
     try (PageUnderTest page = PageUnderTest.on(BackendConfig.onFreePorts().withAccess(access))) {
       Person person = new Person(page::url, chromium);
-      person.sitsDown();
+      person.resetsBrowser();
       person.opens("/traces?service=node-4");
       person.sees("This backend asks for its token.");
       person.types("input[name=token]", "a guess");

@@ -21,8 +21,8 @@ class WholePageTest {
   }
 
   @BeforeEach
-  void sitDown() {
-    person.sitsDown();
+  void resetBrowser() {
+    person.resetsBrowser();
   }
 
   @Test
@@ -108,30 +108,11 @@ class WholePageTest {
     assertThat(dark).isNotEqualTo(light);
     person.opens("/traces");
     person.waits("document.documentElement.dataset.theme === 'dark'");
-    person.sitsDown();
+    person.resetsBrowser();
     chromium.prefers(Chromium.Scheme.DARK);
     person.opens("/traces");
     person.sees("96 traces");
     assertThat(person.ask("getComputedStyle(document.documentElement).backgroundColor"))
         .isEqualTo(dark);
-  }
-
-  @Test
-  void allOfItsJavaScriptIsUnder150KilobytesAndFromThisServer() {
-    person.opens("/trace/" + MeshTraces.HEALING + "?span=0000000000000005");
-    person.sees("mape_k.execute");
-    // Fetched again, since the browser reports no size for a module from its cache.
-    String sizes =
-        "Promise.all(performance.getEntriesByType('resource').filter(e => e.name.endsWith('.js'))"
-            + ".map(e => fetch(e.name).then(response => response.blob())))"
-            + ".then(files => files.reduce((sum, file) => sum + file.size, 0))";
-    long bytes = ((Number) person.ask(sizes)).longValue();
-    System.out.printf("JavaScript of the page: %d bytes%n", bytes);
-    assertThat(bytes).isBetween(100_000L, 150_000L);
-    assertThat(
-            person.ask(
-                "performance.getEntriesByType('resource').every(e =>"
-                    + " e.name.startsWith(location.origin))"))
-        .isEqualTo(true);
   }
 }

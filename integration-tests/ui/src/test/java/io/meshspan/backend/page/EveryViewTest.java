@@ -5,12 +5,9 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.meshspan.backend.api.findings.FailedCycle;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,16 +20,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every view by the rules of WCAG 2.2 AA, as axe-core checks them: names, roles and contrast. */
+/** The size and the accessibility of every view. */
 @ExtendWith(OpenPage.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("browser")
-class AccessibilityTest {
+class EveryViewTest {
   private final PageUnderTest page = PageUnderTest.ofNothing();
   private final Chromium chromium;
   private final Person person;
 
-  AccessibilityTest(Chromium chromium) {
+  EveryViewTest(Chromium chromium) {
     this.chromium = chromium;
     this.person = new Person(page::url, chromium);
     var unused = RecordedFaults.sendTo(page.backend());
@@ -42,8 +39,8 @@ class AccessibilityTest {
   }
 
   @BeforeEach
-  void sitDown() {
-    person.sitsDown();
+  void resetBrowser() {
+    person.resetsBrowser();
   }
 
   @AfterAll
@@ -97,15 +94,37 @@ class AccessibilityTest {
 
   @ParameterizedTest
   @MethodSource("views")
-  void aViewPassesInLightAndAt390PixelsInDark(String path, String text) throws IOException {
+  void aViewIsSmallAndAccessibleInLightAndAt390PixelsInDark(String path, String text)
+      throws IOException {
+    chromium.clearCache();
     person.opens(path + (path.contains("?") ? "&" : "?") + "live=off");
     person.sees(text);
     assertThat(violations()).isEmpty();
+    ViewSize.assertWithinLimit(person);
 
     chromium.prefers(Chromium.Scheme.DARK);
     chromium.resize(390, 844);
     person.waits("document.scrollingElement.scrollWidth === 390");
     assertThat(violations()).isEmpty();
+  }
+
+  @Test
+  void noViewIsLeftOut() {
+    person.opens("/health");
+    List<?> paths =
+        (List<?>)
+            person.model(
+                "protocols",
+                """
+    import('/page/views.js').then(({VIEWS}) => [
+      ...VIEWS.map(view => view.path.replace(':id', '')),
+      ...Object.keys(m.PROTOCOLS).map(family => `/protocols/${family}`)])
+    """);
+
+    assertThat(paths)
+        .isNotEmpty()
+        .allMatch(
+            path -> views().anyMatch(view -> view.get()[0].toString().startsWith(path.toString())));
   }
 
   @Test
@@ -128,26 +147,6 @@ class AccessibilityTest {
   }
 
   private List<?> violations() throws IOException {
-    return violations(person, chromium);
-  }
-
-  static List<?> violations(Person person, Chromium chromium) throws IOException {
-    if (person.ask("typeof axe").equals("undefined")) {
-      try (InputStream axe = AccessibilityTest.class.getResourceAsStream("/axe.min.js")) {
-        chromium
-            .driver()
-            .executeCdpCommand(
-                "Runtime.evaluate",
-                Map.of("expression", new String(axe.readAllBytes(), StandardCharsets.UTF_8)));
-      }
-    }
-    return (List<?>)
-        chromium
-            .driver()
-            .executeAsyncScript(
-                """
-        axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'], resultTypes: ['violations']})
-          .then(({violations}) => arguments[0](violations.map(({id, nodes}) => `${id}: ${nodes[0].html} ${nodes[0].failureSummary}`)));
-        """);
+    return Accessibility.violations(person, chromium);
   }
 }

@@ -1,0 +1,33 @@
+package io.meshspan.backend.page;
+
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+/** The rules of WCAG 2.2 AA, as axe-core checks them: names, roles and contrast. */
+final class Accessibility {
+  private Accessibility() {}
+
+  static List<?> violations(Person person, Chromium chromium) throws IOException {
+    if (person.ask("typeof axe").equals("undefined")) {
+      try (InputStream axe = Accessibility.class.getResourceAsStream("/axe.min.js")) {
+        chromium
+            .driver()
+            .executeCdpCommand(
+                "Runtime.evaluate",
+                Map.of("expression", new String(axe.readAllBytes(), StandardCharsets.UTF_8)));
+      }
+    }
+    return (List<?>)
+        chromium
+            .driver()
+            .executeAsyncScript(
+                """
+        axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'], resultTypes: ['violations']})
+          .then(({violations}) => arguments[0](violations.map(({id, nodes}) => `${id}: ${nodes[0].html} ${nodes[0].failureSummary}`)));
+        """);
+  }
+}
