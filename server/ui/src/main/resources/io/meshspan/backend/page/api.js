@@ -6,9 +6,14 @@
 
 import {request, takeEarly, traceRequest} from './early-request.js';
 import {NO_REGISTRY, readRegistry} from './model/registry.js';
+import {warn} from './parts/store-warnings.js';
 
 /** @typedef {{start: bigint, end: bigint}} Interval epoch nanoseconds */
 /** @typedef {Interval & {mesh?: string}} Scope all meshes unless it names one */
+/**
+ * @typedef {'sums' | 'spans' | 'rates' | 'nodes' | 'replication' | 'rings' | 'consumers' | 'topics' | 'meshes'
+ *   | 'calls' | 'service-map' | 'service' | 'findings' | 'completion'} Route
+ */
 
 /** Why a request failed, in words for the reader of the page. */
 export class ApiError extends Error {
@@ -34,7 +39,7 @@ const queryOf = parameters => new URLSearchParams(Object.entries(parameters)
 /** @param {string} path @param {AbortSignal} [signal] @param {RequestInit} [options] @returns {Promise<any>} */
 export async function ask(path, signal, options) {
   const answer = JSON.parse(visible(await textOf(path, signal, options)) || 'null');
-  if (answer?.warnings && signal) (await import('./parts/store-warnings.js')).warn(answer.warnings, signal);
+  if (answer?.warnings && signal) warn(answer.warnings, signal);
   return answer;
 }
 
@@ -112,7 +117,7 @@ export const isInFile = id => Boolean(opened?.ids.has(id));
 
 /**
  * A route that takes a time range and a mesh.
- * @param {import('./model/api-routes.js').Route} route @param {object} parameters @param {Scope} scope @param {AbortSignal} [signal]
+ * @param {Route} route @param {object} parameters @param {Scope} scope @param {AbortSignal} [signal]
  */
 export const within = (route, parameters, scope, signal) => ask(`/api/meshspan/${route}?${queryOf({...parameters, ...scope})}`, signal);
 

@@ -10,6 +10,7 @@ import {Loader} from './parts/loader.js';
 import {Shortcuts} from './parts/shortcuts.js';
 import {applyTheme, currentTheme, switchTheme} from './parts/theme.js';
 import './parts/page-state.js';
+import './parts/shortcut-help.js';
 
 /** The path that the navigation leads to. @param {import('./views.js').View} view */
 const entryOf = view => view.path.replace(':id', '');
@@ -109,8 +110,7 @@ class MeshspanApp extends LitElement {
     this.goTo({path: url.pathname + url.search});
   }
 
-  async help() {
-    await import('./parts/shortcut-help.js');
+  help() {
     /** @type {any} */ (this.renderRoot.querySelector('shortcut-help')).open();
   }
 

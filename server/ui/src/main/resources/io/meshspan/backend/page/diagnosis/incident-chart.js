@@ -9,7 +9,7 @@ import {findingsAmong} from '../model/meshes.js';
 import {mayDelaySends, readTopics} from '../model/producers.js';
 import {PROTOCOLS, concerns, familyOf} from '../model/protocols.js';
 import {epochNanos} from '../model/sums.js';
-import {itemsOf, loadSources} from '../protocols/sources.js';
+import {itemsOf} from '../protocols/sources.js';
 import {picturesOf} from './pictures.js';
 import {producerImpact} from './producer-impact.js';
 
@@ -95,9 +95,9 @@ class IncidentChart extends LitElement {
     const family = familyOf(finding, registry);
     const since = Date.parse(finding.since);
     /** @param {import('./pictures.js').Picture} picture @param {number} from @param {number} to */
-    const draw = async ({sources, filter, group, panel: panelOf}, from, to) => {
+    const draw = async ({load, panel: panelOf}, from, to) => {
       const scope = {start: epochNanos(from), end: epochNanos(to), mesh: finding.mesh};
-      const loaded = await loadSources(sources, filter, scope, signal, group);
+      const loaded = await load(scope, signal);
       const panel = panelOf(itemsOf(loaded, finding.mesh));
       const {readFrom} = loaded[panel.source];
       const colour = `family-${Object.hasOwn(PROTOCOLS, family) ? family : 'other'}`;

@@ -1,12 +1,13 @@
 // @ts-check
 // Which chart shows a finding: a panel of its family's view, or one that compares its nodes with their peers.
 import {curves} from '../charts/curves.js';
-import {selectionOf} from '../model/consumers.js';
-import {GONE, PROTOCOLS, familyOf, isOfRing} from '../model/protocols.js';
+import {GONE, PROTOCOLS, familyOf} from '../model/protocols.js';
+import {isOfRing} from '../model/rings.js';
 import {pathTo} from '../model/route.js';
 import {counted, figure, groups, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
-import {moduleOf} from '../protocols/sources.js';
+import {moduleOf} from '../protocols/family.js';
+import {loaderOf} from '../protocols/sources.js';
 import {reportPictures} from './report-pictures.js';
 import {requestPictures} from './request-pictures.js';
 
@@ -16,9 +17,7 @@ import {requestPictures} from './request-pictures.js';
  * @typedef {import('../charts/frame.js').Frame} Frame
  * @typedef {import('../protocols/protocol-view.js').Panel} Panel
  * @typedef {object} Picture
- * @property {Record<string, import('../protocols/sources.js').Source>} sources
- * @property {string} filter of spans, in TraceQL
- * @property {string} [group] the consumer group to load
+ * @property {import('../protocols/sources.js').Load} load
  * @property {(data: any) => Panel} panel
  */
 
@@ -81,20 +80,15 @@ export async function picturesOf(finding, registry, isOfBrokers) {
  * @returns {Promise<Picture>}
  */
 async function panelOf(family, finding, registry) {
-  const {kind, about} = finding;
-  const consumers = family === 'consumer_group' ? selectionOf(finding) : {group: '', topic: ''};
   const module = await moduleOf(family);
   const pathWith = (/** @type {Record<string, string>} */ change) =>
     pathTo(`/protocols/${family}`, {...change, mesh: finding.mesh});
-  const group = about.find(subject => subject.type === 'group')?.names[0];
+  const state = {...module.parameters, ...module.selectionOf?.(finding)};
   return {
-    sources: module.sources,
-    filter: family === 'raft' && group ? `{ span.raft.group.id = ${JSON.stringify(group)} }` : consumers.topic,
-    group: consumers.group,
+    load: (scope, signal) => module.load(state, scope, signal),
     panel(data) {
-      /** @type {Panel[]} */
-      const all = module.panels(data, {route: '', topic: '', pathWith, registry});
-      return all.find(panel => panel.shows?.includes(kind)) ?? all.find(panel => !panel.isSummary) ?? all[0];
+      const all = module.panels(data, {...state, pathWith, registry});
+      return all.find(panel => panel.shows?.includes(finding.kind)) ?? all.find(panel => !panel.isSummary) ?? all[0];
     },
   };
 }
@@ -106,8 +100,7 @@ async function panelOf(family, finding, registry) {
  * @returns {Picture}
  */
 const comparison = (title, name, draw) => ({
-  sources: {cells: {name, steps: STEPS}},
-  filter: '',
+  load: loaderOf({cells: {name, steps: STEPS}}),
   panel: ({cells}) => ({title, source: 'cells', draw: frame => draw(cells, frame, title)}),
 });
 

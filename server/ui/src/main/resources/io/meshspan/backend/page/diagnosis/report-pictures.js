@@ -3,6 +3,7 @@
 import {curves} from '../charts/curves.js';
 import {figure, groups, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {loaderOf} from '../protocols/sources.js';
 
 /**
  * @typedef {import('../model/sums.js').Cell} Cell
@@ -69,8 +70,7 @@ export function reportPictures({kind, about}) {
   };
   return [
     {
-      sources: {cells: {name: [span], by: CLIENT_NAMES, value: [value], shortestStep: STEP_MILLIS}},
-      filter: '',
+      load: loaderOf({cells: {name: [span], by: CLIENT_NAMES, value: [value], shortestStep: STEP_MILLIS}}),
       panel: ({cells}) => ({
         title,
         source: 'cells',
@@ -82,10 +82,9 @@ export function reportPictures({kind, about}) {
 
 /** @param {string} node @returns {import('./pictures.js').Picture} */
 const freeSpace = node => ({
-  sources: {
+  load: loaderOf({
     cells: {name: ['mesh.disk_status'], by: ['mesh.disk.directory'], value: ['mesh.disk.free', 'mesh.disk.size']},
-  },
-  filter: '',
+  }),
   panel(/** @type {{cells: Cell[]}} */ {cells}) {
     const title = `Free space on ${node}`;
     const points = cells

@@ -6,6 +6,7 @@ import {servicesOf} from '../model/service-findings.js';
 import {MEASURES, pointsOf, unitOf} from '../model/service-series.js';
 import {counted, figure, groups, millis, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {loaderOf} from '../protocols/sources.js';
 import {chartOf} from '../services/service-charts.js';
 
 /**
@@ -59,8 +60,7 @@ export function requestPictures(finding) {
  * @returns {Picture}
  */
 const ofSubject = (name, {evidence}, choose) => ({
-  sources: {subject: {service: name}},
-  filter: '',
+  load: loaderOf({subject: {service: name}}),
   panel(/** @type {{subject: Service[]}} */ {subject: [service]}) {
     if (!service) return {title: '', source: 'subject', draw: () => null};
     const part = service.operations.find(each => evidence.some(({span}) => span === each.name)) ?? service;
@@ -117,8 +117,7 @@ function likeEvidence(cells, {evidence, mesh}) {
  * @returns {Picture}
  */
 const failuresOfCallers = finding => ({
-  sources: {cells: {name: evidenceNames(finding), steps: STEPS}},
-  filter: '',
+  load: loaderOf({cells: {name: evidenceNames(finding), steps: STEPS}}),
   panel(/** @type {{cells: Cell[]}} */ {cells}) {
     const title = "Share of the callers' spans that fail";
     const points = [...groups(likeEvidence(cells, finding), cell => `${cell.name} on ${cell.service}`)].flatMap(
@@ -130,8 +129,7 @@ const failuresOfCallers = finding => ({
 
 /** The time of the calls as their client sees it, and as the server does. @param {string} name @param {Finding} finding @returns {Picture} */
 const bothEnds = (name, finding) => ({
-  sources: {cells: {name: evidenceNames(finding), steps: STEPS}, subject: {service: name}},
-  filter: '{ kind = client }',
+  load: loaderOf({cells: {name: evidenceNames(finding), steps: STEPS}, subject: {service: name}}, '{ kind = client }'),
   panel(/** @type {{cells: Cell[], subject: Service[]}} */ {cells, subject: [service]}) {
     const title = 'Duration of the calls at both ends';
     const mean = (/** @type {Cell[]} */ same) => sum(same, cell => cell.mean * cell.count) / spans(same);
@@ -150,8 +148,7 @@ const bothEnds = (name, finding) => ({
 
 /** A queue grows while more is sent than consumed. @param {string} name @returns {Picture} */
 const throughput = name => ({
-  sources: {cells: {name: [], by: DESTINATIONS, steps: STEPS}},
-  filter: '{ span.messaging.system != "" }',
+  load: loaderOf({cells: {name: [], by: DESTINATIONS, steps: STEPS}}, '{ span.messaging.system != "" }'),
   panel(/** @type {{cells: Cell[]}} */ {cells}) {
     const title = 'Messages a second';
     const own = cells.filter(
@@ -171,8 +168,7 @@ const throughput = name => ({
 
 /** @param {string} name of a service @returns {Picture} */
 const callsPerRequest = name => ({
-  sources: {cells: {name: [], steps: STEPS}},
-  filter: `{ resource.service.name = ${JSON.stringify(name)} }`,
+  load: loaderOf({cells: {name: [], steps: STEPS}}, `{ resource.service.name = ${JSON.stringify(name)} }`),
   panel(/** @type {{cells: Cell[]}} */ {cells}) {
     const title = `Calls that ${name} makes for a request`;
     /** @param {Cell[]} same @param {string[]} kinds */

@@ -13,7 +13,7 @@ import {ago, duration} from '../model/time.js';
 
 export const view = () => html`<health-view></health-view>`;
 
-/** The way of spans: what applications lose, what arrives and what is refused, the store, queries and the diagnosis. */
+/** The backend's status: lost, received and refused spans, the store, queries and the diagnosis. */
 class HealthView extends LitElement {
   static styles = [base, panels];
 

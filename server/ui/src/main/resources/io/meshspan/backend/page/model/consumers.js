@@ -47,6 +47,9 @@ export function selectionOf(finding) {
   return {group, topic: group ? '' : (named(finding, 'topic')[0] ?? '')};
 }
 
+/** @type {import('./protocols.js').Links} */
+export const consumerLinks = {stateOf: (finding, range) => ({...selectionOf(finding), ...range})};
+
 /**
  * What an incident's chart and link show. An open transaction names no group, so it gets one that it holds up.
  * @param {Finding} cause @param {Finding[]} consequences @returns {Finding}

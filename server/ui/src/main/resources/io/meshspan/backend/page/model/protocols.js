@@ -1,13 +1,19 @@
 // @ts-check
 // The families that have a view, and which view shows a finding.
-import {selectionOf} from './consumers.js';
+import {consumerLinks} from './consumers.js';
 import {namedMesh} from './meshes.js';
+import {ringLinks} from './rings.js';
 import {pathTo, tracePath} from './route.js';
-import {nodesOf, servicesOf} from './service-findings.js';
+import {servicesOf} from './service-findings.js';
 import {servicePath} from './services.js';
 import {epochNanos} from './sums.js';
 
-/** @typedef {import('./incidents.js').Finding} Finding */
+/**
+ * @typedef {import('./incidents.js').Finding} Finding
+ * @typedef {object} Links how findings lead to a part of a family's view
+ * @property {(finding: Finding) => boolean} [claims] whether the view shows it, whatever the family of its kind
+ * @property {(finding: Finding, range: Record<string, string>) => Record<string, string>} stateOf
+ */
 
 /** Titles by family. @type {Readonly<Record<string, string>>} */
 export const PROTOCOLS = Object.freeze({
@@ -26,6 +32,9 @@ export const PROTOCOLS = Object.freeze({
   ebpf: 'eBPF',
 });
 
+/** Apart from the families' modules, which other views do not load. @type {Readonly<Record<string, Links>>} */
+const LINKS = Object.freeze({replication: ringLinks, consumer_group: consumerLinks});
+
 /** The kinds of a node that sends no spans. */
 export const GONE = ['silent', 'kill', 'pause'];
 
@@ -41,11 +50,6 @@ const WITHOUT_VIEW = [
   'saturated-handlers',
 ];
 
-/** Only rings and consumer groups have members. @param {Finding} finding */
-export const isOfRing = ({about, notes = [], evidence}) =>
-  (notes.some(({type}) => type === 'member') && about.every(({type}) => type !== 'consumer-group')) ||
-  evidence.some(({span}) => /^replication\.(ring|peer|table)_status/.test(span));
-
 /**
  * Whether a finding is about a family, or may cause one that is.
  * @param {Finding} finding
@@ -55,7 +59,7 @@ export const isOfRing = ({about, notes = [], evidence}) =>
 export function concerns(finding, family, {findings}) {
   const {kind} = finding;
   return (
-    (family === 'replication' && isOfRing(finding)) ||
+    LINKS[family]?.claims?.(finding) ||
     GONE.includes(kind) ||
     kind === 'partition' ||
     [kind, ...(findings.get(kind)?.explains ?? [])].some(each => findings.get(each)?.family === family)
@@ -79,24 +83,17 @@ export const familyOf = ({kind, evidence}, {findings}) =>
  */
 export function pictureOf(finding, registry) {
   const {kind, traces} = finding;
-  const family = familyOf(finding, registry);
+  const claimant = Object.keys(LINKS).find(each => LINKS[each].claims?.(finding));
+  const family = claimant ?? familyOf(finding, registry);
   const [service] = servicesOf(finding);
   if (service !== undefined) return pageOf(service, finding);
-  if (isOfRing(finding)) {
-    // The view shows the end of its range, and a finding outlasts its fault.
-    const {since, until} = finding;
-    const to = until === null ? '' : `${epochNanos(Math.min(Date.parse(since) + 6000, Date.parse(until)))}`;
-    return pathTo('/protocols/replication', {
-      ...rangeAround(finding, 60_000),
-      to,
-      node: nodesOf(finding)[0] ?? '',
-      mesh: namedMesh(finding),
-    });
-  }
-  if (!Object.hasOwn(PROTOCOLS, family) || WITHOUT_VIEW.includes(kind))
+  if (!claimant && (!Object.hasOwn(PROTOCOLS, family) || WITHOUT_VIEW.includes(kind)))
     return traces.length > 0 ? tracePath(traces[traces.length - 1]) : '/diagnosis';
-  const selection = family === 'consumer_group' ? selectionOf(finding) : {};
-  return pathTo(`/protocols/${family}`, {...selection, ...rangeAround(finding, 60_000), mesh: namedMesh(finding)});
+  const range = rangeAround(finding, 60_000);
+  return pathTo(`/protocols/${family}`, {
+    ...(LINKS[family]?.stateOf(finding, range) ?? range),
+    mesh: namedMesh(finding),
+  });
 }
 
 /** The page of a service or dependency, around the time of a finding. @param {string} name @param {Finding} finding */

@@ -1,6 +1,7 @@
 // @ts-check
-// The answer of /api/meshspan/rings, as the view of a ring reads it.
-import {byName, millis} from './sums.js';
+// The answer of /api/meshspan/rings, as the view of a ring reads it, and the findings of rings.
+import {nodesOf} from './service-findings.js';
+import {byName, epochNanos, millis} from './sums.js';
 
 /**
  * @typedef {import('../charts/lanes.js').Tone} Tone
@@ -73,3 +74,20 @@ export const readRings = answer =>
     nodes: ring.nodes.toSorted((a, b) => byName(sortKey(a), sortKey(b))),
     startOf: (/** @type {number} */ step) => millis(answer.startUnixNano) + step * millis(answer.stepNano),
   }));
+
+/** Only rings and consumer groups have members. @param {import('./incidents.js').Finding} finding */
+export const isOfRing = ({about, notes = [], evidence}) =>
+  (notes.some(({type}) => type === 'member') && about.every(({type}) => type !== 'consumer-group')) ||
+  evidence.some(({span}) => /^replication\.(ring|peer|table)_status/.test(span));
+
+/** @type {import('./protocols.js').Links} */
+export const ringLinks = {
+  claims: isOfRing,
+  stateOf(finding, range) {
+    if (!isOfRing(finding)) return range;
+    // The view shows the end of its range, and a finding outlasts its fault.
+    const {since, until} = finding;
+    const to = until === null ? '' : `${epochNanos(Math.min(Date.parse(since) + 6000, Date.parse(until)))}`;
+    return {...range, to, node: nodesOf(finding)[0] ?? ''};
+  },
+};

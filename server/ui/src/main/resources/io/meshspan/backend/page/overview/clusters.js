@@ -23,14 +23,23 @@ const WRITER_SPANS = '{ name = "replication.oversized_batch" || name = "consumer
 const WRITER_NAMES = ['mesh.client.id', 'mesh.client.user', 'mesh.client.address', 'consumer_group.transaction.id'];
 
 /**
+ * Whether a node reports its status once a second.
+ * @param {{roles: string[], families: string[]}} node @param {import('../model/registry.js').Registry} registry
+ */
+const reportsStatus = ({roles, families}, {systems}) =>
+  families.includes('replication') ||
+  systems.some(({raft}) => raft && roles.some(role => role.startsWith(`${raft.displayName} `)));
+
+/**
  * @param {object} known
  * @param {any[]} known.nodes of /api/meshspan/nodes
- * @param {any[]} known.servers those that report their status; at least one
  * @param {Finding[]} known.findings @param {import('../model/registry.js').Registry} known.registry
  * @param {Record<string, string>} known.range for links to other views
  * @param {api.Scope} time @param {AbortSignal} signal
  */
-export async function clustersOf({nodes, servers, findings, registry, range}, time, signal) {
+export async function clustersOf({nodes, findings, registry, range}, time, signal) {
+  const servers = nodes.filter(node => reportsStatus(node, registry));
+  if (servers.length === 0) return {links: [], undrawn: [], panels: []};
   const heard = servers.map(node => BigInt(node.lastHeardUnixNano)).reduce((a, b) => (a > b ? a : b));
   const recent = (/** @type {bigint} */ nanos) => (heard - nanos > time.start ? {...time, start: heard - nanos} : time);
   const open = findings.filter(finding => isOpenAt(finding, millis(time.end)));

@@ -18,20 +18,13 @@ import {pathTo, readState} from '../model/route.js';
 import {counted, millis} from '../model/sums.js';
 import {isLive, scope, stored, timeProblems} from '../model/time-range.js';
 import {clock} from '../model/time.js';
+import {clustersOf} from './clusters.js';
 import {familyRows} from './family-rows.js';
 import {incidentPanel} from './incident-panel.js';
 import {nodeTable, requestTable} from './tables.js';
 
 /** @param {URL} url */
 export const view = url => html`<overview-view .state=${readState(url, {})}></overview-view>`;
-
-/**
- * Whether a node reports its status once a second.
- * @param {{roles: string[], families: string[]}} node @param {import('../model/registry.js').Registry} registry
- */
-const reportsStatus = ({roles, families}, {systems}) =>
-  families.includes('replication') ||
-  systems.some(({raft}) => raft && roles.some(role => role.startsWith(`${raft.displayName} `)));
 
 /** What is going on, in one screen: incidents, nodes, families and the newest requests. */
 class OverviewView extends LitElement {
@@ -180,13 +173,9 @@ class OverviewView extends LitElement {
         [caller, callee].map(({node, mesh}) => nameOf(node, mesh)),
       );
     }
-    const servers = nodes.filter((/** @type {any} */ node) => reportsStatus(node, registry));
     const {range, from, to} = this.state;
-    const known = {nodes, servers, findings: diagnosis.findings, registry, range: {range, from, to}};
-    const clusters =
-      servers.length > 0
-        ? await (await import('./clusters.js')).clustersOf(known, time, signal)
-        : {links: [], undrawn: [], panels: []};
+    const known = {nodes, findings: diagnosis.findings, registry, range: {range, from, to}};
+    const clusters = await clustersOf(known, time, signal);
     return {
       status,
       registry,

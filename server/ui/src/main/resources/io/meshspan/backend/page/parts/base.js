@@ -26,6 +26,8 @@ export const base = css`
   [aria-invalid="true"] { border-color: var(--error); background: var(--error-wash); }
   input::placeholder { color: var(--muted); opacity: 1; }
   :focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
+  .field { display: grid; gap: 2px; font-size: var(--small); color: var(--muted); }
+  :where(.field) :is(input, select) { color: var(--ink); font-size: var(--text); max-width: 100%; }
   .plain { background: none; border-color: transparent; }
   .mark { display: inline-block; width: 10px; height: 10px; border-radius: 3px; flex: none; background: var(--mark, var(--family-other)); }
   .body { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--s3); padding: var(--s4) var(--s5) var(--s6); margin: 0 auto; }

@@ -17,15 +17,7 @@ class MeshChooser extends LitElement {
       :host {
         display: contents;
       }
-      label {
-        display: grid;
-        gap: 2px;
-        font-size: var(--small);
-        color: var(--muted);
-      }
       select {
-        color: var(--ink);
-        font-size: var(--text);
         max-width: 200px;
         text-overflow: ellipsis;
       }
@@ -64,7 +56,7 @@ class MeshChooser extends LitElement {
     const known = [...(this.meshes.value ?? []), ...(this.watched ?? [])].map(mesh => mesh.name);
     const names = [...new Set([...known, chosen])].filter(Boolean).sort();
     if (names.length < 2 && (!chosen || known.includes(chosen))) return '';
-    return html`<label
+    return html`<label class="field"
       >Mesh<select name="mesh" @change=${value(mesh => send(this, 'state-change', {mesh}))}>
         ${['', ...names].map(
           name => html`<option value=${name} .selected=${name === chosen}>${name || 'All meshes'}</option>`,

@@ -1,5 +1,4 @@
 // @ts-check
-// Loaded with the first warning: local stores have none.
 import {LitElement, html, css} from 'lit';
 import {base} from './base.js';
 

@@ -25,14 +25,8 @@ class TimeRange extends LitElement {
       }
       label {
         flex: 1;
-        display: grid;
-        gap: 2px;
-        font-size: var(--small);
-        color: var(--muted);
       }
       select {
-        color: var(--ink);
-        font-size: var(--text);
         width: 100%;
         min-width: 148px;
       }
@@ -80,7 +74,7 @@ class TimeRange extends LitElement {
     const isInvalid = Object.keys(timeProblems(this.time)).length > 0;
     const chosen = isInvalid ? '' : this.time.range;
     const titles = {...RANGES, [chosen]: isInvalid ? 'Invalid' : (RANGES[chosen] ?? `Last ${chosen}`)};
-    return html`<label
+    return html`<label class="field"
         >Time range<select
           name="range"
           aria-invalid=${isInvalid}

@@ -1,12 +1,14 @@
 // @ts-check
 // Consumer groups by how far they are behind; or one group's lag, partitions, members and rebalances on one time line.
 import {html} from 'lit';
+import * as api from '../api.js';
 import {curves} from '../charts/curves.js';
 import {lanes} from '../charts/lanes.js';
-import {lagTime, laneNames, memberText} from '../model/consumers.js';
+import {findingsOf, lagTime, laneNames, memberText, readConsumers} from '../model/consumers.js';
 import {tracePath} from '../model/route.js';
 import {counted, millis} from '../model/sums.js';
 import {changeTable, groupSummary, groupTable, memberTable, partitionTable, stateOf} from './consumer-tables.js';
+import {loadedFrom} from './sources.js';
 
 /**
  * @typedef {import('../model/consumers.js').Cluster} Cluster
@@ -14,10 +16,29 @@ import {changeTable, groupSummary, groupTable, memberTable, partitionTable, stat
  * @typedef {import('../model/consumers.js').Lag} Lag
  * @typedef {import('../charts/frame.js').Frame} Frame
  * @typedef {import('./protocol-view.js').Panel} Panel
- * @typedef {import('./protocol-view.js').Selection} Selection
+ * @typedef {import('./protocol-view.js').Selection<typeof parameters>} Selection
+ * @typedef {import('./family.js').Family} Family
  */
 
-export const sources = {clusters: {consumers: true}};
+export {selectionOf} from '../model/consumers.js';
+
+export const parameters = {topic: '', group: '', rows: ''};
+
+/** @type {Family['load']} */
+export async function load({group, topic}, scope, signal) {
+  const answer = await api.within('consumers', {group, filter: topic}, scope, signal);
+  return {clusters: loadedFrom(readConsumers(answer), answer)};
+}
+
+/** @type {Family['searchField']} */
+export const searchField = ({group}) => ({
+  name: 'topic',
+  label: group ? 'Partition or member' : 'Group or topic',
+  example: 'Part of a name',
+});
+
+/** @type {Family['selectedFindings']} */
+export const selectedFindings = ({group}, all) => (group ? findingsOf(group, all) : null);
 
 const source = 'clusters';
 

@@ -13,7 +13,7 @@ import {figure, millis} from '../model/sums.js';
  * @typedef {import('../model/consumers.js').Detail} Detail
  * @typedef {import('../model/consumers.js').Lag} Lag
  * @typedef {import('../charts/frame.js').Frame} Frame
- * @typedef {import('./protocol-view.js').Selection} Selection
+ * @typedef {import('./consumer-group.js').Selection} Selection
  */
 
 const FIRST_ROWS = 20;
@@ -76,8 +76,8 @@ const staleness = ({lastReportUnixNano}, {to}) =>
  * @param {string} title @param {string[]} heads @param {unknown[][]} rows @param {number} total
  * @param {Selection} selection
  */
-function longTable(title, heads, rows, total, {showsAll, pathWith}) {
-  const shown = showsAll ? rows : rows.slice(0, FIRST_ROWS);
+function longTable(title, heads, rows, total, {rows: wanted, pathWith}) {
+  const shown = wanted === 'all' ? rows : rows.slice(0, FIRST_ROWS);
   const more =
     shown.length < rows.length
       ? html`<a href=${pathWith({rows: 'all'})}>Show ${figure(rows.length)}</a>`

@@ -15,6 +15,8 @@ import {duration} from '../model/time.js';
  * @typedef {import('./protocol-view.js').Panel} Panel
  */
 
+export const parameters = {route: ''};
+
 export const sources = {
   messages: {name: ['mesh.message_forward'], by: ['mesh.next_hop.id', 'mesh.previous_hop.id']},
   changes: {q: '{ name = "mesh.link_change" }', limit: 300},
@@ -35,7 +37,7 @@ const TONES = {down: 'failure', lossy: 'warning', slow: 'warning'};
 
 /**
  * @param {Record<'messages' | 'routes' | 'statuses', Cell[]> & Record<'changes' | 'processes' | 'failures' | 'pauses', Span[]>} data
- * @param {import('./protocol-view.js').Selection} selection @returns {Panel[]}
+ * @param {import('./protocol-view.js').Selection<typeof parameters>} selection @returns {Panel[]}
  */
 export function panels({messages, changes, processes, routes, failures, statuses, pauses}, {route, pathWith}) {
   const sent = messages.filter(cell => cell.by['mesh.next_hop.id']);

@@ -1,6 +1,6 @@
 // @ts-check
-// The view of a family. Its module in this folder exports `sources`, the sums and spans that it needs, and `panels`.
-import {LitElement, html, css, nothing} from 'lit';
+// The view of a family. Its module in this folder loads the data and draws the panels; see family.js.
+import {LitElement, adoptStyles, html, css, nothing} from 'lit';
 import * as api from '../api.js';
 import {curves} from '../charts/curves.js';
 import {timeOfDay} from '../charts/frame.js';
@@ -11,15 +11,14 @@ import {Loader} from '../parts/loader.js';
 import '../parts/mesh-chooser.js';
 import '../parts/query-line.js';
 import '../parts/time-range.js';
-import {findingsOf} from '../model/consumers.js';
 import {findingsAmong, meshesOf} from '../model/meshes.js';
 import {PROTOCOLS, concerns} from '../model/protocols.js';
 import {lastSegment, pathTo, readState} from '../model/route.js';
 import {counted, epochNanos, millis} from '../model/sums.js';
 import {interval, isLive, stored, timeProblems} from '../model/time-range.js';
+import {moduleOf} from './family.js';
 import {findingsAbove, firstSpan} from './notices.js';
-import {ringStyles} from './ring-styles.js';
-import {itemsOf, loadSources, moduleOf} from './sources.js';
+import {itemsOf} from './sources.js';
 
 /**
  * @typedef {object} Panel
@@ -28,44 +27,32 @@ import {itemsOf, loadSources, moduleOf} from './sources.js';
  * @property {boolean} [isSummary] it is about the end of the time range, and no chart of a finding
  * @property {(frame: import('../charts/frame.js').Frame, title: string) => unknown} draw null where there is nothing to
  *   show
- * @typedef {{route: string, topic: string, group?: string, node?: string, showsAll?: boolean,
- *   pathWith: (change: Record<string, string>) => string}} Selection
  */
 
-const DEFAULTS = Object.freeze({route: '', filter: '', topic: '', group: '', node: '', rows: ''});
+/**
+ * @template [P={}] the family's parameters
+ * @typedef {P & {pathWith: (change: Record<string, string>) => string}} Selection
+ */
 
 /** Without a chosen mesh, each has its own panels. */
 const MOST_MESHES = 4;
 
-/** @param {URL} url */
-export const view = url =>
-  html`<protocol-view .family=${lastSegment(url) || 'raft'} .state=${readState(url, DEFAULTS)}></protocol-view>`;
+/** Reads every parameter, since the family's module is not loaded yet. @param {URL} url */
+export function view(url) {
+  const state = readState(url, {filter: '', ...Object.fromEntries(url.searchParams)});
+  return html`<protocol-view .family=${lastSegment(url) || 'raft'} .state=${state}></protocol-view>`;
+}
 
 class ProtocolView extends LitElement {
-  static properties = {family: {}, state: {}};
+  static properties = {family: {}, state: {}, module: {state: true}};
   static styles = [
     base,
     marks,
     panels,
-    ringStyles,
     css`
       query-line,
-      .topic {
+      .field {
         flex: 1 1 280px;
-      }
-      .topic {
-        display: grid;
-        gap: 2px;
-        font-size: var(--small);
-        color: var(--muted);
-      }
-      .topic input {
-        color: var(--ink);
-        font-size: var(--text);
-      }
-      .wrapping [role='group'] td:first-child {
-        white-space: normal;
-        min-width: 11em;
       }
       .clipped {
         display: block;
@@ -101,28 +88,16 @@ class ProtocolView extends LitElement {
     super();
     this.family = '';
     /** @type {any} */
-    this.state = DEFAULTS;
+    this.state = {};
+    /** @type {import('./family.js').Family | undefined} */
+    this.module = undefined;
     this.isHeld = false;
-    /** The selected node at the last rendering. @type {string | undefined} */
-    this.shownNode = undefined;
+    /** The label of what was selected at the last rendering. @type {string | undefined} */
+    this.selected = undefined;
     this.loader = new Loader(
       this,
       signal => this.load(signal),
       () => this.isValid && isLive(this.state) && !this.isHeld,
-    );
-    this.addEventListener(
-      'hold-chart',
-      /** @type {EventListener} */ (
-        detail(isHeld => {
-          this.isHeld = isHeld;
-        })
-      ),
-    );
-    this.addEventListener(
-      'select-time',
-      /** @type {EventListener} */ (
-        detail(([from, to]) => this.write({from: `${epochNanos(from)}`, to: `${epochNanos(to)}`}))
-      ),
     );
   }
 
@@ -130,71 +105,58 @@ class ProtocolView extends LitElement {
     return Object.hasOwn(PROTOCOLS, this.family) && Object.keys(timeProblems(this.state)).length === 0;
   }
 
-  /** Then a name filters the view, instead of TraceQL. */
-  get hasTopics() {
-    return this.family === 'replication' || this.family === 'consumer_group';
-  }
-
-  get hasOnlyRings() {
-    const {rings, clusters} = this.loader.value?.sources ?? {};
-    return rings?.items.length > 0 && clusters.items.length === 0;
-  }
-
   /** @param {Map<string, unknown>} changed */
   willUpdate(changed) {
     if (!changed.has('state')) return;
     this.isHeld = false;
+    if (changed.has('family')) this.module = undefined;
     if (changed.has('family') || !this.isValid) this.loader.clear();
     if (!this.isValid) return;
     document.title = `${PROTOCOLS[this.family]} · Meshspan`;
     this.loader.run();
   }
 
-  /** Scrolls to a node that the reader has just selected. */
+  /** Scrolls to what the reader has just selected. */
   updated() {
-    const node = this.loader.value?.node;
-    if (this.shownNode !== undefined && node !== this.shownNode)
-      this.renderRoot.querySelector('.selected')?.scrollIntoView({block: 'nearest'});
-    this.shownNode = node;
+    const element = this.renderRoot.querySelector('.selected');
+    const selected = this.loader.value && (element?.getAttribute('aria-label') ?? '');
+    if (this.selected !== undefined && selected !== this.selected) element?.scrollIntoView({block: 'nearest'});
+    this.selected = selected;
   }
 
   /** @param {AbortSignal} signal */
   async load(signal) {
     const {family} = this;
-    const {mesh, group, node} = this.state;
-    const filter = this.hasTopics ? this.state.topic : this.state.filter;
     const [module, status, registry] = await Promise.all([moduleOf(family), api.status(signal), api.registry()]);
-    const time = {...stored(interval(this.state, Date.now()), status), mesh};
+    signal.throwIfAborted(); // another family may be open by now
+    if (!this.module)
+      adoptStyles(/** @type {ShadowRoot} */ (this.renderRoot), [...ProtocolView.styles, ...(module.styles ?? [])]);
+    this.module ??= module;
+    const state = {...module.parameters, ...this.state};
+    const time = {...stored(interval(state, Date.now()), status), mesh: state.mesh};
     const [{findings}, rates, sources] = await Promise.all([
       api.findings(time, signal),
       api.within('rates', {family}, time, signal),
-      loadSources(module.sources, filter, time, signal, group, node),
+      module.load(state, time, signal),
     ]);
+    const [from, to] = [millis(time.start), millis(time.end)];
     const overlaps = (/** @type {any} */ {since, until}) =>
-      Date.parse(since) <= millis(time.end) && (until === null || Date.parse(until) >= millis(time.start));
-    return {
-      module,
-      registry,
-      rates,
-      filter,
-      group,
-      node,
-      sources,
-      frame: {
-        from: millis(time.start),
-        to: millis(time.end),
-        readFrom: 0,
-        colour: `family-${family}`,
-        findings: group
-          ? findingsOf(group, findings).filter(overlaps)
-          : findings.filter((/** @type {any} */ each) => overlaps(each) && concerns(each, family, registry)),
-      },
-    };
+      Date.parse(since) <= to && (until === null || Date.parse(until) >= from);
+    const shown =
+      module.selectedFindings?.(state, findings) ??
+      findings.filter((/** @type {any} */ each) => concerns(each, family, registry));
+    const frame = {from, to, readFrom: 0, colour: `family-${family}`, findings: shown.filter(overlaps)};
+    return {module, registry, rates, state, sources, frame};
   }
 
   /** @param {Record<string, string>} change */
   pathWith(change) {
-    return pathTo(`/protocols/${this.family}`, {...this.state, ...change}, DEFAULTS);
+    return pathTo(`/protocols/${this.family}`, {...this.state, ...change}, this.module?.parameters);
+  }
+
+  /** @param {number} from @param {number} to epoch milliseconds */
+  pathBetween(from, to) {
+    return this.pathWith({from: `${epochNanos(from)}`, to: `${epochNanos(to)}`});
   }
 
   /** @param {Record<string, string>} change */
@@ -204,7 +166,11 @@ class ProtocolView extends LitElement {
 
   render() {
     const isKnown = Object.hasOwn(PROTOCOLS, this.family);
-    return html`<div class="body">
+    return html`<div
+      class="body"
+      @hold-chart=${detail(isHeld => (this.isHeld = isHeld))}
+      @select-time=${detail(([from, to]) => go(this, this.pathBetween(from, to)))}
+    >
       <nav aria-label="Protocols">
         ${Object.entries(PROTOCOLS).map(
           ([family, title]) =>
@@ -218,7 +184,7 @@ class ProtocolView extends LitElement {
       </nav>
       <div class="top">
         <h1>${isKnown ? PROTOCOLS[this.family] : 'Protocols'}</h1>
-        ${this.hasOnlyRings && !this.state.topic ? '' : this.filterField()}
+        ${this.filterField()}
         <mesh-chooser .state=${this.state} @state-change=${detail(change => this.write(change))}></mesh-chooser>
         <time-range
           .time=${this.state}
@@ -238,17 +204,18 @@ class ProtocolView extends LitElement {
   }
 
   filterField() {
-    const ofConsumers = this.state.group ? 'Partition or member' : 'Group or topic';
-    const [label, example] =
-      this.family === 'replication' ? ['Topic or partition', 'orders, or orders-3'] : [ofConsumers, 'Part of a name'];
-    return this.hasTopics
-      ? html`<label class="topic"
-          >${label}<input
+    if (!this.module) return '';
+    const state = {...this.module.parameters, ...this.state};
+    const field = this.module.searchField?.(state, this.loader.value?.sources);
+    if (field?.isHidden) return '';
+    return field
+      ? html`<label class="field"
+          >${field.label}<input
             type="search"
-            name="topic"
-            placeholder=${example}
-            .value=${this.state.topic}
-            @change=${value(topic => this.write({topic: topic.trim()}))}
+            name=${field.name}
+            placeholder=${field.example}
+            .value=${state[field.name]}
+            @change=${value(text => this.write({[field.name]: text.trim()}))}
         /></label>`
       : html`<query-line
           .query=${this.state.filter}
@@ -260,22 +227,16 @@ class ProtocolView extends LitElement {
   }
 
   /** @param {Awaited<ReturnType<ProtocolView['load']>>} loaded */
-  content({module, registry, rates, filter, group, node, sources, frame}) {
-    const selection = {
-      route: this.state.route,
-      topic: this.hasTopics ? filter : '',
-      group,
-      node,
-      showsAll: this.state.rows === 'all',
-      pathWith: this.pathWith.bind(this),
-      registry,
-    };
+  content({module, registry, rates, state, sources, frame}) {
+    const selection = {...state, pathWith: this.pathWith.bind(this), registry};
+    const filterName = module.searchField?.(state).name ?? 'filter';
+    const filter = state[filterName];
     const meshes = meshesOf(Object.values(sources).flatMap(source => source.items));
     const drawn = meshes
       .slice(0, MOST_MESHES)
       .flatMap(mesh => {
         const findings = findingsAmong(frame.findings, [mesh]).filter(finding => finding.mesh === mesh);
-        return /** @type {Panel[]} */ (module.panels(itemsOf(sources, mesh), selection)).map(panel => {
+        return module.panels(itemsOf(sources, mesh), selection).map(panel => {
           const title = meshes.length > 1 ? `${panel.title} in ${mesh}` : panel.title;
           const {readFrom, isPartial} = sources[panel.source];
           const body = panel.draw({...frame, findings, readFrom}, title);
@@ -287,7 +248,7 @@ class ProtocolView extends LitElement {
       return html`${findingsAbove(frame.findings, this.family, registry)}${firstSpan(this.family, registry)}`;
     if (drawn.length === 0 && filter)
       return html`<page-state heading="No spans match the filter"
-        ><button @click=${() => this.write({filter: '', topic: ''})}>Clear the filter</button></page-state
+        ><button @click=${() => this.write({[filterName]: ''})}>Clear the filter</button></page-state
       >`;
     return html`${findingsAbove(frame.findings, this.family, registry)}
       ${meshes.length > MOST_MESHES
@@ -319,8 +280,7 @@ class ProtocolView extends LitElement {
             )}
           </section>`}
       <p class="muted small">
-        ${this.hasOnlyRings ? 'A mark shows the ring at its time.' : 'A mark opens its trace.'} Drag over a chart to
-        select a time.
+        ${module.markHint?.(sources) ?? 'A mark opens its trace.'} Drag over a chart to select a time.
         <a href=${pathTo('/traces', {q: `{ name =~ "${this.family}[.].*" }`})}>Search these traces</a>
       </p>`;
   }
@@ -333,10 +293,7 @@ class ProtocolView extends LitElement {
       at: start + (cell.step + 0.5) * step,
       value: (cell.spanCount * 60_000) / step,
       detail: counted(cell.errorCount, 'error'),
-      href: this.pathWith({
-        from: `${epochNanos(start + cell.step * step)}`,
-        to: `${epochNanos(start + (cell.step + 1) * step)}`,
-      }),
+      href: this.pathBetween(start + cell.step * step, start + (cell.step + 1) * step),
     }));
   }
 }

@@ -8,7 +8,7 @@ import {duration} from '../model/time.js';
  * @typedef {import('../model/sums.js').Cell} Cell
  * @typedef {import('../model/sums.js').Span} Span
  * @typedef {import('../charts/lanes.js').Item} Item
- * @typedef {import('../model/systems.js').System} System
+ * @typedef {import('../model/registry.js').System} System
  */
 
 /** Exporters send in batches, so a server's newest reports may be on their way. */
@@ -17,7 +17,7 @@ const BATCH_MILLIS = 6000;
 /**
  * The protocol that all values name; else Raft's words, without a name.
  * @param {unknown[]} protocols values of raft.protocol @param {System[]} systems
- * @returns {import('../model/systems.js').Dialect}
+ * @returns {import('../model/registry.js').Dialect}
  */
 export function dialectOf(protocols, systems) {
   const [only, other] = new Set(protocols.filter(Boolean));

@@ -42,6 +42,12 @@ const TONES = {
   unanswered: 'failure',
 };
 
+/** The chart of a finding shows only its Raft group. @param {import('../model/incidents.js').Finding} finding */
+export function selectionOf({about}) {
+  const group = about.find(subject => subject.type === 'group')?.names[0];
+  return {filter: group ? `{ span.raft.group.id = ${JSON.stringify(group)} }` : ''};
+}
+
 /**
  * @param {Record<'log' | 'preVotes' | 'statuses' | 'flushes', Cell[]> & Record<'elections' | 'recoveries', Span[]>} data
  * @param {{registry: import('../model/registry.js').Registry}} context
@@ -198,7 +204,7 @@ function preVote(cell, lane) {
   return {...cell, lane, tone: TONES[outcome], state: `pre-vote ${outcome}`, detail: counted(cell.count, 'attempt')};
 }
 
-/** @param {Span} span @param {string} lane @param {import('../model/systems.js').System[]} systems @returns {Item} */
+/** @param {Span} span @param {string} lane @param {import('../model/registry.js').System[]} systems @returns {Item} */
 function candidacy({at, href, attributes}, lane, systems) {
   const outcome = String(attributes['raft.election.outcome'] ?? 'held');
   return {

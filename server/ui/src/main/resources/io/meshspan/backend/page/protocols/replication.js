@@ -1,11 +1,13 @@
 // @ts-check
 // Brokers and their partitions: what is wrong, which broker causes it, and since when. Nothing here has a row or lane
 // for each partition.
-import {html} from 'lit';
+import {css, html} from 'lit';
+import * as api from '../api.js';
 import {curves} from '../charts/curves.js';
 import {lanes} from '../charts/lanes.js';
 import {matrix} from '../charts/matrix.js';
-import {commitTimes, isSlowIo} from '../model/replication.js';
+import {commitTimes, isSlowIo, readClusters} from '../model/replication.js';
+import {readRings} from '../model/rings.js';
 import {tracePath} from '../model/route.js';
 import {counted, millis} from '../model/sums.js';
 import {duration} from '../model/time.js';
@@ -18,7 +20,9 @@ import {
   problems,
   topicTable,
 } from './replication-tables.js';
+import {ringStyles} from './ring-styles.js';
 import {ringPanels} from './ring.js';
+import {loadedFrom} from './sources.js';
 
 /**
  * @typedef {import('../model/replication.js').Cluster} Cluster
@@ -27,9 +31,48 @@ import {ringPanels} from './ring.js';
  * @typedef {import('../charts/lanes.js').Item} Item
  * @typedef {import('../charts/lanes.js').Tone} Tone
  * @typedef {import('./protocol-view.js').Panel} Panel
+ * @typedef {import('./protocol-view.js').Selection<typeof parameters>} Selection
+ * @typedef {import('./family.js').Family} Family
  */
 
-export const sources = {clusters: {replication: true}};
+export const parameters = {topic: '', node: '', rows: ''};
+
+/** `commits` has no items: it says that commits were read for a shorter time. @type {Family['load']} */
+export async function load({topic, node}, scope, signal) {
+  const [clusters, rings] = await Promise.all([
+    api.within('replication', {topic}, scope, signal),
+    api.within('rings', {node}, scope, signal),
+  ]);
+  return {
+    clusters: loadedFrom(readClusters(clusters), clusters),
+    rings: loadedFrom(readRings(rings), rings),
+    commits: {items: [], readFrom: millis(clusters.commitsFromUnixNano ?? '0'), isPartial: false},
+  };
+}
+
+/** @param {import('./family.js').Data} data */
+const hasOnlyRings = ({rings, clusters}) => rings.items.length > 0 && clusters.items.length === 0;
+
+/** @type {Family['searchField']} */
+export const searchField = ({topic}, data) => ({
+  name: 'topic',
+  label: 'Topic or partition',
+  example: 'orders, or orders-3',
+  isHidden: !topic && data && hasOnlyRings(data),
+});
+
+/** @type {Family['markHint']} */
+export const markHint = data => (hasOnlyRings(data) ? 'A mark shows the ring at its time.' : null);
+
+export const styles = [
+  ringStyles,
+  css`
+    .wrapping [role='group'] td:first-child {
+      white-space: normal;
+      min-width: 11em;
+    }
+  `,
+];
 
 const MOST_QUIET_LANES = 8;
 
@@ -48,14 +91,14 @@ const NO_MATCH = html`<p>
 
 /**
  * @param {{clusters: Cluster[], rings: import('../model/rings.js').Ring[]}} data
- * @param {import('./protocol-view.js').Selection} selection @returns {Panel[]}
+ * @param {Selection} selection @returns {Panel[]}
  */
 export function panels({clusters: [cluster], rings: [ring]}, selection) {
   if (!cluster && !ring) return [{title: 'Brokers', source: 'clusters', draw: () => null}];
   return [...(cluster ? brokerPanels(cluster, selection) : []), ...(ring ? ringPanels(ring, selection) : [])];
 }
 
-/** @param {Cluster} cluster @param {import('./protocol-view.js').Selection} selection @returns {Panel[]} */
+/** @param {Cluster} cluster @param {Selection} selection @returns {Panel[]} */
 function brokerPanels(cluster, {topic, pathWith}) {
   const of = topic ? ` of ${topic}` : '';
   const kinds = [...PROBLEMS].filter(([kind]) => cluster.counts.some(step => step[kind] > 0));

@@ -11,7 +11,7 @@ import {duration} from '../model/time.js';
  * @typedef {import('../model/rings.js').Ring} Ring
  * @typedef {import('../model/rings.js').RingNode} RingNode
  * @typedef {import('../model/rings.js').Relation} Relation
- * @typedef {import('./protocol-view.js').Selection} Selection
+ * @typedef {import('./replication.js').Selection} Selection
  */
 
 const MOST_ROWS = 4;
@@ -73,7 +73,7 @@ function status(report) {
  * @param {string} title @param {RingNode[]} peers @param {(id: string) => Relation | undefined} relationWith
  * @param {Selection} selection
  */
-function opinions(title, peers, relationWith, {pathWith, showsAll}) {
+function opinions(title, peers, relationWith, {pathWith, rows: wanted}) {
   const rank = (/** @type {string} */ opinion) => [...LABELS.keys()].indexOf(opinion);
   const all = peers
     .map(peer => ({peer, relation: relationWith(peer.id)}))
@@ -82,9 +82,8 @@ function opinions(title, peers, relationWith, {pathWith, showsAll}) {
   const byOpinion = [...groups(all, each => each.opinion)];
   const listed = all.filter(each => each.relation);
   // The rows of a common opinion must not hide a rare one.
-  const shown = showsAll
-    ? listed
-    : byOpinion.flatMap(([, same]) => same.filter(each => each.relation).slice(0, MOST_ROWS));
+  const shown =
+    wanted === 'all' ? listed : byOpinion.flatMap(([, same]) => same.filter(each => each.relation).slice(0, MOST_ROWS));
   const columns = COLUMNS.filter(([, cell]) => shown.some(({relation}) => relation && cell(relation)));
   const rows = shown.map(({peer: {id, report}, relation}) => [
     html`<a href=${pathWith({node: id})}>${id}</a> ${report?.address}`,

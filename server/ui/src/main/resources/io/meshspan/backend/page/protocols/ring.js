@@ -15,7 +15,7 @@ import {nodeDetail} from './ring-node.js';
  * @typedef {import('../model/rings.js').Ring} Ring
  * @typedef {import('../model/rings.js').RingNode} RingNode
  * @typedef {import('../charts/frame.js').Frame} Frame
- * @typedef {import('./protocol-view.js').Selection} Selection
+ * @typedef {import('./replication.js').Selection} Selection
  */
 
 /** @param {Ring} ring @param {Selection} selection @returns {import('./protocol-view.js').Panel[]} */

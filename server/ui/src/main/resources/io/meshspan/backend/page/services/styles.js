@@ -39,18 +39,6 @@ export const serviceStyles = css`
     color: var(--error);
     font-weight: 600;
   }
-  .field {
-    display: grid;
-    gap: 2px;
-    font-size: var(--small);
-    color: var(--muted);
-  }
-  .field input,
-  .field select {
-    color: var(--ink);
-    font-size: var(--text);
-    max-width: 100%;
-  }
   .heading {
     display: flex;
     flex-wrap: wrap;

@@ -23,14 +23,9 @@ class CompareView extends LitElement {
     panels,
     css`
       label {
-        display: grid;
-        gap: 2px;
-        font-size: var(--small);
-        color: var(--muted);
         flex: 1 1 260px;
       }
       input {
-        color: var(--ink);
         font: 13px var(--mono);
         width: 100%;
       }
@@ -95,7 +90,7 @@ class CompareView extends LitElement {
           ['second', 'Second trace ID'],
         ].map(
           ([name, label]) =>
-            html` <label
+            html` <label class="field"
               >${label}<input
                 name=${name}
                 .value=${this.state[name]}

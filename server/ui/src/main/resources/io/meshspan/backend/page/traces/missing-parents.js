@@ -1,5 +1,5 @@
 // @ts-check
-// The notice for a trace with spans whose parents have not been received. Loaded only for such a trace.
+// The notice for a trace with spans whose parents have not been received.
 import {html} from 'lit';
 
 /** @typedef {import('../model/trace.js').Trace} Trace */

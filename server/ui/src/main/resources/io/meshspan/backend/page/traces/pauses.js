@@ -1,6 +1,6 @@
 // @ts-check
 // The pauses of a trace's processes: listed above the waterfall on its time axis, and hatched on the spans that they
-// held up. Loaded only for a trace with pauses.
+// held up.
 import {LitElement, html, css} from 'lit';
 import {xOf} from '../draw/time-axis.js';
 import {tracePath} from '../model/route.js';

@@ -12,8 +12,7 @@ class SearchForm extends LitElement {
   static properties = {state: {}, problems: {}, services: {}, isPaused: {}};
   static styles = [base, css`
     form { display: flex; flex-wrap: wrap; gap: var(--s2) var(--s3); align-items: end; }
-    label { display: grid; gap: 2px; font-size: var(--small); color: var(--muted); }
-    input { color: var(--ink); font-size: var(--text); width: 100%; }
+    input { width: 100%; }
     .service, .operation { flex: 1 1 150px; max-width: 220px; }
     .tags { flex: 2 1 220px; }
     .short { width: 96px; }
@@ -44,7 +43,7 @@ class SearchForm extends LitElement {
 
   /** @param {string} name @param {string} example @param {string} classes @param {string} [list] of suggestions */
   field(name, example, classes, list = '') {
-    return html`<label class=${classes}>${LABELS[name]}<input name=${name} .value=${this.state[name]} placeholder=${example}
+    return html`<label class="field ${classes}">${LABELS[name]}<input name=${name} .value=${this.state[name]} placeholder=${example}
       aria-invalid=${name in this.problems} title=${this.problems[name] ?? ''}
       list=${list} autocomplete="off" spellcheck="false" @change=${this.edit}></label>`;
   }

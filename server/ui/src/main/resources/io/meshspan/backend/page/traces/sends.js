@@ -1,5 +1,5 @@
 // @ts-check
-// Leads from a producer's send to the replication of its partition. Loaded only for a trace with such a send.
+// Leads from a producer's send to the replication of its partition.
 import {html} from 'lit';
 import {tracePath} from '../model/route.js';
 import {duration} from '../model/time.js';

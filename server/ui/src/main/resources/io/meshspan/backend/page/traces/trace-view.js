@@ -7,6 +7,10 @@ import {Shortcuts} from '../parts/shortcuts.js';
 import {clockShifts, shifted} from '../model/clock-skew.js';
 import {lastSegment, pathTo, readState, tracePath} from '../model/route.js';
 import {crossings, find, readTrace} from '../model/trace.js';
+import {missingParents} from './missing-parents.js';
+import {Pauses} from './pauses.js';
+import {sendNotice} from './sends.js';
+import {spaceTime} from './space-time.js';
 import './save-traces.js';
 import './span-detail.js';
 import './trace-header.js';
@@ -48,7 +52,6 @@ class TraceView extends LitElement {
     /** @type {number[]} */
     this.found = [];
     this.loader = new Loader(this, signal => this.load(signal));
-    this.lanes = new Loader(this, () => import('./space-time.js'));
     new Shortcuts(this, 'Trace', [
       ['Next, previous error', {e: () => this.cycle(this.trace?.errors, 1), E: () => this.cycle(this.trace?.errors, -1)}],
       ['Next, previous hop to another node', {h: () => this.cycle(this.loader.value?.hops, 1), H: () => this.cycle(this.loader.value?.hops, -1)}],
@@ -68,7 +71,6 @@ class TraceView extends LitElement {
   /** @param {Map<string, unknown>} changed */
   willUpdate(changed) {
     if (changed.has('traceId')) this.loader.restart();
-    if (changed.has('state') && this.state.view === 'nodes' && !this.lanes.value) this.lanes.run();
     this.selected = this.trace?.rowOf.get(this.state.span) ?? -1;
     this.found = this.trace ? find(this.trace, this.state.find) : [];
   }
@@ -82,24 +84,15 @@ class TraceView extends LitElement {
     if (!answers) return null;
     const [answer, registry] = answers;
     const trace = readTrace(answer, registry);
-    const [parents, pauses, sends] = await Promise.all([
-      trace.waiting.length > 0 ? import('./missing-parents.js') : null,
-      answer.pauses.length > 0 ? import('./pauses.js') : null,
-      answer.sends.length > 0 ? import('./sends.js') : null,
-    ]);
     signal.throwIfAborted(); // what follows changes the title and the URL
     document.title = `${trace.spans[trace.titleRow].name} · Meshspan`;
     // The waterfall of a single span is of no use; its details are.
     if (trace.spans.length === 1 && !this.state.span) this.write({span: trace.spans[0].spanId});
     const shifts = clockShifts(trace);
     const corrected = shifts.size > 0 ? readTrace(shifted(answer, trace, shifts), registry) : null;
-    if (pauses) trace.pauses = new pauses.Pauses(answer.pauses, trace);
-    if (pauses && corrected) corrected.pauses = new pauses.Pauses(answer.pauses, corrected, shifts);
-    const notices = (/** @type {Trace} */ shown) => [
-      parents?.missingParents(shown, {show: rows => this.cycle(rows, 1), refresh: () => this.loader.run()}),
-      sends?.sendNotice(answer.sends, shown, this.state.span),
-    ];
-    return {trace, registry, shifts, hops: crossings(trace), corrected, notices};
+    if (answer.pauses.length > 0) trace.pauses = new Pauses(answer.pauses, trace);
+    if (trace.pauses && corrected) corrected.pauses = new Pauses(answer.pauses, corrected, shifts);
+    return {trace, registry, shifts, hops: crossings(trace), corrected, sends: answer.sends};
   }
 
   /** @param {Record<string, string>} change @param {'push' | 'replace'} [how] */
@@ -146,13 +139,15 @@ class TraceView extends LitElement {
     return url && html`<a href=${url} target="_blank">Open in ${url.split(/[/?#]/)[2]}</a>`;
   }
 
-  /** @param {{trace: Trace, registry: import('../model/registry.js').Registry, hops: number[], shifts: Map<string, number>, notices: (trace: Trace) => unknown}} found */
-  content({trace, registry, hops, shifts, notices}) {
+  /** @param {{trace: Trace, registry: import('../model/registry.js').Registry, hops: number[], shifts: Map<string, number>, sends: any[]}} found */
+  content({trace, registry, hops, shifts, sends}) {
     return html`
       <header class="head">
         <trace-header .trace=${trace} .hops=${hops.length} .shifts=${shifts} .state=${this.state} @state-change=${detail(change => this.write(change))}
           @choose-row=${detail(row => this.choose(row, 'push'))}
-          @next-error=${() => this.cycle(trace.errors, 1)}>${notices(trace)}</trace-header>
+          @next-error=${() => this.cycle(trace.errors, 1)}>
+          ${trace.waiting.length > 0 ? missingParents(trace, {show: rows => this.cycle(rows, 1), refresh: () => this.loader.run()}) : ''}
+          ${sends.length > 0 ? sendNotice(sends, trace, this.state.span) : ''}</trace-header>
         ${this.tools(trace)}
       </header>
       <div class="split ${this.selected >= 0 ? 'chosen' : ''}">
@@ -168,7 +163,7 @@ class TraceView extends LitElement {
   spaceTime(trace) {
     const pathOf = (/** @type {number} */ row) => tracePath(this.traceId, {...this.state, span: trace.spans[row].spanId}, DEFAULTS);
     return html`<div class="lanes" @select-time=${detail(([from, to]) => this.write({zoom: `${Math.floor(from)}-${Math.ceil(to)}`}, 'push'))}>
-      ${trace.pauses?.list()}${this.lanes.render('Loading', module => module.spaceTime(trace, this.state.zoom, pathOf))}</div>`;
+      ${trace.pauses?.list()}${spaceTime(trace, this.state.zoom, pathOf)}</div>`;
   }
 
   /** @param {Trace} trace */
