@@ -9,7 +9,6 @@ import io.meshspan.agent.fixture.TestBed;
 import io.meshspan.examples.Idle;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.ZipEntry;
@@ -26,11 +25,36 @@ final class StandaloneJarIT {
   private static final int JAVA_8 = 52;
   private static final int MAJOR_VERSION_OFFSET = 6;
 
+  /** The packages of the libraries that every traced server gets; see docs/dev/dependencies.md. */
+  private static final List<String> ALLOWED_LIBRARIES =
+      List.of(
+          "io/meshspan/",
+          "io/opentelemetry/api/",
+          "io/opentelemetry/common/",
+          "io/opentelemetry/context/",
+          "io/opentelemetry/exporter/internal/",
+          "io/opentelemetry/exporter/otlp/",
+          "io/opentelemetry/exporter/sender/okhttp/",
+          "io/opentelemetry/proto/",
+          "io/opentelemetry/sdk/",
+          "kotlin/",
+          "net/bytebuddy/",
+          "okhttp3/",
+          "okio/",
+          "org/jetbrains/annotations/");
+
   @AutoClose private static final TestBed TEST_BED = TestBed.start();
 
   @Test
-  void isAtMostEightMegabytes() throws IOException {
-    assertThat(Files.size(Agents.STANDALONE)).isLessThanOrEqualTo(8_000_000);
+  void containsOnlyTheAllowedLibraries() throws IOException {
+    try (ZipFile jar = new ZipFile(Agents.STANDALONE.toFile())) {
+      assertThat(
+              jar.stream()
+                  .map(StandaloneJarIT::libraryOf)
+                  .filter(folder -> !folder.startsWith("META-INF/"))
+                  .distinct())
+          .containsExactlyInAnyOrderElementsOf(ALLOWED_LIBRARIES);
+    }
   }
 
   @Test
@@ -90,6 +114,15 @@ final class StandaloneJarIT {
   @Tag("process")
   void aSecondCopyIsIgnoredWithOneLine() throws Exception {
     assertThat(run(idle().standalone("").standalone(""))).hasLineCount(1).contains("given twice");
+  }
+
+  /** The allowed library that has an entry, or else the entry's folder before its relocation. */
+  private static String libraryOf(ZipEntry entry) {
+    String name = entry.getName().replaceFirst("^meshspan/[a-z]+/(io/meshspan/agent/shaded/)?", "");
+    return ALLOWED_LIBRARIES.stream()
+        .filter(name::startsWith)
+        .findFirst()
+        .orElse(name.substring(0, name.lastIndexOf('/') + 1));
   }
 
   private static Application idle() {
