@@ -41,7 +41,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Spans from Jaeger's own client, and malformed batches. */
@@ -234,7 +233,7 @@ final class JaegerThriftDecoderTest {
 
   @Test
   @org.junit.jupiter.api.Tag("rounds")
-  @Tag("slow")
+  @org.junit.jupiter.api.Tag("slow")
   void millionsOfEmptySpansOfOneByteEachTakeNoMemory() throws Exception {
     int spans = Boolean.getBoolean("test.soak") ? 12_000_000 : 1_000_000;
     DecodedBatch batch =
@@ -245,7 +244,7 @@ final class JaegerThriftDecoderTest {
   }
 
   @Test
-  @Tag("slow")
+  @org.junit.jupiter.api.Tag("slow")
   void aSpanWithMillionsOfEmptyTagsIsTooLarge() throws Exception {
     byte[] span = {10, 0, 1, 0, 0, 0, 0, 0, 0, 0, 1, 10, 0, 3, 0, 0, 0, 0, 0, 0, 0, 1};
     byte[] start = {10, 0, 8, 0, 0, 0, 0, 0, 0, 0, 1};
