@@ -8,12 +8,12 @@ import io.meshspan.store.model.TraceId;
 /** The sum of some spans, and the trace that stands for them: a failed one, else the slowest. */
 public final class Cell {
 
-  @JsonProperty private long spanCount;
-  @JsonProperty private long errorCount;
+  @JsonProperty long spanCount;
+  @JsonProperty long errorCount;
   private double totalNanos;
-  @JsonProperty private long maxNano;
-  @JsonProperty private long lastUnixNano;
-  @JsonProperty private TraceId traceId;
+  @JsonProperty long maxNano;
+  @JsonProperty long lastUnixNano;
+  @JsonProperty TraceId traceId;
   private long nanosOfTrace = -1;
 
   public void add(SpanCursor span) {

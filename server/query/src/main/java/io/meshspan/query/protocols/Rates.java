@@ -42,8 +42,8 @@ public record Rates(
   /** The spans that started in a step. */
   public static final class Step {
     private final long[] durations = new long[Long.SIZE];
-    @JsonProperty private long spanCount;
-    @JsonProperty private long errorCount;
+    @JsonProperty long spanCount;
+    @JsonProperty long errorCount;
 
     private void add(SpanRollup rollup) {
       spanCount += rollup.spans();
