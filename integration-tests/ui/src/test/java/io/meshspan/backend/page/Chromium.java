@@ -101,7 +101,9 @@ final class Chromium implements AutoCloseable {
             // One renderer for all pages: starting a process for each takes most of a test's time.
             "--disable-site-isolation-trials",
             "--renderer-process-limit=1",
-            "--disable-features=BackForwardCache,RenderDocument,SpareRendererForSitePerProcess",
+            "--disable-features=BackForwardCache,RenderDocument,SpareRendererForSitePerProcess"
+                // The address bar's popups would have a renderer of their own.
+                + ",WebUIOmniboxPopup,WebUIOmniboxAimPopup",
             "--hide-scrollbars",
             "--force-device-scale-factor=1",
             "--user-data-dir=" + profile);

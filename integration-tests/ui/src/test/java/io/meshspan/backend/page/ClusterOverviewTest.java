@@ -140,7 +140,7 @@ class ClusterOverviewTest {
 
   @Test
   void sendsThatWereAsSlowOrFailedAsOftenBeforeAreNoImpact() {
-    person.opens("/health");
+    person.switchesTo("/health");
     String suffered =
         """
         [[2e9, 0, 3e9, 0], [5e6, 0, 9e7, 0], [5e6, 1, 5e6, 1], [5e6, 0, 5e6, 1], [5e6, 0, 3e8, 0]]

@@ -110,7 +110,7 @@ class EveryViewTest {
 
   @Test
   void noViewIsLeftOut() {
-    person.opens("/health");
+    person.switchesTo("/health");
     List<?> paths =
         (List<?>)
             person.model(

@@ -66,6 +66,16 @@ final class Person {
     driver.get(address.apply(path));
   }
 
+  /** Changes the address without loading the page again, if it is open. Quicker than opening. */
+  void switchesTo(String path) {
+    if (address().startsWith(address.apply("/")) && count("meshspan-app") > 0) {
+      driver.executeScript(
+          "history.pushState(null, '', arguments[0]); dispatchEvent(new Event('popstate'))", path);
+    } else {
+      opens(path);
+    }
+  }
+
   /** Opens a view that refreshes every 300 ms instead of every 3 s, for tests that wait for it. */
   void watches(String path) {
     chromium.loadWithFastIntervals(address.apply(path));

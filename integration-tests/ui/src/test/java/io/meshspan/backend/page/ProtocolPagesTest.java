@@ -50,7 +50,7 @@ class ProtocolPagesTest {
 
   @Test
   void theOverviewSaysWhoLeadsAndLeadsFromAFindingToItsPicture() throws Exception {
-    person.opens("/");
+    person.watches("/");
     person.sees("lima Raft leader, term 5");
     person.sees("PUT /orders");
 
@@ -82,7 +82,7 @@ class ProtocolPagesTest {
         "ebpf | events lost | lima | 90 read, 12 lost"
       })
   void aViewShowsWhatHappenedInItsOwnTerms(String family, String text, String lane, String mark) {
-    person.opens("/protocols/" + family);
+    person.switchesTo("/protocols/" + family);
 
     person.sees(text);
     person.seesMark(lane, mark);

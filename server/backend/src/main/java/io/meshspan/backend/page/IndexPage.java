@@ -1,6 +1,5 @@
 package io.meshspan.backend.page;
 
-
 import io.meshspan.backend.http.ContentSecurityPolicy;
 import java.util.Optional;
 
