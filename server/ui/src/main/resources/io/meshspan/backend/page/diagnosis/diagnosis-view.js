@@ -89,7 +89,13 @@ class DiagnosisView extends LitElement {
       silences: inEffect,
       registry,
       kinds: new Map(
-        [...registry.findings]
+        // The registry lacks the kinds that the operator declares.
+        [
+          ...findings
+            .filter(each => !registry.findings.has(each.kind))
+            .map(each => /** @type {const} */ ([each.kind, each])),
+          ...registry.findings,
+        ]
           .map(([kind, {title}]) => /** @type {[string, string]} */ ([kind, title ?? kind]))
           .sort(([, a], [, b]) => a.localeCompare(b)),
       ),

@@ -78,7 +78,7 @@ function details({cause, earlier, consequences, isOpen}, {registry, silences, si
         ),
       )}
       ${row('Consequences', consequences.map(brief))} ${row('Earlier', earlier.map(brief))}
-      ${row('Meaning', kind ? [kind.brief] : [])} ${row('What to check', kind ? [kind.check] : [])}
+      ${row('Meaning', kind ? [kind.brief] : [])} ${row('What to check', kind ? [kind.check] : notesOf(cause, 'check'))}
       ${row(
         'Silenced',
         silencing.map(({until, comment}) => `Until ${timeOf(until, now)}${comment ? `. ${comment}` : ''}`),

@@ -36,6 +36,7 @@ const BATCH_MILLIS = 6000;
 export async function picturesOf(finding, registry, isOfBrokers) {
   const {kind, subjects} = finding;
   if (kind === 'clock-skew') return []; // only a trace shows the order of its spans
+  if (!registry.findings.has(kind)) return []; // an operator's rule
   const ofReports = reportPictures(finding);
   if (ofReports) return ofReports;
   if (isOfBrokers && [...GONE, 'failed-disk', 'failed-handshake'].includes(kind))
