@@ -16,5 +16,7 @@
   <logger name="org.apache.kafka.clients.consumer.internals.ConsumerCoordinator" level="OFF"/>
   <!-- The benchmark's writer warns of each attempt to reach a server that a fault has killed. -->
   <logger name="org.apache.zookeeper" level="ERROR"/>
+  <!-- Confirms that an edited file applies. -->
+  <logger name="io.meshspan.diagnosis.settings.SettingsFile" level="INFO"/>
   <root level="WARN"><appender-ref ref="stderr"/></root>
 </configuration>
