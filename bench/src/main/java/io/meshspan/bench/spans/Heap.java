@@ -10,7 +10,9 @@ public final class Heap {
   /** Returns the used bytes after garbage collections. */
   public static long usedBytes() {
     MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
-    for (int i = 0; i < 3; i++) { // one collection may make more objects collectable
+    // One collection may make more objects collectable. And the serial collector counts some dead
+    // objects as used, until every fourth collection compacts the whole heap.
+    for (int i = 0; i < 6; i++) {
       memory.gc();
     }
     return memory.getHeapMemoryUsage().getUsed();
