@@ -1,12 +1,11 @@
 package io.meshspan.diagnosis;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.meshspan.diagnosis.state.StateFile;
 import io.meshspan.diagnosis.state.StateStore;
 import io.meshspan.diagnosis.support.Times;
 import java.nio.file.Path;
 
-/** Persists the baselines of services, for a restart or for another backend. */
+/** Persists the baselines of services and the rhythms, for a restart or for another backend. */
 public final class BaselinesFile {
   public static final int VERSION = 1;
 
@@ -33,18 +32,14 @@ public final class BaselinesFile {
     var unused =
         file.read(
             json -> {
-              diagnosis.restoreBaselines(json.required("services"), now);
+              diagnosis.restoreBaselines(json, now);
               return true;
             });
   }
 
   public void write(Diagnosis diagnosis) {
     if (diagnosis.baselineCount() > 0) {
-      // Jackson writes an iterator as an array, one element at a time.
-      file.write(
-          JsonNodeFactory.instance
-              .objectNode()
-              .putPOJO("services", diagnosis.baselines().iterator()));
+      file.write(diagnosis.baselines());
     }
   }
 }

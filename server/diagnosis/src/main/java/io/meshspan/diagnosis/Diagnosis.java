@@ -1,6 +1,8 @@
 package io.meshspan.diagnosis;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.BlindSpots;
 import io.meshspan.diagnosis.coverage.Coverage;
@@ -24,7 +26,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Runs all rules on a stream of spans. The caller supplies the time, in epoch nanoseconds. Not
@@ -72,18 +73,23 @@ public final class Diagnosis {
    *
    * @throws IllegalArgumentException if they are malformed
    */
-  void restoreBaselines(Iterable<JsonNode> baselines, long now) {
-    BaselinesJson.read(baselines, rules.services(), now);
+  void restoreBaselines(JsonNode baselines, long now) {
+    BaselinesJson.read(baselines.required("services"), rules.services(), now);
+    rules.rhythms().read(baselines.path("rhythms"), now);
   }
 
-  /** The number of operations and calls that have a baseline. */
+  /** The number of rhythms, and of operations and calls that have a baseline. */
   int baselineCount() {
-    return rules.services().size();
+    return rules.services().size() + rules.rhythms().size();
   }
 
-  /** Returns the baselines as one JSON object for each service. */
-  Stream<JsonNode> baselines() {
-    return BaselinesJson.write(rules.services());
+  /** Returns the baselines of services and the rhythms. The result can be serialized only once. */
+  ObjectNode baselines() {
+    // Jackson writes an iterator as an array, one element at a time.
+    return JsonNodeFactory.instance
+        .objectNode()
+        .putPOJO("services", BaselinesJson.write(rules.services()).iterator())
+        .putPOJO("rhythms", rules.rhythms().write().iterator());
   }
 
   /** Has the summaries of entry points cover all spans, up to {@link #endRecording}. */

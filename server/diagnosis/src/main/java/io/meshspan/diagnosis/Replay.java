@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Diagnoses recorded spans, as if each had arrived just after its end. Not thread-safe. */
 public final class Replay {
@@ -49,7 +50,7 @@ public final class Replay {
 
   /** Runs the diagnosis. Call it once. Findings that last to the end of the recording stay open. */
   public List<Finding> run() {
-    return runAfter(List.of(), List.of());
+    return runAfter(List.of(), Optional.empty());
   }
 
   /** Returns the coverage. Call it after {@link #run}. */
@@ -57,17 +58,17 @@ public final class Replay {
     return diagnosis.coverage(now);
   }
 
-  List<JsonNode> baselines() {
-    return diagnosis.baselines().toList();
+  JsonNode baselines() {
+    return diagnosis.baselines();
   }
 
   /** Runs like a backend that starts with stored findings and baselines. */
-  List<Finding> runAfter(List<Finding> stored, List<JsonNode> baselines) {
+  List<Finding> runAfter(List<Finding> stored, Optional<JsonNode> baselines) {
     List<Arrival> arrivals = arrivals();
     long step = Diagnosis.INTERVAL.toNanos();
     now = arrivals.isEmpty() ? 0 : arrivals.get(0).at();
     diagnosis.restore(stored, now, now);
-    diagnosis.restoreBaselines(baselines, now);
+    baselines.ifPresent(json -> diagnosis.restoreBaselines(json, now));
     List<Span> batch = new ArrayList<>();
     Span previous = null;
     for (Arrival each : arrivals) {

@@ -2,6 +2,7 @@ package io.meshspan.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
@@ -283,7 +284,7 @@ final class Scene {
     Replay after = new Replay(DiagnosisSettings.DEFAULTS);
     spans.forEach(span -> (span.endEpochNanos() < nanos(time) ? before : after).add(span));
     List<Finding> stored = before.run();
-    return after.runAfter(stored, before.baselines());
+    return after.runAfter(stored, Optional.of(new ObjectMapper().valueToTree(before.baselines())));
   }
 
   /** For example {@code kill oslo}. */

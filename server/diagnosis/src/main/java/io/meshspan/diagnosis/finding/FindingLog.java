@@ -271,6 +271,16 @@ public final class FindingLog {
     return latest(findingKey).map(Finding::report);
   }
 
+  /** Whether the latest finding with this key is more than a hint, and lasted beyond this time. */
+  public boolean hasAlertedSince(FindingKey findingKey, long since) {
+    return latest(findingKey)
+        .filter(
+            each ->
+                each.report().confidence() != Confidence.POSSIBLE
+                    && each.until().orElse(Long.MAX_VALUE) > since)
+        .isPresent();
+  }
+
   private Optional<Finding> findOpen(FindingKey findingKey) {
     return Optional.ofNullable(open.get(findingKey.stable())).map(each -> all.get(each.id()));
   }

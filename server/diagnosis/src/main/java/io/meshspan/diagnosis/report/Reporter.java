@@ -14,6 +14,7 @@ import io.meshspan.diagnosis.finding.Limits;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.rhythm.Rhythms;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.settings.RuleSettings;
 import io.meshspan.diagnosis.support.BoundedMap;
@@ -32,6 +33,7 @@ public final class Reporter {
   private static final int MAX_WAITING = 10_000;
 
   private final FindingLog log;
+  private final Rhythms rhythms;
   private final FindingKinds builtIn;
   private final BooleanSupplier hasSeveralMeshes;
 
@@ -50,6 +52,7 @@ public final class Reporter {
       DiagnosisSettings settings,
       BooleanSupplier hasSeveralMeshes) {
     this.log = log;
+    this.rhythms = new Rhythms(log);
     this.builtIn = builtIn;
     this.hasSeveralMeshes = hasSeveralMeshes;
     apply(settings);
@@ -64,6 +67,11 @@ public final class Reporter {
   /** The settings in force. Rules must not keep them, since they may be reloaded. */
   public DiagnosisSettings settings() {
     return settings;
+  }
+
+  /** What recurs without harm. Rules learn it here, so that it outlasts a restart. */
+  public Rhythms rhythms() {
+    return rhythms;
   }
 
   /** Opens or confirms a finding, which expires after {@link FindingLog#EXPIRY}. */

@@ -19,6 +19,7 @@ import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.requests.graph.RequestGraph;
 import io.meshspan.diagnosis.requests.measure.SpanReducer;
 import io.meshspan.diagnosis.requests.profile.Profiles;
+import io.meshspan.diagnosis.rhythm.Rhythms;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.model.consumers.GroupLag;
 import io.meshspan.model.names.KindNames;
@@ -216,6 +217,7 @@ public final class Rules {
 
   public void evaluate(long now) {
     contacts.join();
+    reporter.rhythms().forgetExpired(now);
     boolean isWaiting = nodes.nodesInGracePeriod() > 0;
     if (isWaiting) {
       contacts.onSpansSkipped(now);
@@ -271,6 +273,10 @@ public final class Rules {
     requests.countBlindSpots(now);
     blindSpots.set(BlindSpot.Reason.RULES_WITHOUT_SPANS, own.withoutInput());
     blindSpots.set(BlindSpot.Reason.MISSING_PARENTS, (long) (100 * contacts.orphanShare()));
+  }
+
+  public Rhythms rhythms() {
+    return reporter.rhythms();
   }
 
   public Profiles profiles() {

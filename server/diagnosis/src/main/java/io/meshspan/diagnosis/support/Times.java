@@ -7,6 +7,8 @@ public final class Times {
   public static final long MILLI = 1_000_000;
   public static final long SECOND = 1_000 * MILLI;
   public static final long MINUTE = 60 * SECOND;
+  public static final long HOUR = 60 * MINUTE;
+  public static final long DAY = 24 * HOUR;
 
   /** A time before any span. Unlike {@code Long.MIN_VALUE}, it is safe in subtractions. */
   public static final long NEVER = 0;
