@@ -1,0 +1,24 @@
+package io.meshspan.diagnosis.installation;
+
+import io.meshspan.store.model.Span;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** One system of the simulated installation. Times are seconds since a Monday's midnight. */
+interface Part {
+  int HOUR = 3_600;
+  int DAY = 24 * HOUR;
+
+  /** A fault that must get an alert of this kind, with this subject, before it ends. */
+  record Fault(String kind, String subject, int from, int until) {
+    boolean isActive(int second) {
+      return second >= from && second < until;
+    }
+  }
+
+  /** Emits the spans that arrive in this second. The first call may be for any second. */
+  void step(int second, Consumer<Span> spans);
+
+  /** The planted faults. All are on the last day. */
+  List<Fault> faults();
+}
