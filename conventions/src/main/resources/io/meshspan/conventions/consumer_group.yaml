@@ -98,6 +98,22 @@ groups:
         examples: [[4182, 3980]]
         java: endOffsets
         stability: development
+      - id: consumer_group.offsets.readable
+        type: "int[]"
+        brief: >-
+          For each partition, the offset from which the log holds only transaction markers and
+          aborted records, or else its end.
+        note: Absent if no log is known to end with those.
+        examples: [[4180, 3980]]
+        java: readableOffsets
+        stability: development
+      - id: consumer_group.offsets.idle_times
+        type: "int[]"
+        brief: For each partition, the seconds since the group last committed an offset for it.
+        note: Only for a group without members, which has no subscription to show what it reads.
+        examples: [[4, 86400]]
+        java: idleTimes
+        stability: development
       - id: consumer_group.owners
         type: "int[]"
         brief: >-
@@ -135,6 +151,14 @@ groups:
         brief: ID that is unique in the group, and changes when the consumer restarts.
         examples: [kXq0bWm2TQe]
         java: memberId
+        stability: development
+      - id: consumer_group.member.max_poll_interval
+        type: double
+        brief: How long the member may take between two polls.
+        unit: s
+        min: 0
+        examples: [300]
+        java: maxPollInterval
         stability: development
       - id: consumer_group.member.change
         type:
@@ -219,6 +243,8 @@ groups:
         requirement_level: recommended
       - ref: consumer_group.offsets.committed
         requirement_level: recommended
+      - ref: consumer_group.offsets.idle_times
+        requirement_level: opt_in
       - ref: consumer_group.owners
         requirement_level: recommended
       - ref: consumer_group.members.names
@@ -242,6 +268,8 @@ groups:
         requirement_level: required
       - ref: consumer_group.offsets.start
         requirement_level: recommended
+      - ref: consumer_group.offsets.readable
+        requirement_level: opt_in
       - ref: consumer_group.offsets.stable
         requirement_level: opt_in
 
@@ -263,6 +291,8 @@ groups:
         requirement_level: recommended
       - ref: consumer_group.member.host
         requirement_level: recommended
+      - ref: consumer_group.member.max_poll_interval
+        requirement_level: opt_in
       - ref: consumer_group.member.id
         requirement_level: recommended
       - ref: consumer_group.member_count

@@ -56,6 +56,34 @@ final class BrokerAdvice {
     }
   }
 
+  /** Runs on leaders and followers, so a new leader knows how its log ends. */
+  static final class ProducerBatch {
+    private ProducerBatch() {}
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(
+        @Advice.This Object append,
+        @Advice.Argument(4) Object first,
+        @Advice.Argument(5) long last,
+        @Advice.Argument(6) boolean isTransactional) {
+      if (isTransactional) {
+        KafkaHooks.onTransactionBatch(append, first, last);
+      }
+    }
+  }
+
+  static final class Marker {
+    private Marker() {}
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(
+        @Advice.This Object append,
+        @Advice.Argument(0) Object marker,
+        @Advice.Argument(2) long offset) {
+      KafkaHooks.onTransactionMarker(append, marker, offset);
+    }
+  }
+
   static final class Write {
     private Write() {}
 

@@ -19,6 +19,7 @@ final class GroupAccessors {
   private static final String CONSUMER_MEMBER = NEW + "modern.consumer.ConsumerGroupMember";
   private static final String HEARTBEAT =
       KAFKA + "common.message.ConsumerGroupHeartbeatRequestData";
+  private static final String LEAVE = KAFKA + "common.message.LeaveGroupRequestData";
   private static final String REQUEST = KAFKA + "server.authorizer.AuthorizableRequestContext";
   private static final String[] TRANSACTION = {
     TXN + "TransactionMetadata", KAFKA + "coordinator.transaction.TransactionMetadata"
@@ -28,6 +29,7 @@ final class GroupAccessors {
   static final String MANAGER = NEW + "GroupMetadataManager";
   static final String SHARD = NEW + "GroupCoordinatorShard";
   static final String CLASSIC_GROUP = NEW + "classic.ClassicGroup";
+  static final String PRODUCER_APPEND = KAFKA + "storage.internals.log.ProducerAppendInfo";
   static final String OLD_COORDINATOR = OLD + "GroupCoordinator";
   static final String OLD_GROUP = OLD + "GroupMetadata";
 
@@ -69,6 +71,8 @@ final class GroupAccessors {
   static final Accessor CLASSIC_ID = Accessor.of("memberId", CLASSIC_MEMBER).as(String.class);
   static final Accessor CLASSIC_CLIENT = Accessor.of("clientId", CLASSIC_MEMBER).as(String.class);
   static final Accessor CLASSIC_HOST = Accessor.of("clientHost", CLASSIC_MEMBER).as(String.class);
+  static final Accessor CLASSIC_TIMEOUT =
+      Accessor.of("rebalanceTimeoutMs", CLASSIC_MEMBER).asLong();
   static final Accessor CLASSIC_ASSIGNMENT =
       Accessor.of("assignment", CLASSIC_MEMBER).as(byte[].class);
   static final Accessor CONSUMER_MEMBERS =
@@ -76,6 +80,8 @@ final class GroupAccessors {
   static final Accessor CONSUMER_ID = Accessor.of("memberId", CONSUMER_MEMBER).as(String.class);
   static final Accessor CONSUMER_CLIENT = Accessor.of("clientId", CONSUMER_MEMBER).as(String.class);
   static final Accessor CONSUMER_HOST = Accessor.of("clientHost", CONSUMER_MEMBER).as(String.class);
+  static final Accessor CONSUMER_TIMEOUT =
+      Accessor.of("rebalanceTimeoutMs", CONSUMER_MEMBER).asLong();
   static final Accessor CONSUMER_ASSIGNMENT =
       Accessor.of("assignedPartitions", CONSUMER_MEMBER).as(Map.class);
   static final Accessor STREAMS_MEMBERS =
@@ -83,6 +89,13 @@ final class GroupAccessors {
   static final Accessor HEARTBEAT_GROUP = Accessor.of("groupId", HEARTBEAT).as(String.class);
   static final Accessor HEARTBEAT_MEMBER = Accessor.of("memberId", HEARTBEAT).as(String.class);
   static final Accessor HEARTBEAT_EPOCH = Accessor.of("memberEpoch", HEARTBEAT).asLong();
+  static final Accessor JOINING_ID =
+      Accessor.of("memberId", KAFKA + "common.message.JoinGroupRequestData").as(String.class);
+  static final Accessor LEAVING = Accessor.of("members", LEAVE).as(Collection.class);
+  static final Accessor LEAVING_ID =
+      Accessor.of("memberId", LEAVE + "$MemberIdentity").as(String.class);
+  static final Accessor LEAVING_REASON =
+      Accessor.of("reason", LEAVE + "$MemberIdentity").as(String.class);
   static final Accessor REQUEST_CLIENT = Accessor.of("clientId", REQUEST).as(String.class);
   static final Accessor REQUEST_ADDRESS = Accessor.of("clientAddress", REQUEST);
 
@@ -101,6 +114,7 @@ final class GroupAccessors {
   static final Accessor OLD_ID = old("memberId", "MemberMetadata").as(String.class);
   static final Accessor OLD_CLIENT = old("clientId", "MemberMetadata").as(String.class);
   static final Accessor OLD_HOST = old("clientHost", "MemberMetadata").as(String.class);
+  static final Accessor OLD_TIMEOUT = old("rebalanceTimeoutMs", "MemberMetadata").asLong();
   static final Accessor OLD_ASSIGNMENT = old("assignment", "MemberMetadata").as(byte[].class);
   static final Accessor OLD_OFFSET =
       Accessor.of("offset", "kafka.common.OffsetAndMetadata").asLong().ifClassExists();
@@ -108,6 +122,13 @@ final class GroupAccessors {
       Accessor.of("commitTimestamp", "kafka.common.OffsetAndMetadata").asLong().ifClassExists();
 
   // Transactions
+  static final Accessor APPENDED_PARTITION =
+      Accessor.of("topicPartition", PRODUCER_APPEND).as(KAFKA + "common.TopicPartition");
+  static final Accessor PRODUCER = Accessor.of("producerId", PRODUCER_APPEND).asLong();
+  static final Accessor BATCH_OFFSET =
+      Accessor.of("messageOffset", KAFKA + "storage.internals.log.LogOffsetMetadata").asLong();
+  static final Accessor MARKER_TYPE =
+      Accessor.of("controlType", KafkaAccessors.record("EndTransactionMarker")).as(Enum.class);
   static final Accessor TXN_COORDINATOR =
       Accessor.of("txnCoordinator", PUBLISHER).as(TXN + "TransactionCoordinator");
   static final Accessor TXN_MANAGER =

@@ -1,5 +1,6 @@
 package io.meshspan.instrumentation.kafka;
 
+import java.util.concurrent.Future;
 import net.bytebuddy.asm.Advice;
 
 /** Inlined into the classes of Kafka's group coordinators. None runs for a commit or a fetch. */
@@ -40,12 +41,48 @@ final class GroupAdvice {
     }
   }
 
+  /** The restart of a static member takes another path, and starts no rebalance. */
   static final class Update {
     private Update() {}
 
     @Advice.OnMethodEnter(suppress = Throwable.class)
-    static void onEnter(@Advice.This Object group, @Advice.Argument(0) Object member) {
+    static void onEnter(@Advice.Argument(1) Object group, @Advice.Argument(2) Object member) {
       KafkaHooks.onMemberUpdate(group, member);
+    }
+  }
+
+  static final class OldUpdate {
+    private OldUpdate() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(@Advice.Argument(0) Object group, @Advice.Argument(1) Object member) {
+      KafkaHooks.onMemberUpdate(group, member);
+    }
+  }
+
+  /** A response that is ready at once only asks the client to repeat the join with an ID. */
+  static final class ClassicJoin {
+    private ClassicJoin() {}
+
+    @Advice.OnMethodExit(suppress = Throwable.class)
+    static void onExit(
+        @Advice.Argument(0) Object group,
+        @Advice.Argument(1) Object context,
+        @Advice.Argument(2) Object request,
+        @Advice.Argument(3) Future<?> response) {
+      if (!response.isDone()) {
+        KafkaHooks.onClassicJoin(group, context, request);
+      }
+    }
+  }
+
+  /** Kafka 3.9 has a further argument before the request. */
+  static final class ClassicLeave {
+    private ClassicLeave() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(@Advice.AllArguments Object[] arguments) {
+      KafkaHooks.onClassicLeave(arguments[0], arguments[arguments.length - 1]);
     }
   }
 

@@ -90,6 +90,18 @@ enum GroupProtocol {
     };
   }
 
+  /**
+   * Clients send their maximum poll interval as the timeout of a rebalance. Not for {@link
+   * #STREAMS}.
+   */
+  long maxPollMillisOf(Object member) {
+    return switch (this) {
+      case CLASSIC -> GroupAccessors.CLASSIC_TIMEOUT.getLong(member);
+      case OLD_CLASSIC -> GroupAccessors.OLD_TIMEOUT.getLong(member);
+      default -> GroupAccessors.CONSUMER_TIMEOUT.getLong(member);
+    };
+  }
+
   /** Not for {@link #STREAMS}. */
   List<PartitionName> partitionsOf(Object member, Map<?, ?> topicsById) {
     if (this != CONSUMER) {

@@ -17,6 +17,7 @@ final class GroupSnapshot {
 
   private static final class Position {
     long committed = -1;
+    long committedAtMillis;
     MemberName owner; // null if no member holds the partition
   }
 
@@ -51,7 +52,9 @@ final class GroupSnapshot {
   }
 
   void addCommit(PartitionName partition, long offset, long epochMillis) {
-    positionOf(partition).committed = offset;
+    Position position = positionOf(partition);
+    position.committed = offset;
+    position.committedAtMillis = epochMillis;
     committedAtMillis = Math.max(committedAtMillis, epochMillis);
   }
 
@@ -114,8 +117,15 @@ final class GroupSnapshot {
           .memberNames(listed.stream().map(MemberName::client).toList())
           .memberHosts(listed.stream().map(MemberName::host).toList());
     }
+    long nowMillis = spans.wallClock().toEpochMilli();
     if (committedAtMillis > 0) {
-      span.idleTime(Math.max(0, spans.wallClock().toEpochMilli() - committedAtMillis) / 1e3);
+      span.idleTime(Math.max(0, nowMillis - committedAtMillis) / 1e3);
+    }
+    if (memberCount == 0) {
+      span.idleTimes(
+          part.stream()
+              .mapToLong(each -> Math.max(0, nowMillis - each.getValue().committedAtMillis) / 1_000)
+              .toArray());
     }
     spans.end(span, spans.now());
   }

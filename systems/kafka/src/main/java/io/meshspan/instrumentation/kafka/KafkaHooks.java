@@ -94,6 +94,20 @@ public final class KafkaHooks {
     }
   }
 
+  public static void onTransactionBatch(Object append, Object first, long last) {
+    try {
+      if (isTracing()) {
+        node.offsets().transactionWrote(append, first, last);
+      }
+    } catch (Throwable e) {
+      failed(e);
+    }
+  }
+
+  public static void onTransactionMarker(Object append, Object marker, long offset) {
+    observe(traced -> traced.offsets().transactionEnded(append, marker, offset));
+  }
+
   public static void onSegmentWrite(Object segment, long start) {
     onDisk(DiskOperation.APPEND, segment, start);
   }
@@ -128,6 +142,14 @@ public final class KafkaHooks {
 
   public static void onMemberHeartbeat(Object context, Object request) {
     observe(traced -> traced.members().heartbeatAccepted(context, request));
+  }
+
+  public static void onClassicJoin(Object group, Object context, Object request) {
+    observe(traced -> traced.members().classicJoinAccepted(group, context, request));
+  }
+
+  public static void onClassicLeave(Object group, Object request) {
+    observe(traced -> traced.members().classicMembersLeaving(group, request));
   }
 
   public static void onMemberUpdate(Object group, Object member) {

@@ -77,6 +77,14 @@ public final class KafkaLibrary implements LibraryHooks {
             BrokerAdvice.FollowerAppend.class),
         required(
             KafkaAccessors.PARTITION, "maybeIncrementLeaderHW(..)", BrokerAdvice.Progress.class),
+        required(
+            GroupAccessors.PRODUCER_APPEND,
+            "appendDataBatch(short,int,int,long,LogOffsetMetadata,long,boolean)",
+            BrokerAdvice.ProducerBatch.class),
+        required(
+            GroupAccessors.PRODUCER_APPEND,
+            "appendEndTxnMarker(EndTransactionMarker,short,long,..)",
+            BrokerAdvice.Marker.class),
         // Consumer groups. The optional hooks are for the old coordinator of Kafka 3.9.
         required(
             GroupAccessors.PUBLISHER,
@@ -87,9 +95,17 @@ public final class KafkaLibrary implements LibraryHooks {
             "add(ClassicGroupMember,CompletableFuture)",
             GroupAdvice.Add.class),
         required(
-            GroupAccessors.CLASSIC_GROUP,
-            "updateMember(ClassicGroupMember,..)",
+            GroupAccessors.MANAGER,
+            "updateMemberThenRebalanceOrCompleteJoin(JoinGroupRequestData,ClassicGroup,ClassicGroupMember,..)",
             GroupAdvice.Update.class),
+        required(
+            GroupAccessors.MANAGER,
+            "classicGroupJoinToConsumerGroup(ConsumerGroup,..)",
+            GroupAdvice.ClassicJoin.class),
+        required(
+            GroupAccessors.MANAGER,
+            "classicGroupLeaveToConsumerGroup(ConsumerGroup,..)",
+            GroupAdvice.ClassicLeave.class),
         required(GroupAccessors.CLASSIC_GROUP, "remove(String)", GroupAdvice.Remove.class),
         required(
             GroupAccessors.MANAGER,
@@ -115,7 +131,9 @@ public final class KafkaLibrary implements LibraryHooks {
             GroupAdvice.Fence.class),
         optional(GroupAccessors.OLD_GROUP, "add(MemberMetadata,Function1)", GroupAdvice.Add.class),
         optional(
-            GroupAccessors.OLD_GROUP, "updateMember(MemberMetadata,..)", GroupAdvice.Update.class),
+            GroupAccessors.OLD_COORDINATOR,
+            "updateMemberAndRebalance(GroupMetadata,MemberMetadata,..)",
+            GroupAdvice.OldUpdate.class),
         optional(GroupAccessors.OLD_GROUP, "remove(String)", GroupAdvice.Remove.class),
         optional(
             GroupAccessors.OLD_COORDINATOR,

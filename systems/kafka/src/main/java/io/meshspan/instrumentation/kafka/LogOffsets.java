@@ -16,6 +16,7 @@ final class LogOffsets {
       Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
 
   private final Interval interval = new Interval(5 * SpanReporter.SECOND);
+  private final TransactionTails tails = new TransactionTails();
   private volatile Object replicaManager; // null for the first seconds
 
   LogOffsets(SpanReporter reporter) {
@@ -27,20 +28,39 @@ final class LogOffsets {
     this.replicaManager = replicaManager;
   }
 
+  /** Takes Kafka's {@code ProducerAppendInfo} and {@code LogOffsetMetadata}. Safe on any thread. */
+  void transactionWrote(Object append, Object first, long last) {
+    tails.addBatch(
+        partitionOf(append),
+        GroupAccessors.PRODUCER.getLong(append),
+        GroupAccessors.BATCH_OFFSET.getLong(first),
+        last);
+  }
+
+  /**
+   * Takes Kafka's {@code ProducerAppendInfo} and {@code EndTransactionMarker}. Safe on any thread.
+   */
+  void transactionEnded(Object append, Object marker, long offset) {
+    boolean isAbort = ((Enum<?>) GroupAccessors.MARKER_TYPE.get(marker)).name().equals("ABORT");
+    tails.addMarker(partitionOf(append), GroupAccessors.PRODUCER.getLong(append), offset, isAbort);
+  }
+
+  private static PartitionName partitionOf(Object append) {
+    return GroupAccessors.nameOf(GroupAccessors.APPENDED_PARTITION.get(append));
+  }
+
   private void report(NodeSpans spans) {
     if (replicaManager == null || !interval.isDue(spans.now())) {
       return;
     }
-    List<String> names = new ArrayList<>();
+    List<PartitionName> names = new ArrayList<>();
     List<Object> logs = new ArrayList<>();
     for (Object partition :
         KafkaAccessors.restOf(KafkaAccessors.LED_PARTITIONS.get(replicaManager))) {
       String topic = (String) KafkaAccessors.TOPIC.get(partition);
       Object log = KafkaAccessors.valueOf(KafkaAccessors.LOCAL_LOG.get(partition));
       if (log != null && !INTERNAL_TOPICS.contains(topic)) {
-        names.add(
-            new PartitionName(topic, (int) KafkaAccessors.PARTITION_ID.getLong(partition))
-                .toString());
+        names.add(new PartitionName(topic, (int) KafkaAccessors.PARTITION_ID.getLong(partition)));
         logs.add(log);
       }
     }
@@ -50,17 +70,26 @@ final class LogOffsets {
     }
   }
 
-  private static void record(NodeSpans spans, List<String> names, List<Object> logs) {
+  private void record(NodeSpans spans, List<PartitionName> names, List<Object> logs) {
     long[] start = new long[logs.size()];
     long[] end = new long[logs.size()];
     long[] stable = new long[logs.size()];
+    long[] readable = new long[logs.size()];
     for (int i = 0; i < logs.size(); i++) {
       // In this order, a concurrent append does not look like an open transaction.
       start[i] = KafkaAccessors.LOG_START.getLong(logs.get(i));
       end[i] = KafkaAccessors.WATERMARK.getLong(logs.get(i));
       stable[i] = Math.min(end[i], KafkaAccessors.LAST_STABLE.getLong(logs.get(i)));
+      readable[i] = tails.readableEnd(names.get(i), end[i]);
     }
-    LogStatusSpan span = spans.consumerGroup(spans.now()).logStatus(names, end).startOffsets(start);
+    LogStatusSpan span =
+        spans
+            .consumerGroup(spans.now())
+            .logStatus(names.stream().map(PartitionName::toString).toList(), end)
+            .startOffsets(start);
+    if (!Arrays.equals(readable, end)) {
+      span.readableOffsets(readable);
+    }
     spans.end(Arrays.equals(stable, end) ? span : span.stableOffsets(stable), spans.now());
   }
 }

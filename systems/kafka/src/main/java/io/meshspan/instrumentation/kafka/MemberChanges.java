@@ -5,6 +5,7 @@ import io.meshspan.api.consumergroup.MemberChangeSpan;
 import io.meshspan.instrumentation.common.server.ClientNames;
 import io.meshspan.instrumentation.common.server.NodeSpans;
 import io.meshspan.instrumentation.common.server.SpanReporter;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
@@ -26,7 +27,12 @@ final class MemberChanges {
   private static final ThreadLocal<MemberChangeReason> REASON = new ThreadLocal<>();
 
   private record Change(
-      long at, String group, MemberChangeReason reason, MemberName member, int memberCount) {}
+      long at,
+      String group,
+      MemberChangeReason reason,
+      MemberName member,
+      int memberCount,
+      long maxPollMillis) {}
 
   private final SpanReporter reporter;
   private final Queue<Change> waiting = new ConcurrentLinkedQueue<>();
@@ -83,17 +89,39 @@ final class MemberChanges {
   /** In the consumer protocol, a heartbeat with epoch 0 is a join. */
   void heartbeatAccepted(Object context, Object request) {
     if (GroupAccessors.HEARTBEAT_EPOCH.getLong(request) == 0 && hasRoom()) {
-      MemberName member =
-          MemberName.of(
-              GroupAccessors.HEARTBEAT_MEMBER.get(request),
-              GroupAccessors.REQUEST_CLIENT.get(context),
-              GroupAccessors.REQUEST_ADDRESS.get(context));
-      enqueue(
+      enqueueJoin(
           (String) GroupAccessors.HEARTBEAT_GROUP.get(request),
-          MemberChangeReason.JOINED,
-          member,
-          -1);
+          GroupAccessors.HEARTBEAT_MEMBER.get(request),
+          context);
     }
+  }
+
+  /**
+   * A classic member of a group that migrates to the consumer protocol. It also joins in each
+   * rebalance.
+   */
+  void classicJoinAccepted(Object group, Object context, Object request) {
+    Object id = GroupAccessors.JOINING_ID.get(request);
+    if (hasRoom() && !GroupProtocol.CONSUMER.membersOf(group).containsKey(id)) {
+      enqueueJoin(GroupProtocol.CONSUMER.idOf(group), id, context);
+    }
+  }
+
+  /** Called before classic members leave a group that migrates to the consumer protocol. */
+  void classicMembersLeaving(Object group, Object request) {
+    for (Object each : (Collection<?>) GroupAccessors.LEAVING.get(request)) {
+      removalBegins((String) GroupAccessors.LEAVING_REASON.get(each));
+      removing(group, GroupAccessors.LEAVING_ID.get(each));
+    }
+  }
+
+  private void enqueueJoin(String group, Object id, Object context) {
+    MemberName member =
+        MemberName.of(
+            id,
+            GroupAccessors.REQUEST_CLIENT.get(context),
+            GroupAccessors.REQUEST_ADDRESS.get(context));
+    enqueue(group, MemberChangeReason.JOINED, member, -1, -1);
   }
 
   private void add(Object group, Object memberOrId, MemberChangeReason reason, int countChange) {
@@ -103,7 +131,11 @@ final class MemberChanges {
       Object member = memberOrId instanceof String ? members.get(memberOrId) : memberOrId;
       if (member != null) {
         enqueue(
-            protocol.idOf(group), reason, protocol.nameOf(member), members.size() + countChange);
+            protocol.idOf(group),
+            reason,
+            protocol.nameOf(member),
+            members.size() + countChange,
+            protocol.maxPollMillisOf(member));
       }
     }
   }
@@ -113,10 +145,20 @@ final class MemberChanges {
   }
 
   private void enqueue(
-      String group, MemberChangeReason reason, MemberName member, int memberCount) {
+      String group,
+      MemberChangeReason reason,
+      MemberName member,
+      int memberCount,
+      long maxPollMillis) {
     waitingCount.incrementAndGet();
     waiting.add(
-        new Change(reporter.nanoTime(), ClientNames.clean(group), reason, member, memberCount));
+        new Change(
+            reporter.nanoTime(),
+            ClientNames.clean(group),
+            reason,
+            member,
+            memberCount,
+            maxPollMillis));
   }
 
   private void report(NodeSpans spans) {
@@ -129,6 +171,9 @@ final class MemberChanges {
       span.memberName(change.member().client())
           .memberHost(change.member().host())
           .memberId(change.member().id());
+      if (change.maxPollMillis() > 0) {
+        span.maxPollInterval(change.maxPollMillis() / 1e3);
+      }
       spans.end(
           change.memberCount() < 0 ? span : span.memberCount(change.memberCount()), change.at());
     }

@@ -82,6 +82,7 @@ final class ConsumerGroupsTest {
         GROUPS
             .with(GroupAccessors.CLASSIC_ID, "m1")
             .with(GroupAccessors.CLASSIC_CLIENT, "worker")
+            .with(GroupAccessors.CLASSIC_TIMEOUT, 300_000)
             .with(GroupAccessors.CLASSIC_HOST, "/10.2.0.14")
             .with(GroupAccessors.CLASSIC_ASSIGNMENT, assignment("orders", partitions));
     StandIn group =
