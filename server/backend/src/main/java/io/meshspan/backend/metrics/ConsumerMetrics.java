@@ -51,6 +51,12 @@ final class ConsumerMetrics implements MultiCollector {
             GroupLag::isKnown,
             group -> (double) group.nanos() / 1e9),
         gauge(
+            "meshspan_consumer_group_lag_estimated",
+            "1 if the lag in seconds is estimated from the rate of writes.",
+            kept,
+            GroupLag::isKnown,
+            group -> group.isEstimate() ? 1 : 0),
+        gauge(
             "meshspan_consumer_group_lag_records",
             "Unread records in all partitions of a group.",
             kept,

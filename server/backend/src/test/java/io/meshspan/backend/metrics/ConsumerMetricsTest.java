@@ -20,11 +20,11 @@ final class ConsumerMetricsTest {
   private final ConsumerCluster cluster = new ConsumerCluster(() -> {});
 
   ConsumerMetricsTest() {
-    cluster.add(new LogStatus(1, "broker-1", "orders-0", 0, 10_000, 10_000));
+    cluster.add(new LogStatus(1, "broker-1", "orders-0", 0, 10_000, 10_000, 10_000));
   }
 
   private void report(String group, long committed) {
-    var position = new GroupStatus.Position("orders-0", committed, Optional.empty());
+    var position = new GroupStatus.Position("orders-0", committed, Optional.empty(), -1);
     var unused =
         cluster.add(
             new GroupStatus(

@@ -24,11 +24,15 @@ public final class ConsumerCluster {
   private static final int MAX_POSITIONS = 200_000;
   private static final long KEPT = Duration.ofMinutes(15).toNanos();
 
+  /** Each leader reports all its partitions within this time. */
+  private static final long ALL_REPORTED = Duration.ofSeconds(10).toNanos();
+
   private final Map<String, PartitionLog> logs = new HashMap<>();
   private final Map<String, GroupReports> groups = new HashMap<>();
   private final Runnable onDropped;
   private int positions;
   private long evictedAt;
+  private long firstLogAt = Long.MAX_VALUE;
 
   /**
    * Creates a cluster without reports.
@@ -45,7 +49,10 @@ public final class ConsumerCluster {
     if (log != null) {
       log.add(status);
     } else if (logs.size() < MAX_PARTITIONS) {
-      logs.put(status.partition(), new PartitionLog(status));
+      firstLogAt = Math.min(firstLogAt, status.at());
+      long createdAfter = status.at() - ALL_REPORTED / 2;
+      boolean isNew = status.start() == 0 && status.at() - firstLogAt > ALL_REPORTED;
+      logs.put(status.partition(), new PartitionLog(status, isNew ? createdAfter : Long.MIN_VALUE));
     } else {
       onDropped.run();
     }
@@ -81,6 +88,7 @@ public final class ConsumerCluster {
             position.partition(),
             position.committed(),
             position.owner(),
+            position.idleSeconds(),
             Optional.empty(),
             0,
             false);

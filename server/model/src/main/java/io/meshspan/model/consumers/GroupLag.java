@@ -12,7 +12,6 @@ import java.util.Optional;
  *
  * @param state a value of {@code consumer_group.state}
  * @param idleNanos the time since the last commit; -1 if unknown
- * @param members those with the same name and host are listed once
  * @param partitions without those of topics that the group has stopped subscribing to
  */
 public record GroupLag(
@@ -37,7 +36,11 @@ public record GroupLag(
 
   /** The longest wait of any partition. */
   public long nanos() {
-    return furthestBehind().map(PartitionLag::nanos).orElse(0L);
+    long longest = 0;
+    for (PartitionLag each : partitions) {
+      longest = Math.max(longest, each.nanos());
+    }
+    return longest;
   }
 
   /** Whether {@link #nanos} is an estimate. */

@@ -2,6 +2,7 @@ package io.meshspan.model.consumers;
 
 import io.meshspan.model.names.EnumValues;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -44,14 +45,14 @@ final class GroupReports {
       return Optional.empty();
     }
     updateSubscription(part.state());
-    List<PartitionLag> partitions =
-        positions.values().stream()
-            .filter(
-                each ->
-                    each.owner().isPresent()
-                        || !unsubscribed.contains(LogStatus.topicOf(each.partition())))
-            .map(lagOf)
-            .toList();
+    List<PartitionLag> partitions = new ArrayList<>(positions.size());
+    for (GroupStatus.Position each : positions.values()) {
+      if (each.owner().isPresent()
+          || unsubscribed.isEmpty()
+          || !unsubscribed.contains(LogStatus.topicOf(each.partition()))) {
+        partitions.add(lagOf.apply(each));
+      }
+    }
     latest =
         Optional.of(
             new GroupLag(
@@ -78,17 +79,21 @@ final class GroupReports {
   /** Offsets outlive a subscription by days. Only a stable group shows which topics it reads. */
   private void updateSubscription(String state) {
     if (state.equals(EnumValues.CONSUMER_GROUP_STATE_STABLE)) {
-      Set<String> owned = new HashSet<>();
-      Set<String> others = new HashSet<>();
-      positions
-          .values()
-          .forEach(
-              each ->
-                  (each.owner().isPresent() ? owned : others)
-                      .add(LogStatus.topicOf(each.partition())));
+      Set<String> others = topics(/* isOwned= */ false);
+      Set<String> owned = others.isEmpty() ? Set.of() : topics(/* isOwned= */ true);
       others.removeAll(owned);
       unsubscribed = owned.isEmpty() ? Set.of() : others;
     }
+  }
+
+  private Set<String> topics(boolean isOwned) {
+    Set<String> topics = new HashSet<>();
+    for (GroupStatus.Position each : positions.values()) {
+      if (each.owner().isPresent() == isOwned) {
+        topics.add(LogStatus.topicOf(each.partition()));
+      }
+    }
+    return topics;
   }
 
   long reportedAt() {

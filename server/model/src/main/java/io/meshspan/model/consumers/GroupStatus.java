@@ -5,6 +5,7 @@ import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_MEMBERS_HOST
 import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_MEMBERS_NAMES;
 import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_MEMBER_COUNT;
 import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_OFFSETS_COMMITTED;
+import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_OFFSETS_IDLE_TIMES;
 import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_OWNERS;
 import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_PARTITIONS;
 import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_PARTITION_COUNT;
@@ -13,7 +14,9 @@ import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_STATE;
 import static io.meshspan.model.names.AttributeNames.MESSAGING_CONSUMER_GROUP_NAME;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -34,18 +37,21 @@ public record GroupStatus(
     List<GroupMember> members,
     List<Position> positions) {
 
-  /** The group's place in one partition. {@code committed} is -1 before the first commit. */
-  public record Position(String partition, long committed, Optional<GroupMember> owner) {}
+  /**
+   * The group's place in one partition.
+   *
+   * @param committed -1 before the first commit
+   * @param idleSeconds the time since the last commit for this partition; -1 if unknown
+   */
+  public record Position(
+      String partition, long committed, Optional<GroupMember> owner, long idleSeconds) {}
 
   /** Reads a span that started at {@code at}. */
   public static GroupStatus read(long at, String coordinator, SpanFields span) {
-    List<String> hosts = span.texts(CONSUMER_GROUP_MEMBERS_HOSTS);
-    List<GroupMember> members = new ArrayList<>();
-    for (String name : span.texts(CONSUMER_GROUP_MEMBERS_NAMES)) {
-      members.add(
-          new GroupMember(name, members.size() < hosts.size() ? hosts.get(members.size()) : ""));
-    }
     List<String> partitions = span.texts(CONSUMER_GROUP_PARTITIONS);
+    long partitionCount = span.number(CONSUMER_GROUP_PARTITION_COUNT);
+    List<GroupMember> members = membersOf(span, partitionCount <= partitions.size());
+    long[] idle = span.numbers(CONSUMER_GROUP_OFFSETS_IDLE_TIMES, partitions.size());
     long[] committed = span.numbers(CONSUMER_GROUP_OFFSETS_COMMITTED, partitions.size());
     long[] owners = span.numbers(CONSUMER_GROUP_OWNERS, partitions.size());
     List<Position> positions = new ArrayList<>(partitions.size());
@@ -55,7 +61,8 @@ public record GroupStatus(
           new Position(
               partitions.get(i),
               committed[i],
-              isOwned ? Optional.of(members.get((int) owners[i])) : Optional.empty()));
+              isOwned ? Optional.of(members.get((int) owners[i])) : Optional.empty(),
+              idle[i]));
     }
     return new GroupStatus(
         at,
@@ -64,9 +71,26 @@ public record GroupStatus(
         span.text(CONSUMER_GROUP_STATE),
         span.text(CONSUMER_GROUP_PROTOCOL),
         Math.max(members.size(), span.number(CONSUMER_GROUP_MEMBER_COUNT)),
-        span.number(CONSUMER_GROUP_PARTITION_COUNT),
+        partitionCount,
         span.nanos(CONSUMER_GROUP_IDLE_TIME),
         members,
         positions);
+  }
+
+  /**
+   * Members with one name and host cannot be matched across the parts of a report, and then count
+   * as one.
+   */
+  private static List<GroupMember> membersOf(SpanFields span, boolean isWhole) {
+    List<String> hosts = span.texts(CONSUMER_GROUP_MEMBERS_HOSTS);
+    List<GroupMember> members = new ArrayList<>();
+    Map<GroupMember, Integer> counts = new HashMap<>();
+    for (String name : span.texts(CONSUMER_GROUP_MEMBERS_NAMES)) {
+      GroupMember member =
+          new GroupMember(name, members.size() < hosts.size() ? hosts.get(members.size()) : "");
+      int number = counts.merge(member, 1, Integer::sum);
+      members.add(isWhole && number > 1 ? new GroupMember(name, member.host(), number) : member);
+    }
+    return members;
   }
 }

@@ -27,6 +27,13 @@ final class OffsetHistory {
     ends[size++] = end;
   }
 
+  /** Forgets the records from this offset on, since they were aborted. */
+  void cutAt(long end) {
+    for (int i = size - 1; i >= 0 && ends[i] > end; i--) {
+      ends[i] = end;
+    }
+  }
+
   private void dropOne(long now) {
     int best = 1;
     double least = Double.MAX_VALUE;

@@ -9,6 +9,7 @@ import java.util.Optional;
  * How far a group is behind in one partition.
  *
  * @param committed -1 before the first commit
+ * @param idleSeconds the time since the last commit for this partition; -1 if unknown
  * @param log empty if its leader does not report
  * @param nanos how long the oldest unread record has waited; 0 unless {@link #isBehind}
  * @param isEstimate whether that record is older than the reports, so that its age is derived from
@@ -18,6 +19,7 @@ public record PartitionLag(
     @JsonProperty("name") String partition,
     @Json.OmitUnknown @JsonProperty("committedOffset") long committed,
     @JsonProperty("member") Optional<GroupMember> owner,
+    @JsonIgnore long idleSeconds,
     @JsonIgnore Optional<LogStatus> log,
     @JsonIgnore long nanos,
     @JsonProperty("lagEstimated") boolean isEstimate) {
@@ -43,11 +45,16 @@ public record PartitionLag(
     return isKnown() ? end() - committed : 0;
   }
 
+  /** The records that wait, without the markers and aborted records at the end of the log. */
+  public long waiting() {
+    return isKnown() ? Math.max(0, log.get().readable() - committed) : 0;
+  }
+
   /**
    * A lag of one is usually a transaction marker, or a client that commits the last offset it read.
    */
   public boolean isBehind() {
-    return records() > 1;
+    return waiting() > 1;
   }
 
   /** Whether the group stands at the first record of an open transaction. */

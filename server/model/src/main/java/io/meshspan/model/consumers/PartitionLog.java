@@ -11,13 +11,16 @@ final class PartitionLog {
   private static final long CURRENT = Duration.ofSeconds(15).toNanos();
 
   private final OffsetHistory history = new OffsetHistory();
+  private final long createdAfter;
   private LogStatus latest;
   private LogStatus previous;
 
-  PartitionLog(LogStatus first) {
+  /** Takes a time before which no record was written. */
+  PartitionLog(LogStatus first, long createdAfter) {
+    this.createdAfter = createdAfter;
     latest = first;
     previous = first;
-    history.add(first.at(), first.end());
+    history.add(first.at(), first.readable());
   }
 
   void add(LogStatus status) {
@@ -27,8 +30,14 @@ final class PartitionLog {
             && status.at() - latest.at() < CURRENT;
     if (status.at() > latest.at() && !isDeposed) {
       previous = latest;
-      latest = status;
-      history.add(status.at(), status.end());
+      // A broker that has restarted no longer knows how its log ends.
+      boolean hasForgotten =
+          status.end() == previous.end() && status.readable() > previous.readable();
+      latest = hasForgotten ? status.withReadable(previous.readable()) : status;
+      if (latest.end() >= previous.end()) {
+        history.cutAt(latest.readable());
+      }
+      history.add(latest.at(), latest.readable());
     }
   }
 
@@ -42,15 +51,17 @@ final class PartitionLog {
 
   /** Prefers the report before {@code at}, so that the order of arrival does not change the lag. */
   PartitionLag lagOf(GroupStatus.Position position, long at) {
-    LogStatus log = latest.at() > at && previous.end() <= latest.end() ? previous : latest;
+    LogStatus log =
+        latest.at() > at && previous.readable() <= latest.readable() ? previous : latest;
     long second = position.committed() + 1; // the first unread offset may be an old marker
-    boolean isBehind = position.committed() >= 0 && second < log.end();
+    boolean isBehind = position.committed() >= 0 && second < log.readable();
     return new PartitionLag(
         log.partition(),
         position.committed(),
         position.owner(),
+        position.idleSeconds(),
         Optional.of(log),
-        isBehind ? Math.max(0, at - history.timeOf(second)) : 0,
+        isBehind ? Math.max(0, at - Math.max(createdAfter, history.timeOf(second))) : 0,
         isBehind && !history.covers(second));
   }
 }

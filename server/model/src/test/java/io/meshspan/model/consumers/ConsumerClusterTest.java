@@ -22,11 +22,15 @@ final class ConsumerClusterTest {
   private final ConsumerCluster cluster = new ConsumerCluster(dropped::incrementAndGet);
 
   private void log(long second, String leader, long end) {
-    cluster.add(new LogStatus(second * SECOND, leader, "orders-0", 0, end, end));
+    cluster.add(new LogStatus(second * SECOND, leader, "orders-0", 0, end, end, end));
+  }
+
+  private void logWithTail(long second, long readable, long end) {
+    cluster.add(new LogStatus(second * SECOND, "b1", "orders-0", 0, end, readable, end));
   }
 
   private static GroupStatus.Position owned(String partition, long committed) {
-    return new GroupStatus.Position(partition, committed, Optional.of(MEMBER));
+    return new GroupStatus.Position(partition, committed, Optional.of(MEMBER), -1);
   }
 
   private Optional<GroupLag> report(
@@ -81,6 +85,44 @@ final class ConsumerClusterTest {
   }
 
   @Test
+  void anAbortedTailHasNoAgeEvenAfterARestartOrBeforeANewRecord() {
+    log(5, "b1", 10);
+    log(10, "b1", 50);
+    logWithTail(15, 10, 51);
+    assertThat(lag(16, 10).nanos()).isZero();
+
+    log(500, "b2", 51);
+    GroupLag lag = lag(501, 10);
+    assertThat(lag.nanos()).isZero();
+    assertThat(lag.records()).isEqualTo(41);
+
+    logWithTail(505, 54, 55);
+    assertThat(lag(506, 10).nanos()).isBetween(SECOND, 6 * SECOND);
+  }
+
+  @Test
+  void noRecordIsOlderThanANewTopic() {
+    cluster.add(new LogStatus(SECOND, "b2", "other-0", 0, 0, 0, 0));
+    IntStream.range(0, 20).forEach(i -> log(100 + 5L * i, "b1", 6_000 + 5L * i));
+
+    assertThat(lag(200, 500).nanos()).isEqualTo(105 * SECOND);
+  }
+
+  @Test
+  void membersWithOneNameAndHostAreListedEach() {
+    AttributeValue name = new AttributeValue.StringValue("rdkafka");
+    SpanFields span =
+        key ->
+            key.endsWith("members.names")
+                ? new AttributeValue.ArrayValue(List.of(name, name))
+                : name;
+
+    assertThat(cluster.add(GroupStatus.read(SECOND, "b1", span)).orElseThrow().members())
+        .extracting(GroupMember::text)
+        .containsExactly("rdkafka", "rdkafka #2");
+  }
+
+  @Test
   void theAgeOfARecordFromBeforeTheFirstReportIsEstimated() {
     log(1_000, "b1", 6_002);
     log(1_010, "b1", 6_102);
@@ -125,7 +167,7 @@ final class ConsumerClusterTest {
 
   @Test
   void theOffsetsOfAnEarlierSubscriptionAreLeftOut() {
-    GroupStatus.Position old = new GroupStatus.Position("orders-v1-0", 3, Optional.empty());
+    GroupStatus.Position old = new GroupStatus.Position("orders-v1-0", 3, Optional.empty(), -1);
 
     assertThat(report(10, "b1", 2, old, owned("orders-0", 1)).orElseThrow().topics())
         .containsExactly("orders");

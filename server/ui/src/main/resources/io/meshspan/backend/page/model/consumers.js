@@ -12,7 +12,7 @@ import {duration} from './time.js';
  * @property {boolean} lagEstimated @property {number} [peakLagSeconds] @property {Step[]} [steps]
  * @typedef {Lag & {state: string, inactive: boolean, protocol?: string, coordinator: string, memberCount: number,
  *   partitionCount: number, topics: string[], idleSeconds?: number, lastReportUnixNano: string, traceId: string}} Group
- * @typedef {{name: string, host: string}} Member
+ * @typedef {{name: string, host: string, number?: number}} Member
  * @typedef {Lag & {member?: Member, leader?: string, committedOffset?: number, endOffset?: number,
  *   atOpenTransaction: boolean}} Partition
  * @typedef {{state: string, fromUnixNano: string, toUnixNano: string, traceId: string}} Period
@@ -74,7 +74,10 @@ export function lagTime(seconds) {
 }
 
 /** @param {Member} member */
-export const memberText = ({name, host}) => `${name || '(no name)'}${host ? ` on ${host}` : ''}`;
+export const memberName = ({name, number}) => `${name || '(no name)'}${number ? ` #${number}` : ''}`;
+
+/** @param {Member} member */
+export const memberText = member => `${memberName(member)}${member.host ? ` on ${member.host}` : ''}`;
 
 /** As many characters as fit before a lane. */
 const LABEL = 16;
@@ -86,10 +89,10 @@ const LABEL = 16;
  */
 export function laneNames(group, members) {
   const namesakes = groups(members, member => shortened(member.name, LABEL));
-  return ({name, host}) => {
+  return ({name, host, number}) => {
     const label = shortened(name, LABEL);
     const isUnique =
       name && name !== group && namesakes.get(label)?.every(other => other.name === name && other.host === host);
-    return isUnique ? label : `${host} ${name}`;
+    return `${number ? `#${number} ` : ''}${isUnique ? label : `${host} ${name}`}`;
   };
 }

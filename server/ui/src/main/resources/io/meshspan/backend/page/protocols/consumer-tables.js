@@ -3,7 +3,7 @@
 import {html} from 'lit';
 import {timeOfDay} from '../charts/frame.js';
 import {table, toned, when} from '../charts/tables.js';
-import {groupsOf, lagTime, memberText} from '../model/consumers.js';
+import {groupsOf, lagTime, memberName, memberText} from '../model/consumers.js';
 import {isOpenAt} from '../model/protocols.js';
 import {pathTo, tracePath} from '../model/route.js';
 import {figure, millis} from '../model/sums.js';
@@ -172,7 +172,7 @@ export function memberTable(title, {members}, selection) {
   const rows = members
     .filter(member => member.current)
     .map(member => [
-      clipped(member.name || '(no name)', selection.pathWith({topic: memberText(member)})),
+      clipped(memberName(member), selection.pathWith({topic: memberText(member)})),
       member.host,
       figure(member.partitionCount),
     ]);
