@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.store.model.SpanKind;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,76 @@ final class ConsumerFaultsTest {
 
     assertThat(group.findings()).containsExactly("stuck-consumer billing, likely");
     assertThat(group.texts().get(0)).contains("about 62 min behind");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"38, 12", "10, 40", "100, 15", "3, 20"})
+  void aMemberThatCrashesAtOneRecordAgainAndAgainIsStuck(int stay, int pause) {
+    group.healthy(60);
+    for (int second = 0; second < 190; second += stay + pause) {
+      group.hasMembers = true;
+      group.change("a", "a" + second, "joined", 1);
+      group.run(stay, any -> {}).change("a", "a" + second, "left", 0);
+      group.absent(pause);
+    }
+
+    assertThat(group.findings()).containsExactly("stuck-consumer billing, likely");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {25, 60, 300})
+  void latePollsAreAStormAlsoIfTheClientGivesNoReason(int interval) {
+    group.maxPollInterval = interval;
+    group.healthy(60);
+    for (int i = 0; i < 3; i++) {
+      group.change("rdkafka", "m" + i, "joined", 2);
+      group.run(interval + 1, any -> group.read(100, 0, 2)).change("rdkafka", "m" + i, "left", 1);
+      group.commitAfter(3).healthy(4);
+    }
+
+    assertThat(group.alerts()).contains("rebalance-storm billing, certain");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"orders, false", "refunds, true"})
+  void aJobWithoutMembersIsStuckOnATopicThatItStillCommits(String topic, boolean repeatsOffsets) {
+    group.partitions = List.of("orders-0", "orders-1", topic + "-2", topic + "-3");
+    group.hasMembers = false;
+    group.commitAfter(30).commitAfter(30).commitAfter(30);
+    for (int i = 0; i < 6; i++) {
+      group.run(30, any -> {}).read(1_000, 0, 1);
+      group.read(0, repeatsOffsets ? new int[] {2, 3} : new int[0]);
+    }
+
+    assertThat(group.findings()).containsExactly("stuck-consumer billing, likely");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-1_200, 150, 1_200})
+  void theLagIsCurrentWhileReportsHaveAWrongTimeAndAfterItsCorrection(int delay) {
+    group.healthy(100).run(150, any -> group.read(100, 0, 1, 3));
+    Diagnosis diagnosis = group.scene.deliver(span -> Scene.seconds(span.endEpochNanos()) + delay);
+    assertThat(lagSeconds(diagnosis, 250 + delay))
+        .singleElement()
+        .matches(lag -> lag > 135 && lag < 155);
+
+    SimulatedGroup corrected = new SimulatedGroup();
+    Arrays.fill(corrected.end, 2_500);
+    corrected.second = 250 + delay;
+    corrected
+        .healthy(15)
+        .scene
+        .spans()
+        .forEach(span -> diagnosis.observe(List.of(span), span.endEpochNanos()));
+
+    assertThat(lagSeconds(diagnosis, 265 + delay)).containsExactly(0L);
+  }
+
+  private static List<Long> lagSeconds(Diagnosis diagnosis, int second) {
+    return diagnosis.consumerGroups(Scene.nanos(second)).values().stream()
+        .flatMap(List::stream)
+        .map(each -> each.nanos() / 1_000_000_000)
+        .toList();
   }
 
   @Test
@@ -150,7 +221,7 @@ final class ConsumerFaultsTest {
   void aBatchConsumerThatMissesItsRunsIsNamed() {
     group.absent(600).healthy(30).absent(600).healthy(30).absent(1_300);
 
-    assertThat(group.findings()).containsExactly("empty-group billing, likely");
+    assertThat(group.alerts()).containsExactly("empty-group billing, likely");
   }
 
   @ParameterizedTest

@@ -3,7 +3,9 @@ package io.meshspan.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,7 +17,7 @@ final class HealthyConsumersTest {
 
   @ParameterizedTest
   @CsvSource({"15, 5", "60, 5", "600, 30", "600, 1200"})
-  void aBatchConsumerIsNoFinding(int pause, int run) {
+  void aBatchConsumerIsAtMostAHintUntilItsPauseHasRepeated(int pause, int run) {
     group.committedAt = -pause;
     group.absent(10);
     for (int i = 0; i < (pause < 100 ? 12 : 3); i++) {
@@ -24,7 +26,8 @@ final class HealthyConsumersTest {
       group.absent(pause);
     }
 
-    assertThat(group.findings()).isEmpty();
+    assertThat(group.findings())
+        .isEqualTo(pause < 120 ? List.of() : List.of("empty-group billing, possible, over"));
   }
 
   @Test
@@ -131,6 +134,137 @@ final class HealthyConsumersTest {
         });
 
     assertThat(group.findings())
-        .isEqualTo(hasMembers ? List.of("stuck-consumer billing, possible, over") : List.of());
+        .isEqualTo(
+            hasMembers
+                ? Collections.nCopies(2, "stuck-consumer billing, possible, over")
+                : List.of("empty-group billing, possible, over"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"165, 1", "165, 5", "400, 2"})
+  void earlyCommitsDoNotEraseRareOnes(int interval, int early) {
+    group.commitAfter(5);
+    for (int i = 0; i < 3; i++) {
+      group.commitAfter(interval).healthy(10 * early);
+    }
+
+    assertThat(group.commitAfter(interval).alerts()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"180, 22, 0", "180, 60, 150", "300, 35, 240"})
+  void theReaderOfOneTransactionForEachCheckpointFiresNoAlert(
+      int interval, int work, int firstSecond) {
+    Arrays.fill(group.end, 10L * firstSecond);
+    group.transactionStart = 0;
+    group.run(
+        4 * interval,
+        second -> {
+          if ((second + firstSecond) % interval == interval - 1) {
+            group.transactionStart = group.end[0];
+          }
+          group.read(10L * interval / work, 0, 1, 2, 3);
+        });
+
+    assertThat(group.alerts()).isEmpty();
+  }
+
+  @Test
+  void aSinkThatFillsItsFilesMoreSlowlyAtNightFiresNoAlert() {
+    IntConsumer fillFiles =
+        any -> group.read(group.end[0] - group.committed[0] >= 300 ? 300 : 0, 0, 1, 2, 3);
+    group.run(200, fillFiles).rate = 1;
+
+    assertThat(group.run(700, fillFiles).alerts()).isEmpty();
+  }
+
+  @Test
+  void staticMembersWithOneNameRestartWithoutAStorm() {
+    for (int i = 0; i < 12; i++) {
+      group.healthy(8).change("rdkafka", "pod-" + i, "updated", 12);
+    }
+
+    assertThat(group.findings()).isEmpty();
+  }
+
+  @Test
+  void workersThatAreReplacedEachMinuteAreNoStorm() {
+    group.maxPollInterval = 30;
+    for (int i = 0; i < 8; i++) {
+      group.healthy(3).change("rdkafka", "m" + i, "joined", 2);
+      group.healthy(57).change("rdkafka", "m" + i, "left", 1);
+    }
+
+    assertThat(group.findings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 6, 5_000})
+  void markersAndAbortedRecordsNeitherWaitNorGetLost(int offsets) {
+    group.healthy(60).rate = 0;
+    group.readable = 600;
+    for (int i = 0; i < 3; i++) {
+      group.end[1] += offsets;
+      group.run(60, any -> {});
+    }
+    group.start[1] = group.end[1];
+
+    assertThat(group.run(60, any -> {}).findings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"45, 60", "20, 7", "90, 300"})
+  void recordsThatExpireBeforeTheNextCommitIsDueAreOnlyAHint(
+      int commitInterval, int retentionCheck) {
+    group.run(
+        700,
+        second -> {
+          if (second % commitInterval == 0) {
+            group.catchUp();
+          }
+          if (second % retentionCheck == 0) {
+            group.start[0] = group.end[0];
+          }
+        });
+
+    assertThat(group.findings()).containsExactly("lost-records billing, possible");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 30, 100})
+  void aTopicThatAJobWithoutMembersHasDroppedIsOnlyAHint(int checkpoint) {
+    group.partitions = List.of("orders-0", "orders-1", "refunds-0", "refunds-1");
+    group.hasMembers = false;
+    group.run(
+        900,
+        second -> {
+          if (second % checkpoint == 0) {
+            group.read(10_000, second < 250 ? new int[] {0, 1, 2, 3} : new int[] {0, 1});
+          }
+        });
+
+    assertThat(group.findings()).containsExactly("stuck-consumer billing, possible");
+  }
+
+  @Test
+  void aFixedDelayUnderRisingTrafficIsNoFinding() {
+    long[] written = new long[900];
+    group.run(
+        written.length,
+        second -> {
+          group.rate = 10 + Math.max(0, second - 200) / 5;
+          written[second] = group.end[0];
+          Arrays.fill(group.committed, second < 90 ? -1 : written[second - 90]);
+        });
+
+    assertThat(group.findings()).isEmpty();
+  }
+
+  @Test
+  void theFirstRunOfABatchJobIsOnlyAHint() {
+    Arrays.fill(group.end, 30_000);
+
+    assertThat(group.run(200, any -> group.read(170, 0, 1, 2, 3)).absent(300).findings())
+        .containsExactly("empty-group billing, possible");
   }
 }

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -23,9 +24,14 @@ final class SimulatedGroup {
   int rate = 10;
 
   long transactionStart = Long.MAX_VALUE;
+  long readable = Long.MAX_VALUE;
+  List<String> partitions = List.of("orders-0", "orders-1", "orders-2", "orders-3");
+
+  int maxPollInterval = 300;
+  final int[] partitionCommittedAt = new int[4];
   boolean hasMembers = true;
   int committedAt;
-  private int second;
+  int second;
 
   SimulatedGroup() {
     scene.describe("k1", "service.name", "broker", "mesh.node.id", "k1");
@@ -38,6 +44,7 @@ final class SimulatedGroup {
           Math.min(
               Math.min(end[each], transactionStart),
               Math.max(start[each], committed[each]) + records);
+      partitionCommittedAt[each] = second;
     }
     committedAt = second;
   }
@@ -53,6 +60,7 @@ final class SimulatedGroup {
         .with("consumer_group.member.change", change)
         .with("consumer_group.member.name", name)
         .with("consumer_group.member.id", id)
+        .with("consumer_group.member.max_poll_interval", maxPollInterval)
         .with("consumer_group.member_count", members)
         .add();
   }
@@ -82,7 +90,6 @@ final class SimulatedGroup {
   }
 
   private void report() {
-    List<String> partitions = List.of("orders-0", "orders-1", "orders-2", "orders-3");
     span("k1", "replication.status").add();
     if (second % 5 == 0) {
       span("k1", "consumer_group.log_status")
@@ -90,17 +97,23 @@ final class SimulatedGroup {
           .with("consumer_group.offsets.start", listOf(start))
           .with("consumer_group.offsets.end", listOf(end))
           .with(
+              "consumer_group.offsets.readable",
+              LongStream.of(end).mapToObj(each -> Math.min(each, readable)).toList())
+          .with(
               "consumer_group.offsets.stable",
               LongStream.of(end).mapToObj(each -> Math.min(each, transactionStart)).toList())
           .add();
     }
-    if (second % 10 == 2) {
+    if (Math.floorMod(second, 10) == 2) {
       span("k1", "consumer_group.status")
           .with("messaging.consumer.group.name", "billing")
           .with("consumer_group.state", hasMembers ? "stable" : "empty")
           .with("consumer_group.idle_time", second - committedAt)
           .with("consumer_group.partitions", partitions)
           .with("consumer_group.offsets.committed", listOf(committed))
+          .with(
+              "consumer_group.offsets.idle_times",
+              IntStream.of(partitionCommittedAt).mapToObj(each -> second - each).toList())
           .with("consumer_group.owners", List.of(0, 1, 0, 1))
           .with("consumer_group.members.names", hasMembers ? List.of("a", "b") : List.of())
           .with("consumer_group.members.hosts", List.of("10.2.0.14", "10.2.0.15"))
@@ -127,6 +140,16 @@ final class SimulatedGroup {
                         .collect(Collectors.joining())
                     + (each.isOpen() ? "" : ", over"))
         .toList();
+  }
+
+  /** The findings that are more than hints. */
+  List<String> alerts() {
+    return findings().stream().filter(each -> !each.contains(", possible")).toList();
+  }
+
+  /** Commits nothing for this long, and then everything. */
+  SimulatedGroup commitAfter(int seconds) {
+    return run(seconds - 1, any -> {}).run(1, any -> catchUp());
   }
 
   /** The sentences and notes of all findings. */

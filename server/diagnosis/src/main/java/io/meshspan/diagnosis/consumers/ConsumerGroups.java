@@ -5,6 +5,7 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
@@ -50,13 +51,15 @@ public final class ConsumerGroups {
     }
   }
 
+  private final Nodes nodes;
   private final Reporter reporter;
   private final ConsumerSpans spans;
   private final Runnable onDropped;
   private final BoundedMap<MeshId, WatchedCluster> clusters;
   private long cleanedAt;
 
-  public ConsumerGroups(Reporter reporter, ConsumerSpans spans, Runnable onDropped) {
+  public ConsumerGroups(Nodes nodes, Reporter reporter, ConsumerSpans spans, Runnable onDropped) {
+    this.nodes = nodes;
     this.reporter = reporter;
     this.spans = spans;
     this.onDropped = onDropped;
@@ -64,7 +67,7 @@ public final class ConsumerGroups {
   }
 
   public void onLogStatus(Span span, Node node, long now) {
-    LogStatus.read(timeOf(span), node.name(), fieldsOf(span))
+    LogStatus.read(timeOf(span, node), node.name(), fieldsOf(span))
         .forEach(cluster(node.mesh(), now).lags::add);
   }
 
@@ -72,7 +75,7 @@ public final class ConsumerGroups {
     WatchedCluster cluster = cluster(node.mesh(), now);
     cluster
         .lags
-        .add(GroupStatus.read(timeOf(span), node.name(), fieldsOf(span)))
+        .add(GroupStatus.read(timeOf(span, node), node.name(), fieldsOf(span)))
         .ifPresent(
             lag ->
                 cluster
@@ -81,7 +84,7 @@ public final class ConsumerGroups {
   }
 
   public void onMemberChange(Span span, Node node, long now) {
-    MemberChange change = MemberChange.read(timeOf(span), fieldsOf(span));
+    MemberChange change = MemberChange.read(timeOf(span, node), fieldsOf(span));
     if (!change.group().isEmpty()) {
       cluster(node.mesh(), now)
           .group(change.group(), now)
@@ -92,7 +95,9 @@ public final class ConsumerGroups {
   public void onOpenTransaction(Span span, Node node, long now) {
     cluster(node.mesh(), now)
         .transactions
-        .add(OpenTransaction.read(timeOf(span), fieldsOf(span)), SpanRef.of(span, node.name()));
+        .add(
+            OpenTransaction.read(timeOf(span, node), fieldsOf(span)),
+            SpanRef.of(span, node.name()));
   }
 
   /** Restores a finding that was open in an earlier run of the backend. */
@@ -129,8 +134,13 @@ public final class ConsumerGroups {
     return cluster;
   }
 
-  private static long timeOf(Span span) {
-    return Times.bounded(span.startEpochNanos());
+  /**
+   * Converts to the backend's time, since a broker's clock may be wrong, or its reports steadily
+   * late.
+   */
+  private long timeOf(Span span, Node node) {
+    return Times.bounded(
+        Times.bounded(span.startEpochNanos()) + nodes.ageOffsets().getOrDefault(node, 0L));
   }
 
   private static SpanFields fieldsOf(Span span) {

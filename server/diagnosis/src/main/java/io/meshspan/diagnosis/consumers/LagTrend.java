@@ -2,7 +2,6 @@ package io.meshspan.diagnosis.consumers;
 
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.model.consumers.PartitionLag;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,7 +17,7 @@ final class LagTrend {
   /** A backlog grows if it gains at least this share of the arriving records. */
   private static final double MIN_GROWTH = 0.02;
 
-  private record Sample(long at, long committed, long end) {
+  private record Sample(long at, long committed, long end, long nanos) {
     long backlog() {
       return end - committed;
     }
@@ -27,15 +26,15 @@ final class LagTrend {
   private final List<Sample> samples = new ArrayList<>();
   private long committed;
   private long keptUpAt;
+
+  /** The lag when the backlog last did not grow. */
+  private long steadyLag;
+
   private boolean isFallingBehind;
 
-  void add(List<PartitionLag> partitions, long minLag, long at) {
-    Sample sample =
-        new Sample(
-            at,
-            partitions.stream().mapToLong(PartitionLag::committed).sum(),
-            partitions.stream().mapToLong(PartitionLag::end).sum());
-    long nanos = partitions.stream().mapToLong(PartitionLag::nanos).max().orElse(0);
+  void add(List<PartitionProgress> partitions, long minLag, long at) {
+    Sample sample = sampleOf(partitions, at);
+    long nanos = sample.nanos();
     if (nanos < USUAL_LAG) {
       keptUpAt = at - nanos;
     }
@@ -43,15 +42,46 @@ final class LagTrend {
       samples.clear(); // the offsets were reset
     }
     if (samples.isEmpty() || (sample.committed() > committed && at - last().at() >= PERIOD)) {
+      if (samples.isEmpty() || sample.backlog() <= last().backlog()) {
+        steadyLag = nanos;
+      }
       samples.add(sample);
       if (samples.size() > PERIODS + 1) {
         samples.remove(0);
       }
       isFallingBehind =
-          isFallingBehind ? last().backlog() > samples.get(0).backlog() : growsInEachPeriod();
+          isFallingBehind
+              ? last().backlog() > samples.get(0).backlog()
+              : growsInEachPeriod() && getsOlder(partitions);
     }
     committed = sample.committed();
     isFallingBehind &= nanos >= minLag;
+  }
+
+  private static Sample sampleOf(List<PartitionProgress> partitions, long at) {
+    long committed = 0;
+    long end = 0;
+    long nanos = 0;
+    for (PartitionProgress each : partitions) {
+      committed += each.lag().committed();
+      end += each.lag().end();
+      nanos = Math.max(nanos, each.lag().nanos());
+    }
+    return new Sample(at, committed, end, nanos);
+  }
+
+  /**
+   * With rising traffic, a fixed delay or rare commits also leave more and more records waiting.
+   */
+  private boolean getsOlder(List<PartitionProgress> partitions) {
+    Sample first = samples.get(0);
+    Sample last = last();
+    // A long lag is interpolated, so a small rise of it shows nothing.
+    boolean isClear = last.nanos() > steadyLag / 4 * 5 || percentRead() < 90;
+    return isClear
+        && last.nanos() - first.nanos() > (last.at() - first.at()) / 50
+        && partitions.stream()
+            .anyMatch(each -> each.lag().nanos() > each.pace().longestWait(last.at()) / 4 * 5);
   }
 
   private boolean growsInEachPeriod() {

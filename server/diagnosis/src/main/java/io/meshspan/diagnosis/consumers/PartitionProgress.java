@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.consumers;
 
+import static io.meshspan.diagnosis.support.Times.HOUR;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
@@ -11,31 +12,42 @@ final class PartitionProgress {
   /** A lag that no usual commit interval explains. */
   static final long BEHIND = 30 * SECOND;
 
+  /** A partition that has waited this long is about to be stuck, and no sign of a slow group. */
+  static final long STALLED = 50 * SECOND;
+
   /** Fewer records than this at the end of an idle log may all belong to aborted transactions. */
   private static final long MANY_RECORDS = 100;
 
+  /**
+   * Members that have started this often without a commit are failing, however briefly they stay.
+   */
+  private static final int FUTILE_STARTS = 3;
+
+  private final CommitPace pace;
   private PartitionLag lag;
   private long seenAt;
-  private long movedAt = NEVER;
-  private int moves;
   private long waitingSince = NEVER;
+
+  /** The part of the wait in which the group was active. */
+  private long activeWait;
+
+  private int starts;
   private long endAtWait;
   private long endWhileCurrent = -1;
   private long grewAt = NEVER;
-  private long previousWait;
   private long deletedUpTo = -1;
 
-  PartitionProgress(PartitionLag first) {
-    lag = first;
+  PartitionProgress(PartitionLag first, CommitPace pace) {
+    this.lag = first;
+    this.pace = pace;
   }
 
   /** Returns true if the offset has moved. */
   boolean update(PartitionLag next, long at) {
     boolean hasMoved = next.committed() != lag.committed() && next.committed() >= 0;
     if (hasMoved) {
-      previousWait = waited(at);
-      movedAt = at;
-      moves = Math.min(moves + 1, 2);
+      long waited = waitingSince == NEVER ? 0 : activeWait + at - seenAt;
+      pace.onCommit(next, next.committed() - lag.committed(), waited, at);
     }
     lag = next;
     seenAt = at;
@@ -44,7 +56,7 @@ final class PartitionProgress {
     }
     if (hasMoved || !next.isBehind() || waitingSince == NEVER) {
       restartWait(at);
-    } else if (grewAt == NEVER && next.end() > endAtWait + 1) {
+    } else if (grewAt == NEVER && next.committed() + next.waiting() > endAtWait + 1) {
       grewAt = at;
     }
     return hasMoved;
@@ -55,6 +67,22 @@ final class PartitionProgress {
     waitingSince = lag.isBehind() ? at : NEVER;
     endAtWait = lag.end();
     grewAt = NEVER;
+    activeWait = 0;
+    starts = 0;
+  }
+
+  /**
+   * Adds the time for which the group was active since the last report, and how often it started.
+   */
+  void addActivity(long nanos, int newStarts, long at) {
+    if (waited(at) > 0) {
+      activeWait = Math.min(activeWait + nanos, waited(at));
+      starts += newStarts;
+    }
+  }
+
+  CommitPace pace() {
+    return pace;
   }
 
   PartitionLag lag() {
@@ -69,13 +97,13 @@ final class PartitionProgress {
     return waitingSince == NEVER ? 0 : at - waitingSince;
   }
 
-  boolean hasMovedWithin(long nanos, long at) {
-    return movedAt != NEVER && at - movedAt <= nanos;
+  boolean keepsRestarting() {
+    return starts >= FUTILE_STARTS;
   }
 
-  /** Whether a whole interval between two commits was seen, so that the usual wait is known. */
-  boolean isIntervalKnown() {
-    return moves >= 2;
+  /** For how long the group could have committed. The pauses of a batch job do not count. */
+  long tried(long at) {
+    return keepsRestarting() ? waited(at) : activeWait;
   }
 
   /**
@@ -83,10 +111,36 @@ final class PartitionProgress {
    * time.
    */
   boolean isStuck(long at, long minWait) {
-    long limit = Math.max(minWait, previousWait * 5 / 2);
-    return grewAt == NEVER
-        ? waited(at) >= limit && lag.records() >= MANY_RECORDS
-        : waited(at) >= limit && at - grewAt >= limit / 2;
+    if (tried(at) < minWait) {
+      return false;
+    }
+    long limit = Math.max(minWait, pace.usualWait(at) * 5 / 2);
+    return tried(at) >= limit
+        && (grewAt == NEVER ? lag.waiting() >= MANY_RECORDS : at - grewAt >= limit / 2);
+  }
+
+  /** Whether the usual wait is known, for the reason for which it waits now. */
+  boolean isPaceKnown(long at) {
+    return isBlocked() ? pace.knowsTransactions(at) : pace.isKnown(at);
+  }
+
+  /**
+   * Whether no habit explains the wait.
+   *
+   * @param doOthersMove whether another partition of the topic moves at a known pace
+   */
+  boolean isUnusual(boolean doOthersMove, long at) {
+    boolean isBlocked = isBlocked();
+    boolean hasCaughtUp = isBlocked || lag.nanos() - waited(at) < BEHIND;
+    if (tried(at) <= pace.plausibleWait(hasCaughtUp, at)) {
+      return false;
+    }
+    if (keepsRestarting() && !isBlocked) {
+      return true;
+    }
+    boolean isKnown =
+        (isPaceKnown(at) || doOthersMove) && (isBlocked || !pace.mayAwaitMore(lag.waiting()));
+    return grewAt != NEVER && (isKnown || tried(at) > HOUR);
   }
 
   /**
@@ -104,9 +158,9 @@ final class PartitionProgress {
             .isPresent();
   }
 
-  /** Whether further records have arrived during the wait. */
-  boolean hasGrown() {
-    return grewAt != NEVER;
+  /** Whether records were deleted that the group has not committed yet. */
+  boolean hasDeletedRecords() {
+    return deletedUpTo - lag.committed() > 1 && lag.isBehind();
   }
 
   /**
@@ -118,11 +172,12 @@ final class PartitionProgress {
     if (!lag.isKnown() || log.at() > at) {
       return 0;
     }
+    long start = Math.min(log.start(), log.readable());
     long lost =
-        deletedUpTo < 0 || log.start() - lag.committed() <= 1
+        deletedUpTo < 0 || start - lag.committed() <= 1
             ? 0
-            : log.start() - Math.max(deletedUpTo, lag.committed());
-    deletedUpTo = log.start();
+            : start - Math.max(deletedUpTo, lag.committed());
+    deletedUpTo = start;
     return Math.max(0, lost);
   }
 }

@@ -41,6 +41,8 @@ final class Rebalances {
      * of a leave.
      */
     RETURN(3, 20, false, Sentence.MEMBER_RETURNS),
+    /** Clients other than Java's give no reason for a late poll, and return with a new ID. */
+    STALL(3, 20, true, Sentence.MEMBER_STALLS),
     SESSION_TIMEOUT(3, 10, true, Sentence.MEMBER_TIMES_OUT),
     REBALANCE_TIMEOUT(3, 20, true, Sentence.MEMBER_MISSES_REBALANCE),
     BRIEF_STAY(6, 5, false, Sentence.MEMBER_STAYS_BRIEFLY),
@@ -68,21 +70,27 @@ final class Rebalances {
     }
   }
 
-  private record Occurrence(long at, Reason reason, GroupMember member) {}
+  private record Occurrence(long at, Reason reason, GroupMember member, String memberId) {}
 
   private final Deque<MemberChange> changes = new ArrayDeque<>();
   private final Deque<Occurrence> occurrences = new ArrayDeque<>();
   private long stormEndsAt = Long.MAX_VALUE;
 
-  /** Returns the storm that this change starts or continues. */
-  Optional<Storm> add(MemberChange change) {
+  /**
+   * Returns the storm that this change starts or continues.
+   *
+   * @param hasStalled whether records have waited for about the member's maximum poll interval
+   */
+  Optional<Storm> add(MemberChange change, boolean hasStalled) {
     if (change.at() > stormEndsAt) {
       occurrences.clear();
       stormEndsAt = Long.MAX_VALUE;
     }
     Optional<Storm> storm =
-        reasonOf(change)
-            .flatMap(reason -> count(new Occurrence(change.at(), reason, change.member())));
+        reasonOf(change, hasStalled)
+            .flatMap(
+                reason ->
+                    count(new Occurrence(change.at(), reason, change.member(), change.memberId())));
     storm.ifPresent(each -> stormEndsAt = each.until() + each.quietTime());
     keep(changes, change);
     if (!change.change().equals(EnumValues.CONSUMER_GROUP_MEMBER_CHANGE_UPDATED)) {
@@ -102,7 +110,7 @@ final class Rebalances {
     changes.clear();
   }
 
-  private Optional<Reason> reasonOf(MemberChange change) {
+  private Optional<Reason> reasonOf(MemberChange change, boolean hasStalled) {
     Optional<MemberChange> previous =
         changes.stream()
             .filter(
@@ -119,18 +127,26 @@ final class Rebalances {
       case EnumValues.CONSUMER_GROUP_MEMBER_CHANGE_REBALANCE_TIMEOUT ->
           ifJoinedLately(Reason.REBALANCE_TIMEOUT, change, previous);
       case EnumValues.CONSUMER_GROUP_MEMBER_CHANGE_LEFT ->
-          previous
-              .filter(
-                  each ->
-                      change.at() - each.at() < BRIEF
-                          && earlier(Reason.RETURN, change).findAny().isEmpty())
-              .map(any -> Reason.BRIEF_STAY);
+          reasonOfLeave(change, previous.map(MemberChange::at).orElse(NEVER), hasStalled);
       case EnumValues.CONSUMER_GROUP_MEMBER_CHANGE_JOINED ->
           previous
               .filter(each -> each.change().equals(EnumValues.CONSUMER_GROUP_MEMBER_CHANGE_LEFT))
               .map(any -> Reason.RETURN);
       default -> Optional.empty();
     };
+  }
+
+  private Optional<Reason> reasonOfLeave(MemberChange change, long joinedAt, boolean hasStalled) {
+    if (earlier(Reason.RETURN, change).findAny().isPresent()) {
+      return Optional.empty();
+    }
+    long stay = change.at() - joinedAt;
+    if (hasStalled
+        && stay >= change.maxPollNanos()
+        && earlier(Reason.STALL, change).allMatch(each -> joinedAt > each.at())) {
+      return Optional.of(Reason.STALL);
+    }
+    return stay < BRIEF ? Optional.of(Reason.BRIEF_STAY) : Optional.empty();
   }
 
   /**
@@ -158,7 +174,8 @@ final class Rebalances {
     Predicate<Occurrence> isAlike =
         each ->
             each.reason() == reason
-                && (!reason.isOfOneMember || each.member().equals(next.member()));
+                && (!reason.isOfOneMember || each.member().equals(next.member()))
+                && (reason != Reason.UPDATE || each.memberId().equals(next.memberId()));
     if (occurrences.stream().filter(isAlike).anyMatch(each -> next.at() - each.at() < TOGETHER)) {
       return Optional.empty();
     }

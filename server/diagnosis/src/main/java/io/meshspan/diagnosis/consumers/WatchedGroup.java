@@ -6,8 +6,6 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
-import io.meshspan.diagnosis.finding.FindingReport;
-import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Sentence;
@@ -18,13 +16,12 @@ import io.meshspan.model.consumers.MemberChange;
 import io.meshspan.model.consumers.PartitionLag;
 import io.meshspan.model.names.KindNames;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Decides at each report of a group which findings it has. */
@@ -37,18 +34,15 @@ final class WatchedGroup {
    */
   private static final long KEEP_UNUSED = 15 * MINUTE;
 
-  /** Retention usually runs every five minutes. */
-  private static final long KEEP_LOSS = 6 * MINUTE;
-
   private final GroupReporter findings;
   private final BlockingTransactions transactions;
-  private final GroupProgress progress = new GroupProgress();
+  private final GroupProgress progress;
   private final Rebalances rebalances = new Rebalances();
-  private final Set<String> lostTopics = new TreeSet<>();
+  private final LostRecords losses;
+  private GroupLimits limits;
   private GroupLag lag; // null before the first report
   private List<SpanRef> evidence = List.of();
-  private long lostRecords;
-  private long lostAt = NEVER;
+
   private long firstSeenAt = NEVER;
   private long seenAt;
 
@@ -58,6 +52,11 @@ final class WatchedGroup {
   WatchedGroup(GroupReporter findings, BlockingTransactions transactions, long now) {
     this.findings = findings;
     this.transactions = transactions;
+    this.progress =
+        new GroupProgress(
+            (kind, detail) -> findings.reporter().rhythms().of(findings.keyOf(kind), detail));
+    this.losses = new LostRecords(findings, progress);
+    this.limits = GroupLimits.of(findings);
     this.seenAt = now;
   }
 
@@ -67,13 +66,15 @@ final class WatchedGroup {
 
   /** Continues an absence that began before the backend started. */
   void restoreAbsence(long since) {
-    progress.presence().active(since);
+    progress.presence().active(since, /* hasMembers= */ false);
   }
 
   void onMemberChange(MemberChange change, SpanRef ref, long now) {
     seenAt = now;
-    progress.presence().active(change.at());
-    rebalances.add(change).ifPresent(storm -> reportStorm(storm, ref, now));
+    progress.presence().onMemberChange(change);
+    boolean hasStalled =
+        change.maxPollNanos() > 0 && progress.hasStalled(change.maxPollNanos(), change.at());
+    rebalances.add(change, hasStalled).ifPresent(storm -> reportStorm(storm, ref, now));
   }
 
   void onStatus(GroupLag next, SpanRef ref, Collection<WatchedGroup> others, long now) {
@@ -81,10 +82,10 @@ final class WatchedGroup {
     firstSeenAt = firstSeenAt == NEVER ? next.at() : firstSeenAt;
     lag = next;
     evidence = List.of(ref);
-    progress.add(
-        next,
-        findings.limit(KindNames.STUCK_CONSUMER, Limit.FOR),
-        findings.limit(KindNames.LAGGING_GROUP, Limit.THRESHOLD));
+    if (!limits.settings().equals(findings.reporter().settings())) {
+      limits = GroupLimits.of(findings);
+    }
+    progress.add(next, limits.stuckFor(), limits.growingLag());
     if (next.memberCount() == 0
         && next.isKnown()
         && next.nanos() <= next.idleNanos() + 2 * SECOND) {
@@ -93,7 +94,7 @@ final class WatchedGroup {
     checkAbsence(others, now);
     checkStuck(now);
     checkBacklog(now);
-    checkLoss(now);
+    losses.check(evidence, next.at(), now);
   }
 
   private void reportStorm(Rebalances.Storm storm, SpanRef ref, long now) {
@@ -124,11 +125,10 @@ final class WatchedGroup {
 
   private void checkAbsence(Collection<WatchedGroup> others, long now) {
     GroupPresence presence = progress.presence();
-    long minLag = findings.limit(KindNames.EMPTY_GROUP, Limit.THRESHOLD);
+    long minLag = limits.emptyLag();
     boolean isNowAllowed = minLag > lastMinLag && lag.nanos() < minLag;
     lastMinLag = minLag;
-    if (!presence.isOverdue(lag.at(), findings.limit(KindNames.EMPTY_GROUP, Limit.FOR))
-        || isNowAllowed) {
+    if (!presence.isOverdue(lag.at(), limits.emptyFor()) || isNowAllowed) {
       findings.end(KindNames.EMPTY_GROUP);
       return;
     }
@@ -136,7 +136,8 @@ final class WatchedGroup {
     // Consumers that scale to zero start only once records wait.
     if (progress.arrivedSinceActive() > 0
         && (lag.nanos() >= minLag || findings.isOpen(KindNames.EMPTY_GROUP))) {
-      boolean isMissed = presence.isExpectedBack() && others.stream().noneMatch(this::isReplacedBy);
+      boolean isMissed =
+          presence.isMissed(lag.at()) && others.stream().noneMatch(this::isReplacedBy);
       Statement statement =
           Sentence.EMPTY_GROUP.with(
               lag.name(),
@@ -153,7 +154,12 @@ final class WatchedGroup {
           waiting,
           lag.idleNanos() > 55 * MINUTE ? KEEP_UNUSED : KEEP,
           now);
-      findings.explain(KindNames.EMPTY_GROUP, lag, List.of());
+      if (progress.partitions().stream().anyMatch(PartitionProgress::keepsRestarting)) {
+        findings.explainBy(
+            KindNames.EMPTY_GROUP, Stream.of(findings.keyOf(KindNames.STUCK_CONSUMER)));
+      } else {
+        findings.explain(KindNames.EMPTY_GROUP, lag, List.of());
+      }
     }
   }
 
@@ -167,40 +173,36 @@ final class WatchedGroup {
 
   private void checkStuck(long now) {
     long at = lag.at();
-    long minWait = findings.limit(KindNames.STUCK_CONSUMER, Limit.FOR);
-    long minLag = findings.limit(KindNames.STUCK_CONSUMER, Limit.THRESHOLD);
-    List<PartitionProgress> stuck =
-        progress.partitions().stream()
-            .filter(
-                each ->
-                    each.isStuck(at, minWait)
-                        && Math.max(each.lag().nanos(), each.waited(at)) >= minLag)
-            .toList();
+    List<PartitionProgress> stuck = new ArrayList<>();
+    boolean mayBeStuck = false;
+    for (PartitionProgress each : progress.partitions()) {
+      mayBeStuck |= !each.lag().isKnown() || each.lag().isBehind();
+      if (isStuck(each, at)) {
+        stuck.add(each);
+      }
+    }
     if (stuck.isEmpty()) {
-      boolean mayBeStuck =
-          progress.partitions().stream()
-              .anyMatch(each -> !each.lag().isKnown() || each.lag().isBehind());
       endOnceKnown(KindNames.STUCK_CONSUMER, mayBeStuck, now);
       return;
     }
     List<PartitionLag> partitions = stuck.stream().map(PartitionProgress::lag).toList();
     List<PartitionProgress> moving =
-        progress.partitions().stream().filter(each -> each.hasMovedWithin(MINUTE, at)).toList();
+        progress.partitions().stream()
+            .filter(each -> each.pace().hasCommittedWithin(MINUTE, at))
+            .toList();
     // The wait may be usual, unless this partition or another of its topic has shown the interval.
     List<String> usual =
         topicsOf(
             moving.stream()
-                .filter(PartitionProgress::isIntervalKnown)
+                .filter(each -> each.isPaceKnown(at))
                 .map(PartitionProgress::lag)
                 .toList());
     boolean isUnusual =
         stuck.stream()
             .anyMatch(
                 each ->
-                    each.hasGrown()
-                        && (each.isIntervalKnown()
-                            || usual.contains(each.lag().topic())
-                            || each.waited(at) > 60 * MINUTE));
+                    !progress.mayBeDropped(each)
+                        && each.isUnusual(usual.contains(each.lag().topic()), at));
     long waited = stuck.stream().mapToLong(each -> each.waited(at)).max().orElseThrow();
     Statement statement =
         Sentence.STUCK_CONSUMER.with(
@@ -208,7 +210,10 @@ final class WatchedGroup {
             namesOf(partitions),
             Duration.ofNanos(waited),
             behind(partitions),
-            othersThatMove(moving.size(), lag.partitions().size() - stuck.size()));
+            othersThatMove(moving.size(), lag.partitions().size() - stuck.size()),
+            stuck.stream().anyMatch(PartitionProgress::keepsRestarting)
+                ? Sentence.MEMBERS_KEEP_RESTARTING.with()
+                : "");
     Detection found =
         detection(
             KindNames.STUCK_CONSUMER,
@@ -227,6 +232,14 @@ final class WatchedGroup {
         () -> findings.explain(KindNames.STUCK_CONSUMER, lag, partitions));
   }
 
+  /** A group that has left for good is empty, and no longer stuck. */
+  private boolean isStuck(PartitionProgress partition, long at) {
+    return partition.isStuck(at, limits.stuckFor())
+        && Math.max(partition.lag().nanos(), partition.waited(at)) >= limits.stuckLag()
+        && progress.presence().isInUse(at)
+        && (partition.keepsRestarting() || !progress.presence().isOverdue(at, limits.emptyFor()));
+  }
+
   private static Object othersThatMove(int moving, int others) {
     if (moving == 0) {
       return "";
@@ -240,13 +253,15 @@ final class WatchedGroup {
   }
 
   private void checkBacklog(long now) {
-    List<GroupProgress.Backlog> growing = progress.growingBacklogs();
-    if (growing.isEmpty() || findings.isOpen(KindNames.EMPTY_GROUP)) {
+    Optional<Backlogs.Backlog> growing = progress.backlogs().growing();
+    if (growing.isEmpty()
+        || progress.surge().isUsual(lag.nanos(), lag.at())
+        || findings.isOpen(KindNames.EMPTY_GROUP)) {
       endOnceKnown(KindNames.LAGGING_GROUP, !lag.isKnown() || lag.nanos() > 0, now);
       return;
     }
-    long minLag = findings.limit(KindNames.LAGGING_GROUP, Limit.THRESHOLD);
-    GroupProgress.Backlog backlog = growing.get(0);
+    long minLag = limits.growingLag();
+    Backlogs.Backlog backlog = growing.get();
     List<PartitionLag> behind =
         backlog.partitions().stream().filter(each -> each.nanos() >= minLag).toList();
     boolean isWhole = backlog.partitions().size() == lag.partitions().size();
@@ -258,7 +273,11 @@ final class WatchedGroup {
             behind(behind),
             backlog.partitions().stream().mapToLong(PartitionLag::records).sum());
     findings.report(
-        detection(KindNames.LAGGING_GROUP, Confidence.LIKELY, backlog.trend().since(), statement),
+        detection(
+            KindNames.LAGGING_GROUP,
+            progress.surge().mayExplain(lag.nanos()) ? Confidence.POSSIBLE : Confidence.LIKELY,
+            backlog.trend().since(),
+            statement),
         GroupReporter.ownersOf(behind, namesOf(behind)),
         behind,
         KEEP,
@@ -268,44 +287,16 @@ final class WatchedGroup {
 
   /** After a restart, the backend needs some minutes to confirm a finding that it has restored. */
   private void endOnceKnown(String kind, boolean mayGoOn, long now) {
-    Optional<FindingReport> restored =
-        findings.reporter().find(findings.keyOf(kind)).filter(each -> each.since() < firstSeenAt);
-    if (mayGoOn && restored.isPresent() && lag.at() - firstSeenAt < 3 * MINUTE) {
+    if (mayGoOn
+        && lag.at() - firstSeenAt < 3 * MINUTE
+        && findings
+            .reporter()
+            .find(findings.keyOf(kind))
+            .filter(each -> each.since() < firstSeenAt)
+            .isPresent()) {
       findings.reporter().keep(findings.keyOf(kind), now);
     } else {
       findings.end(kind);
-    }
-  }
-
-  private void checkLoss(long now) {
-    if (lag.at() - lostAt > KEEP_LOSS) {
-      lostRecords = 0;
-      lostTopics.clear();
-    }
-    for (PartitionProgress each : progress.partitions()) {
-      long lost = each.takeLost(lag.at());
-      if (lost > 0 && progress.presence().isInUse(lag.at())) {
-        lostRecords += lost;
-        lostTopics.add(each.lag().topic());
-        lostAt = lag.at();
-      }
-    }
-    if (lostAt == lag.at()) {
-      boolean isWanted = progress.presence().isActive() || progress.presence().isExpectedBack();
-      findings.report(
-          detection(
-              KindNames.LOST_RECORDS,
-              isWanted ? Confidence.LIKELY : Confidence.POSSIBLE,
-              lostAt,
-              Sentence.LOST_RECORDS.with(lostRecords, lostTopics, lag.name())),
-          Optional.empty(),
-          List.of(),
-          KEEP_LOSS,
-          now);
-      findings.explainBy(
-          KindNames.LOST_RECORDS,
-          Stream.of(KindNames.EMPTY_GROUP, KindNames.STUCK_CONSUMER, KindNames.LAGGING_GROUP)
-              .map(findings::keyOf));
     }
   }
 

@@ -154,7 +154,8 @@ public enum Sentence {
   PART_WITHIN("{0} in {1}{2}"),
   PART_ON_THE_WAY("{0} on the way to {1}{2}"),
   NEW_NORMAL("It has lasted {0}, and now counts as normal."),
-  STUCK_CONSUMER("{0} has not read {1} for {2}, and is {3} behind.{4}"),
+  STUCK_CONSUMER("{0} has not read {1} for {2}, and is {3} behind.{4}{5}"),
+  MEMBERS_KEEP_RESTARTING(" Its members keep leaving and starting again."),
   OTHER_PARTITION_MOVES(" Its other partition moves."),
   OTHER_PARTITIONS_MOVE(" Its other {0} partitions move."),
   SOME_PARTITIONS_MOVE(" It still reads {0} of its other {1} partitions."),
@@ -170,6 +171,7 @@ public enum Sentence {
   MEMBER_POLLS_LATE("takes longer between two polls than its maximum poll interval"),
   MEMBER_RETURNS(
       "leaves and returns without a restart, as when it exceeds its maximum poll interval"),
+  MEMBER_STALLS("commits nothing for its maximum poll interval, and then leaves"),
   MEMBER_TIMES_OUT("stops sending heartbeats, until its session expires"),
   MEMBER_MISSES_REBALANCE("does not complete a rebalance in time"),
   MEMBER_STAYS_BRIEFLY("leaves within seconds of joining"),

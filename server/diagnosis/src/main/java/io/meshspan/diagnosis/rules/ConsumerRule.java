@@ -3,6 +3,7 @@ package io.meshspan.diagnosis.rules;
 import io.meshspan.diagnosis.consumers.ConsumerGroups;
 import io.meshspan.diagnosis.consumers.ConsumerSpans;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.model.names.SpanNames;
 
@@ -11,8 +12,8 @@ final class ConsumerRule implements Rule {
   private final ConsumerSpans consumers = new ConsumerSpans();
   private final ConsumerGroups groups;
 
-  ConsumerRule(Reporter reporter, Runnable onDropped) {
-    groups = new ConsumerGroups(reporter, consumers, onDropped);
+  ConsumerRule(Nodes nodes, Reporter reporter, Runnable onDropped) {
+    groups = new ConsumerGroups(nodes, reporter, consumers, onDropped);
   }
 
   @Override

@@ -105,7 +105,8 @@ public final class Rules {
     consumers =
         rules.add(
             "consumers",
-            new ConsumerRule(reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_CONSUMERS)));
+            new ConsumerRule(
+                nodes, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_CONSUMERS)));
     ContractRule contracts = rules.add("contracts", new ContractRule(reporter, onOperationDropped));
     rules.add("contracts", new ContractCalls(recent, contracts));
     rules.add("contracts", new TransactionRule(reporter, onOperationDropped));
