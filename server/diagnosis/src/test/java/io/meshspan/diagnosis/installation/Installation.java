@@ -33,7 +33,8 @@ final class Installation {
     boolean names(Part.Fault fault) {
       return fault.isActive(second)
           && finding.report().kind().equals(fault.kind())
-          && finding.report().subjectTexts().contains(fault.subject());
+          && finding.report().subjects().stream()
+              .anyMatch(each -> each.text().equals(fault.subject()));
     }
   }
 
