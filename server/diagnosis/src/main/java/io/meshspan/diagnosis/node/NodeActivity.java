@@ -27,6 +27,7 @@ public final class NodeActivity {
   private long countedAt;
   private long resumedAt = NEVER;
   private long samplingReducedAt = NEVER;
+  private boolean sendsHeartbeats;
   private int gaps;
   private long longestInWindow;
   private long longestBefore;
@@ -67,6 +68,11 @@ public final class NodeActivity {
     if (isCurrent && (end > lastEnd || end < lastEnd - 2 * MINUTE)) {
       lastEnd = end;
     }
+  }
+
+  /** Records a span that the node sends at a fixed rate, whatever its load. */
+  void onHeartbeat() {
+    sendsHeartbeats = true;
   }
 
   /** Records that a peer has reached the node. */
@@ -113,7 +119,9 @@ public final class NodeActivity {
         // Repeated silences without other evidence gradually become normal.
         count(Math.min(length, 2 * longestGap()));
       } else if (state != NodeState.DOWN && countedAt > startedAt + Lifecycle.STARTUP / 2) {
-        count(length);
+        // A node with heartbeats is never idle: its delivery, or the whole cluster, stood still.
+        boolean isOutage = sendsHeartbeats && hasBaseline() && length > silenceLimit(false);
+        count(isOutage ? 2 * longestGap() : length);
       }
       countedAt = lastSeenAt;
     }

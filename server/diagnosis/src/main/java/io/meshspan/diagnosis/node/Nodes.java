@@ -36,6 +36,9 @@ public final class Nodes {
 
   private static final String START = SpanNames.MESH_NODE_START;
   private static final String STOP = SpanNames.MESH_NODE_STOP;
+  private static final Set<String> HEARTBEATS =
+      Set.of(
+          SpanNames.RAFT_STATUS, SpanNames.REPLICATION_STATUS, SpanNames.REPLICATION_RING_STATUS);
 
   private final BlindSpots blindSpots;
   private final NodeIndex directory;
@@ -130,6 +133,9 @@ public final class Nodes {
 
   private void onTyped(Span span, ProcessRun run, long now) {
     Node node = run.node;
+    if (HEARTBEATS.contains(span.name())) {
+      node.activity().onHeartbeat();
+    }
     if (span.name().equals(START)) {
       senders.restartDetector().onAnnouncedStart(run, span, now);
       announcedAt = now;

@@ -3,6 +3,7 @@ package io.meshspan.diagnosis.node;
 import io.meshspan.store.node.ProcessIdentity;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** A process that sends spans, and the nodes that it hosts. */
 final class SendingProcess {
@@ -31,6 +32,12 @@ final class SendingProcess {
     this.isIgnored = isIgnored;
     this.hostsOthers = identity.nodeId().isEmpty();
     this.lastSeenAt = now;
+  }
+
+  /** Whether each of its nodes has announced its stop, or is no longer tracked. */
+  boolean hasEnded() {
+    return Stream.concat(Stream.ofNullable(main), named.values().stream())
+        .allMatch(run -> run.hasStopped || run.node.isRetired());
   }
 
   /**

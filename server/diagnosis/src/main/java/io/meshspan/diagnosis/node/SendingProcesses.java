@@ -1,5 +1,7 @@
 package io.meshspan.diagnosis.node;
 
+import static io.meshspan.diagnosis.support.Times.HOUR;
+
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.store.model.Resource;
@@ -27,6 +29,8 @@ final class SendingProcesses {
   private Resource lastResource;
   private SendingProcess lastSender;
 
+  private long cleanedAt;
+
   SendingProcesses(DiagnosisSettings settings, NodeIndex directory) {
     this.settings = settings;
     this.directory = directory;
@@ -47,6 +51,7 @@ final class SendingProcesses {
   @SuppressWarnings("ReferenceEquality")
   SendingProcess of(Resource resource, long now) {
     if (resource != lastResource) {
+      forgetEnded(now);
       if (identities.size() > Nodes.MAX_NODES) {
         identities.clear();
       }
@@ -60,6 +65,14 @@ final class SendingProcesses {
     }
     lastSender.lastSeenAt = now;
     return lastSender;
+  }
+
+  private void forgetEnded(long now) {
+    if (Math.abs(now - cleanedAt) > HOUR) {
+      cleanedAt = now;
+      byIdentity.values().removeIf(each -> now - each.lastSeenAt > HOUR && each.hasEnded());
+      identities.values().removeIf(each -> byIdentity.get(each) == null);
+    }
   }
 
   /**
