@@ -204,6 +204,7 @@ groups:
         attribute: spiffe.handshake.outcome
         is: not_yet_valid
         about: spiffe.refused.id
+    hint_for: 5s # a peer whose clock is slightly behind rejects a new certificate for a moment
     explains: [partition, cut, drop, delay, routing-loop, missed-quorum, straggler]
 
   - id: finding.untrusted-peer

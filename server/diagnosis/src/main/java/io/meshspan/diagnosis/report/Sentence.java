@@ -55,6 +55,7 @@ public enum Sentence {
   NO_MAJORITY("{0} has lost its majority: {1} of its {2} servers are down ({3})."),
   NAMED_GROUP("{0}"),
   NO_LEADER_AMONG("{0} has had no leader for {1}, though {2} are looking for one."),
+  NO_LEADER_FOUND("{0} has no leader that any of the {1} reporting servers can reach."),
   LOST_LEADER("{0} has had no leader for {1}, so it does not get what the others commit."),
   STALLED_LOG("{0} is the leader, but has committed nothing for {1}, though entries are waiting."),
   EXPIRED_SESSION("A client's session has expired."),

@@ -1,6 +1,8 @@
 package io.meshspan.diagnosis.servers;
 
+import static io.meshspan.diagnosis.support.Times.DAY;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 import static io.meshspan.model.names.AttributeNames.MESH_CERTIFICATE_LIFETIME;
 import static io.meshspan.model.names.AttributeNames.MESH_CERTIFICATE_REMAINING;
@@ -33,6 +35,14 @@ public final class Certificates {
   /** Automatic renewals usually come with a third of the lifetime left, so half of that is late. */
   private static final int WARNING_PART = 6;
 
+  /** Only programs renew certificates this short-lived, and some do so with a tenth left. */
+  private static final long SHORT_LIFETIME = 7 * DAY;
+
+  private static final int ALERT_PART_OF_SHORT = 20;
+
+  /** A warning lasts for days, so it is not worded anew in each evaluation. */
+  private static final long REPORT_INTERVAL = 5 * SECOND;
+
   /** Bounds the date that a malformed span can give. */
   private static final double MAX_AGE_SECONDS = 1e9;
 
@@ -45,6 +55,8 @@ public final class Certificates {
 
   /** The latest status of each node whose certificate expires soon. */
   private final Map<Node, ReceivedSpan> statuses = new LinkedHashMap<>();
+
+  private long reportedAt = NEVER;
 
   public Certificates(Reporter reporter) {
     this.reporter = reporter;
@@ -60,13 +72,18 @@ public final class Certificates {
     if (remaining > -MAX_AGE_SECONDS
         && remaining < Math.min(warning, (double) lifetime / WARNING_PART)) {
       statuses.put(node, status);
-    } else {
-      statuses.remove(node);
+      reportedAt = NEVER;
+    } else if (statuses.remove(node) != null) {
+      reportedAt = NEVER;
     }
   }
 
   /** A node that restarts with the same certificate keeps its finding. */
   public void evaluate(long now) {
+    if (Math.abs(now - reportedAt) < REPORT_INTERVAL) {
+      return;
+    }
+    reportedAt = now;
     statuses.values().removeIf(each -> each.node().isRetired() || now - each.at() > 5 * MINUTE);
     statuses.values().forEach(status -> report(status, now));
     expiring.endUnseen();
@@ -78,10 +95,14 @@ public final class Certificates {
         (hasExpired(status, now) ? Sentence.CERTIFICATE_EXPIRED : Sentence.CERTIFICATE_EXPIRES)
             .with(status.node(), subject.isEmpty() ? "" : " (" + subject + ")", dateOf(status));
     long end = status.span().endEpochNanos();
+    long lifetime = status.nanos(MESH_CERTIFICATE_LIFETIME);
+    boolean mayBeOnTime =
+        lifetime <= SHORT_LIFETIME
+            && remainingNanos(status) - (now - status.at()) > lifetime / ALERT_PART_OF_SHORT;
     expiring.accept(
         new Detection(
             status.node().findingKey(KindNames.EXPIRING_CERTIFICATE),
-            Confidence.CERTAIN,
+            mayBeOnTime ? Confidence.POSSIBLE : Confidence.CERTAIN,
             end,
             end + now - status.at(),
             statement,

@@ -7,6 +7,7 @@ import static io.meshspan.model.replication.PartitionFault.STALLED;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.NodeState;
 import io.meshspan.diagnosis.report.Detection;
@@ -32,14 +33,19 @@ final class ClusterEvaluator {
   /** Long enough for a crash, a freeze or a cut link to be found first. */
   private static final long MIN_STALL = 5 * SECOND;
 
+  /** Partitions that go offline later than this after a fencing have another cause. */
+  private static final long FENCING_EFFECTS = 60 * SECOND;
+
   final Brokers brokers;
   final InSyncSets inSync;
+  private final Reporter reporter;
   private final SustainedFindings fenced;
   private final SustainedFindings stalled;
   private final SustainedFindings offline;
 
   ClusterEvaluator(Brokers brokers, Reporter reporter) {
     this.brokers = brokers;
+    this.reporter = reporter;
     this.inSync = new InSyncSets(brokers, reporter);
 
     this.fenced = new SustainedFindings(reporter);
@@ -51,7 +57,7 @@ final class ClusterEvaluator {
   boolean evaluate(Set<Node> withoutLeader, long now) {
     boolean exists = brokers.update(now);
     ClusterSnapshot<ReceivedStatus> cluster = brokers.snapshot(now);
-    findFenced(now);
+    brokers.fenced().forEach((name, fencing) -> findFenced(name, fencing.first(), cluster, now));
     findStalled(cluster, now);
     findOffline(cluster.filter(each -> !withoutLeader.contains(each.node())), now);
     inSync.evaluate(cluster, now);
@@ -59,32 +65,45 @@ final class ClusterEvaluator {
     return exists;
   }
 
-  private void findFenced(long now) {
-    brokers
-        .fenced()
-        .forEach(
-            (name, fencing) -> {
-              FindingKey findingKey = brokers.findingKey(KindNames.FENCED_BROKER, name);
-              if (fenced.isOpen(findingKey)
-                  ? brokers.node(name).filter(node -> node.state() == NodeState.LEFT).isEmpty()
-                  : !brokers.isRestarting(name, now) && !brokers.isStarting(name, now)) {
-                // A broker without the agent cannot announce a planned stop.
-                Confidence confidence =
-                    brokers.node(name).isPresent() ? Confidence.CERTAIN : Confidence.LIKELY;
-                ReceivedSpan first = fencing.first();
-                long since = first.span().endEpochNanos();
-                fenced.accept(
-                    new Detection(
-                        findingKey,
-                        confidence,
-                        since,
-                        since + now - first.at(),
-                        Sentence.FENCED.with(name, brokers.words().controller()),
-                        List.of(first.ref())),
-                    0,
-                    now);
-              }
-            });
+  private void findFenced(
+      String name, ReceivedSpan first, ClusterSnapshot<ReceivedStatus> cluster, long now) {
+    FindingKey key = brokers.findingKey(KindNames.FENCED_BROKER, name);
+    boolean isPlanned =
+        fenced.isOpen(key)
+            ? brokers.node(name).filter(node -> node.state() == NodeState.LEFT).isPresent()
+            : brokers.isRestarting(name, now) || brokers.isStarting(name, now);
+    if (isPlanned) {
+      return;
+    }
+    boolean isNew = now - first.at() < FENCING_EFFECTS;
+    Confidence confidence;
+    if (brokers.node(name).isPresent()) {
+      confidence = Confidence.CERTAIN;
+    } else if (mayBeNeeded(name, isNew, cluster)) {
+      confidence = Confidence.LIKELY; // without the agent, it cannot announce a planned stop
+    } else {
+      confidence = reporter.find(key).map(FindingReport::confidence).orElse(Confidence.POSSIBLE);
+    }
+    if (isNew || confidence != Confidence.POSSIBLE) {
+      fenced.accept(
+          new Detection(
+              key,
+              confidence,
+              first.end(),
+              first.end() + now - first.at(),
+              Sentence.FENCED.with(name, brokers.words().controller()),
+              List.of(first.ref())),
+          0,
+          now);
+    }
+  }
+
+  /** A broker that was drained and stopped stays fenced, but no partition lacks it. */
+  private static boolean mayBeNeeded(
+      String name, boolean isNew, ClusterSnapshot<ReceivedStatus> cluster) {
+    return cluster.statuses().isEmpty()
+        || (isNew && cluster.partitions(OFFLINE) > 0)
+        || cluster.statuses().stream().anyMatch(each -> each.outOfSync().contains(name));
   }
 
   private void findStalled(ClusterSnapshot<ReceivedStatus> cluster, long now) {

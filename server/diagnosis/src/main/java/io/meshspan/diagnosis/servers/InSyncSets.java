@@ -40,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -64,6 +63,9 @@ final class InSyncSets {
   /** After a restart, a broker may be out of sync this long without a finding. */
   private static final long MAX_CATCH_UP = 30 * MINUTE;
 
+  /** Filling a new disk takes hours. A broker that rejoins some set this often makes progress. */
+  private static final long PROGRESS_INTERVAL = 10 * MINUTE;
+
   /** A removal that has not arrived within this time happened before anybody watched. */
   private static final long UNSEEN_DELAY = 10 * SECOND;
 
@@ -75,6 +77,7 @@ final class InSyncSets {
   private final Map<ReplicaLag, ReceivedSpan> removals = new LinkedHashMap<>();
   private final Map<String, ReceivedSpan> dropped = new HashMap<>();
   private final Map<String, Long> outOfSyncSince = new HashMap<>();
+  private final Map<String, Long> rejoinedAt = new HashMap<>();
   private final Map<String, Deque<ReceivedSpan>> flaps = new HashMap<>();
   private final Set<String> returned = new HashSet<>();
 
@@ -88,6 +91,7 @@ final class InSyncSets {
     String follower = Brokers.nameIn(span, REPLICATION_FOLLOWER_ID);
     String change = Attributes.text(span, REPLICATION_IN_SYNC_CHANGE);
     if (change.equals(REPLICATION_IN_SYNC_CHANGE_ADDED) && returned.size() < Brokers.MAX_BROKERS) {
+      rejoinedAt.put(follower, now);
       returned.add(follower);
       returned.add(node.name());
     } else if (change.equals(REPLICATION_IN_SYNC_CHANGE_REMOVED)
@@ -107,6 +111,7 @@ final class InSyncSets {
             .flatMap(each -> each.outOfSync().stream())
             .collect(Collectors.toSet());
     dropped.keySet().retainAll(missing);
+    rejoinedAt.keySet().retainAll(missing);
     outOfSyncSince.keySet().retainAll(missing);
     for (String follower : missing) {
       outOfSyncSince.putIfAbsent(follower, now);
@@ -114,18 +119,22 @@ final class InSyncSets {
         outOfSyncSince.put(follower, now);
       }
     }
-    Predicate<String> isFault =
-        follower ->
-            dropped.containsKey(follower)
-                || now - outOfSyncSince.get(follower) > MAX_CATCH_UP
-                || wasDroppedUnseen(follower, now)
-                || reporter.isOpen(findingKey(follower));
+    Set<String> faulty =
+        missing.stream().filter(follower -> isFault(follower, now)).collect(Collectors.toSet());
     cluster
-        .blame(UNDER_REPLICATED, isFault, name -> isSuspect(name, now))
+        .blame(UNDER_REPLICATED, faulty::contains, name -> isSuspect(name, now))
         .forEach(blame -> report(blame, now));
     outOfSync.endUnseen();
     flaps.values().forEach(recent -> recent.removeIf(each -> now - each.at() > FLAPS_WITHIN));
     flaps.values().removeIf(Deque::isEmpty);
+  }
+
+  private boolean isFault(String follower, long now) {
+    if (dropped.containsKey(follower) || reporter.isOpen(findingKey(follower))) {
+      return true;
+    }
+    return now - rejoinedAt.getOrDefault(follower, Times.NEVER) > PROGRESS_INTERVAL
+        && (now - outOfSyncSince.get(follower) > MAX_CATCH_UP || wasDroppedUnseen(follower, now));
   }
 
   /** Whether a follower left the sets before an attach, or the backend's start, by a fault. */

@@ -9,6 +9,7 @@ import static io.meshspan.model.names.AttributeNames.RAFT_VOTERS;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
@@ -136,14 +137,31 @@ final class Quorum {
             .toList();
     List<Node> searching =
         current.stream().filter(Member::isVoter).map(each -> each.status.node()).toList();
-    if (2 * (voters.size() - gone.size() - searching.size()) > voters.size()) {
-      return false;
-    }
+
     // A server that has just started or woken up does not restart the timer.
     long hadLeaderAt =
         members.values().stream().mapToLong(each -> each.hadLeaderAt).max().orElse(NEVER);
     long nanos = now - Math.max(hadLeaderAt, firstSeenAt);
     long since = last.status.node().activity().spanTime(now - nanos);
+    List<SpanRef> evidence = current.stream().map(each -> each.firstWithoutLeader.ref()).toList();
+    if (2 * (voters.size() - gone.size() - searching.size()) > voters.size()) {
+      // Most voters send no spans. Only a leader ends the finding, and only observers can open it.
+      if (reporter.isOpen(findingKey)) {
+        reporter.keep(findingKey, now);
+      } else if (nanos >= MIN_TIME_WITHOUT_LEADER
+          && current.stream().filter(each -> !each.isVoter() && hasLostLeader(each)).count() >= 2) {
+        reporter.report(
+            new Detection(
+                findingKey,
+                Confidence.VERY_LIKELY,
+                since,
+                since + nanos,
+                Sentence.NO_LEADER_FOUND.with(name, current.size()),
+                evidence),
+            now);
+      }
+      return false;
+    }
     if (nanos >= noLeaderFor() + SECOND && last.status.at() - hadLeaderAt >= noLeaderFor()) {
       leaderlessAt = now;
       Duration length = Duration.ofNanos(nanos);
@@ -158,7 +176,7 @@ final class Quorum {
                 lacksMajority
                     ? Sentence.NO_MAJORITY.with(name, gone.size(), voters.size(), gone)
                     : Sentence.NO_LEADER_AMONG.with(name, length, searching),
-                current.stream().map(each -> each.firstWithoutLeader.ref()).toList()),
+                evidence),
             now);
         wasMajorityLost = lacksMajority;
       } else {
@@ -168,13 +186,20 @@ final class Quorum {
     return true;
   }
 
-  private void findLostLeader(Member member, long now) {
+  private boolean hasLostLeader(Member member) {
     Node node = member.status.node();
     long limit =
         member.hadLeaderAt >= node.startedAt()
+                || reporter.isOpen(
+                    node.findingKey(KindNames.LOST_LEADER)) // before the backend started
             ? Math.max(MIN_TIME_WITHOUT_LEADER, noLeaderFor())
             : JOINING;
-    if (member.status.at() - Math.max(member.firstWithoutLeader.at(), leaderlessAt) >= limit) {
+    return member.status.at() - Math.max(member.firstWithoutLeader.at(), leaderlessAt) >= limit;
+  }
+
+  private void findLostLeader(Member member, long now) {
+    if (hasLostLeader(member)) {
+      Node node = member.status.node();
       long since = member.firstWithoutLeader.span().endEpochNanos();
       long until = member.status.span().endEpochNanos();
       reporter.report(

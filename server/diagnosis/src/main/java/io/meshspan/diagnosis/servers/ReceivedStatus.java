@@ -21,8 +21,16 @@ import io.meshspan.model.replication.PartitionFault;
 import java.util.List;
 
 /** A {@code replication.status} as the diagnosis has received it. */
-record ReceivedStatus(ReceivedSpan source) implements BrokerStatus {
+record ReceivedStatus(ReceivedSpan source, boolean isHealthy) implements BrokerStatus {
   private static final int MAX_EXAMPLES = 3;
+
+  static ReceivedStatus of(ReceivedSpan source) {
+    boolean isHealthy = true;
+    for (PartitionFault fault : PartitionFault.values()) {
+      isHealthy &= partitionsIn(source, fault) == 0;
+    }
+    return new ReceivedStatus(source, isHealthy);
+  }
 
   Node node() {
     return source.node();
@@ -35,6 +43,10 @@ record ReceivedStatus(ReceivedSpan source) implements BrokerStatus {
 
   @Override
   public long partitions(PartitionFault fault) {
+    return isHealthy ? 0 : partitionsIn(source, fault);
+  }
+
+  private static long partitionsIn(ReceivedSpan source, PartitionFault fault) {
     return source.count(
         switch (fault) {
           case OFFLINE -> REPLICATION_PARTITIONS_OFFLINE;

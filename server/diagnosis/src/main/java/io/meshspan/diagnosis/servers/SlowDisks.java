@@ -57,6 +57,8 @@ public final class SlowDisks {
   /** A peer counts as slow for this long, since its spans may arrive later. */
   private static final long RECENT = 6 * SECOND;
 
+  private static final int MAX_PEERS = 32;
+
   private enum Operation {
     APPEND(Sentence.AN_APPEND),
     READ(Sentence.A_READ),
@@ -72,6 +74,7 @@ public final class SlowDisks {
   private static final class Server {
     final Map<Operation, SlowOperations> disks = new EnumMap<>(Operation.class);
     long usualFlush = -1;
+    boolean hasFlushed;
     final Deque<Span> pauses = new ArrayDeque<>();
   }
 
@@ -95,6 +98,7 @@ public final class SlowDisks {
 
   public void onFlush(Span span, Node node, long now) {
     Server server = servers.computeIfAbsent(node, any -> new Server());
+    server.hasFlushed = true;
     long nanos = span.durationNanos();
     if (nanos >= threshold(node) && nanos >= FACTOR * usualFlush(node).orElse(SECOND / FACTOR)) {
       add(Operation.FLUSH, span, node, now);
@@ -107,9 +111,7 @@ public final class SlowDisks {
   /** The lower of its own and its peers' median, so that a disk that was always slow is found. */
   private OptionalLong usualFlush(Node node) {
     long[] peers =
-        node.sampleOfPeers().stream()
-            .map(servers::get)
-            .filter(Objects::nonNull)
+        peersOf(node, Operation.FLUSH).stream()
             .mapToLong(each -> each.usualFlush)
             .filter(each -> each >= 0)
             .sorted()
@@ -235,14 +237,27 @@ public final class SlowDisks {
             Statement statement =
                 Sentence.DISK_STALLS.with(
                     node, stalls.size(), within, operation.words.with(), median(stalls));
-            report(node, Confidence.LIKELY, statement, stalls, 2 * MINUTE, now);
+            // A replay of old records has such reads, and only its own consumer waits for them.
+            Confidence confidence =
+                operation == Operation.READ ? Confidence.POSSIBLE : Confidence.LIKELY;
+            report(node, confidence, statement, stalls, 2 * MINUTE, now);
           }
         });
   }
 
+  /** In a large cluster, only a few dedicated controllers flush a log. */
+  private List<Server> peersOf(Node node, Operation operation) {
+    return node.peersAndSelf().stream()
+        .filter(each -> !each.equals(node))
+        .map(servers::get)
+        .filter(Objects::nonNull)
+        .filter(each -> operation != Operation.FLUSH || each.hasFlushed)
+        .limit(MAX_PEERS)
+        .toList();
+  }
+
   private boolean arePeersSlow(Node node, Operation operation, long now) {
-    List<Server> peers =
-        node.sampleOfPeers().stream().map(servers::get).filter(Objects::nonNull).toList();
+    List<Server> peers = peersOf(node, operation);
     long slowPeers =
         peers.stream()
             .map(each -> each.disks.get(operation))
