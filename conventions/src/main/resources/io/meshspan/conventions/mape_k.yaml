@@ -302,7 +302,7 @@ groups:
         stability: development
       - id: mape_k.backlog.longest_time
         type: double
-        brief: Time that the controller's longest recent reconciliation took.
+        brief: Time that the controller's longest recent successful reconciliation took.
         unit: s
         min: 0
         examples: [8.5]

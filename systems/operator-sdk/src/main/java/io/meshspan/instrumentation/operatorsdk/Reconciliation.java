@@ -122,9 +122,9 @@ final class Reconciliation {
         failure.recordOn(span);
         outcome = isGivenUp ? ReconcileOutcome.EXHAUSTED : ReconcileOutcome.FAILED;
       }
+      ResourceHistory.Series series = history.onEnd();
       controller.onEnd(this, outcome);
       span.outcome(outcome);
-      ResourceHistory.Series series = history.onEnd();
       if (series != null) {
         span.repeatCount(series.count())
             .repeatTime((series.lastAt() - series.since()) / 1e9)

@@ -41,6 +41,24 @@ final class ResourceHistory {
     }
   }
 
+  /** The number of events and writes. */
+  synchronized int size() {
+    return pending.size() + submitted.size() + writes.size();
+  }
+
+  /** Keeps only the latest events and the latest write, which still show most loops. */
+  synchronized void trim() {
+    pending = latestOf(pending);
+    submitted = latestOf(submitted);
+    while (writes.size() > 1) {
+      writes.removeFirst();
+    }
+  }
+
+  private static List<Trigger> latestOf(List<Trigger> events) {
+    return new ArrayList<>(events.subList(Math.max(0, events.size() - 1), events.size()));
+  }
+
   synchronized boolean hasPendingEvent() {
     return !pending.isEmpty();
   }

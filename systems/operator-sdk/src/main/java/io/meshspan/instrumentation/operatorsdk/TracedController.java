@@ -2,6 +2,7 @@ package io.meshspan.instrumentation.operatorsdk;
 
 import io.meshspan.api.mapek.MapeKSpans;
 import io.meshspan.api.mapek.ReconcileOutcome;
+import io.meshspan.api.mapek.TriggerCause;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ final class TracedController {
   private final Map<Object, Long> failingSince = new LinkedHashMap<>();
   private final Map<Object, Reconciliation> running = new LinkedHashMap<>();
   private final Map<Object, Reconciliation> exhausted = new LinkedHashMap<>();
+  private final HistoryBudget budget = new HistoryBudget();
   private long lastStart;
   private Long firstEnd; // null until a reconciliation has ended
   private long longest;
@@ -33,7 +35,7 @@ final class TracedController {
   /**
    * The controller's state at one time. Lists begin with the oldest.
    *
-   * @param longest the duration of its longest recent reconciliation; 0 if unknown
+   * @param longest the duration of its longest recent success; 0 if unknown
    */
   record Backlog(
       int pool,
@@ -68,8 +70,14 @@ final class TracedController {
     }
   }
 
-  void onEvent(Object id, Trigger trigger) {
-    historyOf(id).onEvent(trigger);
+  /** Dependents are deleted after their owner, so their events must not create its history. */
+  synchronized void onEvent(Object id, Trigger trigger) {
+    ResourceHistory history =
+        trigger.cause() == TriggerCause.CHANGE ? historyOf(id) : histories.get(id);
+    if (history != null) {
+      history.onEvent(trigger);
+      budget.update(history);
+    }
   }
 
   synchronized void onSubmit(Object id) {
@@ -78,6 +86,7 @@ final class TracedController {
   }
 
   synchronized void onDelete(Object id) {
+    budget.remove(histories.get(id));
     List.of(histories, submittedAt, failingSince, exhausted).forEach(each -> each.remove(id));
   }
 
@@ -85,13 +94,17 @@ final class TracedController {
   Reconciliation start(Attempt attempt) {
     long now = clock.getAsLong();
     Long submitted;
+    ResourceHistory history;
     synchronized (this) {
       lastStart = now;
       submitted = submittedAt.remove(attempt.id());
+      history = histories.get(attempt.id());
+    }
+    if (history == null) { // deleted since its submission
+      history = new ResourceHistory();
     }
     Reconciliation started =
-        new Reconciliation(
-            this, historyOf(attempt.id()), attempt, submitted == null ? now : submitted, now);
+        new Reconciliation(this, history, attempt, submitted == null ? now : submitted, now);
     synchronized (this) {
       running.put(attempt.id(), started);
     }
@@ -102,6 +115,9 @@ final class TracedController {
     Object id = ended.attempt.id();
     long now = clock.getAsLong();
     running.remove(id);
+    if (histories.containsKey(id)) {
+      budget.update(ended.history);
+    }
     if (outcome == ReconcileOutcome.SUCCEEDED) {
       failingSince.remove(id);
       exhausted.remove(id);
@@ -117,7 +133,9 @@ final class TracedController {
       firstEnd = now;
     }
     boolean isWarm = ended.start - firstEnd >= 0; // the first ones load classes
-    if (isWarm && (now - ended.start > longest || now - longestAt > LONGEST_RETENTION)) {
+    if (isWarm
+        && outcome == ReconcileOutcome.SUCCEEDED
+        && (now - ended.start > longest || now - longestAt > LONGEST_RETENTION)) {
       longest = now - ended.start;
       longestAt = now;
     }

@@ -87,6 +87,17 @@ final class BacklogReporterTest {
   }
 
   @Test
+  void aHangThatEndedInAFailureDoesNotExcuseTheNextOne() {
+    start(sites, "a").end(false);
+    Reconciliation hanging = start(sites, "a");
+    after(600, "backlog.age");
+    fail(hanging);
+    start(sites, "b");
+
+    assertThat(after(5, "backlog.longest_time")).isEmpty();
+  }
+
+  @Test
   void anExhaustedResourceIsReportedUntilItSucceedsOrIsDeleted() {
     fail(start(sites, "a"));
     fail(start(sites, "b"));
