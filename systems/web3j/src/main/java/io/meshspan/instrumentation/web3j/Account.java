@@ -15,6 +15,7 @@ import java.util.TreeMap;
  */
 final class Account {
   private static final int MAX_NONCES = 128;
+  private static final int FEW_NONCES = 8;
   private static final int MAX_RIVALS = 64;
 
   /** A rival may still send a nonce that has just been committed. */
@@ -71,9 +72,25 @@ final class Account {
     if (slot.rivals.size() < MAX_RIVALS) {
       slot.rivals.putIfAbsent(fingerprint, Thread.currentThread().getId());
     }
-    if (slots.size() > MAX_NONCES) {
+    trimTo(MAX_NONCES);
+  }
+
+  synchronized boolean isBusy() {
+    return slots.size() > FEW_NONCES;
+  }
+
+  /** Keeps only a few nonces. */
+  synchronized void trim() {
+    trimTo(FEW_NONCES);
+  }
+
+  private void trimTo(int limit) {
+    while (slots.size() > limit && slots.firstKey() < committed) {
+      slots.pollFirstEntry();
+    }
+    while (slots.size() > limit) {
       // The oldest nonces may block, and the newest may be shared.
-      long middle = slots.keySet().stream().skip(MAX_NONCES / 2).findFirst().orElseThrow();
+      long middle = slots.keySet().stream().skip(limit / 2).findFirst().orElseThrow();
       slots.remove(middle);
       isIncomplete |= middle >= next;
     }
@@ -88,6 +105,9 @@ final class Account {
     if (attempt.rejection() == null) {
       slot.attempt = attempt;
       slot.isTaken = true;
+      if (attempt.nonce() < committed - KEPT_COMMITTED) { // the chain was reset
+        committed = attempt.nonce();
+      }
     } else if (!slot.isTaken) {
       slot.isTaken = attempt.rejection() == TransactionRejection.NONCE_IN_USE;
       slot.attempt = slot.isTaken ? null : attempt;
@@ -109,6 +129,9 @@ final class Account {
 
   /** Whether the nonce went to another transaction, given that this one has no receipt. */
   synchronized boolean isReplaced(Attempt attempt) {
+    if (attempt.nonce() >= 0 && attempt.nonce() < committed) {
+      return true;
+    }
     Slot slot = slots.get(attempt.nonce());
     return slot != null
         && slot.isTaken

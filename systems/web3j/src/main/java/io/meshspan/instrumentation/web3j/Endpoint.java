@@ -17,7 +17,6 @@ import org.web3j.protocol.http.HttpService;
 
 /** The node behind one service, and what its replies have shown of the chain. Thread-safe. */
 final class Endpoint {
-  private static final int MAX_ACCOUNTS = 1_024;
   private static final AttributeKey<String> SYSTEM = AttributeKey.stringKey("rpc.system.name");
   private static final AttributeKey<String> METHOD = AttributeKey.stringKey("rpc.method");
   private static final AttributeKey<String> HOST = AttributeKey.stringKey("server.address");
@@ -34,7 +33,7 @@ final class Endpoint {
   /** In wei per gas; negative until a reply shows it. */
   volatile double marketFee = -1;
 
-  private final RecentMap<Account> accounts = new RecentMap<>(MAX_ACCOUNTS);
+  private final Accounts accounts = new Accounts();
   private final String host;
   private final long port;
 
@@ -51,7 +50,7 @@ final class Endpoint {
     Matcher url =
         ORIGIN.matcher(service instanceof HttpService http ? String.valueOf(http.getUrl()) : "");
     if (url.lookingAt()) {
-      host = url.group(2);
+      host = Hosts.masked(url.group(2));
       port =
           url.group(3) != null ? Long.parseLong(url.group(3)) : url.group(1).isEmpty() ? 80 : 443;
     } else {
@@ -61,7 +60,7 @@ final class Endpoint {
   }
 
   Account account(String address) {
-    return accounts.getOrAdd(address, Account::new);
+    return accounts.of(address);
   }
 
   /** Starts the span of a request or a batch. */

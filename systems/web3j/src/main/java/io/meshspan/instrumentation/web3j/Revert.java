@@ -20,6 +20,8 @@ import java.util.regex.Pattern;
 record Revert(CallOutcome outcome, String error, String data) {
   private static final Revert OUT_OF_GAS = new Revert(CallOutcome.OUT_OF_GAS, "", "");
   private static final Revert UNEXPLAINED = new Revert(CallOutcome.REVERTED, "", "");
+  private static final Revert INVALID_OPCODE =
+      new Revert(CallOutcome.REVERTED, "invalid opcode", "");
   private static final String REASON = "0x08c379a0"; // Error(string)
   private static final String PANIC = "0x4e487b71"; // Panic(uint256)
   private static final int MAX_REASON = 120;
@@ -41,20 +43,36 @@ record Revert(CallOutcome outcome, String error, String data) {
           "index out of bounds");
 
   static boolean isIn(Reply reply) {
-    return reply.error() != null && FAILURE.matcher(reply.message()).find();
+    return FAILURE.matcher(reply.message()).find() || VmError.causeOf(reply) != null;
   }
 
   /** Returns null unless the reply says that the execution failed. */
   static Revert of(Reply reply, Callee callee, String callData) {
+    String cause = VmError.causeOf(reply);
+    if (cause != null) {
+      return ofCause(cause, callee, callData);
+    }
     if (!isIn(reply)) {
       return null;
     }
     if (reply.message().contains("revert")) {
       return decode(reply.data(), callee, callData);
     }
-    return reply.message().contains("out of gas")
-        ? OUT_OF_GAS
-        : new Revert(CallOutcome.REVERTED, "invalid opcode", "");
+    return reply.message().contains("out of gas") ? OUT_OF_GAS : INVALID_OPCODE;
+  }
+
+  private static Revert ofCause(String cause, Callee callee, String callData) {
+    if (cause.startsWith("0x") || cause.startsWith("{")) {
+      return decode(cause, callee, callData);
+    }
+    if (cause.matches("(?i)out ?of ?gas")) {
+      return OUT_OF_GAS;
+    }
+    if (cause.matches("(?i)bad ?instruction.*")) {
+      return INVALID_OPCODE;
+    }
+    String reason = cause.substring(0, Math.min(cause.length(), MAX_REASON));
+    return new Revert(CallOutcome.REVERTED, masked(reason, callData), "");
   }
 
   /** Explains a failed receipt, given the error of its replay or null. */
@@ -75,7 +93,7 @@ record Revert(CallOutcome outcome, String error, String data) {
     String data = encoded.group(1);
     String error =
         switch (Hex.selector(data)) {
-          case REASON -> reason(data, String.valueOf(callData).toLowerCase(Locale.ROOT));
+          case REASON -> reason(data, callData);
           case PANIC -> {
             int code = Hex.word(data, Hex.SELECTOR, 0).intValue() & 0xff;
             yield "Panic: " + PANICS.getOrDefault(code, "0x" + Integer.toHexString(code));
@@ -85,7 +103,6 @@ record Revert(CallOutcome outcome, String error, String data) {
     return new Revert(CallOutcome.REVERTED, error, data);
   }
 
-  /** A contract may build its reason from arguments: numbers, addresses and texts are masked. */
   private static String reason(String data, String callData) {
     int start = Hex.SELECTOR + 2 * Hex.WORD;
     int length = Math.min(Hex.word(data, Hex.SELECTOR, 1).intValue(), (data.length() - start) / 2);
@@ -95,11 +112,17 @@ record Revert(CallOutcome outcome, String error, String data) {
     String text =
         new String(
             HexFormat.of().parseHex(data, start, start + 2 * Math.min(length, MAX_REASON)), UTF_8);
+    return masked(text, callData);
+  }
+
+  /** A contract may build its reason from arguments: numbers, addresses and texts are masked. */
+  private static String masked(String text, String callData) {
     if (text.matches("\\d{1,3}")) {
       return text; // some contracts have numbers for their errors
     }
+    String arguments = String.valueOf(callData).toLowerCase(Locale.ROOT);
     return WORD.matcher(text)
-        .replaceAll(word -> mayBeArgument(word.group(), callData) ? "?" : word.group());
+        .replaceAll(word -> mayBeArgument(word.group(), arguments) ? "?" : word.group());
   }
 
   private static boolean mayBeArgument(String word, String callData) {

@@ -29,6 +29,7 @@ final class Submission implements Exchange {
         fields.nonce(),
         fields.signed() == null ? fields.hashCode() : fields.signed().fingerprint(),
         sentAt);
+    Accounts.onSending(account);
     span = endpoint.meshspan.ledger().detached().transactionSubmission();
     TraceContext current = TraceContext.current();
     parent = current.isPresent() ? current : span.trace();

@@ -54,13 +54,40 @@ final class RevertsTest {
         .hasMessageStartingWith("\"" + signature + "\" is no canonical signature");
   }
 
-  private Object errorOf(String data) throws IOException {
+  @ParameterizedTest
+  @CsvSource({
+    "revert, reverted,",
+    "Reverted 0x, reverted,",
+    "Reverted 0xdeadbeef, reverted, 0xdeadbeef",
+    "revert: alice lacks 250, reverted, ? lacks ?",
+    "revert: insufficient funds for rent, reverted, insufficient funds for rent",
+    "err: 0xdeadbeef (supplied gas 36000000), reverted, 0xdeadbeef",
+    "err: revert (supplied gas 36000000), reverted,",
+    "err: alice is taken (supplied gas 36000000), reverted, ? is taken",
+    "err: OutOfGas (supplied gas 100), out_of_gas,",
+    "BadInstruction, reverted, invalid opcode",
+    "err: insufficient sender balance (supplied gas 100), ,"
+  })
+  void aGeneralErrorHasItsCauseInItsData(String data, String outcome, String error)
+      throws IOException {
+    call(-32015, "VM execution error.", data);
+
+    assertThat(node.last().get("contract.call.outcome")).isEqualTo(outcome);
+    assertThat(node.last().get("contract.error")).isEqualTo(error);
+  }
+
+  private void call(int code, String message, String data) throws IOException {
     var call =
         Transaction.createEthCallTransaction(
             null, ScriptedNode.CONTRACT, encode("register", new Utf8String("alice")));
-    node.replying("{'error':{'code':3,'message':'execution reverted','data':'" + data + "'}}")
+    node.replying(
+            "{'error':{'code':" + code + ",'message':'" + message + "','data':'" + data + "'}}")
         .ethCall(call, DefaultBlockParameterName.LATEST)
         .send();
+  }
+
+  private Object errorOf(String data) throws IOException {
+    call(3, "execution reverted", data);
     assertThat(node.last()).containsEntry("contract.call.outcome", "reverted");
     return node.last().get("contract.error");
   }

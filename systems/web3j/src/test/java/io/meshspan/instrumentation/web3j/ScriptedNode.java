@@ -38,7 +38,11 @@ final class ScriptedNode extends HttpService {
   private volatile String reply;
 
   ScriptedNode() {
-    super("https://user:password@node.invalid/v3/key");
+    this("node.invalid");
+  }
+
+  ScriptedNode(String host) {
+    super("https://user:password@" + host + "/v3/key");
     var tracers =
         SdkTracerProvider.builder().addSpanProcessor(SimpleSpanProcessor.create(exported)).build();
     OpenTelemetry sdk = OpenTelemetrySdk.builder().setTracerProvider(tracers).build();

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.meshspan.api.propagation.TraceContext;
+import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -88,6 +91,58 @@ final class TransactionsTest {
     node.accept(1, 120);
     assertThat(node.poll(cheap)).containsEntry(OUTCOME, "replaced");
     assertThat(node.poll(later)).doesNotContainKey(BLOCKER);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aNonceInABlockIsNeverPending(boolean isReplacedByThisProcess) throws IOException {
+    String cheap = node.accept(0, 2);
+    for (int nonce = isReplacedByThisProcess ? 0 : 1; nonce < 7; nonce++) {
+      node.commit(node.accept(nonce, 100));
+      assertThat(node.poll(cheap)).containsEntry(OUTCOME, "replaced");
+    }
+  }
+
+  @Test
+  void anOldNonceIsPendingAgainAfterAResetOfTheChain() throws IOException {
+    node.commit(node.accept(20, 100));
+
+    assertThat(node.poll(node.accept(0, 2))).containsEntry(OUTCOME, "pending");
+  }
+
+  @Test
+  void transactionsThatNobodyWaitsForShareOneLimit() {
+    var endpoint = new Endpoint(node, OpenTelemetry.noop(), Signatures.STANDARD, () -> 0);
+    List<WeakReference<String>> ids = new ArrayList<>();
+    for (int sender = 0; sender < 400; sender++) {
+      for (int nonce = 0; nonce < 100; nonce++) {
+        String id = sender + "/" + nonce;
+        ids.add(new WeakReference<>(id));
+        var fields = new TransactionFields("a" + sender, nonce, 2, 21_000, 1, "b", "", "", null);
+        new Submission(endpoint, fields).end(new Reply(id, null, null));
+      }
+    }
+    System.gc();
+
+    assertThat(ids.stream().filter(each -> !each.refersTo(null)).count()).isLessThan(10_000);
+    assertThat(endpoint.account("a0").blockerOf(99, 100).id()).isEqualTo("0/0");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0123456789abcdef0123456789abcdef.eth.invalid, REDACTED.eth.invalid",
+    "eth.nd-k3x9q2m7v5b1z8w4.invalid, eth.REDACTED.invalid",
+    "123e4567-e89b-12d3-a456-426614174000.invalid, REDACTED.invalid",
+    "Zk3_x9Qm-7vB1z8Wp_4aTq.invalid, REDACTED.invalid",
+    "qhzkwmxvbrtpldnsgfjcyaeu.invalid, REDACTED.invalid",
+    "ethereum-mainnet-archive-01.eu-west-1.invalid, ethereum-mainnet-archive-01.eu-west-1.invalid",
+    "[::1], [::1]"
+  })
+  void aKeyInTheHostIsMasked(String host, String recorded) throws IOException {
+    ScriptedNode hosted = new ScriptedNode(host);
+    hosted.replying("{'result':'0x1'}").ethBlockNumber().send();
+
+    assertThat(hosted.last()).containsEntry("server.address", recorded);
   }
 
   @Test
