@@ -7,6 +7,7 @@ import ai.djl.training.Trainer;
 import ai.djl.training.listener.TrainingListener;
 import io.meshspan.api.Meshspan;
 import io.meshspan.api.core.ErrorGuard;
+import io.meshspan.instrumentation.common.ml.DistinctNames;
 import io.meshspan.instrumentation.common.ml.InferenceCall;
 import io.meshspan.instrumentation.common.ml.LoadCall;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Objects;
 public final class DjlHooks {
   private static final String UNKNOWN = "unknown";
   private static final ErrorGuard GUARD = new ErrorGuard("DJL");
+  private static final DistinctNames NAMES = new DistinctNames();
   private static final TrainingListener LISTENER =
       new MeshspanTrainingListener(Meshspan.global(), GUARD);
 
@@ -28,7 +30,7 @@ public final class DjlHooks {
   public static void loadEnded(
       Object call, Criteria<?, ?> criteria, Model model, Throwable thrown) {
     if (call instanceof LoadCall load) {
-      String name = model == null ? criteria.getModelName() : GUARD.get(model::getName, null);
+      String name = model == null ? criteria.getModelName() : nameOf(model);
       String engine = model == null ? criteria.getEngine() : engineOf(model);
       load.end(Meshspan.global(), Objects.requireNonNullElse(name, UNKNOWN), engine, thrown);
     }
@@ -36,7 +38,7 @@ public final class DjlHooks {
 
   public static Object predictionStarted(Model model, List<?> inputs) {
     int batchSize = inputs.size(); // may throw, so it precedes the span
-    String name = GUARD.get(model::getName, UNKNOWN);
+    String name = nameOf(model);
     return InferenceCall.start(
         Meshspan.global()
             .ml()
@@ -70,6 +72,15 @@ public final class DjlHooks {
   /** The agent calls this listener itself, so that the application's list stays unchanged. */
   public static TrainingListener listener() {
     return LISTENER;
+  }
+
+  private static String nameOf(Model model) {
+    return GUARD.get(
+        () ->
+            model.getModelPath() == null
+                ? model.getName()
+                : NAMES.of(model.getName(), model.getModelPath().toString()),
+        UNKNOWN);
   }
 
   private static String engineOf(Model model) {

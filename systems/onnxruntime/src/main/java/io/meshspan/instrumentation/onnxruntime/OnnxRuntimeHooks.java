@@ -24,7 +24,7 @@ public final class OnnxRuntimeHooks {
   }
 
   public static void loadEnded(Object call, Object source, Object session, Throwable thrown) {
-    String model = ModelNames.of(source);
+    String model = session == null ? ModelNames.of(source) : ModelNames.ofLoaded(source);
     if (session != null) {
       MODELS.put(session, model);
     }

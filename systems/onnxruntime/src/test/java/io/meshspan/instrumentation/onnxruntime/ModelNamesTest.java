@@ -13,12 +13,33 @@ final class ModelNamesTest {
     "/opt/models/resnet.onnx, resnet",
     "minilm/onnx/model.onnx, minilm",
     "\\\\?\\C:\\ranker\\model.ort, ranker",
+    "/models/ranker/1/model.onnx, ranker/1",
+    "ranker/v2.1/onnx/model.onnx, ranker/v2.1",
+    "7/model.onnx, 7",
     "./model.onnx, model",
     "https://example.org/ranker.onnx?signature=a/b, ranker",
     ", unknown"
   })
   void aPathGivesItsLastSpecificPart(String path, String name) {
     assertThat(ModelNames.of(path)).isEqualTo(name);
+  }
+
+  @Test
+  void anotherModelWithTheSameNameGetsAHash() {
+    assertThat(ModelNames.ofLoaded("de/encoder.onnx")).isEqualTo("encoder");
+    assertThat(ModelNames.ofLoaded("fr/encoder.onnx"))
+        .matches("encoder#[0-9a-f]+")
+        .isEqualTo(ModelNames.ofLoaded("fr/encoder.onnx"))
+        .isNotEqualTo(ModelNames.ofLoaded("it/encoder.onnx"));
+    assertThat(ModelNames.ofLoaded(new byte[] {1, 2}))
+        .isEqualTo(ModelNames.ofLoaded(ByteBuffer.wrap(new byte[] {1, 2})))
+        .isNotEqualTo(ModelNames.ofLoaded(new byte[] {1, 3}));
+  }
+
+  @Test
+  void copiesInTemporaryFoldersAreOneModel() {
+    assertThat(ModelNames.ofLoaded("copy8231974650912837465/tagger.onnx"))
+        .isEqualTo(ModelNames.ofLoaded("copy11029384756102938475/tagger.onnx"));
   }
 
   @Test
