@@ -225,7 +225,7 @@ groups:
     stability: development
     title: Larger inputs slow a model
     brief: A model's inferences have become slow, and its inputs are much larger than before.
-    check: Find the caller in the traces. Truncate or split its inputs, or use smaller batches.
+    check: Find the caller in the traces. Truncate or split its inputs.
     explains: [slow-service, slow-replica, inference-contention]
 
   - id: finding.inference-contention

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The recordings in the systems' folders have each fault once. These are the limits of the rules.
@@ -15,6 +18,7 @@ final class ModelFaultsTest {
   private static final String NODE = "search";
 
   private final Scene scene = new Scene();
+  private String model = "ranker";
   private double time;
 
   @Test
@@ -121,6 +125,83 @@ final class ModelFaultsTest {
     assertOnly("oversized-input", Confidence.POSSIBLE);
   }
 
+  @ParameterizedTest(name = "batches of {0}, then of {1} with {2} values on {3} threads")
+  @CsvSource({
+    "1, 32, 20, 1, ''",
+    "1, 8 64 17 256, 20, 1, ''",
+    "2 4, 128, 20, 1, ''",
+    "1, 32, 50, 1, ''",
+    "1, 32, 20, 4, ''",
+    "64, 1, 20, 16, ''",
+    "1, 32, 400, 1, larger-inputs search",
+    "32, 32, 100, 1, larger-inputs search",
+    "1 1 8 32, 1 1 8 32, 200, 1, larger-inputs search"
+  })
+  void batchesAreComparedByTheirItems(
+      String before, String after, int itemSize, int threads, String finding) {
+    inferBatches(before, 20, 1);
+    inferBatches(after, itemSize, threads);
+
+    assertThat(String.join(",", Scene.names(scene.findings()))).isEqualTo(finding);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2048, 20, 0", "64, 640, 1"})
+  void withoutABatchSizeTheFirstDimensionCountsTheItems(int rows, int columns, int findings) {
+    for (int i = 0; i < 100; i++) {
+      List<Integer> shape = i < 60 ? List.of(64, 20) : List.of(rows, columns);
+      int size = shape.get(0) * shape.get(1);
+      call("ml.inference", size * 1e-6)
+          .with("ml.input.size", size)
+          .with("ml.input.shape", shape)
+          .add();
+    }
+
+    assertThat(scene.findings()).hasSize(findings);
+  }
+
+  @Test
+  void aLargeBatchDoesNotProveThatALargeItemFits() {
+    inferBatches("1 64", 20, 1);
+    fail(800, 700, 800);
+
+    assertOnly("oversized-input", Confidence.POSSIBLE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, 20, false, POSSIBLE",
+    "1, 20, true, LIKELY",
+    "1, 200, false, LIKELY",
+    "ranker/1, 20, false, LIKELY"
+  })
+  void modelsThatAreNamedByTheirVersionMayWarmUp(
+      String name, int loads, boolean isInRequests, Confidence confidence) {
+    model = name;
+    for (int i = 0; i < loads; i++) {
+      Scene.Draft load = call("ml.model_load", 3);
+      if (isInRequests) {
+        load.below(scene.span(NODE, "search", time - 3.1).lasting(3.2).add());
+      }
+      load.add();
+      infer(1, 10, 1, 0.01);
+    }
+
+    assertOnly("reloaded-model", confidence);
+  }
+
+  private void inferBatches(String batchSizes, int itemSize, int threads) {
+    List<String> sizes = List.of(batchSizes.split(" "));
+    for (int i = 0; i < 100; i++) {
+      int items = Integer.parseInt(sizes.get(i % sizes.size()));
+      call("ml.inference", 0.008 + 0.000175 * items * itemSize)
+          .with("ml.batch.size", items)
+          .with("ml.input.size", items * itemSize)
+          .with("ml.inference.concurrency", threads)
+          .add();
+    }
+  }
+
   private void assertOnly(String kind, Confidence confidence) {
     assertThat(scene.findings())
         .extracting(each -> each.report().kind(), each -> each.report().confidence())
@@ -145,6 +226,6 @@ final class ModelFaultsTest {
   private Scene.Draft call(String name, double seconds) {
     Scene.Draft span = scene.span(NODE, name, time).lasting(seconds);
     time += seconds + 0.1;
-    return span.with("ml.model.name", "ranker");
+    return span.with("ml.model.name", model);
   }
 }

@@ -35,7 +35,7 @@ final class ReferenceExamplesTest {
   private static final Set<String> HARMLESS =
       Set.of(
 """
-contract.function contract.gas.used contract.gas.limit contract.call.outcome
+contract.address contract.function contract.gas.used contract.gas.limit contract.call.outcome
 dao.proposal.change dao.proposal.outcome ledger.transaction.id
           contract.error ledger.chain.id ledger.market.fee ledger.transaction.fee
           ledger.transaction.nonce ledger.transaction.age ledger.transaction.outcome
@@ -47,7 +47,7 @@ replication.batch.size replication.batch.limit replication.cleaner.dead_threads
 replication.partitions.uncleanable messaging.destination.name
 messaging.consumer.group.name messaging.destination.partition.id consumer_group.member.change
 mesh.pause.time mesh.pause.gc_time mesh.pause.throttled_time jvm.gc.name jvm.gc.cause
-ml.model.name ml.input.size ml.inference.concurrency
+ml.model.name ml.input.size ml.input.shape ml.batch.size ml.inference.concurrency
 mape_k.controller mape_k.resource.name mape_k.reconcile.attempt mape_k.reconcile.outcome
 mape_k.backlog.state mape_k.backlog.age mape_k.backlog.size mape_k.backlog.starved
 mape_k.backlog.longest_time

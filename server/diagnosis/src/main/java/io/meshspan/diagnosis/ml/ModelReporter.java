@@ -18,10 +18,15 @@ record ModelReporter(Reporter reporter, Node node, String model) {
   static final long MAX_GAP = MINUTE;
 
   /** A shorter fault may be a burst or a warm-up, and fires no alert. */
-  private static final long SUSTAINED = 30 * SECOND;
+  static final long SUSTAINED = 30 * SECOND;
 
   void report(String kind, long since, ModelCall latest, Statement statement, long now) {
-    boolean isSustained = latest.start() - since >= SUSTAINED;
+    report(kind, since, SUSTAINED, latest, statement, now);
+  }
+
+  void report(
+      String kind, long since, long hintFor, ModelCall latest, Statement statement, long now) {
+    boolean isSustained = latest.start() - since >= hintFor;
     reporter.report(
         new Detection(
             node.findingKey(kind),

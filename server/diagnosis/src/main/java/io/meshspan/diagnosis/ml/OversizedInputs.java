@@ -22,28 +22,28 @@ final class OversizedInputs {
     this.reporter = reporter;
   }
 
-  void onInference(ModelCall call, long now) {
+  void onInference(ModelCall call, long size, long now) {
     if (!call.isFailed()) {
-      largestSuccess = Math.max(largestSuccess, call.size());
+      largestSuccess = Math.max(largestSuccess, size);
       failsAtAnySize = false;
-    } else if (call.size() <= largestSuccess) {
+    } else if (size <= largestSuccess) {
       failsAtAnySize = true;
       failures = 0;
     } else if (largestSuccess > 0 && !failsAtAnySize) {
-      onLargeFailure(call, now);
+      onLargeFailure(call, size, now);
     }
   }
 
-  private void onLargeFailure(ModelCall call, long now) {
+  private void onLargeFailure(ModelCall call, long size, long now) {
     if (failures == 0
         || smallestFailure <= largestSuccess
         || call.start() - lastFailure > ModelReporter.MAX_GAP) {
       failures = 0;
       since = call.start();
-      smallestFailure = call.size();
+      smallestFailure = size;
     }
     lastFailure = call.end();
-    smallestFailure = Math.min(smallestFailure, call.size());
+    smallestFailure = Math.min(smallestFailure, size);
     if (++failures >= MIN_FAILURES) {
       Statement statement =
           Sentence.OVERSIZED_INPUT.with(

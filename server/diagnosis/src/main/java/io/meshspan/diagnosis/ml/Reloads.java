@@ -1,6 +1,7 @@
 package io.meshspan.diagnosis.ml;
 
 import static io.meshspan.diagnosis.support.Times.MILLI;
+import static io.meshspan.diagnosis.support.Times.MINUTE;
 
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
@@ -17,7 +18,13 @@ final class Reloads {
   /** Building a tiny model again does no harm. */
   private static final long MIN_LOAD = 5 * MILLI;
 
+  private static final long MAX_WARM_UP = 5 * MINUTE;
+
   private final ModelReporter reporter;
+
+  /** A name that is only a version may stand for many models, which are each warmed up once. */
+  private boolean mayBeWarmUp;
+
   private ModelCall previous; // null before the first load
   private long inferenceNanos; // since the previous load
   private long since;
@@ -27,15 +34,21 @@ final class Reloads {
 
   Reloads(ModelReporter reporter) {
     this.reporter = reporter;
+    mayBeWarmUp = reporter.model().matches("v?[\\d.]+");
   }
 
   void onInference(ModelCall inference) {
     inferenceNanos += Math.max(1, inference.duration());
   }
 
-  void onLoad(ModelCall load, long now) {
+  void onLoad(ModelCall load, boolean hasParent, long now) {
     if (load.isFailed() || load.duration() < MIN_LOAD) {
       return;
+    }
+    if (previous != null) {
+      boolean isOfAnotherRequest =
+          hasParent && !load.span().trace().equals(previous.span().trace());
+      mayBeWarmUp &= !isOfAnotherRequest && load.start() - previous.end() <= ModelReporter.MAX_GAP;
     }
     if (previous == null
         || load.start() - previous.end() > ModelReporter.MAX_GAP
@@ -58,7 +71,8 @@ final class Reloads {
               loads,
               Duration.ofNanos(load.end() - since),
               Duration.ofNanos(loadNanos / loads));
-      reporter.report(KindNames.RELOADED_MODEL, since, load, statement, now);
+      long hintFor = mayBeWarmUp ? MAX_WARM_UP : ModelReporter.SUSTAINED;
+      reporter.report(KindNames.RELOADED_MODEL, since, hintFor, load, statement, now);
     }
   }
 }

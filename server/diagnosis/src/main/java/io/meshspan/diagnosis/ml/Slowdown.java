@@ -38,9 +38,8 @@ final class Slowdown {
   private final ToLongFunction<ModelCall> cause;
   private final Deque<ModelCall> window = new ArrayDeque<>();
   private final RecentValues usualCauses = new RecentValues(MAX_BASELINE);
-  private final RecentValues usualDurations = new RecentValues(MAX_BASELINE);
+  private final UsualDurations usualDurations = new UsualDurations(MAX_BASELINE);
   private long causeLimit = Long.MAX_VALUE;
-  private long slowLimit;
   private long learnedAt;
   private long reportedAt;
   private long since; // 0 outside an episode
@@ -72,7 +71,12 @@ final class Slowdown {
   }
 
   private boolean isAffected(ModelCall call) {
-    return cause.applyAsLong(call) > causeLimit && call.duration() >= slowLimit;
+    return cause.applyAsLong(call) > causeLimit && isSlow(call);
+  }
+
+  private boolean isSlow(ModelCall call) {
+    long usual = usualDurations.of(call);
+    return call.duration() >= Math.max(SLOW_FACTOR * usual, usual + MIN_SLOWDOWN);
   }
 
   /** Takes one call a second, so that the baseline covers minutes at any rate. */
@@ -83,11 +87,9 @@ final class Slowdown {
     }
     learnedAt = call.end();
     usualCauses.add(cause.applyAsLong(call));
-    usualDurations.add(call.duration());
+    usualDurations.add(call);
     if (usualCauses.size() >= MIN_BASELINE) {
-      long usual = usualDurations.quantile(0.5);
       causeLimit = 2 * usualCauses.quantile(HIGH_QUANTILE);
-      slowLimit = Math.max(SLOW_FACTOR * usual, usual + MIN_SLOWDOWN);
     }
   }
 
@@ -107,7 +109,7 @@ final class Slowdown {
               reporter.node(),
               reporter.model(),
               Duration.ofNanos(median(affected, ModelCall::duration)),
-              Duration.ofNanos(usualDurations.quantile(0.5)),
+              Duration.ofNanos(median(affected, usualDurations::of)),
               median(affected, cause),
               usualCauses.quantile(0.5));
       reporter.report(kind, since, latest, statement, now);

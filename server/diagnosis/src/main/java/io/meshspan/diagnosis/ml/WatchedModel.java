@@ -10,7 +10,8 @@ import io.meshspan.store.model.Span;
 public final class WatchedModel {
   private final Node node;
   private final Reloads reloads;
-  private final OversizedInputs oversizedInputs;
+  private final OversizedInputs oversizedBatches;
+  private final OversizedInputs oversizedItems;
   private final Slowdown largerInputs;
   private final Slowdown contention;
   private long lastSeenAt;
@@ -19,9 +20,11 @@ public final class WatchedModel {
     ModelReporter reporter = new ModelReporter(findings, node, name);
     this.node = node;
     reloads = new Reloads(reporter);
-    oversizedInputs = new OversizedInputs(reporter);
+    oversizedBatches = new OversizedInputs(reporter);
+    oversizedItems = new OversizedInputs(reporter);
     largerInputs =
-        new Slowdown(reporter, KindNames.LARGER_INPUTS, Sentence.LARGER_INPUTS, ModelCall::size);
+        new Slowdown(
+            reporter, KindNames.LARGER_INPUTS, Sentence.LARGER_INPUTS, ModelCall::itemSize);
     contention =
         new Slowdown(
             reporter,
@@ -32,14 +35,15 @@ public final class WatchedModel {
 
   public void onLoad(Span span, long now) {
     lastSeenAt = now;
-    reloads.onLoad(ModelCall.of(span, node), now);
+    reloads.onLoad(ModelCall.of(span, node), span.parent().isPresent(), now);
   }
 
   public void onInference(Span span, long now) {
     lastSeenAt = now;
     ModelCall call = ModelCall.of(span, node);
     reloads.onInference(call);
-    oversizedInputs.onInference(call, now);
+    oversizedBatches.onInference(call, call.size(), now);
+    oversizedItems.onInference(call, call.itemSize(), now);
     largerInputs.onInference(call, now);
     contention.onInference(call, now);
   }
