@@ -37,13 +37,17 @@ final class ReconcileRule implements Rule {
   private static final int MIN_LOOP = 20;
 
   private static final int ENDLESS_LOOP = 100;
+
+  /** Steps that take this long may be those of a rollout, and cause little load. */
+  private static final long SLOW_STEP = 10 * SECOND;
+
   private static final int MIN_CONFLICTS = 10;
   private static final long MIN_SERIES_TIME = 3 * SECOND;
 
   /** A reconciliation that keeps no other one waiting may take this long. */
   private static final long SLOW = 2 * MINUTE;
 
-  /** This is too long, whatever earlier reconciliations took. */
+  /** This is too long, unless it is a habit. */
   private static final long TOO_LONG = 30 * MINUTE;
 
   private static final int MAX_FINDINGS_OF_KIND = 10;
@@ -59,6 +63,9 @@ final class ReconcileRule implements Rule {
   private static final class Group {
     final Map<FindingKey, Long> open = new LinkedHashMap<>();
     long usedAt;
+
+    /** When an alert last said that other resources wait. */
+    long starvedAt;
   }
 
   ReconcileRule(Reporter reporter) {
@@ -76,6 +83,7 @@ final class ReconcileRule implements Rule {
     end(KindNames.STUCK_RECONCILE, span, node);
     if (text(span, AttributeNames.MAPE_K_RECONCILE_OUTCOME).equals("succeeded")) {
       end(KindNames.EXHAUSTED_RETRIES, span, node);
+      learn(span, node);
     }
     long count = count(span, AttributeNames.MAPE_K_REPEAT_COUNT);
     long time = nanos(span, AttributeNames.MAPE_K_REPEAT_TIME);
@@ -97,12 +105,35 @@ final class ReconcileRule implements Rule {
     Detection detection =
         detect(
             isLoop ? KindNames.RECONCILE_LOOP : KindNames.CONTESTED_RESOURCE,
-            isLoop && count < ENDLESS_LOOP ? Confidence.LIKELY : Confidence.VERY_LIKELY,
+            isLoop ? confidenceOfLoop(count, time) : Confidence.VERY_LIKELY,
             time,
             statement,
             span,
             node);
     report(detection, span, Math.min(TOO_LONG, 3 * (time / count)), now);
+  }
+
+  private static Confidence confidenceOfLoop(long count, long time) {
+    if (count >= ENDLESS_LOOP) {
+      return Confidence.VERY_LIKELY;
+    }
+    return time / count < SLOW_STEP ? Confidence.LIKELY : Confidence.POSSIBLE;
+  }
+
+  private void learn(Span success, Node node) {
+    long since = Times.bounded(success.startEpochNanos());
+    Group stuck =
+        groups.get(new GroupKey(node.mesh(), controllerOf(success), KindNames.STUCK_RECONCILE));
+    habitsOf(success, node)
+        .onSuccess(
+            resourceOf(success),
+            since,
+            Times.bounded(success.endEpochNanos()),
+            stuck != null && stuck.starvedAt > since);
+  }
+
+  private ReconcileHabits habitsOf(Span span, Node node) {
+    return new ReconcileHabits(reporter.rhythms(), node.mesh(), controllerOf(span));
   }
 
   private void onBacklog(Span span, Node node, long now) {
@@ -132,7 +163,9 @@ final class ReconcileRule implements Rule {
     long longest = nanos(span, AttributeNames.MAPE_K_BACKLOG_LONGEST_TIME);
     long starved = count(span, AttributeNames.MAPE_K_BACKLOG_STARVED);
     boolean isUnusual = age / 2 > longest && (age >= SLOW || (starved > 0 && longest > 0));
-    if (!isUnusual && age < TOO_LONG) {
+    ReconcileHabits habits = habitsOf(span, node);
+    long at = Times.bounded(span.endEpochNanos());
+    if ((!isUnusual && age < TOO_LONG) || age / 2 <= habits.usual(resourceOf(span), at)) {
       return;
     }
     String function = text(span, "code.function.name");
@@ -144,8 +177,13 @@ final class ReconcileRule implements Rule {
             Duration.ofNanos(age),
             function.isEmpty() ? "" : ", and is in " + function,
             starved > 0 ? waiting.with(starved) : "");
-    Confidence confidence =
-        starved > 0 && age >= MINUTE ? Confidence.VERY_LIKELY : Confidence.LIKELY;
+    Confidence confidence = Confidence.LIKELY;
+    if (age < MINUTE || age / 2 <= habits.scheduledAt(at - age)) {
+      confidence = Confidence.POSSIBLE;
+    } else if (starved > 0) {
+      confidence = Confidence.VERY_LIKELY;
+      groupOf(keyOf(KindNames.STUCK_RECONCILE, span, node), span, now).starvedAt = at;
+    }
     report(detect(KindNames.STUCK_RECONCILE, confidence, age, statement, span, node), span, 0, now);
   }
 
@@ -164,10 +202,7 @@ final class ReconcileRule implements Rule {
       return;
     }
     FindingKey key = detection.findingKey();
-    Group group =
-        groups.getOrAdd(
-            new GroupKey(key.mesh(), controllerOf(span), key.kind()), any -> new Group(), now);
-    group.usedAt = now;
+    Group group = groupOf(key, span, now);
     group.open.keySet().removeIf(each -> !reporter.isOpen(each));
     boolean isNew = !group.open.containsKey(key);
     if (isNew && group.open.size() >= MAX_FINDINGS_OF_KIND) {
@@ -181,6 +216,14 @@ final class ReconcileRule implements Rule {
           .ifPresent(first -> reporter.explain(key, first.getKey()));
       group.open.put(key, detection.since());
     }
+  }
+
+  private Group groupOf(FindingKey key, Span span, long now) {
+    Group group =
+        groups.getOrAdd(
+            new GroupKey(key.mesh(), controllerOf(span), key.kind()), any -> new Group(), now);
+    group.usedAt = now;
+    return group;
   }
 
   /** Neither another controller of the resource nor a late span ends a finding. */
