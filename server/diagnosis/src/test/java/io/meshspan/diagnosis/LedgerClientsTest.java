@@ -2,8 +2,10 @@ package io.meshspan.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -101,6 +103,89 @@ final class LedgerClientsTest {
     }
 
     assertThat(found()).isEqualTo(finding);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"alice, 4, ''", "alice, 9, ''", "alice, 3, low-fee shop", "bob, 9, low-fee shop"})
+  void aPendingPollIsIgnoredOnceItsNonceIsInABlock(String sender, int nonce, String finding) {
+    poll(nonce, 100, 10, 15, "committed").with("ledger.transaction.sender", sender).add();
+    poll(4, 1, 0, 300, "pending").with("ledger.transaction.sender", "alice").add();
+
+    assertThat(found()).isEqualTo(finding);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 4, POSSIBLE", "0, 4, CERTAIN", "10, 14, CERTAIN"})
+  void aClientHasAMinuteToRaiseARejectedFee(int raise, int attempts, Confidence confidence) {
+    for (int i = 0; i < attempts; i++) {
+      scene
+          .span("shop", "ledger.transaction_submit", 5 * i)
+          .with("ledger.transaction.fee", 50 + raise * i)
+          .with("ledger.transaction.rejection", "fee_too_low")
+          .add();
+    }
+
+    assertThat(scene.findings())
+        .extracting(each -> each.report().confidence())
+        .containsExactly(confidence);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "estimate, 100, 0.1",
+    "estimate, 30, 2.5",
+    "estimate, 5, 2.5",
+    "transaction, 10, 2.5"
+  })
+  void aUsualShareOfRevertsIsHealthyUntilAllCallsRevert(String mode, int oneIn, double interval) {
+    Random random = new Random(1);
+    for (int i = 0; i < 1_530; i++) {
+      boolean reverts = i >= 1_500 || random.nextInt(oneIn) == 0;
+      call("token", mode, reverts ? "reverted" : "success", i * interval);
+    }
+
+    assertThat(scene.findings())
+        .singleElement()
+        .matches(each -> Scene.seconds(each.report().since()) > 1_495 * interval);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "token, transaction, reverted, revert shop",
+    "token, transaction, out_of_gas, out-of-gas shop",
+    "paused, estimate, reverted, revert shop"
+  })
+  void successfulEstimatesHideNeitherFailedTransactionsNorAnotherContract(
+      String contract, String mode, String outcome, String finding) {
+    for (int i = 0; i < 3; i++) {
+      call("token", "estimate", "success", 10 * i);
+      call(contract, mode, outcome, 10 * i + 5);
+    }
+
+    assertThat(found()).isEqualTo(finding);
+  }
+
+  @Test
+  void reportedRevertsDoNotBecomeUsualAfterTheirFindingHasExpired() {
+    for (int outage = 0; outage < 3; outage++) {
+      for (int i = 0; i < 9; i++) {
+        call("token", "transaction", i < 5 ? "success" : "reverted", 200 * outage + 3 * i);
+      }
+    }
+
+    assertThat(found()).isEqualTo("revert shop, revert shop, revert shop");
+  }
+
+  private void call(String contract, String mode, String outcome, double at) {
+    scene
+        .span("shop", "contract.call", at)
+        .as(SpanKind.CLIENT)
+        .with("contract.address", contract)
+        .with("contract.function", "pay()")
+        .with("contract.gas.limit", 30_000)
+        .with("contract.call.mode", mode)
+        .with("contract.call.outcome", outcome)
+        .add();
   }
 
   private String found() {

@@ -55,6 +55,7 @@ final class ContractCalls implements Rule {
       MeshId mesh,
       SpanRef span,
       long end,
+      String contract,
       String function,
       long parent,
       long at,
@@ -62,7 +63,19 @@ final class ContractCalls implements Rule {
       double gasUsed,
       double gasLimit,
       String error,
-      boolean isOfClient) {
+      String mode) {
+    boolean isOfClient() {
+      return !mode.isEmpty();
+    }
+
+    boolean isEstimate() {
+      return mode.equals(EnumValues.CONTRACT_CALL_MODE_ESTIMATE);
+    }
+
+    boolean isReverted() {
+      return outcome.equals(EnumValues.CONTRACT_CALL_OUTCOME_REVERTED);
+    }
+
     /** Returns a hash of the error and its arguments; never 0. */
     int errorCode() {
       return error.hashCode() | 1;
@@ -117,31 +130,32 @@ final class ContractCalls implements Rule {
     String mode = Attributes.text(span, AttributeNames.CONTRACT_CALL_MODE);
     if (!mode.isEmpty()) {
       if (isExecution(mode, Attributes.text(span, AttributeNames.CONTRACT_CALL_OUTCOME))) {
-        rule.add(callOf(span, node, function, true, now), node.subject(), now);
+        rule.add(callOf(span, node, function, mode, now), node.subject(), now);
       }
     } else if (pending.size() < MAX_PENDING
         && isFirst(RecentSpans.rootOf(span.traceId()), function)) {
-      pending.add(callOf(span, node, function, false, now));
+      pending.add(callOf(span, node, function, mode, now));
     }
   }
 
   /** A failed estimate stands for the transaction that it prevents. Reads revert routinely. */
   private static boolean isExecution(String mode, String outcome) {
     return switch (outcome) {
-      case EnumValues.CONTRACT_CALL_OUTCOME_REVERTED ->
+      case EnumValues.CONTRACT_CALL_OUTCOME_SUCCESS, EnumValues.CONTRACT_CALL_OUTCOME_REVERTED ->
           !mode.equals(EnumValues.CONTRACT_CALL_MODE_READ);
-      case EnumValues.CONTRACT_CALL_OUTCOME_SUCCESS, EnumValues.CONTRACT_CALL_OUTCOME_OUT_OF_GAS ->
+      case EnumValues.CONTRACT_CALL_OUTCOME_OUT_OF_GAS ->
           mode.equals(EnumValues.CONTRACT_CALL_MODE_TRANSACTION);
       default -> false;
     };
   }
 
-  private static Call callOf(Span span, Node node, String function, boolean isOfClient, long now) {
+  private static Call callOf(Span span, Node node, String function, String mode, long now) {
     String message = span.status().message();
     return new Call(
         node.mesh(),
         SpanRef.of(span, node.name()),
         span.endEpochNanos(),
+        shortened(Attributes.text(span, AttributeNames.CONTRACT_ADDRESS)),
         function,
         SpanKeys.ofParent(span),
         now,
@@ -150,7 +164,7 @@ final class ContractCalls implements Rule {
         Attributes.number(span, AttributeNames.CONTRACT_GAS_LIMIT),
         shortened(
             message.isEmpty() ? Attributes.text(span, AttributeNames.CONTRACT_ERROR) : message),
-        isOfClient);
+        mode);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.rules;
 
+import static io.meshspan.diagnosis.rules.UsualReverts.MIN_REPEATS;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Confidence;
@@ -28,25 +29,26 @@ import java.util.Map;
 final class ContractRule implements Rule {
   private static final String REVERT = KindNames.REVERT;
   private static final int MAX_FUNCTIONS = 10_000;
+  private static final int MAX_CONTRACTS = 1_000;
   private static final int MAX_SENDERS = 1_000;
   private static final long WINDOW = 30 * SECOND;
 
   /** With many calls, a few reverts in a row are bound to happen. */
   private static final long MIN_STREAK = 2 * SECOND;
 
-  /** A client that fails alike this often in a row is reported without a baseline. */
-  private static final int MIN_REPEATS = 3;
-
   private final Reporter reporter;
   private final BoundedMap<Key, History> functions;
 
-  private record Key(MeshId mesh, String function) {}
+  /** Estimates also count for each contract, so that a healthy token does not hide a paused one. */
+  private final BoundedMap<Key, History> contracts =
+      new BoundedMap<>(MAX_CONTRACTS, history -> history.usedAt, () -> {});
+
+  /** An empty contract stands for all. */
+  private record Key(MeshId mesh, String contract, String function) {}
 
   /** The calls of a function. */
   private static final class History {
-    /** The error codes of past calls; 0 for a call that was not reverted. */
-    final RecentValues usualErrors = new RecentValues(256);
-
+    final UsualReverts usualReverts = new UsualReverts();
     final RecentValues gasUsed = new RecentValues(64);
     final RecentValues sufficientLimits = new RecentValues(64);
     final Map<Subject, Streak> senders = new HashMap<>();
@@ -57,9 +59,7 @@ final class ContractRule implements Rule {
   private static final class Streak {
     final List<ContractCalls.Call> reverts = new ArrayList<>();
     long lastAt;
-
-    /** The number of the last calls that have the same error. */
-    int repeats;
+    boolean isReported;
 
     /** The number of the last calls that ran out of gas. */
     int outOfGas;
@@ -88,30 +88,40 @@ final class ContractRule implements Rule {
   }
 
   void add(ContractCalls.Call call, Subject sender, long now) {
-    History history =
-        functions.getOrAdd(new Key(call.mesh(), call.function()), any -> new History(), now);
+    Key ofAll = new Key(call.mesh(), "", call.function());
+    add(call, sender, functions.getOrAdd(ofAll, any -> new History(), now), now);
+    boolean isSuccess = call.outcome().equals(EnumValues.CONTRACT_CALL_OUTCOME_SUCCESS);
+    if (call.isEstimate() || (call.isOfClient() && isSuccess)) {
+      Key ofOne = new Key(call.mesh(), call.contract(), call.function());
+      add(call, sender, contracts.getOrAdd(ofOne, any -> new History(), now), now);
+    }
+  }
+
+  private void add(ContractCalls.Call call, Subject sender, History history, long now) {
     history.usedAt = now;
     if (history.senders.size() >= MAX_SENDERS) {
       history.senders.clear();
     }
     Streak streak = history.senders.computeIfAbsent(sender, any -> new Streak());
-    boolean isReverted = call.outcome().equals(EnumValues.CONTRACT_CALL_OUTCOME_REVERTED);
-    if (!streak.reverts.isEmpty() && (!isReverted || now - streak.lastAt > 2 * WINDOW)) {
-      // Reverts enter the baseline, unless they were reported as a fault.
-      if (!reporter.isOpen(FindingKey.of(call.mesh(), REVERT, sender))) {
-        streak.reverts.stream().limit(8).forEach(each -> history.usualErrors.add(each.errorCode()));
+    boolean isStale = now - streak.lastAt > 2 * WINDOW;
+    if (!streak.reverts.isEmpty() && (!call.isReverted() || isStale)) {
+      endStreak(call, sender, streak, history, call.isEstimate() && !isStale);
+    }
+    if (call.isEstimate() && !call.isReverted()) {
+      history.usualReverts.add(call);
+      if (streak.reverts.isEmpty()) {
+        streak.lastAt = now;
       }
-      reporter.end(FindingKey.of(call.mesh(), REVERT, sender), call.end());
-      streak.reverts.clear();
+      return;
     }
     streak.lastAt = now;
     boolean isOutOfGas = call.outcome().equals(EnumValues.CONTRACT_CALL_OUTCOME_OUT_OF_GAS);
     streak.outOfGas = isOutOfGas ? Math.min(streak.outOfGas + 1, MIN_REPEATS) : 0;
-    if (isReverted) {
+    if (call.isReverted()) {
       reverted(call, sender, streak, history, now);
       return;
     }
-    history.usualErrors.add(0);
+    history.usualReverts.add(call);
     if (call.outcome().equals(EnumValues.CONTRACT_CALL_OUTCOME_SUCCESS) && call.gasUsed() >= 0) {
       history.gasUsed.add((long) call.gasUsed());
       if (call.gasLimit() >= 0) {
@@ -122,12 +132,29 @@ final class ContractRule implements Rule {
     }
   }
 
+  /** Reverts enter the baseline, unless they were reported as a fault. */
+  private void endStreak(
+      ContractCalls.Call call,
+      Subject sender,
+      Streak streak,
+      History history,
+      boolean onlyEstimates) {
+    FindingKey findingKey = FindingKey.of(call.mesh(), REVERT, sender);
+    List<ContractCalls.Call> ended =
+        streak.reverts.stream().filter(each -> each.isEstimate() || !onlyEstimates).toList();
+    if (!streak.isReported && !reporter.isOpen(findingKey)) {
+      ended.stream().limit(8).forEach(history.usualReverts::add);
+    }
+    streak.reverts.removeAll(ended);
+    if (streak.reverts.isEmpty() && streak.isReported) {
+      streak.isReported = false;
+      reporter.end(findingKey, call.end());
+    }
+  }
+
   private void reverted(
       ContractCalls.Call call, Subject sender, Streak streak, History history, long now) {
     List<ContractCalls.Call> reverts = streak.reverts;
-    boolean isRepeated =
-        !reverts.isEmpty() && reverts.get(reverts.size() - 1).errorCode() == call.errorCode();
-    streak.repeats = isRepeated ? Math.min(streak.repeats + 1, 64) : 1;
     reverts.add(call);
     if (reverts.size() > 64) {
       reverts.remove(1);
@@ -148,15 +175,8 @@ final class ContractRule implements Rule {
     FindingKey findingKey =
         FindingKey.of(call.mesh(), REVERT, isEveryone ? new Subject.OfFunction(function) : sender);
     int inARow = isEveryone ? Math.min(2 * rejected.size(), 64) : reverts.size();
-    RecentValues usual = history.usualErrors;
-    boolean isUnusual =
-        (streak.repeats > 1
-                && usual.chanceOf(
-                        error -> error == call.errorCode(), streak.repeats, streak.repeats)
-                    < 0.01)
-            || (inARow > 3 && usual.chanceOf(error -> error != 0, inARow, inARow) < 1e-4)
-            || (call.isOfClient() && streak.repeats >= MIN_REPEATS && usual.size() < MIN_REPEATS);
-    if (isUnusual || reporter.isOpen(findingKey)) {
+    if (history.usualReverts.isUnusual(reverts, inARow) || reporter.isOpen(findingKey)) {
+      streak.isReported = true;
       Sentence sentence = call.error().isEmpty() ? Sentence.REJECTED : Sentence.REJECTED_WITH_ERROR;
       reporter.report(
           new Detection(

@@ -33,6 +33,7 @@ import java.util.Optional;
  */
 final class TransactionRule implements Rule {
   private static final int MAX_CLIENTS = 10_000;
+  private static final int MAX_ACCOUNTS = 10_000;
   private static final int MIN_RECEIPTS = 3;
   private static final int MIN_REJECTIONS = 3;
 
@@ -40,6 +41,9 @@ final class TransactionRule implements Rule {
   private static final long MIN_WAIT = 4 * SECOND;
 
   private static final long MIN_UNEXPLAINED_WAIT = 2 * MINUTE;
+
+  /** A client that offers more after each rejection has this long to reach the market fee. */
+  private static final long MAX_BIDDING = MINUTE;
 
   /** Stands in for the usual wait until that is known. */
   private static final long ASSUMED_WAIT = 18 * SECOND;
@@ -49,6 +53,22 @@ final class TransactionRule implements Rule {
 
   private final Reporter reporter;
   private final BoundedMap<Key, History> clients;
+  private final BoundedMap<AccountKey, LatestCommit> commits =
+      new BoundedMap<>(MAX_ACCOUNTS, commit -> commit.at, () -> {});
+
+  private record AccountKey(MeshId mesh, String chain, String sender) {
+    static AccountKey of(Span span, Node node) {
+      return new AccountKey(
+          node.mesh(),
+          text(span, AttributeNames.LEDGER_CHAIN_ID),
+          text(span, AttributeNames.LEDGER_TRANSACTION_SENDER));
+    }
+  }
+
+  private static final class LatestCommit {
+    double nonce;
+    long at;
+  }
 
   private record Key(MeshId mesh, Subject client, String chain) {}
 
@@ -59,6 +79,7 @@ final class TransactionRule implements Rule {
     final RecentValues waits = new RecentValues(64);
     final Map<String, Blockage> reported = new HashMap<>();
     int feeRejections;
+    double rejectedFee;
     long firstRejectedAt;
     long unblockedAt;
     long usedAt;
@@ -104,7 +125,7 @@ final class TransactionRule implements Rule {
     spans.add(SpanNames.LEDGER_RECEIPT_POLL, this::onPoll);
   }
 
-  /** A client that raises its fee after a rejection is not reported. */
+  /** A client that raises its fee after a rejection fires no alert. */
   private void onSubmission(Span span, Node node, long now) {
     History history = historyOf(span, node, now);
     if (!text(span, AttributeNames.LEDGER_TRANSACTION_REJECTION)
@@ -115,10 +136,13 @@ final class TransactionRule implements Rule {
     if (history.feeRejections++ == 0) {
       history.firstRejectedAt = span.startEpochNanos();
     }
-    if (history.feeRejections >= MIN_REJECTIONS
-        && span.endEpochNanos() - history.firstRejectedAt >= MIN_WAIT) {
-      Cause cause =
-          new Cause(KindNames.LOW_FEE, Confidence.CERTAIN, Sentence.FEE_REJECTED.with(node));
+    double fee = Attributes.number(span, AttributeNames.LEDGER_TRANSACTION_FEE);
+    long time = span.endEpochNanos() - history.firstRejectedAt;
+    boolean isBidding = fee > history.rejectedFee && time < MAX_BIDDING;
+    history.rejectedFee = fee;
+    if (history.feeRejections >= MIN_REJECTIONS && time >= MIN_WAIT) {
+      Confidence confidence = isBidding ? Confidence.POSSIBLE : Confidence.CERTAIN;
+      Cause cause = new Cause(KindNames.LOW_FEE, confidence, Sentence.FEE_REJECTED.with(node));
       report(cause, history.firstRejectedAt, span, node, now);
     }
   }
@@ -130,16 +154,41 @@ final class TransactionRule implements Rule {
             (long) (Attributes.number(span, AttributeNames.LEDGER_TRANSACTION_AGE) * SECOND));
     switch (text(span, AttributeNames.LEDGER_TRANSACTION_OUTCOME)) {
       case EnumValues.LEDGER_TRANSACTION_OUTCOME_COMMITTED,
-          EnumValues.LEDGER_TRANSACTION_OUTCOME_REVERTED ->
-          onReceipt(span, node, history, age);
+          EnumValues.LEDGER_TRANSACTION_OUTCOME_REVERTED -> {
+        rememberCommit(span, node, age, now);
+        onReceipt(span, node, history, age);
+      }
       case EnumValues.LEDGER_TRANSACTION_OUTCOME_PENDING -> {
-        if (age > MIN_WAIT && span.endEpochNanos() > history.unblockedAt) {
+        if (age > MIN_WAIT
+            && span.endEpochNanos() > history.unblockedAt
+            && !isNonceCommitted(span, node, age)) {
           causeOf(span, node, history, age)
               .ifPresent(cause -> report(cause, span.startEpochNanos() - age, span, node, now));
         }
       }
       default -> {}
     }
+  }
+
+  private void rememberCommit(Span poll, Node node, long age, long now) {
+    AccountKey account = AccountKey.of(poll, node);
+    double nonce = Attributes.number(poll, AttributeNames.LEDGER_TRANSACTION_NONCE);
+    if (!account.sender().isEmpty() && nonce >= 0 && !isNonceCommitted(poll, node, age)) {
+      LatestCommit commit = commits.getOrAdd(account, any -> new LatestCommit(), now);
+      commit.nonce = nonce;
+      commit.at = poll.endEpochNanos();
+    }
+  }
+
+  /**
+   * Whether this nonce or a later one got into a block since the transaction was sent. Its client
+   * may not know that, for example if another process raised the fee.
+   */
+  private boolean isNonceCommitted(Span poll, Node node, long age) {
+    LatestCommit commit = commits.get(AccountKey.of(poll, node));
+    return commit != null
+        && commit.nonce >= Attributes.number(poll, AttributeNames.LEDGER_TRANSACTION_NONCE)
+        && commit.at > poll.startEpochNanos() - age;
   }
 
   private void onReceipt(Span span, Node node, History history, long age) {
