@@ -12,11 +12,13 @@ import java.util.regex.Pattern;
 
 /**
  * Cuts the URL of an HTTP call to its origin, if the call carries a JSON-RPC request. The path says
- * nothing about such a request, and hosted services put the API key there.
+ * nothing about such a request, and hosted services put the API key there. A key in the host is
+ * masked as in the request's span.
  */
 final class JsonRpcUrls implements SpanProcessor {
   private static final AttributeKey<String> SYSTEM = AttributeKey.stringKey("rpc.system.name");
   private static final AttributeKey<String> URL = AttributeKey.stringKey("url.full");
+  private static final AttributeKey<String> HOST = AttributeKey.stringKey("server.address");
   private static final Pattern ORIGIN = Pattern.compile("\\w+://[^/?#]*");
 
   @Override
@@ -29,6 +31,19 @@ final class JsonRpcUrls implements SpanProcessor {
       if (origin.lookingAt()) {
         span.setAttribute(URL, origin.group());
       }
+      maskHost(span, request.getAttribute(HOST));
+    }
+  }
+
+  private static void maskHost(ReadWriteSpan span, String masked) {
+    if (masked == null || !masked.contains("REDACTED")) {
+      return;
+    }
+    span.setAttribute(HOST, masked);
+    String url = span.getAttribute(URL);
+    if (url != null) {
+      String authority = Matcher.quoteReplacement("//" + masked);
+      span.setAttribute(URL, url.replaceFirst("//(.*@)?[^:]*", authority));
     }
   }
 
