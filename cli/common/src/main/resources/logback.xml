@@ -18,5 +18,6 @@
   <logger name="org.apache.zookeeper" level="ERROR"/>
   <!-- Confirms that an edited file applies. -->
   <logger name="io.meshspan.diagnosis.settings.SettingsFile" level="INFO"/>
+  <logger name="io.meshspan.backend.access.TokenListFile" level="INFO"/>
   <root level="WARN"><appender-ref ref="stderr"/></root>
 </configuration>

@@ -16,6 +16,14 @@ final class ErrorExplanations {
             : "the backend requires a token: specify its file with --token-file FILE");
   }
 
+  /** A port for queries also denies a sending token, so the port may be the mistake. */
+  static FailedStepException denied(CheckTarget target, String reason) {
+    return new FailedStepException(
+        "token",
+        "port %d denies the request (\"%s\"): check --token-file, and that the port is for %s"
+            .formatted(target.port(), firstLine(reason).orElse("forbidden"), target.protocol()));
+  }
+
   static FailedStepException otherProtocol(CheckTarget target, SpanProtocol actual) {
     return new FailedStepException(
         "protocol",

@@ -68,7 +68,8 @@ final class ExportCheck {
         ErrorExplanations.firstLine(response.message()).orElse("status " + response.status());
     return switch (response.status()) {
       case 0 -> accepted();
-      case GRPC_UNAUTHENTICATED, GRPC_PERMISSION_DENIED -> throw ErrorExplanations.token(target);
+      case GRPC_UNAUTHENTICATED -> throw ErrorExplanations.token(target);
+      case GRPC_PERMISSION_DENIED -> throw ErrorExplanations.denied(target, message);
       case GRPC_UNIMPLEMENTED ->
           throw new FailedStepException(
               "protocol",
@@ -98,6 +99,7 @@ final class ExportCheck {
         return accepted();
       }
       case 401 -> throw ErrorExplanations.token(target);
+      case 403 -> throw ErrorExplanations.denied(target, text);
       case 429, 503 ->
           throw overloaded(
               ErrorExplanations.firstLine(text).orElse("status " + response.statusCode()));

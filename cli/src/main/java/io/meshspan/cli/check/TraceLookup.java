@@ -40,6 +40,11 @@ final class TraceLookup {
           throw new FailedStepException(
               "query", query + " rejects the token: both addresses need the one in --token-file");
         }
+        if (status == 403 && target.token().isPresent()) {
+          throw new FailedStepException(
+              "query",
+              query + " denies reading: --query needs a token that may both send and read");
+        }
         Thread.sleep(PAUSE_MILLIS);
       }
     } catch (IOException e) {

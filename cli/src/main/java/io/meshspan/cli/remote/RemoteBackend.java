@@ -1,5 +1,6 @@
 package io.meshspan.cli.remote;
 
+import io.meshspan.cli.common.Printable;
 import io.meshspan.cli.common.ProgramName;
 import io.meshspan.cli.common.UserErrorException;
 import java.io.IOException;
@@ -12,9 +13,11 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
@@ -22,14 +25,15 @@ import javax.net.ssl.SSLHandshakeException;
 /** HTTP client of a running backend. */
 public final class RemoteBackend {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final int MAX_REASON_BYTES = 400;
 
   private final URI endpoint;
-  private final Optional<String> token;
+  private final Supplier<Optional<String>> currentToken;
   private final HttpClient http;
 
-  RemoteBackend(URI endpoint, Optional<String> token, Optional<SSLContext> tls) {
+  RemoteBackend(URI endpoint, Supplier<Optional<String>> currentToken, Optional<SSLContext> tls) {
     this.endpoint = endpoint;
-    this.token = token;
+    this.currentToken = currentToken;
     HttpClient.Builder client =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -80,6 +84,16 @@ public final class RemoteBackend {
     return send(request.POST(BodyPublishers.ofByteArray(message)));
   }
 
+  /** Whether the token is valid, but not for this request (RFC 6750 §3.1). */
+  private static boolean lacksRight(HttpResponse<?> response) {
+    return response.statusCode() == 403
+        && response
+            .headers()
+            .firstValue("www-authenticate")
+            .orElse("")
+            .contains("insufficient_scope");
+  }
+
   private URI at(String path) {
     return URI.create(endpoint.toString().replaceAll("/+$", "") + path);
   }
@@ -89,14 +103,23 @@ public final class RemoteBackend {
   }
 
   private HttpResponse<InputStream> sendWithoutTimeout(HttpRequest.Builder request) {
+    Optional<String> token = currentToken.get();
     token.ifPresent(text -> request.header("Authorization", "Bearer " + text));
     try {
       HttpResponse<InputStream> response = http.send(request.build(), BodyHandlers.ofInputStream());
       if (response.statusCode() == 401) {
+        response.body().close();
         throw new UserErrorException(
             endpoint
                 + (token.isPresent() ? " rejects the token" : " requires a token")
                 + ": specify its file with --token-file FILE");
+      }
+      if (lacksRight(response)) {
+        try (InputStream body = response.body()) {
+          String reason =
+              new String(body.readNBytes(MAX_REASON_BYTES), StandardCharsets.UTF_8).strip();
+          throw new UserErrorException(endpoint + " denies the request: " + Printable.line(reason));
+        }
       }
       return response;
     } catch (SSLException e) {

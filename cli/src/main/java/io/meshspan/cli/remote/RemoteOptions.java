@@ -5,8 +5,11 @@ import io.meshspan.log.text.NotTextException;
 import io.meshspan.log.text.TextFile;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -20,7 +23,7 @@ public final class RemoteOptions {
   @Option(
       names = "--token-file",
       paramLabel = "FILE",
-      description = "File with the token of the backend.")
+      description = "File with a token of the backend. Of several, one a line, the first is used.")
   private Path tokenFile;
 
   @Option(
@@ -39,7 +42,23 @@ public final class RemoteOptions {
       String example = command.findOption("--endpoint").defaultValue();
       throw invalid("--endpoint: \"" + endpoint + "\" is not an address like " + example);
     }
-    return new RemoteBackend(endpoint, token(), trust().map(TrustedCertificates::context));
+    return new RemoteBackend(endpoint, currentToken(), trust().map(TrustedCertificates::context));
+  }
+
+  /** Reads the file for each request, so that a command that runs for long notices a new token. */
+  private Supplier<Optional<String>> currentToken() {
+    AtomicReference<Optional<String>> last = new AtomicReference<>(token());
+    if (tokenFile == null || !Files.isRegularFile(tokenFile)) {
+      return last::get; // a pipe can be read only once
+    }
+    return () -> {
+      try {
+        last.set(token());
+      } catch (ParameterException e) {
+        // The file is being replaced. The backend decides whether the last token is still valid.
+      }
+      return last.get();
+    };
   }
 
   public Optional<String> token() {
@@ -54,7 +73,13 @@ public final class RemoteOptions {
 
   private String readToken(Path file) {
     try {
-      String token = TextFile.read(file).strip();
+      String token =
+          TextFile.read(file)
+              .lines()
+              .map(String::strip)
+              .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+              .findFirst()
+              .orElse("");
       if (token.matches("[!-~]+")) {
         return token;
       }
@@ -63,7 +88,7 @@ public final class RemoteOptions {
     } catch (IOException e) {
       throw invalid("--token-file: cannot read " + file + ": check that it exists and is readable");
     }
-    throw invalid("--token-file: " + file + " must contain a single token");
+    throw invalid("--token-file: " + file + " must begin with a token, on a line of its own");
   }
 
   private ParameterException invalid(String message) {

@@ -3,14 +3,17 @@ package io.meshspan.cli.up;
 import io.meshspan.backend.access.Access;
 import io.meshspan.backend.access.Access.Unprotected;
 import io.meshspan.backend.access.AccessException;
-import io.meshspan.backend.access.AccessToken;
+import io.meshspan.backend.access.AccessTokens;
 import io.meshspan.backend.access.CertificateFiles;
+import io.meshspan.backend.access.Right;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Options for the address, token and TLS of the backend. */
+/** Options for the address, tokens and TLS of the backend. */
 final class AccessOptions {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -35,10 +38,25 @@ final class AccessOptions {
       names = "--token-file",
       paramLabel = "FILE",
       description =
-          "File with the token that every request must carry (\"authorization: Bearer TOKEN\"); the"
-              + " page asks for it once. Other users must not be able to read it. To create a"
-              + " token, use \"openssl rand -hex 32\".")
+          "File with tokens that allow everything, one a line. With any token file, every request"
+              + " must carry a token (\"authorization: Bearer TOKEN\"); the page asks for one once."
+              + " Changes apply within 15 s. Other users must not be able to read the file. To"
+              + " create a token, use \"openssl rand -hex 32\".")
   private Path tokenFile;
+
+  @Option(
+      names = "--send-token-file",
+      paramLabel = "FILE",
+      description =
+          "Like --token-file, for agents and SDKs: its tokens allow only sending spans and fetching"
+              + " sampling strategies.")
+  private Path sendTokenFile;
+
+  @Option(
+      names = "--read-token-file",
+      paramLabel = "FILE",
+      description = "Like --token-file, for people and dashboards: its tokens allow only reading.")
+  private Path readTokenFile;
 
   @Option(
       names = "--tls-cert",
@@ -72,13 +90,21 @@ final class AccessOptions {
     try {
       return new Access(
           listen == null ? Access.loopback() : address(),
-          Optional.ofNullable(tokenFile).map(AccessToken::read),
+          tokens(),
           certificate(),
           hostNames(),
           insecure ? Unprotected.ACCEPTED : Unprotected.REFUSED);
     } catch (AccessException e) {
       throw new ParameterException(command.commandLine(), e.getMessage(), e);
     }
+  }
+
+  private Optional<AccessTokens> tokens() {
+    Map<Right, Path> files = new EnumMap<>(Right.class);
+    Optional.ofNullable(sendTokenFile).ifPresent(file -> files.put(Right.SEND, file));
+    Optional.ofNullable(readTokenFile).ifPresent(file -> files.put(Right.READ, file));
+    Optional.ofNullable(tokenFile).ifPresent(file -> files.put(Right.ALL, file));
+    return files.isEmpty() ? Optional.empty() : Optional.of(AccessTokens.read(files));
   }
 
   private InetAddress address() {

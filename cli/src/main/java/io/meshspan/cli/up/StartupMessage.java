@@ -4,6 +4,8 @@ import io.meshspan.backend.Backend;
 import io.meshspan.backend.Ports;
 import io.meshspan.backend.RecoveredSpans;
 import io.meshspan.backend.access.Access;
+import io.meshspan.backend.access.AccessTokens;
+import io.meshspan.backend.access.Right;
 import java.io.PrintWriter;
 import java.net.InetAddress;
 
@@ -39,7 +41,7 @@ final class StartupMessage {
     out.printf(
         "To send spans, start your application with the OpenTelemetry Java agent, for"
             + " example%s:%n%n",
-        access.token().isPresent()
+        access.tokens().isPresent()
             ? ", and set OTEL_EXPORTER_OTLP_HEADERS=authorization=Bearer%20YOUR-TOKEN"
             : "");
     // The quotes are for PowerShell, which splits an option at its first dot. By default the
@@ -60,13 +62,28 @@ final class StartupMessage {
     if (address.isAnyLocalAddress()) {
       out.printf("It listens on all addresses of this machine.%n");
     }
-    if (access.token().isPresent()) {
-      out.printf(
-          "Every request must carry the token (authorization: Bearer TOKEN); the web UI asks for it"
-              + " once.%n%n");
+    if (access.tokens().isPresent()) {
+      printTokens(access.tokens().get());
     } else if (!address.isLoopbackAddress()) {
       out.printf("No token is required: anyone who can connect can read and send spans.%n%n");
     }
+  }
+
+  private void printTokens(AccessTokens tokens) {
+    out.printf(
+        "Every request must carry a token (authorization: Bearer TOKEN); the web UI asks for one"
+            + " once.%n");
+    for (Right right : Right.values()) {
+      int count = tokens.count(right);
+      out.printf(
+          "  %-17s  %d %s for %s%n",
+          right.flag(), count, count == 1 ? "token" : "tokens", right.description());
+      if (tokens.isWidened(right)) {
+        out.printf(
+            "    Warning: a token in this file is also in another, and has its rights too.%n");
+      }
+    }
+    out.println();
   }
 
   private void print(RecoveredSpans recovered) {

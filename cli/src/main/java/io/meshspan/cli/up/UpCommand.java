@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
       "  meshspan up --port-offset 1000    web UI on port 17686, OTLP on 5317 and 5318",
       "  meshspan up --alertmanager http://localhost:9093",
       "                                    sends incidents as alerts",
-      "  meshspan up --listen 0.0.0.0 --token-file token \\",
+      "  meshspan up --listen 0.0.0.0 --token-file token --send-token-file send-token \\",
       "      --tls-cert cert.pem --tls-key key.pem",
       "                                    for access over the network"
     })

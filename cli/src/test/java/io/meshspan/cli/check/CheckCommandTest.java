@@ -17,7 +17,7 @@ import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Ports;
 import io.meshspan.backend.access.Access;
-import io.meshspan.backend.access.AccessToken;
+import io.meshspan.backend.access.AccessTokens;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -217,7 +217,7 @@ final class CheckCommandTest {
     Access access =
         new Access(
             Access.loopback(),
-            Optional.of(AccessToken.read(right)),
+            Optional.of(AccessTokens.read(right)),
             Optional.empty(),
             Set.of(),
             Access.Unprotected.REFUSED);

@@ -34,7 +34,7 @@ final class RemoteBackendTest {
             .build()) {
       server.start().join();
       URI endpoint = URI.create(scheme + "://localhost:" + server.activeLocalPort(spoken));
-      RemoteBackend backend = new RemoteBackend(endpoint, Optional.empty(), Optional.empty());
+      RemoteBackend backend = new RemoteBackend(endpoint, Optional::empty, Optional.empty());
 
       assertThatThrownBy(() -> backend.get("/")).hasMessageEndingWith(remedy);
     }

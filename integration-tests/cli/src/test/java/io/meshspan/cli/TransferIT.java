@@ -8,7 +8,7 @@ import io.meshspan.api.FilePermissions;
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.access.Access;
-import io.meshspan.backend.access.AccessToken;
+import io.meshspan.backend.access.AccessTokens;
 import java.io.BufferedWriter;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -386,7 +386,7 @@ final class TransferIT {
     Access access =
         new Access(
             Access.loopback(),
-            Optional.of(AccessToken.read(token)),
+            Optional.of(AccessTokens.read(token)),
             Optional.empty(),
             Set.of(),
             Access.Unprotected.REFUSED);

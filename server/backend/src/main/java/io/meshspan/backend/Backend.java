@@ -5,6 +5,8 @@ import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.meshspan.backend.access.Access;
 import io.meshspan.backend.access.AccessException;
+import io.meshspan.backend.access.AccessTokens;
+import io.meshspan.backend.access.AllowedRoutes;
 import io.meshspan.backend.api.findings.FindingsApi;
 import io.meshspan.backend.api.health.HealthService;
 import io.meshspan.backend.api.jaeger.JaegerApi;
@@ -44,6 +46,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -86,13 +90,13 @@ public final class Backend implements AutoCloseable {
   private final long startedEpochNanos;
   private final AtomicBoolean closed = new AtomicBoolean();
   private final Listeners listeners;
+  private final List<RepeatingTask> reloads = new ArrayList<>();
   private ReceiverPorts receiverPorts;
   private Server tempo;
   private Server sampling;
   private Server jaegerGrpc;
   private Server query;
   private Server prometheus;
-  private RepeatingTask settingsReload;
 
   private Backend(BackendConfig config, Clock clock) {
     this.clock = clock;
@@ -182,12 +186,16 @@ public final class Backend implements AutoCloseable {
   private void open(BackendConfig config) {
     Ports ports = config.ports();
     receiverPorts = new ReceiverPorts(listeners, config, receivers, health(OTLP), scheduler);
-    tempo = listeners.open(ServerSpec.forQueries(ports.tempo(), "Tempo queries", this::mountTempo));
+    tempo =
+        listeners.open(
+            ServerSpec.forQueries(
+                ports.tempo(), "Tempo queries", AllowedRoutes.TEMPO, this::mountTempo));
     sampling =
         listeners.open(
             ServerSpec.forQueries(
                 ports.sampling(),
                 "sampling strategies",
+                AllowedRoutes.SAMPLING,
                 server -> {
                   health(SAMPLING).mount(server);
                   new SamplingApi(config.sampling()).mount(server);
@@ -195,24 +203,44 @@ public final class Backend implements AutoCloseable {
     jaegerGrpc =
         listeners.open(
             ServerSpec.forQueries(
-                ports.jaegerGrpc(), "Jaeger queries over gRPC", this::mountJaegerGrpc));
+                ports.jaegerGrpc(),
+                "Jaeger queries over gRPC",
+                AllowedRoutes.QUERIES,
+                this::mountJaegerGrpc));
     query =
         listeners.openPage(
-            ServerSpec.forQueries(ports.query(), "page and queries", this::mountQueries));
+            ServerSpec.forQueries(
+                ports.query(), "page and queries", AllowedRoutes.QUERIES, this::mountQueries));
     prometheus =
-        listeners.open(ServerSpec.forQueries(ports.metrics(), "metrics", this::mountMetrics));
+        listeners.open(
+            ServerSpec.forQueries(
+                ports.metrics(), "metrics", AllowedRoutes.METRICS, this::mountMetrics));
     URI page = URI.create(config.access().url(queryPort()));
     diagnosis.start(config.alerting(), page);
     if (diagnosisSettings instanceof SettingsFile file) {
-      settingsReload =
-          new RepeatingTask(
-              scheduler.monitor("diagnosis-settings"),
-              () -> {
-                file.reload();
-                return Duration.ofSeconds(1);
-              });
-      scheduler.start(settingsReload);
+      startReload("diagnosis-settings", file::reload, Duration.ofSeconds(1));
     }
+    config
+        .access()
+        .tokens()
+        .ifPresent(
+            tokens -> startReload("token-files", tokens::reload, AccessTokens.RELOAD_INTERVAL));
+  }
+
+  private void startReload(String name, Runnable reload, Duration interval) {
+    RepeatingTask task =
+        new RepeatingTask(
+            scheduler.monitor(name),
+            () -> {
+              reload.run();
+              return interval;
+            });
+    reloads.add(task);
+    scheduler.start(task);
+  }
+
+  List<Server> servers() {
+    return listeners.servers();
   }
 
   private QueryService queries() {
@@ -380,9 +408,7 @@ public final class Backend implements AutoCloseable {
       if (receiverPorts != null) {
         receiverPorts.close();
       }
-      if (settingsReload != null) {
-        settingsReload.close();
-      }
+      reloads.forEach(RepeatingTask::close);
       diagnosis.close();
       findings.close();
       listeners.close();

@@ -47,14 +47,18 @@ final class Listeners implements AutoCloseable {
     return access;
   }
 
+  List<Server> servers() {
+    return List.copyOf(running);
+  }
+
   /** Opens a port for API clients. */
   Server open(ServerSpec spec) {
-    return open(spec, Guard.of(access));
+    return open(spec, Guard.of(access, spec.routes()));
   }
 
   /** Opens the port for browsers. */
   Server openPage(ServerSpec spec) {
-    return open(spec, Guard.ofPage(access));
+    return open(spec, Guard.ofPage(access, spec.routes()));
   }
 
   private Server open(ServerSpec spec, Guard guard) {

@@ -1,6 +1,7 @@
 package io.meshspan.backend;
 
 import com.linecorp.armeria.server.ServerBuilder;
+import io.meshspan.backend.access.AllowedRoutes;
 import java.util.function.Consumer;
 
 /**
@@ -8,20 +9,23 @@ import java.util.function.Consumer;
  *
  * @param port 0 for a free one
  * @param purpose for the error message when the port is in use
+ * @param routes for tokens without all rights
  * @param mount adds the services
  */
-record ServerSpec(int port, String purpose, Work work, Consumer<ServerBuilder> mount) {
+record ServerSpec(
+    int port, String purpose, Work work, AllowedRoutes routes, Consumer<ServerBuilder> mount) {
   /** Selects the thread pool. */
   enum Work {
     RECEIVE,
     QUERY
   }
 
-  static ServerSpec forQueries(int port, String purpose, Consumer<ServerBuilder> mount) {
-    return new ServerSpec(port, purpose, Work.QUERY, mount);
+  static ServerSpec forQueries(
+      int port, String purpose, AllowedRoutes routes, Consumer<ServerBuilder> mount) {
+    return new ServerSpec(port, purpose, Work.QUERY, routes, mount);
   }
 
   static ServerSpec forSpans(int port, String purpose, Consumer<ServerBuilder> mount) {
-    return new ServerSpec(port, purpose, Work.RECEIVE, mount);
+    return new ServerSpec(port, purpose, Work.RECEIVE, AllowedRoutes.SPANS, mount);
   }
 }

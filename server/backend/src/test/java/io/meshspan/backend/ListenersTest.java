@@ -6,6 +6,7 @@ import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.Server;
 import io.meshspan.backend.access.Access;
+import io.meshspan.backend.access.AllowedRoutes;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -36,7 +37,9 @@ final class ListenersTest {
             HttpResponse.of(() -> HttpResponse.of(200), context.blockingTaskExecutor());
     try (Listeners listeners = new Listeners(Access.onLoopback(), false)) {
       Server responses =
-          listeners.open(ServerSpec.forQueries(0, "answers", server -> server.service("/", slow)));
+          listeners.open(
+              ServerSpec.forQueries(
+                  0, "answers", AllowedRoutes.QUERIES, server -> server.service("/", slow)));
       Server receiver =
           listeners.open(ServerSpec.forSpans(0, "spans", server -> server.service("/", spans)));
       assertThat(statusOf(responses)).isEqualTo(200);
@@ -50,7 +53,9 @@ final class ListenersTest {
     HttpService hello = (context, request) -> HttpResponse.of(200);
     try (Listeners listeners = new Listeners(Access.onLoopback(), false)) {
       Server server =
-          listeners.open(ServerSpec.forQueries(0, "answers", at -> at.service("/", hello)));
+          listeners.open(
+              ServerSpec.forQueries(
+                  0, "answers", AllowedRoutes.QUERIES, at -> at.service("/", hello)));
       HttpClient offersHttp2 = HttpClient.newHttpClient();
       assertThat(offersHttp2.send(request(server), BodyHandlers.discarding()).version())
           .isEqualTo(HttpClient.Version.HTTP_1_1);

@@ -6,7 +6,7 @@ import io.meshspan.api.FilePermissions;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.access.Access;
 import io.meshspan.backend.access.Access.Unprotected;
-import io.meshspan.backend.access.AccessToken;
+import io.meshspan.backend.access.AccessTokens;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -36,7 +36,7 @@ class TokenPageTest {
     Access access =
         new Access(
             Access.loopback(),
-            Optional.of(AccessToken.read(file)),
+            Optional.of(AccessTokens.read(file)),
             Optional.empty(),
             Set.of(),
             Unprotected.REFUSED);

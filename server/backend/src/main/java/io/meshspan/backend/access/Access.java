@@ -13,7 +13,7 @@ import java.util.Set;
  * TLS, or an explicit opt-out.
  *
  * @param address on which every port listens
- * @param token that every request must have
+ * @param tokens of which every request must have one
  * @param certificate for TLS on every port
  * @param hostNames in lower case, allowed in the {@code Host} header beside {@code localhost} and
  *     addresses; not checked when there is a token
@@ -21,7 +21,7 @@ import java.util.Set;
  */
 public record Access(
     InetAddress address,
-    Optional<AccessToken> token,
+    Optional<AccessTokens> tokens,
     Optional<CertificateFiles> certificate,
     Set<String> hostNames,
     Unprotected unprotected) {
@@ -32,11 +32,11 @@ public record Access(
    */
   public Access {
     requireNonNull(address, "address");
-    requireNonNull(token, "token");
+    requireNonNull(tokens, "tokens");
     requireNonNull(certificate, "certificate");
     hostNames = Set.copyOf(hostNames);
     if (!address.isLoopbackAddress()
-        && token.isEmpty()
+        && tokens.isEmpty()
         && certificate.isEmpty()
         && unprotected == Unprotected.REFUSED) {
       throw new AccessException(
@@ -71,7 +71,7 @@ public record Access(
 
   /** Whether there is a token or TLS; UDP, which supports neither, must then stay closed. */
   public boolean isProtected() {
-    return token.isPresent() || certificate.isPresent();
+    return tokens.isPresent() || certificate.isPresent();
   }
 
   /** {@code https} with TLS, else {@code http}. */

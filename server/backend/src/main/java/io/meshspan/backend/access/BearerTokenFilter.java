@@ -6,24 +6,31 @@ import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import java.util.Optional;
 
-/** Requires the token in the {@code authorization} header or gRPC metadata. */
+/** Requires a token with the route's right in the {@code authorization} header or gRPC metadata. */
 final class BearerTokenFilter implements Guard.Check {
   private static final String SCHEME = "Bearer ";
 
-  private final AccessToken token;
+  private final AccessTokens tokens;
+  private final Authorizer authorizer;
 
-  BearerTokenFilter(AccessToken token) {
-    this.token = token;
+  BearerTokenFilter(AccessTokens tokens, AllowedRoutes routes) {
+    this.tokens = tokens;
+    this.authorizer = new Authorizer(tokens, routes);
   }
 
   @Override
   public Optional<HttpResponse> check(ServiceRequestContext context, HttpRequest request) {
-    return hasToken(request) ? Optional.empty() : Optional.of(DeniedResponse.missingToken(request));
+    Optional<AccessToken> token = validToken(request);
+    if (token.isEmpty()) {
+      return Optional.of(DeniedResponse.missingToken(request));
+    }
+    return authorizer.authorize(context, token.get(), "Use");
   }
 
-  boolean hasToken(HttpRequest request) {
+  Optional<AccessToken> validToken(HttpRequest request) {
     String header = request.headers().get(HttpHeaderNames.AUTHORIZATION, "");
     return header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
-        && token.matches(header.substring(SCHEME.length()).strip());
+        ? AccessToken.parse(header.substring(SCHEME.length()).strip()).filter(tokens::isValid)
+        : Optional.empty();
   }
 }

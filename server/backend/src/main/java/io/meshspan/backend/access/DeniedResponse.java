@@ -17,7 +17,25 @@ final class DeniedResponse {
   private DeniedResponse() {}
 
   static HttpResponse missingToken(HttpRequest request) {
-    String message = "Send the access token in the header \"authorization: Bearer TOKEN\".";
+    String advice = "Send the access token in the header \"authorization: Bearer TOKEN\".";
+    boolean isWrong = request.headers().contains(HttpHeaderNames.AUTHORIZATION);
+    return unauthenticated(request, isWrong ? "This token is wrong or revoked. " + advice : advice);
+  }
+
+  static HttpResponse endedSession(HttpRequest request) {
+    return unauthenticated(
+        request, "Your token is no longer valid. Reload the page to enter another.");
+  }
+
+  static HttpResponse missingRight(HttpRequest request, String message) {
+    return isGrpc(request)
+        ? GrpcResponse.status(GrpcStatusCode.PERMISSION_DENIED, message)
+        : HttpResponse.of(
+            forbidden().contentType(MediaType.PLAIN_TEXT_UTF_8).build(),
+            HttpData.ofUtf8(message + "\n"));
+  }
+
+  private static HttpResponse unauthenticated(HttpRequest request, String message) {
     return isGrpc(request)
         ? GrpcResponse.status(GrpcStatusCode.UNAUTHENTICATED, message)
         : HttpResponse.of(
@@ -29,6 +47,15 @@ final class DeniedResponse {
   static ResponseHeadersBuilder unauthorized() {
     return ResponseHeaders.builder(HttpStatus.UNAUTHORIZED)
         .set(HttpHeaderNames.WWW_AUTHENTICATE, "Bearer realm=\"meshspan\"")
+        .set(HttpHeaderNames.CACHE_CONTROL, "no-store");
+  }
+
+  /** Headers for status 403 by RFC 6750. */
+  static ResponseHeadersBuilder forbidden() {
+    return ResponseHeaders.builder(HttpStatus.FORBIDDEN)
+        .set(
+            HttpHeaderNames.WWW_AUTHENTICATE,
+            "Bearer realm=\"meshspan\", error=\"insufficient_scope\"")
         .set(HttpHeaderNames.CACHE_CONTROL, "no-store");
   }
 

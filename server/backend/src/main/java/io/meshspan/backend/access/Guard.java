@@ -10,7 +10,7 @@ import java.util.Set;
 
 /** Checks every request to a port, except for health checks. */
 public final class Guard implements DecoratingHttpServiceFunction {
-  private static final Set<String> OPEN_PATHS =
+  private static final Set<String> OPEN_ROUTES =
       Set.of("/health/live", "/health/ready", "/grpc.health.v1.Health/Check");
 
   private final Check check;
@@ -25,27 +25,29 @@ public final class Guard implements DecoratingHttpServiceFunction {
   }
 
   /** The guard of a port for API clients. */
-  public static Guard of(Access access) {
+  public static Guard of(Access access, AllowedRoutes routes) {
     return new Guard(
         access
-            .token()
-            .<Check>map(BearerTokenFilter::new)
+            .tokens()
+            .<Check>map(tokens -> new BearerTokenFilter(tokens, routes))
             .orElseGet(() -> new HostHeaderFilter(access.hostNames())));
   }
 
   /** The guard of the page: browsers may send a session cookie instead of the token. */
-  public static Guard ofPage(Access access) {
+  public static Guard ofPage(Access access, AllowedRoutes routes) {
     return new Guard(
         access
-            .token()
-            .<Check>map(token -> new PageLoginFilter(token, access.certificate().isPresent()))
+            .tokens()
+            .<Check>map(
+                tokens -> new PageLoginFilter(tokens, routes, access.certificate().isPresent()))
             .orElseGet(() -> new HostHeaderFilter(access.hostNames())));
   }
 
   @Override
   public HttpResponse serve(
       HttpService delegate, ServiceRequestContext context, HttpRequest request) throws Exception {
-    if (OPEN_PATHS.contains(context.path())) {
+    // Not by path: on a port without these routes, another service would answer.
+    if (OPEN_ROUTES.contains(context.config().route().patternString())) {
       return delegate.serve(context, request);
     }
     Optional<HttpResponse> error = check.check(context, request);

@@ -4,6 +4,7 @@ import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpHeaderNames;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.MediaType;
+import com.linecorp.armeria.common.ResponseHeadersBuilder;
 import io.meshspan.backend.http.ContentSecurityPolicy;
 
 /** A form for the access token, posted to the requested address. Needs no script. */
@@ -44,7 +45,10 @@ final class LoginPage {
 
   enum Attempt {
     FIRST("This backend asks for its token."),
-    AFTER_WRONG_TOKEN("Wrong token. Enter the content of the file that was given as --token-file.");
+    AFTER_WRONG_TOKEN(
+        "Wrong token. Enter one from the backend's --read-token-file or --token-file."),
+    AFTER_SENDING_TOKEN(
+        "This token is only for sending spans. Enter one from the backend's --read-token-file or --token-file.");
 
     private final String text;
 
@@ -54,8 +58,12 @@ final class LoginPage {
   }
 
   static HttpResponse response(Attempt attempt) {
+    ResponseHeadersBuilder headers =
+        attempt == Attempt.AFTER_SENDING_TOKEN
+            ? DeniedResponse.forbidden()
+            : DeniedResponse.unauthorized();
     return HttpResponse.of(
-        DeniedResponse.unauthorized()
+        headers
             .contentType(MediaType.HTML_UTF_8)
             .set(HttpHeaderNames.CONTENT_SECURITY_POLICY, POLICY)
             .set(HttpHeaderNames.REFERRER_POLICY, "no-referrer")

@@ -12,51 +12,71 @@ import com.linecorp.armeria.common.QueryParams;
 import com.linecorp.armeria.common.ResponseHeaders;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.meshspan.backend.access.LoginPage.Attempt;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Requires the token in a header, or a session cookie that a browser gets from the login form. The
+ * Requires a token in a header, or a session cookie that a browser gets from the login form. The
  * token is never part of a URL, which histories, proxies and logs would record.
  */
 final class PageLoginFilter implements Guard.Check {
   private static final Set<String> POSTED_CONTROLS =
       Set.of("/api/meshspan/silences", "/api/meshspan/forget");
 
-  private final AccessToken token;
+  /** Shows the form even during a session, to change to a token with more rights. */
+  private static final String LOGIN_PATH = "/login";
+
+  private final AccessTokens tokens;
+  private final Authorizer authorizer;
   private final BearerTokenFilter bearer;
   private final boolean usesTls;
 
-  PageLoginFilter(AccessToken token, boolean usesTls) {
-    this.token = token;
-    this.bearer = new BearerTokenFilter(token);
+  PageLoginFilter(AccessTokens tokens, AllowedRoutes routes, boolean usesTls) {
+    this.tokens = tokens;
+    this.authorizer = new Authorizer(tokens, routes);
+    this.bearer = new BearerTokenFilter(tokens, routes);
     this.usesTls = usesTls;
   }
 
   @Override
   public Optional<HttpResponse> check(ServiceRequestContext context, HttpRequest request) {
-    if (bearer.hasToken(request) || hasSession(context, request)) {
-      return Optional.empty();
+    if (bearer.validToken(request).isPresent()) {
+      return bearer.check(context, request);
+    }
+    List<AccessToken> sessions = sessions(context, request);
+    Optional<AccessToken> session = sessions.stream().filter(tokens::isValid).findFirst();
+    if (session.isPresent()) {
+      return authorizer.authorize(context, session.get(), "Open " + LOGIN_PATH + " and enter");
     }
     if (isSubmittedForm(request)) {
       return Optional.of(
           HttpResponse.of(request.aggregate().thenApply(form -> logIn(context, form))));
     }
+    if (isBrowser(request)) {
+      return Optional.of(LoginPage.response(Attempt.FIRST));
+    }
     return Optional.of(
-        isBrowser(request)
-            ? LoginPage.response(Attempt.FIRST)
-            : DeniedResponse.missingToken(request));
+        sessions.isEmpty()
+            ? DeniedResponse.missingToken(request)
+            : DeniedResponse.endedSession(request));
+  }
+
+  private static List<AccessToken> sessions(ServiceRequestContext context, HttpRequest request) {
+    if (context.path().equals(LOGIN_PATH) || !acceptsCookie(context, request)) {
+      return List.of();
+    }
+    return request.headers().cookies().stream()
+        .filter(cookie -> cookie.name().equals(cookieName(context)))
+        .map(cookie -> AccessToken.ofSession(cookie.value()))
+        .toList();
   }
 
   // The cookie does not authorize all writes: browsers also send it with forms from other ports.
-  private boolean hasSession(ServiceRequestContext context, HttpRequest request) {
+  private static boolean acceptsCookie(ServiceRequestContext context, HttpRequest request) {
     boolean isFile = context.path().startsWith("/api/meshspan/file/"); // posted, but not stored
     boolean isRead = request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD;
-    return (isRead || isFile || isControl(context, request))
-        && request.headers().cookies().stream()
-            .anyMatch(
-                cookie ->
-                    cookie.name().equals(cookieName(context)) && token.isSession(cookie.value()));
+    return isRead || isFile || isControl(context, request);
   }
 
   // A page of another origin can send neither JSON nor DELETE: that needs a preflight.
@@ -87,18 +107,23 @@ final class PageLoginFilter implements Guard.Check {
 
   private HttpResponse logIn(ServiceRequestContext context, AggregatedHttpRequest form) {
     String candidate = QueryParams.fromQueryString(form.contentUtf8()).get("token", "").strip();
-    if (!token.matches(candidate)) {
+    Optional<AccessToken> token = AccessToken.parse(candidate).filter(tokens::isValid);
+    if (token.isEmpty()) {
       return LoginPage.response(Attempt.AFTER_WRONG_TOKEN);
     }
+    if (!tokens.allows(token.get(), Right.READ)) {
+      return LoginPage.response(Attempt.AFTER_SENDING_TOKEN);
+    }
+    String target = context.path().equals(LOGIN_PATH) ? "/" : localPath(form.path());
     Cookie cookie =
-        Cookie.secureBuilder(cookieName(context), token.session())
+        Cookie.secureBuilder(cookieName(context), AccessToken.session(candidate))
             .secure(usesTls)
             .sameSite("Strict")
             .path("/")
             .build();
     return HttpResponse.of(
         ResponseHeaders.builder(HttpStatus.SEE_OTHER)
-            .set(HttpHeaderNames.LOCATION, localPath(form.path()))
+            .set(HttpHeaderNames.LOCATION, target)
             .set(HttpHeaderNames.SET_COOKIE, cookie.toSetCookieHeader())
             .set(HttpHeaderNames.CACHE_CONTROL, "no-store")
             .build());

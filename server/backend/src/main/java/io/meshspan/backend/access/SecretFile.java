@@ -36,11 +36,15 @@ public final class SecretFile {
   /** Reads a secret. Fails when everybody can read the file, since a warning would be missed. */
   public static byte[] readSecret(String flag, Path file) {
     byte[] bytes = read(flag, file);
+    checkPermissions(flag, file);
+    return bytes;
+  }
+
+  static void checkPermissions(String flag, Path file) {
     if (isReadableByEverybody(file)) {
       throw new AccessException(
           flag + ": everybody on this machine can read " + file + ": run chmod o-r on it");
     }
-    return bytes;
   }
 
   // False on file systems without POSIX permissions.

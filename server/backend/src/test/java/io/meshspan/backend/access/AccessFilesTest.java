@@ -31,12 +31,14 @@ final class AccessFilesTest {
 
   @Test
   void aByteOrderMarkAndWhitespaceAroundTheTokenAreIgnored() throws Exception {
-    AccessToken token = AccessToken.read(file("rw-r-----", "\ufeff\n  " + TOKEN + " \r\n"));
-    assertThat(token.matches(TOKEN)).isTrue();
-    assertThat(token.matches(TOKEN + "=")).isFalse();
-    assertThat(token.matches("")).isFalse();
-    assertThat(token.session()).doesNotContain(TOKEN);
-    assertThat(token).asString().doesNotContain(TOKEN);
+    AccessTokens token = AccessTokens.read(file("rw-r-----", "\ufeff\n  " + TOKEN + " \r\n"));
+    assertThat(AccessToken.parse(TOKEN).filter(token::isValid)).isPresent();
+    assertThat(AccessToken.parse(TOKEN + "=").filter(token::isValid)).isEmpty();
+    assertThat(AccessToken.parse("")).isEmpty();
+    assertThat(AccessToken.session(TOKEN)).doesNotContain(TOKEN);
+    assertThat(AccessToken.parse(TOKEN))
+        .asString()
+        .doesNotContain(TOKEN, AccessToken.session(TOKEN));
   }
 
   @ParameterizedTest
@@ -51,7 +53,7 @@ final class AccessFilesTest {
       })
   void aFileThatHoldsNoTokenIsRefusedWithoutQuotingIt(String text) throws Exception {
     Path file = file("rw-------", text);
-    assertThatThrownBy(() -> AccessToken.read(file))
+    assertThatThrownBy(() -> AccessTokens.read(file))
         .isInstanceOf(AccessException.class)
         .hasMessageStartingWith("--token-file: ")
         .hasMessageContaining(file.toString())
@@ -65,7 +67,7 @@ final class AccessFilesTest {
   void aTokenFileThatEverybodyCanReadIsRejected() throws Exception {
     FilePermissions.assumeSupported(folder);
     Path file = file("rw-r--r--", TOKEN);
-    assertThatThrownBy(() -> AccessToken.read(file))
+    assertThatThrownBy(() -> AccessTokens.read(file))
         .hasMessage(
             "--token-file: everybody on this machine can read " + file + ": run chmod o-r on it");
   }
@@ -73,7 +75,7 @@ final class AccessFilesTest {
   @Test
   void aMissingFileIsReported() {
     Path missing = folder.resolve("nowhere");
-    assertThatThrownBy(() -> AccessToken.read(missing))
+    assertThatThrownBy(() -> AccessTokens.read(missing))
         .hasMessage("--token-file: there is no file " + missing);
     assertThatThrownBy(() -> CertificateFiles.read(missing, missing))
         .hasMessage("--tls-cert: there is no file " + missing);
@@ -125,7 +127,7 @@ final class AccessFilesTest {
     assertThatThrownBy(() -> access(beyond, Optional.empty(), Unprotected.REFUSED))
         .isInstanceOf(AccessException.class)
         .hasMessageContainingAll("--token-file", "--tls-cert", "--insecure");
-    AccessToken token = AccessToken.read(file("rw-------", TOKEN));
+    AccessTokens token = AccessTokens.read(file("rw-------", TOKEN));
     assertThatCode(() -> access(beyond, Optional.of(token), Unprotected.REFUSED))
         .doesNotThrowAnyException();
     assertThatCode(() -> access(beyond, Optional.empty(), Unprotected.ACCEPTED))
@@ -140,7 +142,7 @@ final class AccessFilesTest {
   }
 
   private static Access access(
-      InetAddress address, Optional<AccessToken> token, Unprotected unprotected) {
+      InetAddress address, Optional<AccessTokens> token, Unprotected unprotected) {
     return new Access(address, token, Optional.empty(), Set.of(), unprotected);
   }
 }

@@ -12,6 +12,8 @@ import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServiceRequestContext;
+import io.meshspan.backend.access.AllowedRoutes;
+import io.meshspan.backend.access.Authorizer;
 import io.meshspan.backend.api.endpoint.ApiRequest;
 import io.meshspan.backend.api.endpoint.Endpoint;
 import io.meshspan.backend.api.endpoint.ResponseBody;
@@ -39,7 +41,8 @@ public final class McpApi {
       AttributeKey.valueOf(McpApi.class, "status");
   private static final int MAX_BATCH = 100;
 
-  private final McpServer server;
+  private final McpServer fullServer;
+  private final McpServer readingServer;
 
   /** An HTTP response. Notifications get one without a body. */
   private record Reply(HttpStatus status, Optional<JsonNode> body) {
@@ -68,7 +71,10 @@ public final class McpApi {
                 TraceTools.tools())
             .flatMap(List::stream)
             .toList();
-    this.server = new McpServer(tools, queries, clock, version, link);
+    List<Tool> readingTools =
+        tools.stream().filter(tool -> AllowedRoutes.MCP_TOOLS.contains(tool.name())).toList();
+    this.fullServer = new McpServer(tools, queries, clock, version, link);
+    this.readingServer = new McpServer(readingTools, queries, clock, version, link);
   }
 
   public void mount(ServerBuilder builder) {
@@ -154,6 +160,7 @@ public final class McpApi {
     if (!message.isRequest()) {
       return Reply.ACCEPTED;
     }
+    McpServer server = Authorizer.isRestricted(request.context()) ? readingServer : fullServer;
     try {
       return Reply.of(HttpStatus.OK, message.result(server.handle(message, revision, request)));
     } catch (RpcException e) {

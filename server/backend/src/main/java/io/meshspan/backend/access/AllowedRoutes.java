@@ -1,0 +1,167 @@
+package io.meshspan.backend.access;
+
+import com.linecorp.armeria.common.HttpMethod;
+import com.linecorp.armeria.server.Route;
+import java.util.Set;
+
+/**
+ * The routes of a port that a sending or a reading token may use. Every other route and method
+ * needs {@link Right#ALL}, so a new route is closed until it is listed here.
+ *
+ * <p>An entry is the {@link Route#patternString} of one route. {@code /api/*} is the route that
+ * answers unknown paths below {@code /api/}; it allows no other route there.
+ *
+ * @param right that the listed routes need
+ * @param get routes for GET and HEAD
+ * @param post routes for POST, which include gRPC methods
+ */
+public record AllowedRoutes(Right right, Set<String> get, Set<String> post) {
+  /** A GET only gets the advice to post. */
+  public static final AllowedRoutes SPANS =
+      new AllowedRoutes(
+          Right.SEND,
+          Set.of("/*", "/api/traces", "/api/v1/spans", "/api/v2/spans", "/v1/traces"),
+          Set.of(
+              "/*",
+              "/api/traces",
+              "/api/v1/spans",
+              "/api/v2/spans",
+              "/grpc.health.v1.Health/*",
+              "/opentelemetry.proto.collector.trace.v1.TraceService/Export",
+              "/v1/traces"));
+
+  public static final AllowedRoutes SAMPLING =
+      new AllowedRoutes(
+          Right.SEND,
+          Set.of("/*"),
+          Set.of("/grpc.health.v1.Health/*", "/jaeger.api_v2.SamplingManager/GetSamplingStrategy"));
+
+  /** The page, Meshspan's API and Jaeger's. Posted files are read, and not stored. */
+  public static final AllowedRoutes QUERIES =
+      new AllowedRoutes(
+          Right.READ,
+          Set.of(
+              "/*",
+              "/api/*",
+              "/api/dependencies",
+              "/api/meshspan/calls",
+              "/api/meshspan/compare",
+              "/api/meshspan/completion",
+              "/api/meshspan/consumers",
+              "/api/meshspan/export",
+              "/api/meshspan/families",
+              "/api/meshspan/findings",
+              "/api/meshspan/findings/stream",
+              "/api/meshspan/meshes",
+              "/api/meshspan/nodes",
+              "/api/meshspan/rates",
+              "/api/meshspan/registry",
+              "/api/meshspan/replication",
+              "/api/meshspan/rings",
+              "/api/meshspan/search",
+              "/api/meshspan/service",
+              "/api/meshspan/service-map",
+              "/api/meshspan/services",
+              "/api/meshspan/silences",
+              "/api/meshspan/spans",
+              "/api/meshspan/status",
+              "/api/meshspan/sums",
+              "/api/meshspan/topics",
+              "/api/meshspan/traces/:id",
+              "/api/metrics/calls",
+              "/api/metrics/errors",
+              "/api/metrics/latencies",
+              "/api/operations",
+              "/api/services",
+              "/api/services/:service/operations",
+              "/api/traces",
+              "/api/traces/:id",
+              "/api/v3/operations",
+              "/api/v3/services",
+              "/api/v3/trace-summaries",
+              "/api/v3/traces",
+              "/api/v3/traces/:id",
+              "/mcp"),
+          Set.of(
+              "/*",
+              "/api/meshspan/file/compare",
+              "/api/meshspan/file/search",
+              "/api/meshspan/file/traces/:id",
+              "/api/transform",
+              "/grpc.health.v1.Health/*",
+              "/jaeger.api_v3.QueryService/*",
+              "/jaeger.api_v3.QueryService/FindTraceSummaries",
+              "/jaeger.api_v3.QueryService/FindTraces",
+              "/jaeger.api_v3.QueryService/GetDependencies",
+              "/jaeger.api_v3.QueryService/GetOperations",
+              "/jaeger.api_v3.QueryService/GetServices",
+              "/jaeger.api_v3.QueryService/GetTrace",
+              "/mcp"));
+
+  public static final AllowedRoutes TEMPO =
+      new AllowedRoutes(
+          Right.READ,
+          Set.of(
+              "/*",
+              "/api/echo",
+              "/api/metrics/query",
+              "/api/metrics/query_range",
+              "/api/search",
+              "/api/search/tag/:tag/values",
+              "/api/search/tags",
+              "/api/status/buildinfo",
+              "/api/traces/:id",
+              "/api/v2/search/tag/:tag/values",
+              "/api/v2/search/tags",
+              "/api/v2/traces/:id",
+              "/ready",
+              "/status",
+              "/status/endpoints",
+              "/status/services",
+              "/status/version",
+              "^/api/search/tag/(?<tag>.+/.*)/values$",
+              "^/api/v2/search/tag/(?<tag>.+/.*)/values$"),
+          Set.of(
+              "/api/v2/traces/diff",
+              "/grpc.health.v1.Health/*",
+              "/tempopb.StreamingQuerier/*",
+              "/tempopb.StreamingQuerier/MetricsQueryInstant",
+              "/tempopb.StreamingQuerier/MetricsQueryRange",
+              "/tempopb.StreamingQuerier/Search",
+              "/tempopb.StreamingQuerier/SearchTagValues",
+              "/tempopb.StreamingQuerier/SearchTagValuesV2",
+              "/tempopb.StreamingQuerier/SearchTags",
+              "/tempopb.StreamingQuerier/SearchTagsV2"));
+
+  public static final AllowedRoutes METRICS =
+      new AllowedRoutes(Right.READ, Set.of("/*", "/metrics"), Set.of());
+
+  /** The tools that {@code /mcp} offers to a reading token. */
+  public static final Set<String> MCP_TOOLS =
+      Set.of(
+          "attribute_names",
+          "attribute_values",
+          "compare_traces",
+          "consumers",
+          "critical_path",
+          "findings",
+          "metrics",
+          "nodes",
+          "replication",
+          "search",
+          "service",
+          "service_map",
+          "span_details",
+          "trace_topology",
+          "traceql_help");
+
+  Right rightFor(HttpMethod method, Route route) {
+    Set<String> listed =
+        switch (method) {
+          case GET, HEAD -> get;
+          case POST -> post;
+          default -> Set.of();
+        };
+    return listed.contains(route.patternString()) ? right : Right.ALL;
+  }
+}
