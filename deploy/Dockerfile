@@ -1,6 +1,6 @@
 # syntax=docker/dockerfile:1
 # Builds two images from the sources: the backend (default) and the reference mesh (--target mesh).
-#   docker build -f deploy/Dockerfile -t meshspan .
+#   docker build -f deploy/Dockerfile -t meshspan:1 .
 
 FROM eclipse-temurin:17.0.17_10-jdk-jammy AS build
 WORKDIR /src

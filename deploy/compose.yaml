@@ -15,7 +15,7 @@ x-service: &service
 x-mesh: &mesh
   <<: *service
   profiles: [all]
-  image: meshspan-mesh # the service "identity" builds it, once for all
+  image: meshspan-mesh:1 # the service "identity" builds it, once for all
   stdin_open: true # a process of the mesh ends when its standard input does
   volumes: ["mesh:/mesh"]
   mem_limit: 512m
@@ -124,7 +124,7 @@ services:
   meshspan:
     <<: *service
     profiles: [meshspan, all]
-    image: meshspan
+    image: meshspan:1
     build: {context: .., dockerfile: deploy/Dockerfile, target: backend}
     # Other containers use the name "meshspan". Without --host, only localhost and IP addresses are accepted.
     command: ["up", "--data", "/data", "--listen", "0.0.0.0", "--insecure", "--host", "meshspan"]

@@ -30,7 +30,7 @@ x-users-config: &users-config ./config/users.xml:/etc/clickhouse-server/users.d/
 
 x-meshspan: &meshspan
   <<: *service
-  image: meshspan
+  image: meshspan:1
   command:
     - up
     - --store=clickhouse=http://clickhouse-0.clickhouse:8123,http://clickhouse-1.clickhouse:8123

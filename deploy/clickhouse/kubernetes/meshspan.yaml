@@ -40,7 +40,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: meshspan # exits, and is restarted, until a ClickHouse server answers
-          image: meshspan
+          image: meshspan:1
           imagePullPolicy: IfNotPresent
           args:
             - up

@@ -43,7 +43,7 @@ spec:
       initContainers:
         - name: identity
           restartPolicy: Always # it runs beside the node
-          image: meshspan-mesh
+          image: meshspan-mesh:1
           imagePullPolicy: IfNotPresent
           args: [identity, --nodes, "5", --data, /run/mesh/identity, --root, /etc/mesh-root]
           stdin: true # a process of the mesh ends when its standard input does
@@ -64,7 +64,7 @@ spec:
             - {name: identity-tmp, mountPath: /tmp}
       containers:
         - name: node
-          image: meshspan-mesh
+          image: meshspan-mesh:1
           imagePullPolicy: IfNotPresent
           args: [--id, $(POD_NAME), --nodes, "5", --domain, mesh, --data, /data/node, --identity, "unix:/run/mesh/identity/$(POD_NAME).sock"]
           stdin: true

@@ -34,7 +34,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: meshspan
-          image: meshspan
+          image: meshspan:1
           imagePullPolicy: IfNotPresent
           # Without a token, only these host names are accepted. This prevents DNS rebinding.
           args:

@@ -51,7 +51,7 @@ final class DeployFilesTest {
             .filter(service -> service.containsKey("build"))
             .map(service -> (String) service.get("image"))
             .toList();
-    assertThat(built).containsExactlyInAnyOrder("meshspan", "meshspan-mesh");
+    assertThat(built).containsExactlyInAnyOrder("meshspan:1", "meshspan-mesh:1");
     services()
         .forEach(
             (name, service) -> {
