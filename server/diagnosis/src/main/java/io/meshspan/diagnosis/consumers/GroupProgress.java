@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.consumers;
 
+import static io.meshspan.diagnosis.support.Times.HOUR;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
@@ -85,11 +86,7 @@ final class GroupProgress {
     boolean hasMoved = false;
     for (PartitionLag lag : group.partitions()) {
       PartitionProgress progress =
-          byPartition.computeIfAbsent(
-              lag.partition(),
-              any ->
-                  new PartitionProgress(
-                      lag, new CommitPace(rhythms.apply(KindNames.STUCK_CONSUMER, lag.topic()))));
+          byPartition.computeIfAbsent(lag.partition(), any -> newProgress(lag, group));
       current.add(progress);
       if (progress.update(lag, at)) {
         hasMoved = true;
@@ -99,6 +96,14 @@ final class GroupProgress {
       }
     }
     return hasMoved;
+  }
+
+  private PartitionProgress newProgress(PartitionLag lag, GroupLag group) {
+    boolean isRunning = group.memberCount() > 0 && group.idleNanos() < HOUR;
+    return new PartitionProgress(
+        lag,
+        new CommitPace(rhythms.apply(KindNames.STUCK_CONSUMER, lag.topic())),
+        isRunning ? Math.max(0, group.idleNanos()) : 0);
   }
 
   /**

@@ -77,9 +77,10 @@ final class LagTrend {
     Sample first = samples.get(0);
     Sample last = last();
     // A long lag is interpolated, so a small rise of it shows nothing.
-    boolean isClear = last.nanos() > steadyLag / 4 * 5 || percentRead() < 90;
+    double rise = (last.nanos() - first.nanos()) / (double) (last.at() - first.at());
+    boolean isClear = last.nanos() > steadyLag / 4 * 5 || (percentRead() < 80 && rise > 0.1);
     return isClear
-        && last.nanos() - first.nanos() > (last.at() - first.at()) / 50
+        && rise > MIN_GROWTH
         && partitions.stream()
             .anyMatch(each -> each.lag().nanos() > each.pace().longestWait(last.at()) / 4 * 5);
   }

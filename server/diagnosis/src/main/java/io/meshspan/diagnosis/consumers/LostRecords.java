@@ -18,6 +18,9 @@ final class LostRecords {
   /** Retention usually runs every five minutes. */
   private static final long KEEP = 6 * MINUTE;
 
+  /** A backfill that goes on is one hint, even if some checks delete nothing uncommitted. */
+  private static final long KEEP_HINT = 30 * MINUTE;
+
   private static final List<String> CAUSES =
       List.of(KindNames.EMPTY_GROUP, KindNames.STUCK_CONSUMER, KindNames.LAGGING_GROUP);
 
@@ -39,7 +42,7 @@ final class LostRecords {
     }
     for (PartitionProgress each : progress.partitions()) {
       long lost = each.takeLost(at);
-      if (lost > 0 && progress.presence().isInUse(at)) {
+      if (lost > 0 && !progress.mayBeDropped(each) && progress.presence().isInUse(at)) {
         records += lost;
         topics.add(each.lag().topic());
         lostAt = at;
@@ -51,6 +54,10 @@ final class LostRecords {
     boolean isLost =
         progress.presence().wantsRecords(at)
             && progress.partitions().stream().anyMatch(each -> wasUnread(each, at));
+    if (lostAt != at && !isLost) {
+      return;
+    }
+    long keepFor = isLost || alerts(KindNames.LOST_RECORDS) ? KEEP : KEEP_HINT;
     findings.report(
         new Detection(
             findings.keyOf(KindNames.LOST_RECORDS),
@@ -61,7 +68,7 @@ final class LostRecords {
             evidence),
         Optional.empty(),
         List.of(),
-        lostAt + KEEP - at,
+        lostAt + keepFor - at,
         now);
     findings.explainBy(KindNames.LOST_RECORDS, CAUSES.stream().map(findings::keyOf));
   }

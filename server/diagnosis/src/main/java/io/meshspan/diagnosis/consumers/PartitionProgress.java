@@ -32,12 +32,17 @@ final class PartitionProgress {
   private long activeWait;
 
   private int starts;
+
+  /** How long the first wait may have lasted before the first report. */
+  private long unseenWait;
+
   private long endAtWait;
   private long endWhileCurrent = -1;
   private long grewAt = NEVER;
   private long deletedUpTo = -1;
 
-  PartitionProgress(PartitionLag first, CommitPace pace) {
+  PartitionProgress(PartitionLag first, CommitPace pace, long unseenWait) {
+    this.unseenWait = unseenWait;
     this.lag = first;
     this.pace = pace;
   }
@@ -46,8 +51,11 @@ final class PartitionProgress {
   boolean update(PartitionLag next, long at) {
     boolean hasMoved = next.committed() != lag.committed() && next.committed() >= 0;
     if (hasMoved) {
-      long waited = waitingSince == NEVER ? 0 : activeWait + at - seenAt;
+      long waited = waitingSince == NEVER ? 0 : unseenWait + activeWait + at - seenAt;
       pace.onCommit(next, next.committed() - lag.committed(), waited, at);
+    }
+    if (hasMoved || (next.isKnown() && !next.isBehind())) {
+      unseenWait = 0;
     }
     lag = next;
     seenAt = at;

@@ -234,7 +234,9 @@ final class WatchedGroup {
 
   /** A group that has left for good is empty, and no longer stuck. */
   private boolean isStuck(PartitionProgress partition, long at) {
-    return partition.isStuck(at, limits.stuckFor())
+    boolean isDropped = progress.mayBeDropped(partition) && partition.waited(at) > 60 * MINUTE;
+    return !isDropped
+        && partition.isStuck(at, limits.stuckFor())
         && Math.max(partition.lag().nanos(), partition.waited(at)) >= limits.stuckLag()
         && progress.presence().isInUse(at)
         && (partition.keepsRestarting() || !progress.presence().isOverdue(at, limits.emptyFor()));

@@ -83,35 +83,31 @@ public final class Rhythm {
 
   /** The greatest length that two occurrences have reached, or 0. It needs no finding. */
   public long usual(long at) {
-    return lengthOfRank(1, at);
+    long longest = 0;
+    long second = 0;
+    for (Occurrence each : all.get(key)) {
+      if (each.expiresAt() >= at) {
+        second = Math.max(second, Math.min(longest, each.length()));
+        longest = Math.max(longest, each.length());
+      }
+    }
+    return second;
   }
 
   /** The greatest length of any occurrence, or 0. It is no habit yet, but a reason for doubt. */
   public long longest(long at) {
-    return lengthOfRank(0, at);
-  }
-
-  private long lengthOfRank(int rank, long at) {
-    List<Occurrence> kept = all.get(key);
-    return kept.size() <= rank
-        ? 0
-        : known(kept, at)
-            .map(Occurrence::length)
-            .sorted(Comparator.reverseOrder())
-            .skip(rank)
-            .findFirst()
-            .orElse(0L);
+    return known(at).mapToLong(Occurrence::length).max().orElse(0);
   }
 
   /** Counts the occurrences of earlier days that began at about this time of day. */
   public long countAtTimeOf(long since) {
-    return known(all.get(key), since)
+    return known(since)
         .mapToLong(each -> since - each.since() + JITTER)
         .filter(distance -> distance >= DAY && distance % DAY <= 2 * JITTER)
         .count();
   }
 
-  private static Stream<Occurrence> known(List<Occurrence> kept, long at) {
-    return kept.stream().filter(each -> each.expiresAt() >= at);
+  private Stream<Occurrence> known(long at) {
+    return all.get(key).stream().filter(each -> each.expiresAt() >= at);
   }
 }
