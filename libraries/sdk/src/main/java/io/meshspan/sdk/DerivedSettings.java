@@ -49,6 +49,7 @@ final class DerivedSettings {
         .addPropertiesCustomizer(this::deprecatedSettings)
         .addPropertiesCustomizer(this::serviceName)
         .addPropertiesCustomizer(this::protocolFromPort)
+        .addPropertiesCustomizer(OtlpConnection::withoutReplacedToken)
         .addPropertiesCustomizer(this::samplerForRules)
         .addPropertiesCustomizer(settings -> DependentSettings.corrected(settings, fallbacks))
         .addPropertiesCustomizer(

@@ -3,6 +3,7 @@ package io.meshspan.sdk;
 import io.meshspan.sdk.export.Addressed;
 import io.meshspan.sdk.export.BatchExport;
 import io.meshspan.sdk.export.Target;
+import io.meshspan.sdk.export.TokenFile;
 import io.meshspan.sdk.file.Queues;
 import io.meshspan.sdk.settings.Settings;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
@@ -11,6 +12,7 @@ import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
@@ -45,12 +47,14 @@ final class Exporters {
   /**
    * Registers an exporter. Returns an exporter without effect, for the processor that is replaced.
    */
-  SpanExporter register(SpanExporter exporter, ConfigProperties settings) {
+  SpanExporter register(
+      SpanExporter exporter, ConfigProperties settings, Optional<TokenFile> token) {
     Target target = target(exporter, settings);
     long sameType = targets.stream().filter(each -> each.name().startsWith(target.name())).count();
     String name = sameType == 0 ? target.name() : target.name() + "-" + (sameType + 1);
-    targets.add(
-        new Target(name, target.endpoint(), target.setting(), decorator.apply(target.exporter())));
+    boolean hasToken = token.isPresent() && target.name().equals(OTLP);
+    SpanExporter sender = hasToken ? token.get().addTo(exporter) : exporter;
+    targets.add(new Target(name, target.endpoint(), target.setting(), decorator.apply(sender)));
     return SpanExporter.composite();
   }
 

@@ -4,6 +4,7 @@ import io.meshspan.sdk.engine.EngineChoice;
 import io.meshspan.sdk.export.BatchExport;
 import io.meshspan.sdk.export.OtlpExporter;
 import io.meshspan.sdk.export.Target;
+import io.meshspan.sdk.export.TokenFile;
 import io.meshspan.sdk.file.FileComponents;
 import io.meshspan.sdk.inflight.OpenSpans;
 import io.meshspan.sdk.redaction.Redaction;
@@ -52,7 +53,8 @@ final class Pipeline {
   private final Exporters exporters;
   private final AtomicReference<Resource> exported = new AtomicReference<>();
   private final AtomicReference<Redaction> redaction = new AtomicReference<>();
-  private final RemoteSamplers remoteSamplers = new RemoteSamplers();
+  private final RemoteSamplers remoteSamplers = new RemoteSamplers(this::token);
+  private Optional<TokenFile> token = Optional.empty();
   private volatile Optional<LogFilters> filters = Optional.empty();
 
   /**
@@ -117,13 +119,22 @@ final class Pipeline {
         .addPropertiesCustomizer(
             settings -> {
               // Registered late, so that exporters from extensions on the class path are included.
-              sdk.addSpanExporterCustomizer(exporters::register);
+              sdk.addSpanExporterCustomizer(
+                  (exporter, all) -> exporters.register(exporter, all, token(all)));
               return Map.of();
             })
         .addSpanProcessorCustomizer(
             (processor, settings) -> beforeQueues(exporters.replace(processor, settings), settings))
         .addSpanProcessorCustomizer((next, settings) -> redaction.get().before(next))
         .addSpanProcessorCustomizer((next, settings) -> openSpans.before(next));
+  }
+
+  /** The exporter and the remote sampler share it, so that a problem is logged once. */
+  private Optional<TokenFile> token(ConfigProperties settings) {
+    if (token.isEmpty()) {
+      token = Settings.TOKEN_FILE.given(settings).map(TokenFile::new);
+    }
+    return token;
   }
 
   static boolean isDisabled(ConfigProperties settings) {

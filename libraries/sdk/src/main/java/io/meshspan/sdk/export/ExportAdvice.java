@@ -25,7 +25,8 @@ final class ExportAdvice {
               + (isOtlp ? ", or raise OTEL_EXPORTER_OTLP_TIMEOUT." : ".");
       case CREDENTIALS ->
           isOtlp
-              ? "Set a token: OTEL_EXPORTER_OTLP_HEADERS=authorization=Bearer%20TOKEN."
+              ? "Put a token that may send spans into the file in MESHSPAN_TOKEN_FILE, or set"
+                  + " OTEL_EXPORTER_OTLP_HEADERS=authorization=Bearer%20TOKEN."
               : setting.startsWith("OTEL_EXPORTER_JAEGER_")
                   ? "Set JAEGER_AUTH_TOKEN, or JAEGER_USER and JAEGER_PASSWORD."
                   : "The backend requires credentials.";

@@ -4,6 +4,7 @@ import io.meshspan.sdk.export.Addressed;
 import io.meshspan.sdk.export.BatchExport;
 import io.meshspan.sdk.export.OtlpExporter;
 import io.meshspan.sdk.export.Target;
+import io.meshspan.sdk.export.TokenFile;
 import io.meshspan.sdk.redaction.Redaction;
 import io.meshspan.sdk.settings.Setting;
 import io.meshspan.sdk.settings.Settings;
@@ -15,6 +16,7 @@ import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.internal.ComponentProvider;
 import io.opentelemetry.sdk.trace.SpanProcessor;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -121,7 +123,23 @@ public final class ProcessorComponent implements ComponentProvider {
         sameType == 0 ? name : name + "-" + (sameType + 1),
         endpoint,
         "endpoint in OTEL_CONFIG_FILE",
-        new ResourceRedaction(forQueue(exporter), redaction));
+        new ResourceRedaction(forQueue(withToken(exporter, own)), redaction));
+  }
+
+  /** The token belongs to one exporter, since the others have other receivers. */
+  private static SpanExporter withToken(SpanExporter exporter, DeclarativeConfigProperties own) {
+    String file = own.getString("token_file", "");
+    if (file.isBlank()) {
+      return exporter;
+    }
+    if (own.getString("headers_list", "").matches("(?i)(.*,)?\\s*authorization\\s*=.*")
+        || own.getStructuredList("headers", List.of()).stream()
+            .anyMatch(header -> "authorization".equalsIgnoreCase(header.getString("name")))) {
+      exporter.shutdown();
+      throw new DeclarativeConfigException(
+          "token_file and the header Authorization are both set; remove one of them");
+    }
+    return new TokenFile(Path.of(file)).addTo(exporter);
   }
 
   /** An OTLP exporter leaves retries to the queue, and reports responses to it. */

@@ -40,6 +40,7 @@ public final class Catalogue {
                   Settings.OTLP_PROTOCOL,
                   Settings.OTLP_TRACES_ENDPOINT,
                   Settings.OTLP_TRACES_PROTOCOL,
+                  Settings.TOKEN_FILE,
                   OpenTelemetrySettings.HEADERS,
                   OpenTelemetrySettings.CERTIFICATE,
                   OpenTelemetrySettings.CLIENT_KEY,

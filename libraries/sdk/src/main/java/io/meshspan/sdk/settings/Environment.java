@@ -65,6 +65,12 @@ public final class Environment {
     Map<String, Value> byProperty = new TreeMap<>();
     properties.forEach(
         (name, value) -> add(byProperty, Catalogue.property(name).replace('-', '.'), name, value));
+    properties.forEach(
+        (name, value) -> {
+          if (value.isBlank()) { // it overrides the variable, and then counts as unset
+            byVariable.remove(Catalogue.property(name));
+          }
+        });
     return new Environment(byVariable, byProperty);
   }
 

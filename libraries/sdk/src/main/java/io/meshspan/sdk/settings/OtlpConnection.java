@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -56,6 +57,54 @@ public final class OtlpConnection {
       }
     }
     return corrected;
+  }
+
+  /**
+   * Removes the header Authorization from the requests with spans if a token file supplies it.
+   * OpenTelemetry would send both values.
+   *
+   * @return the values to replace, by property; null unsets a property
+   */
+  public static Map<String, String> withoutReplacedToken(ConfigProperties settings) {
+    if (!Settings.TOKEN_FILE.isGiven(settings)) {
+      return Map.of();
+    }
+    Setting<String> ofAll = OpenTelemetrySettings.HEADERS;
+    String headers = settings.getString(ofTraces(settings).inForce(ofAll).property(), "");
+    String others = headers.replaceAll("(?i)(?<=^|,)\\s*authorization\\s*=[^,]*,?", "");
+    if (others.equals(headers)) {
+      return Map.of();
+    }
+    // Without any headers of their own, spans would get those for all signals again.
+    Map<String, String> corrected = new HashMap<>();
+    corrected.put(ofAll.property(), null);
+    for (Setting<String> own : ofAll.listOfSignals()) {
+      if (!own.isGiven(settings)) {
+        corrected.put(own.property(), settings.getString(ofAll.property()));
+      }
+    }
+    corrected.put(ofAll.ofSignal("traces.").property(), others);
+    return corrected;
+  }
+
+  /** Whether a URL has the host of this connection, and is encrypted if this connection is. */
+  public boolean isOnSameHost(String url) {
+    String own =
+        inForce(Settings.OTLP_ENDPOINT).given(settings).orElse(Settings.OTLP_ENDPOINT.otherwise());
+    return host(own).equalsIgnoreCase(host(url))
+        && (url.startsWith("https://") || clearTextEndpoint().isPresent());
+  }
+
+  /** {@link URI} has no host if its name contains an underscore. */
+  private static String host(String url) {
+    String authority = Objects.toString(URI.create(url).getRawAuthority(), "");
+    String host = authority.replaceAll("^.*@|:[0-9]*$", "");
+    return host.equals("127.0.0.1") ? "localhost" : host;
+  }
+
+  /** The file with the trusted certificates; empty for the JVM's trust store. */
+  public Optional<String> trustedCertificates() {
+    return inForce(OpenTelemetrySettings.CERTIFICATE).given(settings);
   }
 
   private List<String> exporterNames() {

@@ -90,6 +90,12 @@ public final class Settings {
       Setting.of("otel.exporter.otlp.traces.protocol", SettingFormat.oneOf("http/protobuf", "grpc"))
           .describedAs("OTLP transport for traces only")
           .onlyWith(EXPORTERS, "otlp");
+  public static final Setting<Path> TOKEN_FILE =
+      Setting.of("meshspan.token.file", SettingFormat.path("a file"))
+          .describedAs(
+              "file with the backend's token, which may change at any time"
+                  + " ([format](../applications/delivery.md#token-file))")
+          .onlyWith(EXPORTERS, "otlp");
   public static final Setting<String> EXPORTER_HEADER =
       Setting.of("meshspan.exporter.header", SettingFormat.oneOf("on", "off"))
           .describedAs(
