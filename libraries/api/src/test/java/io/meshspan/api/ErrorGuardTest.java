@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 final class ErrorGuardTest {
   @Test
-  void noFailureEscapesAndOnlyTheFirstIsLogged() {
+  void noFailureEscapesAndEachTypeIsLoggedOnce() {
     List<String> logged = new ArrayList<>();
     Logger logger = Logger.getLogger("io.meshspan");
     logger.setFilter(entry -> !logged.add(entry.getMessage()));
@@ -22,8 +22,9 @@ final class ErrorGuardTest {
           });
 
       assertThat(guard.get(() -> Integer.valueOf("x"), -1)).isEqualTo(-1);
+      assertThat(guard.get(() -> Integer.valueOf("y"), -1)).isEqualTo(-1);
       assertThat(guard.get(() -> Integer.valueOf("7"), -1)).isEqualTo(7);
-      assertThat(logged).singleElement().asString().contains("tracing of Example failed");
+      assertThat(logged).hasSize(2).allMatch(line -> line.contains("tracing of Example failed"));
     } finally {
       logger.setFilter(null);
     }

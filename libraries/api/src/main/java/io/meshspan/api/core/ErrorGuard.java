@@ -1,15 +1,16 @@
 package io.meshspan.api.core;
 
 import java.lang.System.Logger.Level;
+import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Runs the tracing code of an instrumentation, so that nothing it throws reaches the application.
- * The first failure is logged. Thread-safe.
+ * Each type of exception is logged once. Thread-safe.
  */
 public final class ErrorGuard {
-  private final AtomicBoolean isLogged = new AtomicBoolean();
+  private final Set<String> logged = ConcurrentHashMap.newKeySet();
   private final String library;
 
   /** Creates a guard, with the name that the traced library has in the log. */
@@ -38,9 +39,11 @@ public final class ErrorGuard {
 
   /** Reports a failure that the caller has caught. */
   public void failed(Throwable failure) {
-    if (isLogged.compareAndSet(false, true)) {
+    if (logged.add(failure.getClass().getName())) {
       String message =
-          "Spans may be missing: tracing of " + library + " failed. Later failures are not logged.";
+          "Spans may be missing: tracing of "
+              + library
+              + " failed. This type of failure is logged once.";
       // Looked up late, because the lookup may initialize the application's logging.
       System.getLogger("io.meshspan").log(Level.WARNING, message, failure);
     }

@@ -38,6 +38,7 @@ public final class SpanReporter {
   private final Queue<Consumer<NodeSpans>> queue = new ConcurrentLinkedQueue<>();
   private final AtomicInteger queued = new AtomicInteger();
   private final AtomicInteger failures = new AtomicInteger();
+  private final FailureLog failureLog = new FailureLog();
   private final List<Consumer<NodeSpans>> tasks = new CopyOnWriteArrayList<>();
   private final Set<String> warnings = ConcurrentHashMap.newKeySet();
   private final Queue<CountDownLatch> lastRounds = new ConcurrentLinkedQueue<>();
@@ -86,11 +87,19 @@ public final class SpanReporter {
     }
   }
 
-  /** Records the failure of a hook. The first is logged. Too many in one round stop the tracing. */
+  /**
+   * Records the failure of a hook. Each new one is logged. Too many in one round stop the tracing.
+   */
   public void failed(Throwable thrown) {
+    failed("", thrown);
+  }
+
+  private void failed(String task, Throwable thrown) {
     failure = thrown;
     if (failures.incrementAndGet() > MAX_FAILURES_PER_ROUND) {
       stop("its hooks keep failing");
+    } else {
+      failureLog.add(task, thrown);
     }
   }
 
@@ -174,9 +183,8 @@ public final class SpanReporter {
     for (Consumer<NodeSpans> task : tasks) {
       run(task, spans);
     }
-    if (failures.getAndSet(0) > 0) {
-      warnOnce("Tracing of " + identity.name() + " failed, so spans may be missing.");
-    }
+    failures.set(0);
+    failureLog.write(identity);
     if (halting != null) {
       ServerHost.current().flush();
       halting.countDown();
@@ -187,14 +195,14 @@ public final class SpanReporter {
     try {
       work.accept(spans);
     } catch (Throwable e) {
-      failed(e);
+      failed(work.getClass().getName(), e);
     }
   }
 
   /** Logs a warning, unless it was logged before. Call it on the reporter's thread. */
   public void warnOnce(String message) {
     if (warnings.add(message)) {
-      ServerHost.current().warn(message + " This is logged once.", failure);
+      ServerHost.current().warn(message + " This is logged once.", null);
     }
   }
 }

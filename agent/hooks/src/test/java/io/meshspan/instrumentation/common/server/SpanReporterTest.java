@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 final class SpanReporterTest {
   private final ServerHost original = ServerHost.current();
   private final List<String> warnings = new ArrayList<>();
+  private final List<Throwable> failures = new ArrayList<>();
   private final SimulatedNode node = new SimulatedNode("db", "1");
 
   @BeforeEach
@@ -21,6 +22,7 @@ final class SpanReporterTest {
           @Override
           public void warn(String message, Throwable failure) {
             warnings.add(message);
+            failures.add(failure);
           }
         });
   }
@@ -43,6 +45,31 @@ final class SpanReporterTest {
     assertThat(rounds).hasValue(200);
     assertThat(warnings).singleElement().asString().startsWith("Tracing of db-1 failed");
     assertThat(node.reporter().isStopped()).isFalse();
+  }
+
+  @Test
+  void anEarlierFailureHidesNoOtherTaskOrException() {
+    node.reporter().everyRound(spans -> Integer.parseInt("first task"));
+    node.run(2);
+    node.reporter().everyRound(spans -> Integer.parseInt("second task"));
+    for (int i = 0; i < 3; i++) {
+      node.reporter().failed(new IllegalStateException("first hook"));
+      node.reporter().failed(new ClassCastException("first hook"));
+      failInAnotherHook();
+      node.run(2);
+    }
+    assertThat(failures)
+        .extracting(Throwable::getMessage)
+        .containsExactlyInAnyOrder(
+            "For input string: \"first task\"",
+            "For input string: \"second task\"",
+            "first hook",
+            "first hook",
+            "second hook");
+  }
+
+  private void failInAnotherHook() {
+    node.reporter().failed(new IllegalStateException("second hook"));
   }
 
   @Test
