@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 public final class AttachMain {
   private static final String USAGE =
       """
-      Usage: java -jar meshspan-agent.jar PID [endpoint=URL] [SETTING=VALUE ...]
+      Usage: java -jar meshspan-agent.jar PID [endpoint=URL] [token-file=PATH] [SETTING=VALUE ...]
              java -jar meshspan-agent.jar PID detach
       Adds Meshspan's agent to a running server, or removes it.
       To start a program with it: java -javaagent:meshspan-agent.jar=endpoint=URL ...""";

@@ -19,13 +19,16 @@ import java.util.stream.Stream;
 public final class AgentArgument {
   private static final String ENDPOINT = "endpoint";
   private static final String ENDPOINT_PROPERTY = "otel.exporter.otlp.endpoint";
+  private static final String TOKEN_FILE = "token-file";
+  private static final Map<String, String> SHORT_NAMES =
+      Map.of(ENDPOINT, ENDPOINT_PROPERTY, TOKEN_FILE, "meshspan.token.file");
   private static final String EXAMPLE = "endpoint=http://localhost:4318";
 
   private AgentArgument() {}
 
   /**
    * The settings by property name. The SDK's classes are loaded only for a setting other than the
-   * endpoint.
+   * endpoint and the token file.
    *
    * @param argument null if there is none
    * @throws IllegalArgumentException with what is wrong and what to do
@@ -42,11 +45,15 @@ public final class AgentArgument {
                 + " of its argument is not NAME=VALUE; write "
                 + EXAMPLE);
       }
-      String property = name.equals(ENDPOINT) ? ENDPOINT_PROPERTY : property(name);
+      String property = SHORT_NAMES.containsKey(name) ? SHORT_NAMES.get(name) : property(name);
       String value = part.substring(equals + 1).strip();
       if (property.equals(ENDPOINT_PROPERTY) && !isHttp(value)) {
         throw new IllegalArgumentException(
             name + " in its argument is not an http or https URL; write " + EXAMPLE);
+      }
+      if (name.equals(TOKEN_FILE) && value.isEmpty()) {
+        throw new IllegalArgumentException(
+            name + " in its argument is empty; write token-file=PATH");
       }
       if (settings.put(property, value) != null) {
         throw new IllegalArgumentException(name + " is in its argument twice; remove one");
@@ -88,16 +95,17 @@ public final class AgentArgument {
     }
     List<String> names =
         Stream.concat(
-                Stream.of(ENDPOINT.toUpperCase(Locale.ROOT)),
+                SHORT_NAMES.keySet().stream().map(each -> each.toUpperCase(Locale.ROOT)),
                 Catalogue.topics().stream()
                     .flatMap(topic -> topic.settings().stream())
                     .map(Setting::variable))
             .toList();
     String remedy =
         NearestName.to(property.replace('.', '_').toUpperCase(Locale.ROOT), names)
-            .map(near -> "write " + (near.equalsIgnoreCase(ENDPOINT) ? ENDPOINT : near))
+            .map(near -> "write " + (near.contains("_") ? near : near.toLowerCase(Locale.ROOT)))
             .orElse(
-                "write endpoint or a name in docs/reference/settings.md, and ,, for a comma in a value");
+                "write endpoint, token-file or a name in docs/reference/settings.md,"
+                    + " and ,, for a comma in a value");
     throw new IllegalArgumentException(name + " in its argument is not a setting; " + remedy);
   }
 

@@ -31,6 +31,7 @@ final class AgentHost extends ServerHost {
   private static final Duration REPORTER_LIMIT = Duration.ofMillis(300);
   private static final Duration START_LIMIT = Duration.ofSeconds(10);
 
+  private final Map<String, String> argument;
   private final Status status;
   private final LoaderBound<ApplicationApi> applicationsOpenTelemetry;
   private final Map<String, Product> servers = new ConcurrentHashMap<>();
@@ -45,7 +46,11 @@ final class AgentHost extends ServerHost {
   /** An SDK, and the thread that reports its server; empty for libraries. */
   private record Running(MeshspanSdk sdk, Optional<Thread> reporter) {}
 
-  AgentHost(Status status, LoaderBound<ApplicationApi> applicationsOpenTelemetry) {
+  AgentHost(
+      Map<String, String> argument,
+      Status status,
+      LoaderBound<ApplicationApi> applicationsOpenTelemetry) {
+    this.argument = argument;
     this.status = status;
     this.applicationsOpenTelemetry = applicationsOpenTelemetry;
   }
@@ -135,6 +140,7 @@ final class AgentHost extends ServerHost {
   }
 
   private MeshspanSdk start(MeshspanSdk.Builder builder, Optional<Thread> reporter) {
+    applyInheritedSettings();
     MeshspanSdk sdk = builder.start();
     running.add(new Running(sdk, reporter));
     if (!hasExitHook) {
@@ -146,6 +152,20 @@ final class AgentHost extends ServerHost {
       }
     }
     return sdk;
+  }
+
+  /** Runs for each SDK, since the application may set properties after the agent's start. */
+  private void applyInheritedSettings() {
+    InheritedSettings inherited =
+        new InheritedSettings(argument, System.getenv(), System.getProperties());
+    AgentProperties.set(inherited.overrides());
+    if (!inherited.ignored().isEmpty()) {
+      AgentLogger.AGENT.info(
+          "Meshspan's agent ignores "
+              + String.join(", ", inherited.ignored())
+              + ": this process names another receiver than the agent's endpoint. Put settings"
+              + " for Meshspan into the agent's argument, such as token-file=PATH.");
+    }
   }
 
   private void announce(TracingStatus sdk, Product product, String node) {

@@ -28,6 +28,8 @@ public final class AgentProperties {
   /** Replaces {@link System#getProperties}. */
   public static Properties getProperties() {
     Properties all = (Properties) System.getProperties().clone();
+    // OpenTelemetry accepts several spellings of a name, and would choose any of them.
+    all.keySet().removeIf(name -> OWN.containsKey(InheritedSettings.property(name)));
     all.putAll(OWN);
     return all;
   }

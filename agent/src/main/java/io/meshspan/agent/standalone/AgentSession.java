@@ -8,6 +8,7 @@ import java.lang.instrument.UnmodifiableClassException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.logging.Level;
 
@@ -29,6 +30,7 @@ public final class AgentSession implements Session, HookTransformer.Listener {
   private final LibraryIndex index = new LibraryIndex();
   private final Status status = new Status();
   private final LoaderBound<ApplicationApi> openTelemetries = new LoaderBound<>();
+  private Map<String, String> settings;
   private Instrumentation instrumentation;
   private HookTransformer transformer;
   private Thread notice;
@@ -54,7 +56,8 @@ public final class AgentSession implements Session, HookTransformer.Listener {
 
   private boolean begin(String argument, Instrumentation instrumentation) {
     try {
-      AgentProperties.set(AgentArgument.parse(argument));
+      settings = AgentArgument.parse(argument);
+      AgentProperties.set(settings);
     } catch (IllegalArgumentException e) {
       message = "Meshspan's agent is off: " + e.getMessage() + ".";
       return false;
@@ -81,7 +84,7 @@ public final class AgentSession implements Session, HookTransformer.Listener {
   private synchronized Installer installer() {
     if (installer == null) {
       endNotice();
-      host = new AgentHost(status, openTelemetries);
+      host = new AgentHost(settings, status, openTelemetries);
       installer = new Installer(instrumentation, transformer, status, host);
     }
     return installer;

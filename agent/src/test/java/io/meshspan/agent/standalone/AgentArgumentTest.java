@@ -42,6 +42,9 @@ final class AgentArgumentTest {
           endpoint=http://h:4318,secret | part 2 of its argument is not NAME=VALUE
           endpoint=h:4318 | endpoint in its argument is not an http or https URL; write endpoint=
           endpoint=http:/me:secret@h | is not an http or https URL
+          token-file= | token-file in its argument is empty; write token-file=PATH
+          tokenfile=secret | is not a setting; write token-file
+          token-file=a,MESHSPAN_TOKEN_FILE=b | is in its argument twice
           endpoint= | is not an http or https URL
           endpoint=http://a,OTEL_EXPORTER_OTLP_ENDPOINT=http://b | is in its argument twice
           """)

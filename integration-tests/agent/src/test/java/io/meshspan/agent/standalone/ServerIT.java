@@ -1,6 +1,7 @@
 package io.meshspan.agent.standalone;
 
 import static io.meshspan.agent.standalone.SingleServer.linesOfAgent;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,8 +9,12 @@ import io.meshspan.agent.fixture.Agents;
 import io.meshspan.agent.fixture.ApplicationProcess;
 import io.meshspan.agent.fixture.ReceivedSpan;
 import io.meshspan.agent.fixture.TestBed;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,6 +93,34 @@ final class ServerIT {
       server.terminate();
 
       assertThat(linesOfAgent(server).get(0)).endsWith("spans go to " + endpoint + ".");
+      assertThat(testBed.spans()).isEmpty();
+    }
+  }
+
+  @Test
+  @Tag("process")
+  void theArgumentsEndpointGetsItsTokenAndNothingOfAnotherReceiver(@TempDir Path folder)
+      throws Exception {
+    Path token = Files.writeString(folder.resolve("token"), "ours\n");
+    try (ServerSocket ours = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      ours.setSoTimeout((int) TestBed.TIMEOUT.toMillis());
+      single.start(
+          single
+              .application()
+              .standalone(
+                  "endpoint=http://127.0.0.1:" + ours.getLocalPort() + ",token-file=" + token)
+              .environment("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", testBed.endpoint() + "/v1/traces")
+              .environment("OTEL_EXPORTER_OTLP_HEADERS", "api-key=theirs")
+              .environment("OTEL_CONFIG_FILE", "theirs.yaml")
+              .jvmOptions("-Dotel.exporter.otlp.traces-protocol=grpc"));
+
+      try (Socket request = ours.accept()) {
+        BufferedReader in =
+            new BufferedReader(new InputStreamReader(request.getInputStream(), UTF_8));
+        assertThat(in.lines().takeWhile(line -> !line.isEmpty()))
+            .contains("POST /v1/traces HTTP/1.1", "Authorization: Bearer ours")
+            .noneMatch(line -> line.contains("theirs"));
+      }
       assertThat(testBed.spans()).isEmpty();
     }
   }
