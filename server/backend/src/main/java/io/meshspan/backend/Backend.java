@@ -105,7 +105,7 @@ public final class Backend implements AutoCloseable {
     this.clickHouse = config.clickHouse();
     this.retention = config.data().map(data -> data.options().retention());
     this.limitBytes = config.storeLimits().bytes();
-    this.stores = Stores.open(config);
+    this.stores = Stores.open(config, scheduler);
     this.archive = new TraceArchive(stores.archive(), stores.archivedSpans());
     // Traces in memory are shared by their readers; others are loaded for each query.
     this.memoryLimiter =

@@ -1,6 +1,7 @@
 package io.meshspan.backend;
 
 import io.meshspan.backend.metrics.StoreLimitMetrics;
+import io.meshspan.backend.task.Scheduler;
 import io.meshspan.query.ClickHouseStatistics;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.clickhouse.ClickHouseOptions;
@@ -14,6 +15,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -41,7 +44,7 @@ record Stores(
   private static final Retention NEVER_DROPPED =
       new Retention(Duration.ofDays(36_500), Long.MAX_VALUE);
 
-  static Stores open(BackendConfig config) {
+  static Stores open(BackendConfig config, Scheduler scheduler) {
     int spansPerTrace = config.storeLimits().spansPerTrace();
     if (config.clickHouse().isPresent()) {
       ClickHouseStore store =
@@ -71,7 +74,7 @@ record Stores(
               Optional.empty()));
     }
     try {
-      return onDisk(config.data().get(), spansPerTrace);
+      return onDisk(config.data().get(), spansPerTrace, scheduler);
     } catch (IOException e) {
       throw new DataDirectoryException(config.data().get().path(), e);
     }
@@ -109,14 +112,18 @@ record Stores(
     store.close();
   }
 
-  private static Stores onDisk(DataDirectory directory, int spansPerTrace) throws IOException {
+  private static Stores onDisk(DataDirectory directory, int spansPerTrace, Scheduler scheduler)
+      throws IOException {
     DiskStoreOptions options = directory.options().spansPerTrace(spansPerTrace);
-    DiskStore store = DiskStore.open(directory.path(), options);
+    Function<String, Consumer<Throwable>> monitors =
+        task -> scheduler.monitor("store-" + task)::failed;
+    DiskStore store = DiskStore.open(directory.path(), options, monitors);
     try {
       DiskStore archive =
           DiskStore.open(
               directory.path().resolve(ARCHIVE),
-              options.with(NEVER_DROPPED).memTableSpans(ARCHIVE_HEAD_SPANS));
+              options.with(NEVER_DROPPED).memTableSpans(ARCHIVE_HEAD_SPANS),
+              monitors);
       return new Stores(
           store,
           archive,

@@ -14,6 +14,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -94,6 +95,28 @@ final class DataDirectoryTest {
     try (Backend again =
         Backend.start(BackendConfig.onFreePorts().withData(DataDirectory.at(directory)))) {
       assertThat(again.recoveredSpans().orElseThrow()).isEqualTo(new RecoveredSpans(1, List.of()));
+    }
+  }
+
+  @Test
+  void aFailedTaskOfTheStoreIsAmongTheBackendsTasks() throws IOException {
+    DataDirectory data = new DataDirectory(directory, DiskStoreOptions.standard().memTableSpans(1));
+    try (Backend backend = Backend.start(BackendConfig.onFreePorts().withData(data))) {
+      Client client = new Client(backend);
+      // Files take the place of the directories for this hour's segments and the next's.
+      for (int hours = 0; hours <= 1; hours++) {
+        String time = Instant.now().plus(Duration.ofHours(hours)).toString();
+        Files.createFile(directory.resolve(time.substring(0, time.indexOf(':'))));
+      }
+      assertThat(send(client, 0, 1).statusCode()).isEqualTo(200);
+      await()
+          .atMost(SOON)
+          .untilAsserted(
+              () ->
+                  assertThat(client.json("/api/meshspan/status").path("tasks"))
+                      .filteredOn(task -> task.path("failures").asInt() > 0)
+                      .extracting(task -> task.path("name").asText())
+                      .containsExactly("store-flush"));
     }
   }
 

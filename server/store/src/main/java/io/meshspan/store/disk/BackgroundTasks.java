@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** The background threads of a store, started on demand. */
 final class BackgroundTasks implements AutoCloseable {
@@ -22,17 +23,19 @@ final class BackgroundTasks implements AutoCloseable {
   private final Map<String, String> errors = new ConcurrentHashMap<>();
 
   /** Repeats a task, also after it has failed. */
-  void repeat(String name, Duration period, Runnable task) {
+  void repeat(String name, Duration period, Runnable task, Consumer<Throwable> onFailure) {
     long nanos = period.toNanos();
     var unused =
-        threads.scheduleWithFixedDelay(() -> run(name, task), nanos, nanos, TimeUnit.NANOSECONDS);
+        threads.scheduleWithFixedDelay(
+            () -> run(name, task, onFailure), nanos, nanos, TimeUnit.NANOSECONDS);
   }
 
-  private void run(String name, Runnable task) {
+  private void run(String name, Runnable task, Consumer<Throwable> onFailure) {
     try {
       task.run();
       errors.remove(name);
     } catch (RuntimeException | Error e) {
+      onFailure.accept(e);
       errors.put(name, name + " has failed, and is retried: " + e);
     }
   }

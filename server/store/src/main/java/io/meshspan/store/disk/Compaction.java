@@ -21,8 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
 /** Merges small segments and drops expired ones. Thread-safe. */
 final class Compaction {
@@ -40,7 +42,8 @@ final class Compaction {
   private final Clock clock;
   private final long maxBytes;
   private final ReentrantLock lock = new ReentrantLock();
-  private final Set<Long> unmergeable = new HashSet<>();
+  private final Consumer<Throwable> onFailure;
+  private final Map<Long, String> unmergeable = new ConcurrentHashMap<>(); // errors by segment
   private volatile boolean isStopped;
   private volatile String error = "";
 
@@ -54,7 +57,9 @@ final class Compaction {
       SegmentFiles files,
       Retention retention,
       Clock clock,
-      long maxSegmentBytes) {
+      long maxSegmentBytes,
+      Consumer<Throwable> onFailure) {
+    this.onFailure = onFailure;
     this.snapshot = snapshot;
     this.files = files;
     this.retention = retention;
@@ -65,6 +70,13 @@ final class Compaction {
   /** The error of the last run; "" if it succeeded. */
   String error() {
     return error;
+  }
+
+  /** The error of a merge that was given up, as long as one of its segments is stored. */
+  Optional<String> warning() {
+    return unmergeable.values().stream()
+        .findFirst()
+        .map(cause -> "some segments stay unmerged until a restart, which slows queries: " + cause);
   }
 
   /** Ends a run after the current merge. */
@@ -86,6 +98,7 @@ final class Compaction {
       }
       error = "";
     } catch (IOException | RuntimeException | Error e) {
+      onFailure.accept(e);
       error = "segments could not be merged or dropped: " + e;
     } finally {
       lock.unlock();
@@ -119,6 +132,7 @@ final class Compaction {
       synchronized (snapshot) {
         snapshot.updateAndGet(current -> current.replace(replaced, replacements));
       }
+      replaced.forEach(segment -> unmergeable.remove(segment.number()));
       replaced.forEach(files::delete);
     }
   }
@@ -144,7 +158,7 @@ final class Compaction {
         && segment.spans() <= MAX_SPANS / MERGE_FACTOR
         && segment.tablesHeapBytes() <= MAX_TABLES_HEAP_BYTES / MERGE_FACTOR
         && segment.damagedBlocks().isEmpty() // kept for repair
-        && !unmergeable.contains(segment.number());
+        && !unmergeable.containsKey(segment.number());
   }
 
   private Segment merge(List<Segment> inputs) throws IOException {
@@ -152,7 +166,7 @@ final class Compaction {
       return files.write(inputs.get(0).path().getParent(), writer -> merge(inputs, writer));
     } catch (RuntimeException | Error e) {
       // Not an I/O error, so a retry would fail in the same way.
-      inputs.forEach(part -> unmergeable.add(part.number()));
+      inputs.forEach(part -> unmergeable.put(part.number(), e.toString()));
       throw e;
     }
   }

@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -57,6 +59,7 @@ public final class DiskStore extends SnapshotQueries {
   private final AtomicReference<Snapshot> snapshot = new AtomicReference<>();
   private final GroupCommit commits;
   private final Recovery recovery;
+  private final Consumer<Throwable> onFlushFailure;
   private final BackgroundTasks tasks = new BackgroundTasks();
   private final ReentrantLock flushing = new ReentrantLock();
 
@@ -66,9 +69,11 @@ public final class DiskStore extends SnapshotQueries {
       FileOperations disk,
       DirectoryLock lock,
       Clock clock,
-      Duration maxFlushWait)
+      Duration maxFlushWait,
+      Function<String, Consumer<Throwable>> monitors)
       throws IOException {
     this.lock = lock;
+    onFlushFailure = monitors.apply("flush");
     deletes = new PendingDeletes(disk, clock);
     files = new StoreFiles(directory);
     files.leftovers().forEach(deletes::delete);
@@ -88,7 +93,14 @@ public final class DiskStore extends SnapshotQueries {
     }
     recovery = new Recovery(snapshot.get().spans(), skipped);
     long maxSegmentBytes = Math.max(1, options.retention().bytes() / MIN_SEGMENTS);
-    compaction = new Compaction(snapshot, segments, options.retention(), clock, maxSegmentBytes);
+    compaction =
+        new Compaction(
+            snapshot,
+            segments,
+            options.retention(),
+            clock,
+            maxSegmentBytes,
+            monitors.apply("merge"));
     commits =
         new GroupCommit(
             snapshot,
@@ -111,7 +123,20 @@ public final class DiskStore extends SnapshotQueries {
    *     newer Meshspan wrote it
    */
   public static DiskStore open(Path directory, DiskStoreOptions options) throws IOException {
-    return open(directory, options, FileOutput::ofFile, Clock.systemUTC(), MAX_FLUSH_WAIT);
+    return open(directory, options, task -> failure -> {});
+  }
+
+  /**
+   * Like {@link #open(Path, DiskStoreOptions)}, and reports the failures of background tasks.
+   *
+   * @param monitors returns the receiver of a task's failures by the task's name; a receiver must
+   *     not throw
+   */
+  public static DiskStore open(
+      Path directory, DiskStoreOptions options, Function<String, Consumer<Throwable>> monitors)
+      throws IOException {
+    return open(
+        directory, options, FileOutput::ofFile, Clock.systemUTC(), MAX_FLUSH_WAIT, monitors);
   }
 
   static DiskStore open(
@@ -119,17 +144,25 @@ public final class DiskStore extends SnapshotQueries {
       DiskStoreOptions options,
       FileOperations disk,
       Clock clock,
-      Duration maxFlushWait)
+      Duration maxFlushWait,
+      Function<String, Consumer<Throwable>> monitors)
       throws IOException {
     Files.createDirectories(directory);
     DirectoryLock lock = lock(directory);
     try {
-      DiskStore store = new DiskStore(directory, options, disk, lock, clock, maxFlushWait);
+      DiskStore store =
+          new DiskStore(directory, options, disk, lock, clock, maxFlushWait, monitors);
       if (options.durability() instanceof Durability.Interval interval) {
-        store.tasks.repeat("syncing the log", interval.every(), store.commits::sync);
+        store.tasks.repeat(
+            "syncing the log", interval.every(), store.commits::sync, monitors.apply("sync"));
       }
-      store.tasks.repeat("maintenance", MAINTENANCE_INTERVAL, store::maintain);
-      store.tasks.repeat("indexing segments", SIDECAR_INTERVAL, store.sidecarBuilder::run);
+      store.tasks.repeat(
+          "maintenance", MAINTENANCE_INTERVAL, store::maintain, monitors.apply("maintenance"));
+      store.tasks.repeat(
+          "indexing segments",
+          SIDECAR_INTERVAL,
+          store.sidecarBuilder::run,
+          monitors.apply("index"));
       store.commits.freezeIfFull();
       return store;
     } catch (IOException | RuntimeException | Error e) {
@@ -171,7 +204,7 @@ public final class DiskStore extends SnapshotQueries {
 
   /**
    * A problem with stored files that does not prevent writing: a damaged part of a segment,
-   * unneeded files that cannot be deleted, or a failing background task.
+   * unneeded files that cannot be deleted, a failing background task, or a merge that was given up.
    */
   public Optional<String> fileWarning() {
     for (Segment segment : snapshot().segments()) {
@@ -181,7 +214,7 @@ public final class DiskStore extends SnapshotQueries {
                 .formatted(segment.path(), block.length(), block.offset()));
       }
     }
-    return deletes.warning().or(tasks::error);
+    return deletes.warning().or(tasks::error).or(compaction::warning);
   }
 
   /** The size of all segments and their sidecars in bytes, without the logs. */
@@ -238,6 +271,7 @@ public final class DiskStore extends SnapshotQueries {
         }
       } catch (IOException | RuntimeException | Error e) {
         // The logs stay, and maintenance tries again.
+        onFlushFailure.accept(e);
         error = "no segment can be written: " + e;
       } finally {
         flushing.unlock();

@@ -5,6 +5,7 @@ import io.meshspan.store.AppendOutcome.Reason;
 import io.meshspan.store.AppendOutcome.Refused;
 import io.meshspan.store.model.Span;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -210,6 +211,7 @@ final class GroupCommit {
       log.sync();
     } catch (IOException e) {
       logError = "the log cannot be synced: " + e.getMessage();
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -22,7 +22,7 @@ final class TestStores {
 
   static DiskStore open(Path directory, DiskStoreOptions options, FileOperations disk, Clock clock)
       throws IOException {
-    return DiskStore.open(directory, options, disk, clock, MAX_FLUSH_WAIT);
+    return DiskStore.open(directory, options, disk, clock, MAX_FLUSH_WAIT, task -> failure -> {});
   }
 
   static FileOutput unsynced(Path file) throws IOException {

@@ -44,7 +44,7 @@ class HealthView extends LitElement {
         ([status, rates, diagnosis]) =>
           html` ${status.disk?.trouble
               ? html`<p class="notice failure" role="alert">
-                  <strong>The store cannot write.</strong> ${status.disk.trouble}
+                  <strong>The store has a problem:</strong> ${status.disk.trouble}
                 </p>`
               : ''}
             ${status.clickHouse?.trouble
