@@ -152,3 +152,54 @@ tests:
             exp_annotations:
               summary: The webhook at refusing does not take Meshspan's alerts
               description: Incidents reach nobody through it. The backend's log says why.
+
+  - name: findings alert from likely on, also if they were over when found, unless silenced
+    interval: 1m
+    input_series:
+      - {series: 'meshspan_findings{kind="stuck-consumer", confidence="likely"}', values: "1x3 stale"}
+      - {series: 'meshspan_findings{kind="kill", confidence="certain"}', values: "1x3 stale"}
+      - {series: 'meshspan_findings_ended{kind="pause", confidence="certain"}', values: "_ _ 1 stale"}
+      - {series: 'meshspan_findings_silenced{kind="stall", confidence="certain"}', values: "1x10"}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: MeshspanFinding
+        exp_alerts:
+          - exp_labels: {severity: warning, kind: stuck-consumer}
+            exp_annotations:
+              summary: The diagnosis reports stuck-consumer
+              description: meshspan findings says where and since when.
+          - exp_labels: {severity: warning, kind: kill}
+            exp_annotations:
+              summary: The diagnosis reports kill
+              description: meshspan findings says where and since when.
+          - exp_labels: {severity: warning, kind: pause}
+            exp_annotations:
+              summary: The diagnosis reports pause
+              description: meshspan findings says where and since when.
+      - {eval_time: 6m, alertname: MeshspanFinding, exp_alerts: []}
+
+  - name: the store's trouble lasts while its message changes, and findings are dropped
+    interval: 1m
+    input_series:
+      - {series: 'meshspan_store_trouble{instance="a", what="segment 1"}', values: "1x3 stale"}
+      - {series: 'meshspan_store_trouble{instance="a", what="segment 2"}', values: "_x4 1x3 stale"}
+      - {series: 'meshspan_store_trouble{instance="once", what="timeout"}', values: "_x5 1 1 stale"}
+      - {series: 'meshspan_diagnosis_skipped_total{reason="too_many_findings"}', values: "0x3 7x30"}
+      - {series: 'meshspan_diagnosis_skipped_total{reason="ignored_services"}', values: "0+9x30"}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: StoreInTrouble
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: The store of a has a problem
+              description: Spans may be refused or missing, or queries slow. The Health view shows the error.
+      - eval_time: 6m
+        alertname: FindingsDropped
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: The diagnosis drops findings, since too many are open
+              description: A fault may have no alert. meshspan findings shows which kind is so frequent.
+      - {eval_time: 20m, alertname: StoreInTrouble, exp_alerts: []}
+      - {eval_time: 20m, alertname: FindingsDropped, exp_alerts: []}

@@ -75,15 +75,30 @@ groups:
         annotations:
           summary: "Meshspan's backend refuses spans over {{ $labels.protocol }}: {{ $labels.reason }}"
           description: Malformed spans or a full disk; its log and page say more.
+      - alert: StoreInTrouble
+        # The message in the label "what" can change while the trouble lasts.
+        expr: max without (what) (meshspan_store_trouble) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The store of {{ $labels.instance }} has a problem"
+          description: Spans may be refused or missing, or queries slow. The Health view shows the error.
   - name: diagnosis
     rules:
       - alert: MeshspanFinding
-        expr: sum by (kind) (meshspan_findings{confidence!="likely"}) > 0
+        # Both metrics leave out hints and silenced findings, as the backend's own alerts do.
+        expr: sum by (kind) (meshspan_findings or meshspan_findings_ended) > 0
         keep_firing_for: 1m # on ClickHouse, the metric is absent while another backend takes over
         labels: {severity: warning}
         annotations:
           summary: "The diagnosis reports {{ $labels.kind }}"
           description: meshspan findings says where and since when.
+      - alert: FindingsDropped
+        expr: sum(increase(meshspan_diagnosis_skipped_total{reason="too_many_findings"}[10m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: The diagnosis drops findings, since too many are open
+          description: A fault may have no alert. meshspan findings shows which kind is so frequent.
       - alert: DiagnosisRuleFails
         expr: meshspan_diagnosis_rule_healthy == 0
         for: 5m

@@ -124,7 +124,7 @@ public final class BackendMetrics {
   /** Adds the metrics of the diagnosis. Call it once. */
   public void addDiagnosis(
       FindingSource diagnosis, Silences silences, Supplier<List<DeliveryCounts>> deliveries) {
-    new DiagnosisMetrics(diagnosis, silences, deliveries, registry).register();
+    new DiagnosisMetrics(diagnosis, silences, deliveries, registry, clock).register();
   }
 
   /** Adds the metrics of consumer groups. Call it once. */

@@ -10,13 +10,16 @@ import io.meshspan.diagnosis.silence.Silences;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Metrics of the diagnosis, its silences and its alerts. Only the leader exports the metrics of
@@ -30,6 +33,7 @@ final class DiagnosisMetrics {
   private final Silences silences;
   private final Supplier<List<DeliveryCounts>> deliveries;
   private final PrometheusRegistry registry;
+  private final Clock clock;
 
   private interface Series {
     void set(long value, String... labels);
@@ -39,11 +43,13 @@ final class DiagnosisMetrics {
       FindingSource diagnosis,
       Silences silences,
       Supplier<List<DeliveryCounts>> deliveries,
-      PrometheusRegistry registry) {
+      PrometheusRegistry registry,
+      Clock clock) {
     this.diagnosis = diagnosis;
     this.silences = silences;
     this.deliveries = deliveries;
     this.registry = registry;
+    this.clock = clock;
   }
 
   void register() {
@@ -69,6 +75,11 @@ final class DiagnosisMetrics {
         FINDING,
         ifLeader(series -> countCauses(series, /* areSilenced= */ true)));
     gauge(
+        "meshspan_findings_ended",
+        "Causes that are not silenced, and that ended or were found to be over in the last minute.",
+        FINDING,
+        ifLeader(this::countEnded));
+    gauge(
         "meshspan_silences",
         "Silences that have not ended.",
         List.of(),
@@ -78,18 +89,39 @@ final class DiagnosisMetrics {
   private void countCauses(Series series, boolean areSilenced) {
     List<Finding> findings = diagnosis.findings();
     Map<Long, String> silencedBy = silences.silencedBy(findings);
-    // The consequences of a finding that the settings mute alert by themselves.
-    Set<Long> open =
-        findings.stream()
-            .filter(Finding::isOpen)
+    // The consequences of a hint, or of a finding that the settings mute, alert by themselves.
+    List<Finding> open = findings.stream().filter(each -> each.isOpen() && !isHint(each)).toList();
+    Set<Long> explaining =
+        open.stream()
             .map(Finding::id)
             .filter(id -> !Silences.SETTINGS.equals(silencedBy.get(id)))
             .collect(Collectors.toSet());
-    findings.stream()
-        .filter(each -> each.isOpen() && !open.contains(each.cause().orElse(0)))
-        // An alert rule that only excludes "likely" must not fire on "possible".
-        .filter(each -> each.report().confidence() != Confidence.POSSIBLE)
-        .filter(each -> silencedBy.containsKey(each.id()) == areSilenced)
+    count(
+        series,
+        open.stream()
+            .filter(each -> !explaining.contains(each.cause().orElse(0)))
+            .filter(each -> silencedBy.containsKey(each.id()) == areSilenced));
+  }
+
+  /** A fault alerts even if it is over when it is found, or between two scrapes. */
+  private void countEnded(Series series) {
+    List<Finding> findings = diagnosis.findings();
+    Map<Long, String> silencedBy = silences.silencedBy(findings);
+    long since = TimeUnit.MILLISECONDS.toNanos(clock.millis()) - TimeUnit.MINUTES.toNanos(1);
+    count(
+        series,
+        findings.stream()
+            .filter(each -> !each.isOpen() && !each.isWithdrawn() && each.cause().isEmpty())
+            .filter(each -> Math.max(each.foundAt(), each.until().getAsLong()) >= since)
+            .filter(each -> !isHint(each) && !silencedBy.containsKey(each.id())));
+  }
+
+  private static boolean isHint(Finding finding) {
+    return finding.report().confidence() == Confidence.POSSIBLE;
+  }
+
+  private static void count(Series series, Stream<Finding> findings) {
+    findings
         .map(each -> List.of(each.report().kind(), each.report().confidence().text()))
         .collect(Collectors.groupingBy(labels -> labels, Collectors.counting()))
         .forEach((labels, count) -> series.set(count, labels.toArray(String[]::new)));

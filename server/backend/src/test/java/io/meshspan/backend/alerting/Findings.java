@@ -21,7 +21,7 @@ public final class Findings {
     return silent(id, node, SINCE);
   }
 
-  static Finding silent(long id, String node, long since) {
+  public static Finding silent(long id, String node, long since) {
     FindingKey topic = FindingKey.of(MeshId.DEFAULT, "silent", new Subject.OfNode(node, true));
     FindingReport report =
         new FindingReport(
@@ -73,7 +73,7 @@ public final class Findings {
         f.id(), f.report(), f.foundAt(), until, f.incident(), f.cause(), List.of(), isWithdrawn);
   }
 
-  static Finding causedBy(Finding f, Finding cause) {
+  public static Finding causedBy(Finding f, Finding cause) {
     OptionalLong id = OptionalLong.of(cause.id());
     return new Finding(
         f.id(), f.report(), f.foundAt(), f.until(), cause.incident(), id, List.of(), false);

@@ -12,6 +12,7 @@ import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.alerting.Findings;
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingJson;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -64,6 +66,30 @@ final class FindingsOfABackendTest {
       assertThat(get(backend.ports().metrics(), "/metrics", ofString()).body())
           .contains("meshspan_findings{confidence=\"likely\",kind=\"slow-dependency\"} 1")
           .doesNotContain("confidence=\"possible\"");
+    }
+  }
+
+  @Test
+  void theMetricsHaveEveryFindingThatAlerts(@TempDir Path folder) throws Exception {
+    long now = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
+    Finding hint = Findings.slowDatabase(1, Confidence.POSSIBLE);
+    List<Finding> findings =
+        List.of(
+            hint,
+            Findings.causedBy(Findings.slowDatabase(2, Confidence.LIKELY), hint),
+            Findings.ended(Findings.silent(3, "oslo", now - TimeUnit.MINUTES.toNanos(2))),
+            Findings.ended(Findings.silent(4, "rome", now - TimeUnit.SECONDS.toNanos(5))));
+    ObjectNode file =
+        JSON.createObjectNode().put("version", 1).put("savedAt", Instant.now().toString());
+    file.set("findings", FindingJson.write(findings));
+    Files.writeString(folder.resolve("findings.json"), file.toString());
+
+    try (Backend backend = Backend.start(BackendConfig.onFreePorts().withData(folder))) {
+      assertThat(get(backend.ports().metrics(), "/metrics", ofString()).body().lines())
+          .filteredOn(line -> line.startsWith("meshspan_findings"))
+          .containsExactly(
+              "meshspan_findings{confidence=\"likely\",kind=\"slow-dependency\"} 1.0",
+              "meshspan_findings_ended{confidence=\"likely\",kind=\"silent\"} 1.0");
     }
   }
 
