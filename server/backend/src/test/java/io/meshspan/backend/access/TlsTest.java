@@ -123,7 +123,7 @@ final class TlsTest {
     Access access =
         new Access(
             Access.loopback(),
-            TokenAccess.on(Access.loopback(), folder).token(),
+            TokenAccess.on(Access.loopback(), folder).tokens(),
             Optional.of(made.files()),
             Set.of(),
             Access.Unprotected.REFUSED);
