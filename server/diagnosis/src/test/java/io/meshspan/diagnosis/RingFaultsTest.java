@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class RingFaultsTest {
   private final SimulatedRing ring = new SimulatedRing(3);
@@ -76,6 +78,72 @@ final class RingFaultsTest {
     List<Finding> findings = ring.run(130);
     assertThat(names(findings)).containsExactly("slow-disk n2", "slow-replica n2");
     assertThat(causes(findings)).containsExactly("slow-disk n2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "5, 1000, 0, POSSIBLE",
+    "14, 240, 0, POSSIBLE",
+    "5, 1000, 3, VERY_LIKELY",
+    "6, 10, 0, VERY_LIKELY",
+    "6, 120, 0, VERY_LIKELY",
+    "40, 1000, 0, VERY_LIKELY"
+  })
+  void aStalledSyncAlertsIfWritesWaitOrItRepeatsOrHangs(
+      int seconds, int every, int blocked, Confidence expected) {
+    for (int start = 20; start < 280; start += every) {
+      for (int i = 0; i <= seconds; i++) {
+        ring.status(start + i, start + i + 1, "n1", "log.sync_time", i + 0.2);
+      }
+      ring.status(start + seconds, start + seconds + 1, "n1", "writes.blocked", blocked);
+    }
+    assertThat(ring.run(280)).last().returns(expected, each -> each.report().confidence());
+  }
+
+  @Test
+  void frequentShortPausesOfAllNodesDoNotHideASlowOne() {
+    SimulatedRing six = new SimulatedRing(6);
+    for (int at = 60; at < 130; at += 2) {
+      String paused = six.nodes.get(1 + at % 5);
+      for (String node : six.peersOf(paused)) {
+        six.peerStatus(at, at + 1, node, paused, "peer.wait", 0.25);
+      }
+    }
+    six.peersOf("n1").forEach(node -> six.peerStatus(120, 129, node, "n1", "peer.wait", 0.3));
+    assertThat(names(six.run(130))).containsExactly("slow-replica n1");
+  }
+
+  @Test
+  void aNodeThatSendsLateIsSlowAndItsLinksAreNot() {
+    SimulatedRing large = new SimulatedRing(12);
+    for (String peer : List.of("n2", "n3", "n4", "n5")) {
+      large.peerStatus(80, 100, "n1", peer, "peer.wait", 0.3);
+      large.peerStatus(80, 100, peer, "n1", "peer.wait", 0.3);
+    }
+    assertThat(names(large.run(110))).containsExactly("slow-replica n1");
+  }
+
+  @Test
+  void nodesThatOnlyAnotherDataCentreMarksDownDoNotFlap() {
+    SimulatedRing five = new SimulatedRing(5);
+    for (String remote : List.of("n4", "n5")) {
+      five.status(0, 130, remote, "datacenter", "us");
+      for (int at : List.of(80, 100, 120)) {
+        five.nodes.subList(0, 3).forEach(node -> five.markDown(at, node, remote));
+      }
+    }
+    assertThat(five.run(130)).isEmpty();
+  }
+
+  @Test
+  void hintsThatExpireOnBothSidesOfAPartitionAreItsConsequences() {
+    SimulatedRing five = new SimulatedRing(5);
+    five.cut(70, five.nodes.subList(0, 2), five.nodes.subList(2, 5));
+    for (String node : List.of("n1", "n2")) {
+      five.peerStatus(200, 210, node, "n3", "hints.age", 130, "hints.window", 180);
+      five.peerStatus(200, 210, "n3", node, "hints.age", 130, "hints.window", 180);
+    }
+    assertThat(causes(five.run(210))).containsExactly("partition n1,n2");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.ring;
 
+import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Confidence;
@@ -22,6 +23,7 @@ import java.util.Map;
 
 /**
  * Finds {@code slow-disk}: a sync of a commit log that hangs, or slow ones that writes wait for.
+ * One stall that delays no write is only a hint.
  */
 final class CommitLogs {
   /** A status comes once a second. */
@@ -36,8 +38,15 @@ final class CommitLogs {
   /** A log may be synced only every ten seconds. */
   private static final long KEEP_OPEN = 15 * SECOND;
 
+  /** A second stall within this time is no accident. */
+  private static final long REPEAT = 3 * MINUTE;
+
+  /** After a sync of this length, the next write will wait. */
+  private static final long HANG = 30 * SECOND;
+
   private final Reporter reporter;
   private final Map<Node, Episode<RingNode>> episodes = new HashMap<>();
+  private final Map<Node, RingNode> lastStalls = new HashMap<>();
 
   CommitLogs(Reporter reporter) {
     this.reporter = reporter;
@@ -45,12 +54,20 @@ final class CommitLogs {
 
   void onStatus(RingNode node) {
     RingStatus status = node.status();
+    if (!status.isNormal() || !(status.blockedWrites() > 0 || status.isSyncStalled())) {
+      return;
+    }
     FindingKey key = node.node().findingKey(KindNames.SLOW_DISK);
-    boolean isSlow = status.syncTime() >= reporter.limits(key).nanos(Limit.THRESHOLD);
-    if (!status.isNormal() || !isSlow || !(status.blockedWrites() > 0 || status.isSyncStalled())) {
+    if (status.syncTime() < reporter.limits(key).nanos(Limit.THRESHOLD)) {
       return;
     }
     ReceivedSpan span = node.latest();
+    RingNode lastStall = status.isSyncStalled() ? lastStalls.put(node.node(), node) : null;
+    boolean isHarmful =
+        status.blockedWrites() > 0
+            || status.droppedWrites() > 0
+            || status.syncTime() >= HANG
+            || (lastStall != null && !isSameSync(lastStall, node));
 
     Episode<RingNode> episode = episodes.get(node.node());
     if (episode == null || (episode.isOver(span.end(), BLOCKED) && !reporter.isOpen(key))) {
@@ -65,7 +82,7 @@ final class CommitLogs {
       reporter.report(
           new Detection(
               key,
-              Confidence.VERY_LIKELY,
+              isHarmful ? Confidence.VERY_LIKELY : Confidence.POSSIBLE,
               episode.since(),
               span.end(),
               sentence.with(node.name(), Duration.ofNanos(worst.syncTime())),
@@ -75,7 +92,14 @@ final class CommitLogs {
     }
   }
 
+  /** A sync shows in each status until it ends, with a time that grows. */
+  private static boolean isSameSync(RingNode earlier, RingNode later) {
+    long growth = later.status().syncTime() - earlier.status().syncTime();
+    return growth > 0 && later.latest().end() - earlier.latest().end() < later.status().syncTime();
+  }
+
   void expire(long now) {
+    lastStalls.values().removeIf(each -> now - each.latest().at() > REPEAT);
     episodes.values().removeIf(each -> now - each.latest().latest().at() > KEEP_OPEN);
   }
 }

@@ -63,11 +63,10 @@ final class ExpiringHints {
     reporter.report(
         new Detection(key, Confidence.CERTAIN, at, at, statement, PeerReport.evidence(reports)),
         now);
-    // A node that is cut off, or has a wrong clock, stores hints for healthy peers.
-    if (reports.size() == 1) {
-      new RingCauses(reporter, ring.mesh)
-          .between(first.pair())
-          .ifPresent(cause -> reporter.explain(key, cause));
+    // Nodes that are cut off, or have a wrong clock, store hints for healthy peers.
+    RingCauses causes = new RingCauses(reporter, ring.mesh);
+    if (reports.stream().allMatch(each -> causes.between(each.pair()).isPresent())) {
+      causes.between(reports.get(0).pair()).ifPresent(cause -> reporter.explain(key, cause));
     }
   }
 

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Finds {@code flapping-node}. A node that is cut off marks all its peers down, so only the opinion
@@ -88,7 +89,7 @@ final class FlappingNodes {
             .map(series -> series.stream().filter(each -> each.at() > from).toList())
             .filter(series -> !series.isEmpty() && limits.isReachedBy(series.size()))
             .toList();
-    if (2 * repeated.size() > serving.size()) {
+    if (2 * repeated.size() > serving.size() && isSeenLocally(peer, repeated, now)) {
       List<ReceivedSpan> fewest = Collections.min(repeated, Comparator.comparingInt(List::size));
       long last = fewest.get(fewest.size() - 1).end();
       Statement statement =
@@ -108,5 +109,15 @@ final class FlappingNodes {
           WINDOW / 2,
           now);
     }
+  }
+
+  /** A bad link between data centres makes the larger one mark all nodes of the other down. */
+  private boolean isSeenLocally(RingNode peer, List<List<ReceivedSpan>> repeated, long now) {
+    Set<String> local =
+        ring.servingByDatacenter(now).get(peer.status().datacenter()).stream()
+            .map(RingNode::name)
+            .collect(Collectors.toSet());
+    return local.size() == 1
+        || repeated.stream().anyMatch(series -> local.contains(series.get(0).node().name()));
   }
 }

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Finds {@code lost-quorum}. A node that is cut off reaches no quorum although the others do, so
@@ -42,12 +41,9 @@ final class LostQuorums {
   }
 
   void evaluate(long now) {
-    ring.serving(now).stream()
-        .collect(
-            Collectors.groupingBy(
-                each -> each.status().datacenter(), TreeMap::new, Collectors.toList()))
-        .values()
-        .forEach(nodes -> evaluate(nodes, now));
+    if (ring.anyStatus(each -> !each.unavailableKeyspaces().isEmpty(), now).isPresent()) {
+      ring.servingByDatacenter(now).values().forEach(nodes -> evaluate(nodes, now));
+    }
     findings.endUnseen();
   }
 

@@ -1,5 +1,7 @@
 package io.meshspan.diagnosis.ring;
 
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.servers.ReceivedSpan;
 import io.meshspan.model.ring.PeerStatus;
@@ -12,12 +14,17 @@ record PeerReport(RingNode observer, ReceivedSpan span, PeerStatus status) {
     return status.peer();
   }
 
+  /** The epoch second, by the observer's clock. */
+  long second() {
+    return span.end() / SECOND;
+  }
+
   ObserverAndPeer pair() {
     return new ObserverAndPeer(observer.name(), peer());
   }
 
   static List<String> observers(Collection<PeerReport> reports) {
-    return reports.stream().map(each -> each.observer.name()).toList();
+    return reports.stream().map(each -> each.observer.name()).distinct().toList();
   }
 
   static List<SpanRef> evidence(Collection<PeerReport> reports) {

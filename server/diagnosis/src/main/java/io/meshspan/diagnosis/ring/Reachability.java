@@ -34,7 +34,8 @@ public final class Reachability {
   }
 
   void evaluate(long now) {
-    List<RingNode> serving = ring.serving(now);
+    boolean isAnyMissed = ring.anyStatus(each -> !each.opinions().isEmpty(), now).isPresent();
+    List<RingNode> serving = isAnyMissed ? ring.serving(now) : List.of();
     Set<String> names = serving.stream().map(RingNode::name).collect(Collectors.toSet());
     long failures =
         serving.stream()

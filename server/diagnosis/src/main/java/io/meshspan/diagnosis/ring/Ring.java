@@ -5,10 +5,14 @@ import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.servers.ReceivedSpan;
 import io.meshspan.model.ring.RingStatus;
 import io.meshspan.store.node.MeshId;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The nodes of one mesh that report a ring status. Peers without an agent are only names. */
 final class Ring {
@@ -16,7 +20,7 @@ final class Ring {
   static final int MAX_PAIRS = 10_000;
 
   final MeshId mesh;
-  private final Map<String, RingNode> nodes = new TreeMap<>();
+  private final Map<String, RingNode> nodes = new HashMap<>();
 
   Ring(MeshId mesh) {
     this.mesh = mesh;
@@ -49,7 +53,27 @@ final class Ring {
 
   /** Returns the nodes whose opinions count. */
   List<RingNode> serving(long now) {
-    return nodes.values().stream().filter(each -> each.isServing(now)).toList();
+    return nodes.values().stream()
+        .filter(each -> each.isServing(now))
+        .sorted(Comparator.comparing(RingNode::name))
+        .toList();
+  }
+
+  Map<String, List<RingNode>> servingByDatacenter(long now) {
+    return serving(now).stream()
+        .collect(
+            Collectors.groupingBy(
+                each -> each.status().datacenter(), TreeMap::new, Collectors.toList()));
+  }
+
+  /** Tests the serving nodes. This spares the detectors their work while the ring is healthy. */
+  Optional<RingStatus> anyStatus(Predicate<RingStatus> condition, long now) {
+    for (RingNode each : nodes.values()) {
+      if (condition.test(each.status()) && each.isServing(now)) {
+        return Optional.of(each.status());
+      }
+    }
+    return Optional.empty();
   }
 
   FindingKey keyOf(String kind, String node) {

@@ -34,6 +34,9 @@ final class RingNotes {
   }
 
   void onStatus(RingNode node) {
+    if (node.status().droppedWrites() <= 0 && node.status().failedRequests() <= 0) {
+      return;
+    }
     causes
         .on(node.name())
         .ifPresent(cause -> count(cause, "dropped write", node.status().droppedWrites()));
@@ -41,6 +44,9 @@ final class RingNotes {
   }
 
   void add(PeerReport report) {
+    if (report.status().createdHints() <= 0 && report.status().timeouts() <= 0) {
+      return;
+    }
     causes
         .between(report.pair())
         .ifPresent(

@@ -27,6 +27,14 @@ final class Schemas {
   }
 
   void evaluate(long now) {
+    String some = ring.anyStatus(each -> true, now).map(RingStatus::schemaVersion).orElse("");
+    if (ring.anyStatus(each -> !each.schemaVersion().equals(some), now).isPresent()) {
+      compare(now);
+    }
+    findings.endUnseen();
+  }
+
+  private void compare(long now) {
     // Of two equally common versions, the newer one counts.
     List<RingNode> nodes =
         ring.serving(now).stream()
@@ -58,6 +66,5 @@ final class Schemas {
             now);
       }
     }
-    findings.endUnseen();
   }
 }

@@ -1,5 +1,7 @@
 package io.meshspan.diagnosis.ring;
 
+import static io.meshspan.diagnosis.ring.LateAnswers.MIN_SLOW_SECONDS;
+import static io.meshspan.diagnosis.ring.LateAnswers.WINDOW;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
@@ -15,13 +17,13 @@ import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.model.names.KindNames;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.Deque;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -32,16 +34,29 @@ import java.util.stream.Stream;
  * slow only for each other, their link is: {@code delay}.
  */
 final class SlowPeers {
-  private static final long WINDOW = 10 * SECOND;
+  /** Usual waits of this age can clear a node. Only current ones can blame it. */
+  private static final long MAX_AGE = 5 * SECOND;
 
-  /** A garbage collection or a flush delays answers for fewer of the window's seconds. */
-  private static final int MIN_SLOW_SECONDS = 8;
+  /** Reports that show a slow node, or a slow link to it. */
+  private record Slowness(
+      Confidence confidence,
+      boolean isOfLink,
+      List<PeerReport> reports,
+      ToLongFunction<ObserverAndPeer> usual) {}
 
   private final Ring ring;
   private final Reporter reporter;
   private final Map<String, DeclaredFindings> declared;
-  private final Map<ObserverAndPeer, Deque<PeerReport>> recent = new LinkedHashMap<>();
-  private boolean hasNewReports;
+  private final WaitHistory history = new WaitHistory();
+  private final Map<String, LateAnswers> byPeer = new HashMap<>();
+
+  /** The peers with new reports, and their data centres. */
+  private final Map<String, String> updated = new TreeMap<>();
+
+  private final Map<String, UsualWaits> byDatacenter = new HashMap<>();
+  private long measuredAt;
+  private long expiredAt;
+  private int pairs;
 
   SlowPeers(Ring ring, Reporter reporter, Map<String, DeclaredFindings> declared) {
     this.ring = ring;
@@ -58,17 +73,16 @@ final class SlowPeers {
 
   void add(PeerReport report) {
     long now = report.span().at();
-    if (report.status().isSlowFor(report.observer().status())
-        && isComparable(report.observer().name(), now)
-        && isComparable(report.peer(), now)
-        && recent.size() < Ring.MAX_PAIRS) {
-      Deque<PeerReport> series = recent.computeIfAbsent(report.pair(), any -> new ArrayDeque<>());
-      series.removeIf(each -> Math.abs(report.span().end() - each.span().end()) >= WINDOW);
-      series.addLast(report);
-      if (series.size() > WINDOW / SECOND) {
-        series.removeFirst();
+    RingNode observer = report.observer();
+    if (report.status().isLongWaitFor(observer.status())
+        && isComparable(observer.name(), now)
+        && isComparable(report.peer(), now)) {
+      history.add(report);
+      if (report.status().isSlowFor(observer.status()) && pairs < Ring.MAX_PAIRS) {
+        pairs +=
+            byPeer.computeIfAbsent(report.peer(), any -> new LateAnswers()).add(report) ? 1 : 0;
+        updated.put(report.peer(), observer.status().datacenter());
       }
-      hasNewReports = true;
     }
   }
 
@@ -79,52 +93,112 @@ final class SlowPeers {
   }
 
   void evaluate(long now) {
-    recent.values().removeIf(series -> now - series.getLast().span().at() > WINDOW / 2);
-    if (hasNewReports) {
-      hasNewReports = false;
-      recent.values().stream()
-          .filter(series -> series.size() >= MIN_SLOW_SECONDS)
-          .map(Deque::getLast)
-          .collect(Collectors.groupingBy(PeerReport::peer, TreeMap::new, Collectors.toList()))
-          .forEach((peer, reports) -> evaluate(peer, reports, now));
+    updated.forEach((peer, datacenter) -> evaluate(peer, datacenter, now));
+    updated.clear();
+    if (Math.abs(now - expiredAt) >= WINDOW / 2) {
+      expiredAt = now;
+      byPeer.values().removeIf(each -> each.expire(now));
+      pairs = byPeer.values().stream().mapToInt(LateAnswers::observerCount).sum();
+      history.forgetNodesOutside(ring);
     }
   }
 
-  private void evaluate(String peer, List<PeerReport> reports, long now) {
-    PeerReport first = reports.get(0);
-    List<PeerReport> series =
-        reports.stream().flatMap(each -> recent.get(each.pair()).stream()).toList();
-    Duration wait = median(series, each -> each.status().longestWait());
-    Duration usual = median(series, each -> each.observer().status().usualWait());
-    Deque<PeerReport> converse = recent.get(first.pair().reversed());
-    if (reports.size() == 1 && converse != null && 2 * converse.size() >= MIN_SLOW_SECONDS) {
-      Subject link = Subject.OfLink.between(peer, first.observer().name());
+  private void evaluate(String peer, String datacenter, long now) {
+    if (measuredAt != now) {
+      UsualWaits earlier =
+          Math.abs(now - measuredAt) > MAX_AGE ? null : byDatacenter.get(datacenter);
+      if (earlier != null && slowness(peer, earlier, now).isEmpty()) {
+        return;
+      }
+      measure(now);
+    }
+    Optional.ofNullable(byDatacenter.get(datacenter))
+        .flatMap(usual -> slowness(peer, usual, now))
+        .ifPresent(slowness -> reportSlowness(peer, slowness, now));
+  }
+
+  /** A node that waits alike for all its peers may itself be slow, so its waits do not count. */
+  private void measure(long now) {
+    Set<String> observers =
+        byPeer.values().stream()
+            .flatMap(each -> each.witnesses(1, now).stream())
+            .collect(Collectors.toSet());
+    Set<String> slow = byPeer.keySet().stream().filter(this::hasAlert).collect(Collectors.toSet());
+    measuredAt = now;
+    byDatacenter.clear();
+    ring.servingByDatacenter(now)
+        .forEach(
+            (name, nodes) ->
+                byDatacenter.put(name, new UsualWaits(nodes, history, observers, slow)));
+  }
+
+  private boolean hasAlert(String node) {
+    return reporter
+        .find(ring.keyOf(KindNames.SLOW_REPLICA, node))
+        .filter(open -> open.confidence() != Confidence.POSSIBLE)
+        .isPresent();
+  }
+
+  private Optional<Slowness> slowness(String peer, UsualWaits usual, long now) {
+    LateAnswers answers = byPeer.get(peer);
+    int steady = answers.witnesses(MIN_SLOW_SECONDS, now).size();
+    ToLongFunction<ObserverAndPeer> besideNode = pair -> usual.besideNode(pair, steady);
+    LateAnswers slow = answers.above(besideNode);
+    List<PeerReport> corroborated = slow.corroborated(now);
+    if (!corroborated.isEmpty()) {
+      return Optional.of(new Slowness(Confidence.VERY_LIKELY, false, corroborated, besideNode));
+    }
+    LateAnswers overLink = slow.above(usual::besideLink);
+    List<String> witnesses = overLink.witnesses(MIN_SLOW_SECONDS, now);
+    if (witnesses.isEmpty()) {
+      return Optional.empty();
+    }
+    LateAnswers converse = byPeer.get(witnesses.get(0));
+    boolean isMutual =
+        converse != null
+            && converse
+                .above(usual::besideLink)
+                .witnesses(MIN_SLOW_SECONDS / 2, now)
+                .contains(peer);
+    return Optional.of(
+        new Slowness(
+            isMutual ? Confidence.LIKELY : Confidence.POSSIBLE,
+            isMutual,
+            overLink.from(witnesses),
+            usual::besideLink));
+  }
+
+  private void reportSlowness(String peer, Slowness slowness, long now) {
+    List<PeerReport> reports = slowness.reports;
+    Duration wait = median(reports, each -> each.status().longestWait());
+    Duration usual =
+        median(
+            reports,
+            each ->
+                Math.max(
+                    each.observer().status().usualWait(), slowness.usual.applyAsLong(each.pair())));
+    if (slowness.isOfLink) {
+      Subject link = Subject.OfLink.between(peer, reports.get(0).observer().name());
       report(
           FindingKey.of(ring.mesh, KindNames.DELAY, link),
-          Confidence.LIKELY,
+          slowness,
           Sentence.SLOW_PEER_LINK.with(link.nodes(), wait, usual),
-          series,
           now);
-    } else {
-      FindingKey key = ring.keyOf(KindNames.SLOW_REPLICA, peer);
-      if (reports.size() == 1
-          && reporter
-              .find(key)
-              .filter(open -> open.confidence() != Confidence.POSSIBLE)
-              .isPresent()) {
-        return; // one witness alone does not keep an alert firing
-      }
-      report(
-          key,
-          reports.size() > 1 ? Confidence.VERY_LIKELY : Confidence.POSSIBLE,
-          Sentence.SLOW_PEER.with(peer, PeerReport.observers(reports), wait, usual),
-          series,
-          now);
-      ring.find(peer)
-          .flatMap(node -> loadOn(node.node()))
-          .filter(any -> !reporter.isOpen(ring.keyOf(KindNames.SLOW_DISK, peer)))
-          .ifPresent(cause -> explainIfRecent(key, cause));
+      return;
     }
+    if (slowness.confidence == Confidence.POSSIBLE && hasAlert(peer)) {
+      return; // one witness alone does not keep an alert firing
+    }
+    FindingKey key = ring.keyOf(KindNames.SLOW_REPLICA, peer);
+    report(
+        key,
+        slowness,
+        Sentence.SLOW_PEER.with(peer, PeerReport.observers(reports), wait, usual),
+        now);
+    ring.find(peer)
+        .flatMap(node -> loadOn(node.node()))
+        .filter(any -> !reporter.isOpen(ring.keyOf(KindNames.SLOW_DISK, peer)))
+        .ifPresent(cause -> explainIfRecent(key, cause));
   }
 
   /** A table's old problem, which may be silenced, must not hide a node that has become slow. */
@@ -138,20 +212,17 @@ final class SlowPeers {
         .ifPresent(effect -> reporter.explain(slow, cause.findingKey()));
   }
 
-  private void report(
-      FindingKey key,
-      Confidence confidence,
-      Statement statement,
-      List<PeerReport> series,
-      long now) {
+  private void report(FindingKey key, Slowness slowness, Statement statement, long now) {
+    LongSummaryStatistics times =
+        slowness.reports.stream().mapToLong(each -> each.span().end()).summaryStatistics();
     reporter.report(
         new Detection(
             key,
-            confidence,
-            series.get(0).span().end(),
-            series.get(series.size() - 1).span().end(),
+            slowness.confidence,
+            times.getMin(),
+            times.getMax(),
             statement,
-            PeerReport.evidence(series)),
+            PeerReport.evidence(slowness.reports)),
         WINDOW,
         now);
   }

@@ -45,8 +45,12 @@ public record PeerStatus(
 
   /** Returns true if the peer answers, but much later than the observer's other peers. */
   public boolean isSlowFor(RingStatus observer) {
-    return observer.opinionOf(peer) == PeerOpinion.UP
-        && longestWait >= Math.max(MIN_SLOW_WAIT, SLOW_FACTOR * observer.usualWait());
+    return isLongWaitFor(observer) && longestWait >= SLOW_FACTOR * observer.usualWait();
+  }
+
+  /** Returns true if the peer answers, but late enough for a comparison with others. */
+  public boolean isLongWaitFor(RingStatus observer) {
+    return observer.opinionOf(peer) == PeerOpinion.UP && longestWait >= MIN_SLOW_WAIT;
   }
 
   /** Returns true once two thirds of the hint window have passed. */
