@@ -7,6 +7,8 @@ import io.meshspan.diagnosis.finding.Confidence;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class TableFaultsTest {
   private final SimulatedRing ring = new SimulatedRing(3);
@@ -36,11 +38,38 @@ final class TableFaultsTest {
     assertThat(confidences(90)).containsExactly(Confidence.POSSIBLE);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "240, 1, 0, POSSIBLE",
+    "60, 3, 0, POSSIBLE",
+    "5, 1, 0, POSSIBLE",
+    "2, 1, 0, CERTAIN",
+    "60, 200, 0, CERTAIN",
+    "240, 1, 1, CERTAIN"
+  })
+  void aJobThatScansTombstonesAlertsIfItsReadsAreManyOrAborted(
+      int every, int reads, int aborted, Confidence expected) {
+    for (int at = 0; at < 490; at += every) {
+      ring.tableStatus(at, at + 1, "n1", "tombstones.reads", reads, "tombstones.aborted", aborted);
+    }
+    assertThat(confidences(490)).containsExactly(expected);
+  }
+
   @Test
-  void aJobThatScansTombstonesEachMinuteIsOneFinding() {
-    IntStream.range(0, 8)
-        .forEach(i -> ring.tableStatus(60 * i, 60 * i + 1, "n1", "tombstones.reads", 1));
-    assertThat(confidences(480)).containsExactly(Confidence.CERTAIN);
+  void oneBurstAmongRareTombstoneReadsFiresNoAlert() {
+    for (int at = 0; at < 200; at += 40) {
+      ring.tableStatus(at, at + 1, "n1", "tombstones.reads", at == 120 ? 500 : 1);
+    }
+    assertThat(confidences(200)).containsExactly(Confidence.POSSIBLE);
+  }
+
+  @Test
+  void rareTombstoneReadsDoNotKeepAnAlertFiring() {
+    ring.tableStatus(0, 60, "n1", "tombstones.reads", 8);
+    for (int at = 80; at < 600; at += 30) {
+      ring.tableStatus(at, at + 1, "n1", "tombstones.reads", 1);
+    }
+    assertThat(confidences(600)).containsExactly(Confidence.CERTAIN, Confidence.POSSIBLE);
   }
 
   @Test

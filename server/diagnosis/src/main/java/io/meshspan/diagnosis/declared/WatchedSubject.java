@@ -1,6 +1,7 @@
 package io.meshspan.diagnosis.declared;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
@@ -16,6 +17,7 @@ import io.meshspan.store.model.Span;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,18 +37,26 @@ final class WatchedSubject {
   private final Reporter reporter;
   private final Map<String, Episode<SpanReport>> episodes = new LinkedHashMap<>();
   private final Set<String> senders = new HashSet<>();
+  private final double minPerMinute; // 0 if the kind needs no rate
+  private final Map<String, SustainedRate> rates = new HashMap<>();
+  private long alertedAt = NEVER;
+
+  /** The last report that was too rare for an alert. The next finding begins no earlier. */
+  private long quietAt = NEVER;
+
   private boolean isUpdated;
   private boolean wasReported;
 
-  WatchedSubject(FindingKind kind, FindingKey key, Reporter reporter) {
+  WatchedSubject(FindingKind kind, FindingKey key, double minPerMinute, Reporter reporter) {
     this.kind = kind;
     this.key = key;
+    this.minPerMinute = minPerMinute;
     this.reporter = reporter;
   }
 
   void add(SpanReport report, Limits limits) {
     Span span = report.span();
-    String node = kind.isPerNode() ? report.node().name() : "";
+    String node = episodeKey(report);
     Episode<SpanReport> episode = episodes.get(node);
     // Of a span's evidence the first counts. If one span is enough, so is one in each evaluation.
     boolean isOneEnough = limits.isImmediate() && !kind.isPerNode();
@@ -56,15 +66,31 @@ final class WatchedSubject {
     if (episode == null || !continues(episode, report, limits)) {
       episode = new Episode<>(span.endEpochNanos() - Math.min(span.durationNanos(), MINUTE));
       episodes.put(node, episode);
+      if (minPerMinute > 0) {
+        rates.put(node, new SustainedRate(minPerMinute, episode.since()));
+      }
       senders.clear();
       wasReported = false;
     }
     episode.add(report, span.endEpochNanos(), report.severity(), limits);
+    if (minPerMinute > 0) {
+      rates.get(node).add(report.severity(), episode.until());
+    }
     if (senders.size() < MAX_NODES) {
       senders.add(report.node().name());
     }
     updatedAt = report.at();
     isUpdated = true;
+  }
+
+  private String episodeKey(SpanReport report) {
+    return kind.isPerNode() ? report.node().name() : "";
+  }
+
+  private boolean isHint(Episode<SpanReport> episode, Limits limits) {
+    SustainedRate rate = rates.get(episodeKey(episode.latest()));
+    long lasted = rate == null ? episode.duration() : rate.duration();
+    return lasted < limits.nanos(Limit.HINT_FOR) && !episode.latest().evidence().isUrgent();
   }
 
   private boolean continues(Episode<SpanReport> episode, SpanReport next, Limits limits) {
@@ -90,6 +116,7 @@ final class WatchedSubject {
                 now - each.latest().at()
                     > each.keepFor(limits)
                         + (each.hasLasted(limits) ? 0 : limits.nanos(Limit.GAP)));
+    rates.keySet().retainAll(episodes.keySet());
     return episodes.isEmpty();
   }
 
@@ -112,12 +139,15 @@ final class WatchedSubject {
     wasReported = true;
     Episode<SpanReport> worst =
         Collections.max(lasting, Comparator.comparingDouble(each -> each.latest().severity()));
-    boolean isHint =
-        lasting.stream()
-            .noneMatch(
-                each ->
-                    each.duration() >= limits.nanos(Limit.HINT_FOR)
-                        || each.latest().evidence().isUrgent());
+    boolean isHint = lasting.stream().allMatch(each -> isHint(each, limits));
+    if (!isHint || !isOpen) {
+      alertedAt = isHint ? NEVER : now;
+    } else if (minPerMinute > 0
+        && alertedAt != NEVER
+        && now - alertedAt > limits.nanos(Limit.GAP)) {
+      quietAt = worst.until();
+      return; // rare reports do not keep an alert firing
+    }
     Collection<String> nodes =
         kind.isPerNode()
             ? lasting.stream().map(each -> each.latest().node().name()).toList()
@@ -128,7 +158,7 @@ final class WatchedSubject {
         new Detection(
             key,
             isHint ? Confidence.POSSIBLE : kind.confidence(),
-            worst.since(),
+            Math.max(worst.since(), quietAt),
             lasting.stream().mapToLong(Episode::until).max().orElseThrow(),
             new DeclaredSentence(kind, key.subjects().get(0), nodes, worst).statement(),
             List.of(SpanRef.of(example.span(), example.node().name()))),
