@@ -435,6 +435,20 @@ groups:
         examples: [[shop]]
         java: unavailableKeyspaces
         stability: development
+      - id: replication.compactions.directories
+        type: "string[]"
+        brief: The node's directories, as in `mesh.disk.directory`. Reported every few seconds.
+        examples: [[/var/lib/store/data]]
+        java: compactionDirectories
+        stability: development
+      - id: replication.compactions.reclaimable
+        type: "int[]"
+        brief: >-
+          For each of these directories, the bytes of its file system that running compactions have
+          written, and will free when they end. It is 0 if their remaining output does not fit.
+        examples: [[64000000]]
+        java: reclaimableBytes
+        stability: development
       - id: replication.requests.failed
         type: int
         brief: How many of the clients' requests timed out or found too few replicas.
@@ -874,6 +888,10 @@ groups:
         requirement_level: opt_in
       - ref: replication.unavailable.keyspaces
         requirement_level: opt_in
+      - ref: replication.compactions.directories
+        requirement_level: opt_in
+      - ref: replication.compactions.reclaimable
+        requirement_level: opt_in
 
   - id: span.replication.peer_status
     type: span
@@ -1110,7 +1128,9 @@ groups:
     type: finding
     stability: development
     title: Reads scan tombstones
-    brief: Reads of a table keep scanning many markers of deleted data.
+    brief: >-
+      Reads of a table keep scanning many markers of deleted data. It is a hint unless they are
+      aborted, or a node has 20 of them a minute.
     check: >-
       The named nodes log the query. Make it skip the deleted range, or compact the table. Queues
       and inserts of null are usual causes.
@@ -1133,7 +1153,7 @@ groups:
     reports: 3
     gap: 5m # the query may be a job that runs only now and then
     keep: 10s
-    hint_for: 30s
+    hint_for: 30s # at the rate that RingRule requires
 
   - id: finding.hot-partition
     type: finding

@@ -49,6 +49,15 @@ public final class CassandraLibrary implements LibraryHooks {
             PACKAGE + "io.util.FileUtils",
             "handleFSError(FSError)",
             CassandraAdvice.DiskError.class),
+        required(
+            PACKAGE + "io.util.FileUtils",
+            "handleCorruptSSTable(CorruptSSTableException)",
+            CassandraAdvice.DiskError.class),
+        // With the policy "die", the JVM is ended before either handler runs.
+        required(
+            PACKAGE + "utils.JVMStabilityInspector$Killer",
+            "killCurrentJVM(Throwable)",
+            CassandraAdvice.DiskError.class),
         // partitions
         required(
             PACKAGE + "db.SinglePartitionReadCommand",

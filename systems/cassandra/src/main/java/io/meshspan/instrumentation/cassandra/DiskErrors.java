@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.apache.cassandra.config.Config;
 import org.apache.cassandra.config.DatabaseDescriptor;
 import org.apache.cassandra.io.FSError;
+import org.apache.cassandra.io.sstable.CorruptSSTableException;
 import org.apache.cassandra.service.StorageService;
 
 /** Reports the node's directories, and the errors after which it gives one up. Thread-safe. */
@@ -34,6 +35,10 @@ final class DiskErrors {
     directories.forEach(reports::watch);
   }
 
+  List<File> directories() {
+    return directories;
+  }
+
   void onCommitLogError(Throwable error) {
     Config.CommitFailurePolicy policy = DatabaseDescriptor.getCommitFailurePolicy();
     if (policy != Config.CommitFailurePolicy.ignore) {
@@ -44,8 +49,9 @@ final class DiskErrors {
   /** If no data directory has room, the error has no path. It then counts for the first. */
   void onDiskError(Throwable error) {
     Config.DiskFailurePolicy policy = DatabaseDescriptor.getDiskFailurePolicy();
-    if (policy != Config.DiskFailurePolicy.ignore) {
-      Path file = Path.of(((FSError) error).path).toAbsolutePath().normalize();
+    Optional<String> path = failedFile(error, policy);
+    if (path.isPresent()) {
+      Path file = Path.of(path.get()).toAbsolutePath().normalize();
       File directory =
           directories.stream()
               .filter(each -> file.startsWith(each.toPath().toAbsolutePath().normalize()))
@@ -53,6 +59,20 @@ final class DiskErrors {
               .orElse(directories.get(0));
       failed(directory, error, policy == Config.DiskFailurePolicy.die);
     }
+  }
+
+  /**
+   * Returns empty if the node goes on using the file's directory, or the error is not of a disk.
+   */
+  static Optional<String> failedFile(Throwable error, Config.DiskFailurePolicy policy) {
+    if (error instanceof CorruptSSTableException corrupt
+        && (policy == Config.DiskFailurePolicy.stop_paranoid
+            || policy == Config.DiskFailurePolicy.die)) {
+      return Optional.of(Objects.toString(corrupt.path, ""));
+    }
+    return error instanceof FSError failure && policy != Config.DiskFailurePolicy.ignore
+        ? Optional.of(failure.path)
+        : Optional.empty();
   }
 
   private void failed(File directory, Throwable error, boolean isFatal) {
@@ -78,6 +98,10 @@ final class DiskErrors {
                     || each instanceof InterruptedIOException
                     || each instanceof ClosedChannelException)) {
       return Optional.empty();
+    }
+    if (error instanceof CorruptSSTableException corrupt) {
+      // Its causes may quote the row that could not be read.
+      return Optional.of(new IOException("corrupt SSTable " + corrupt.path));
     }
     return causes.stream()
         .filter(IOException.class::isInstance)

@@ -33,6 +33,7 @@ final class RingReports {
   private static final long AFTER_PAUSE = 2 * SECOND;
 
   private final SyncTimer syncs;
+  private final CompactionSpace compactions;
   private final Map<String, Peer> peers = new TreeMap<>();
   private final Interval statusInterval = new Interval(SECOND);
   private final Interval stopInterval = new Interval(20 * SECOND);
@@ -42,8 +43,9 @@ final class RingReports {
   private long lastRound;
   private long resumedAt;
 
-  RingReports(SyncTimer syncs) {
+  RingReports(SyncTimer syncs, CompactionSpace compactions) {
     this.syncs = syncs;
+    this.compactions = compactions;
   }
 
   void report(
@@ -138,6 +140,7 @@ final class RingReports {
     if (node.state() == RingState.NORMAL && !unavailableKeyspaces.isEmpty()) {
       span.unavailableKeyspaces(unavailableKeyspaces);
     }
+    compactions.addTo(span);
     spans.end(span, spans.now());
   }
 

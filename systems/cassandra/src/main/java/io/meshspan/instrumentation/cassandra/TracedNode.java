@@ -19,16 +19,20 @@ final class TracedNode {
   final TableReader tables = new TableReader(sampler);
   final DiskErrors disks;
 
-  private final RingReports ring = new RingReports(syncs);
+  private final CompactionSpace compactions;
+  private final RingReports ring;
   private final TableReports tableReports = new TableReports();
   private final BackgroundTask tableScan;
   private final BackgroundTask quorumCheck;
   private final Interval tableInterval = new Interval(2 * SECOND);
+  private final Interval compactionInterval = new Interval(5 * SECOND);
   private final QuorumReader quorums = new QuorumReader();
 
   private TracedNode(SpanReporter reporter) {
     this.reporter = reporter;
     disks = new DiskErrors(reporter);
+    compactions = new CompactionSpace(disks.directories());
+    ring = new RingReports(syncs, compactions);
     tableScan = new BackgroundTask("meshspan-tables", reporter);
     quorumCheck = new BackgroundTask("meshspan-quorums", reporter);
     reporter.everyRound(this::report);
@@ -64,5 +68,8 @@ final class TracedNode {
     PartitionSampler.Load load = sampler.drain(now);
     List<TableReading> readings = tables.read(now);
     reporter.submit(spans -> tableReports.report(spans, readings, load));
+    if (compactionInterval.isDue(now)) {
+      compactions.update(CompactionReader.read());
+    }
   }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOError;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
+import org.apache.cassandra.config.Config.DiskFailurePolicy;
+import org.apache.cassandra.io.sstable.CorruptSSTableException;
 import org.junit.jupiter.api.Test;
 
 final class DiskErrorsTest {
@@ -20,5 +22,21 @@ final class DiskErrorsTest {
         .hasMessage("No space left");
     assertThat(DiskErrors.ioErrorOf(new InternalError("key 42")).orElseThrow())
         .hasMessage("InternalError");
+  }
+
+  @Test
+  void aCorruptSsTableIsAFailureIfItStopsTheNodeAndQuotesNoData() {
+    Throwable corrupt = new CorruptSSTableException(new IOException("key 42"), "nb-1-Data.db");
+
+    assertThat(DiskFailurePolicy.values())
+        .filteredOn(policy -> DiskErrors.failedFile(corrupt, policy).isPresent())
+        .containsExactlyInAnyOrder(DiskFailurePolicy.stop_paranoid, DiskFailurePolicy.die);
+    assertThat(DiskErrors.ioErrorOf(corrupt).orElseThrow())
+        .hasMessage("corrupt SSTable nb-1-Data.db");
+  }
+
+  @Test
+  void aHaltForAnotherReasonIsNoDiskError() {
+    assertThat(DiskErrors.failedFile(new InternalError(), DiskFailurePolicy.die)).isEmpty();
   }
 }

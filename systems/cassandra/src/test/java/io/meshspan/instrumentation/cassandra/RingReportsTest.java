@@ -1,16 +1,21 @@
 package io.meshspan.instrumentation.cassandra;
 
 import static io.meshspan.instrumentation.common.server.SpanReporter.SECOND;
+import static io.opentelemetry.api.common.AttributeKey.longArrayKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.api.replication.RingState;
 import io.meshspan.instrumentation.common.server.SimulatedNode;
+import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 final class RingReportsTest {
   private static final String STATUS = "replication.ring_status";
@@ -18,7 +23,9 @@ final class RingReportsTest {
 
   private final SimulatedNode node = new SimulatedNode("cassandra", "a");
   private final SyncTimer syncs = new SyncTimer();
-  private final RingReports reports = new RingReports(syncs);
+  private final CompactionSpace compactions =
+      new CompactionSpace(List.of(new File("src/main"), new File("src/test"), new File("absent")));
+  private final RingReports reports = new RingReports(syncs, compactions);
   private final List<SimulatedPeer> peers = new ArrayList<>();
   private final SimulatedPeer peer = add("b");
   private RingState state = RingState.NORMAL;
@@ -259,5 +266,19 @@ final class RingReportsTest {
     node.run(2);
     assertThat(node.values(PEER_STATUS, "replication.hints.created", "replication.hints.age"))
         .containsExactly("5 90.0", "0");
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs device numbers")
+  void aCompactionThatFitsIsReclaimableInEachDirectoryOfItsFileSystem() {
+    for (long size : List.of(800L, 1L << 60)) {
+      compactions.update(List.of(new CompactionSpace.Input(new File("src/main"), size, 0.25)));
+      node.run(3);
+    }
+
+    assertThat(node.spans("replication.ring_status"))
+        .map(span -> span.getAttributes().get(longArrayKey("replication.compactions.reclaimable")))
+        .filteredOn(Objects::nonNull)
+        .containsExactly(List.of(200L, 200L, 0L), List.of(0L, 0L, 0L));
   }
 }
