@@ -99,6 +99,7 @@ public final class Rules {
     rules.add("controllers", new ReconcileRule(reporter));
     rules.add("servers", new ServerRule(nodes, reporter));
     rules.add("servers", rings);
+    rules.add("servers", new DiskSpaceRule(reporter));
     rules.add(KindNames.SLOW_REPLICA, new SlowReplicaRule(reporter, onOperationDropped));
     rules.add("models", new ModelRule(reporter, onOperationDropped));
     requests = rules.add("requests", new RequestRule(reporter, blindSpots, contacts::orphanShare));
