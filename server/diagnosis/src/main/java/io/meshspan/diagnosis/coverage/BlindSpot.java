@@ -59,7 +59,8 @@ public record BlindSpot(Reason reason, long count) {
     TOO_MANY_OPERATIONS(
         true, "Active operations that were dropped at the limit of their number: %,d."),
     TOO_MANY_LINKS(true, "Active links that were dropped at the limit of 50,000: %,d."),
-    TOO_MANY_FINDINGS(true, "Reports that were dropped because 500 findings were open: %,d."),
+    TOO_MANY_FINDINGS(
+        true, "Reports of alerts that were dropped because too many findings were open: %,d."),
     TOO_MANY_SUBJECTS(
         true, "Reports that were dropped because one kind of finding had too many subjects: %,d."),
     FAILURE(

@@ -4,10 +4,12 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,8 +33,7 @@ public final class FindingLog {
 
   private static final int MAX_FINDINGS = 1_000;
 
-  /** Lower than {@link #MAX_FINDINGS}, to leave room for ended findings. */
-  private static final int MAX_OPEN = 500;
+  private static final int MAX_PAST_ALERTS = 20_000;
 
   /** Crashes that follow each other within this time belong to one incident. */
   private static final long CRASH_LOOP = 5 * MINUTE;
@@ -48,6 +50,19 @@ public final class FindingLog {
   /** When a merged finding began according to this backend's rules, by id. */
   private final Map<Long, Long> ownSince = new HashMap<>();
 
+  /** Until when alerts lasted that were dropped, evicted, or followed by another finding. */
+  private final BoundedMap<FindingKey, Long> pastAlerts =
+      new BoundedMap<>(MAX_PAST_ALERTS, until -> until, () -> {});
+
+  /** The ids of findings that have become alerts since the last flush. */
+  private final Set<Long> newAlerts = new HashSet<>();
+
+  private final Quotas quotas = new Quotas();
+  private Function<FindingKey, Priority> priorities = any -> Priority.DEFAULT;
+
+  /** No finding expires before this time. */
+  private long nextExpiry = Long.MAX_VALUE;
+
   private long lastId;
   private long suspendedAt = NEVER;
 
@@ -56,7 +71,7 @@ public final class FindingLog {
   /**
    * Creates an empty log.
    *
-   * @param onDropped runs for a report that is dropped because too many findings are open
+   * @param onDropped runs for each report of an alert that the {@link Quotas} drop or displace
    */
   public FindingLog(FindingKinds kinds, Runnable onDropped) {
     this.incidents = new Incidents(kinds, this::endOf);
@@ -66,6 +81,11 @@ public final class FindingLog {
   /** Applies to findings that are linked to their causes from now on. */
   public void setKinds(FindingKinds kinds) {
     incidents = new Incidents(kinds, this::endOf);
+  }
+
+  /** Applies to each finding from its next report. */
+  public void setPriorities(Function<FindingKey, Priority> priorities) {
+    this.priorities = priorities;
   }
 
   /**
@@ -78,7 +98,7 @@ public final class FindingLog {
       latestIds.put(keyOf(each), each.id());
       lastId = Math.max(lastId, each.id());
       if (each.isOpen()) {
-        open.put(keyOf(each), new Open(each.id(), savedAt, now + MINUTE));
+        putOpen(keyOf(each), new Open(each.id(), savedAt, now + MINUTE));
       }
     }
   }
@@ -92,7 +112,9 @@ public final class FindingLog {
     FindingMerger merger = new FindingMerger(published, findings(), evaluatedAt);
     Map<FindingKey, Open> confirmed = Map.copyOf(open);
     all.clear();
-    open.clear();
+    confirmed.keySet().forEach(this::removeOpen);
+    newAlerts.clear();
+    nextExpiry = NEVER;
     latestIds.clear();
     updated.clear();
     withdrawn.clear();
@@ -130,14 +152,68 @@ public final class FindingLog {
   public void report(FindingReport report, long lastSeen, long keepFor, long now) {
     FindingKey key = report.findingKey().stable();
     Open known = open.get(key);
-    if (known == null && open.size() >= MAX_OPEN) {
-      onDropped.run();
+    if (known == null && !makeRoomFor(report)) {
+      noteDropped(report, lastSeen);
       return;
     }
     Optional<Finding> earlier =
         known != null ? Optional.of(all.get(known.id())) : continued(report, lastSeen);
     long id = earlier.map(each -> update(each, report)).orElseGet(() -> add(report, now));
-    open.put(key, new Open(id, lastSeen, now + keepFor));
+    putOpen(key, new Open(id, lastSeen, now + keepFor));
+    if (!report.isHint() && earlier.map(each -> each.report().isHint()).orElse(true)) {
+      newAlerts.add(id);
+    }
+  }
+
+  private void putOpen(FindingKey key, Open state) {
+    open.put(key, state);
+    quotas.put(claimOf(state.id(), all.get(state.id()).report()));
+    nextExpiry = Math.min(nextExpiry, state.expiresAt());
+  }
+
+  private void removeOpen(FindingKey key) {
+    open.remove(key);
+    quotas.remove(key);
+  }
+
+  private Quotas.Claim claimOf(long id, FindingReport report) {
+    FindingKey key = report.findingKey();
+    return new Quotas.Claim(id, key.stable(), report.confidence(), priorities.apply(key));
+  }
+
+  /** A displaced finding is withdrawn, since an end would say that its fault is over. */
+  private boolean makeRoomFor(FindingReport report) {
+    Quotas.Claim claim = claimOf(lastId + 1, report);
+    if (quotas.hasRoomFor(claim)) {
+      return true;
+    }
+    Optional<Finding> displaced = quotas.displacedBy(claim).flatMap(this::findOpen);
+    displaced.ifPresent(
+        each -> {
+          noteDropped(each.report(), endOf(each));
+          withdraw(each);
+        });
+    return displaced.isPresent();
+  }
+
+  private void noteDropped(FindingReport report, long lastSeen) {
+    rememberAlert(report, Math.max(lastSeen, report.since() + 1));
+    if (!report.isHint() && priorities.apply(report.findingKey()) != Priority.MUTED) {
+      onDropped.run();
+    }
+  }
+
+  private void rememberAlert(FindingReport report, long until) {
+    FindingKey key = report.findingKey().stable();
+    if (!report.isHint() && !hasPastAlertSince(key, until)) {
+      pastAlerts.remove(key);
+      var unused = pastAlerts.getOrAdd(key, any -> until, until);
+    }
+  }
+
+  private boolean hasPastAlertSince(FindingKey key, long since) {
+    Long until = pastAlerts.get(key);
+    return until != null && until > since;
   }
 
   /**
@@ -154,7 +230,8 @@ public final class FindingLog {
                     : each.until().orElse(0) > Math.max(report.since(), lastSeen - EXPIRY));
   }
 
-  private Optional<Finding> latest(FindingKey findingKey) {
+  /** Returns the latest finding with this key, with its end and its cause. */
+  public Optional<Finding> latest(FindingKey findingKey) {
     return Optional.ofNullable(latestIds.get(findingKey.stable())).map(all::get);
   }
 
@@ -165,11 +242,13 @@ public final class FindingLog {
             .filter(earlier -> isSameFault(earlier, report))
             .map(Finding::incident)
             .orElse(id);
+    latest(report.findingKey())
+        .ifPresent(each -> rememberAlert(each.report(), each.until().orElse(now)));
     latestIds.put(report.findingKey().stable(), id);
     OptionalLong none = OptionalLong.empty();
     put(new Finding(id, report, now, none, incident, none, changes.before(report), false));
     if (all.size() > MAX_FINDINGS) {
-      all.values().stream().filter(each -> !each.isOpen()).findFirst().ifPresent(this::remove);
+      Quotas.toEvict(all.values()).ifPresent(this::evict);
     }
     return id;
   }
@@ -193,6 +272,11 @@ public final class FindingLog {
     return finding.id();
   }
 
+  private void evict(Finding ended) {
+    rememberAlert(ended.report(), endOf(ended));
+    remove(ended);
+  }
+
   private void remove(Finding finding) {
     all.remove(finding.id());
     ownSince.remove(finding.id());
@@ -206,8 +290,9 @@ public final class FindingLog {
 
   /** Ends a finding, if it is open. */
   public void end(FindingKey findingKey, long at) {
-    Open ended = open.remove(findingKey.stable());
+    Open ended = open.get(findingKey.stable());
     if (ended != null) {
+      removeOpen(findingKey.stable());
       put(all.get(ended.id()).endedAt(at));
     }
   }
@@ -225,13 +310,14 @@ public final class FindingLog {
     if (suspendedAt == NEVER || findingKey.isAbsence()) {
       end(findingKey, known.lastSeen());
     } else {
-      open.put(findingKey.stable(), new Open(known.id(), known.lastSeen(), NEVER));
+      putOpen(findingKey.stable(), new Open(known.id(), known.lastSeen(), NEVER));
     }
   }
 
   /** Extends a finding's expiry, if it is open. */
   public void keep(FindingKey findingKey, long now) {
-    open.computeIfPresent(findingKey.stable(), (key, old) -> new Open(old.id(), now, now + EXPIRY));
+    findOpen(findingKey)
+        .ifPresent(each -> putOpen(keyOf(each), new Open(each.id(), now, now + EXPIRY)));
   }
 
   /**
@@ -239,15 +325,14 @@ public final class FindingLog {
    * own.
    */
   public void withdraw(FindingKey findingKey, long since) {
-    Optional<Finding> found = latest(findingKey).filter(each -> beganAt(each, since));
-    if (found.isEmpty()) {
-      return;
-    }
-    long id = found.get().id();
-    open.remove(findingKey.stable());
-    remove(found.get());
-    withdrawn.add(found.get().withdrawn());
-    for (Finding each : consequencesOf(id)) {
+    latest(findingKey).filter(each -> beganAt(each, since)).ifPresent(this::withdraw);
+  }
+
+  private void withdraw(Finding finding) {
+    removeOpen(keyOf(finding));
+    remove(finding);
+    withdrawn.add(finding.withdrawn());
+    for (Finding each : consequencesOf(finding.id())) {
       move(each.inIncident(each.id(), OptionalLong.empty()));
     }
   }
@@ -271,14 +356,12 @@ public final class FindingLog {
     return latest(findingKey).map(Finding::report);
   }
 
-  /** Whether the latest finding with this key is more than a hint, and lasted beyond this time. */
+  /** Whether an alert with this key lasted beyond this time, even if a quota dropped it. */
   public boolean hasAlertedSince(FindingKey findingKey, long since) {
-    return latest(findingKey)
-        .filter(
-            each ->
-                each.report().confidence() != Confidence.POSSIBLE
-                    && each.until().orElse(Long.MAX_VALUE) > since)
-        .isPresent();
+    return hasPastAlertSince(findingKey.stable(), since)
+        || latest(findingKey)
+            .filter(each -> !each.report().isHint() && each.until().orElse(Long.MAX_VALUE) > since)
+            .isPresent();
   }
 
   private Optional<Finding> findOpen(FindingKey findingKey) {
@@ -292,8 +375,8 @@ public final class FindingLog {
   }
 
   /**
-   * Makes an open finding a consequence of the latest finding with another key. If it was that
-   * finding's cause, the link is reversed.
+   * Makes an open finding a consequence of the latest finding with another key, in any mesh. If it
+   * was that finding's cause, the link is reversed.
    */
   public void explain(FindingKey effectKey, FindingKey causeKey) {
     Finding effect = findOpen(effectKey).orElse(null);
@@ -301,21 +384,28 @@ public final class FindingLog {
     if (effect == null
         || cause == null
         || effect.id() == cause.id()
-        || !effectKey.mesh().equals(causeKey.mesh())
         || effect.cause().equals(OptionalLong.of(cause.id()))) {
       return;
     }
     if (Incidents.descendsFrom(cause, effect, all)) {
       put(cause.inIncident(cause.incident(), effect.cause()));
     }
-    if (effect.cause().isEmpty()
-        && cause.cause().isEmpty()
-        && effect.incident() < cause.incident()) {
-      cause =
-          cause.inIncident(effect.incident(), OptionalLong.empty()); // the incident keeps its alert
-      move(cause);
+    Finding root = Incidents.rootOf(all.get(cause.id()), all);
+    // The incident that has fired keeps its id, and so its alert.
+    boolean keepsIncident =
+        hasFired(effect) == hasFired(root)
+            ? cause.cause().isEmpty() && effect.incident() < cause.incident()
+            : hasFired(effect);
+    if (effect.cause().isEmpty() && keepsIncident) {
+      move(root.inIncident(effect.incident(), root.cause()));
     }
-    move(effect.inIncident(cause.incident(), OptionalLong.of(cause.id())));
+    move(effect.inIncident(all.get(cause.id()).incident(), OptionalLong.of(cause.id())));
+  }
+
+  /** A finding that continues an earlier incident has that incident's alert. */
+  private boolean hasFired(Finding finding) {
+    return finding.incident() != finding.id()
+        || (!finding.report().isHint() && !newAlerts.contains(finding.id()));
   }
 
   /**
@@ -337,11 +427,14 @@ public final class FindingLog {
     if (suspendedAt != NEVER && Math.abs(now - suspendedAt) > EXPIRY) {
       suspendedAt = NEVER; // the rules have had time to report again
     }
-    for (Map.Entry<FindingKey, Open> each : List.copyOf(open.entrySet())) {
-      if (suspendedAt == NEVER && each.getValue().expiresAt() < now) {
-        expire(each.getKey());
-      }
+    if (suspendedAt == NEVER && nextExpiry < now) {
+      open.keySet().stream()
+          .filter(key -> open.get(key).expiresAt() < now)
+          .toList()
+          .forEach(this::expire);
+      nextExpiry = open.values().stream().mapToLong(Open::expiresAt).min().orElse(Long.MAX_VALUE);
     }
+    newAlerts.clear();
     if (updated.isEmpty() && withdrawn.isEmpty()) {
       return List.of();
     }

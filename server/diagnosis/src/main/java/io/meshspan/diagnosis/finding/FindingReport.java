@@ -57,6 +57,11 @@ public record FindingReport(
     return findingKey.kind();
   }
 
+  /** A hint never fires an alert. */
+  public boolean isHint() {
+    return confidence == Confidence.POSSIBLE;
+  }
+
   public MeshId mesh() {
     return findingKey.mesh();
   }

@@ -48,6 +48,15 @@ final class Incidents {
     return report.subjects().stream().anyMatch(Subject.OfFunction.class::isInstance);
   }
 
+  /** Follows a finding's causes as far as they are still kept. */
+  static Finding rootOf(Finding finding, Map<Long, Finding> all) {
+    Finding root = finding;
+    for (int i = 0; i < all.size() && all.containsKey(root.cause().orElse(0)); i++) {
+      root = all.get(root.cause().getAsLong());
+    }
+    return root;
+  }
+
   /** Detects cycles: two kinds may explain each other, but two findings must not. */
   static boolean descendsFrom(Finding finding, Finding ancestor, Map<Long, Finding> all) {
     Finding each = finding;
