@@ -43,6 +43,9 @@ public final class ChangeDetector {
   private static final long IDLE_TIMEOUT = 5 * MINUTE;
   private static final int MIN_EXTRA_REQUESTS = 20;
 
+  /** The log-likelihood ratio at which fewer extra requests than that are a surge. */
+  private static final double SURGE = 8;
+
   /** The result of {@link #evaluate}. */
   public enum State {
     /** No recent request was bad; there is nothing to evaluate until one is. */
@@ -64,6 +67,7 @@ public final class ChangeDetector {
   private boolean hasNormalPast;
 
   private int badWhileChanged;
+  private double goodWhileChanged;
   private boolean isChanged;
   private boolean isOngoing;
   private boolean isNotable;
@@ -86,6 +90,8 @@ public final class ChangeDetector {
     if (observation.isBad()) {
       window = window == null ? new ObservationWindow() : window;
       badWhileChanged++;
+    } else {
+      goodWhileChanged += observation.weight();
     }
     if ((window == null || !window.add(observation)) && !isChanged) {
       history.add(observation.end() / SECOND, 1, observation.weight(), 0);
@@ -132,6 +138,11 @@ public final class ChangeDetector {
   /** Returns the most likely change point, even if its evidence is weak. */
   public ChangePoint changePoint() {
     return hasOnlyBursts() ? bursts.changePoint() : changePoint;
+  }
+
+  /** Returns the requests per second in the history; 0 if unknown. */
+  public double usualRate() {
+    return history.rate;
   }
 
   /** Returns the share of bad requests in the history. */
@@ -240,6 +251,7 @@ public final class ChangeDetector {
   private void begin() {
     isChanged = true;
     isOngoing = true;
+    goodWhileChanged = 0;
     badWhileChanged = 0;
   }
 
@@ -299,9 +311,21 @@ public final class ChangeDetector {
         after.share(),
         usual,
         after.badObservations,
-        isMoreTraffic,
+        isMoreTraffic || (wasIdle && isSurge(onset, after)),
         hasGrown ? weight / expected : 1,
         ChangePoint.Course.RISE);
+  }
+
+  /**
+   * Tests the number of requests against a Poisson process at the usual rate. In a quiet night, a
+   * job becomes a change long before it has sent many requests.
+   */
+  private boolean isSurge(ObservationCounts onset, ObservationCounts after) {
+    double seconds = 1 + (double) (lastObservedAt - onset.firstBadStart) / SECOND;
+    double growth = after.weight / (history.peakRate() * seconds);
+    return history.rate > 0
+        && growth > 1
+        && after.observations * (Math.log(growth) - 1 + 1 / growth) >= SURGE;
   }
 
   private static double ratio(
@@ -406,7 +430,12 @@ public final class ChangeDetector {
 
   private boolean hasLostItsGoodRequests() {
     double expected = history.rate * (double) window.length();
-    return expected >= MIN_EXTRA_REQUESTS && window.goodWeight() < expected / 4;
+    if (expected >= MIN_EXTRA_REQUESTS) {
+      return window.goodWeight() < expected / 4;
+    }
+    // The window is too short for so little traffic, and the rate is less exact.
+    double sinceOnset = history.rate * (double) (lastObservedAt - changePoint.since()) / SECOND;
+    return sinceOnset >= MIN_EXTRA_REQUESTS && goodWhileChanged < sinceOnset / 20;
   }
 
   /** Replaces the history with this many observations, of which {@code share} were bad. */

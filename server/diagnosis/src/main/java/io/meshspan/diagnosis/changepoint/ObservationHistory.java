@@ -16,6 +16,7 @@ final class ObservationHistory {
   /** Requests per second; 0 if unknown. */
   float rate;
 
+  private float earlierRate;
   private float weightOfPeriod;
   private long periodStart;
   private long fadedAt;
@@ -28,6 +29,7 @@ final class ObservationHistory {
       periodStart = second;
       fadedAt = second;
     } else if (second - periodStart >= RATE_OVER_SECONDS) {
+      earlierRate = rate;
       rate = weightOfPeriod / (second - periodStart);
       weightOfPeriod = 0;
       periodStart = second;
@@ -49,6 +51,11 @@ final class ObservationHistory {
     observations = newObservations;
     weight = newObservations;
     badWeight = (float) (share * newObservations);
+  }
+
+  /** The highest of the latest rates. One gap in the traffic does not lower it. */
+  float peakRate() {
+    return Math.max(Math.max(rate, earlierRate), weightOfPeriod / RATE_OVER_SECONDS);
   }
 
   double share() {

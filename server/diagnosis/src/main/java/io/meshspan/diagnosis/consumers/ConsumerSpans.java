@@ -2,20 +2,16 @@ package io.meshspan.diagnosis.consumers;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
-import static io.meshspan.model.names.AttributeNames.MESSAGING_CONSUMER_GROUP_NAME;
-import static io.meshspan.model.names.AttributeNames.MESSAGING_DESTINATION_NAME;
-import static io.meshspan.model.names.AttributeNames.MESSAGING_DESTINATION_PARTITION_ID;
 
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.requests.graph.Consumption;
 import io.meshspan.diagnosis.requests.measure.SpanErrors;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
-import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.model.consumers.PartitionLag;
-import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.Status;
@@ -55,6 +51,7 @@ public final class ConsumerSpans {
 
   private static final class Examples {
     Example failed;
+    long failingSince;
     Example slow;
     long usedAt;
   }
@@ -67,23 +64,22 @@ public final class ConsumerSpans {
       return;
     }
     boolean isFailed = span.status().code() == Status.Code.ERROR;
-    String group = isFailed || span.durationNanos() >= SLOW ? groupOf(span) : "";
-    if (group.isEmpty() || (!isFailed && isPoll(span))) {
+    if (!isFailed && (span.durationNanos() < SLOW || isPoll(span))) {
       return;
     }
-    String id = Attributes.text(span, MESSAGING_DESTINATION_PARTITION_ID);
-    String partition =
-        Attributes.text(span, MESSAGING_DESTINATION_NAME) + (id.isEmpty() ? "" : "-" + id);
+    Consumption consumed = Consumption.of(span);
+    if (consumed.group().isEmpty()) {
+      return;
+    }
     Examples own =
         examples.getOrAdd(
-            new Key(
-                Texts.shortened(group, SpanFields.MAX_TEXT),
-                Texts.shortened(partition, SpanFields.MAX_TEXT)),
-            any -> new Examples(),
-            now);
+            new Key(consumed.group(), consumed.partition()), any -> new Examples(), now);
     own.usedAt = now;
     long end = span.endEpochNanos();
     if (isFailed) {
+      if (own.failed == null || end - own.failed.endedAt() > MINUTE) {
+        own.failingSince = end;
+      }
       own.failed =
           new Example(SpanRef.of(span, node.name()), Optional.of(SpanErrors.of(span)), end);
     } else if (own.slow == null
@@ -93,19 +89,25 @@ public final class ConsumerSpans {
     }
   }
 
-  /** Older conventions have the system's name in the key. */
-  private static String groupOf(Span span) {
-    String group = Attributes.text(span, MESSAGING_CONSUMER_GROUP_NAME);
-    return group.isEmpty()
-        ? Attributes.text(
-            span, "messaging." + Attributes.text(span, "messaging.system") + ".consumer.group")
-        : group;
-  }
-
   /** A poll lasts until records arrive, which says nothing about the consumer's speed. */
   private static boolean isPoll(Span span) {
     return Attributes.text(span, "messaging.operation.type").equals("receive")
         || Attributes.text(span, "messaging.operation").equals("receive");
+  }
+
+  private Stream<Examples> examplesOf(String group, List<PartitionLag> partitions) {
+    return partitions.stream()
+        .flatMap(each -> Stream.of(each.partition(), each.topic()))
+        .map(each -> examples.get(new Key(group, each)))
+        .filter(Objects::nonNull);
+  }
+
+  /** Returns the start of the earliest series of failures that lasted beyond a time. */
+  Optional<Long> failingSince(String group, List<PartitionLag> partitions, long time) {
+    return examplesOf(group, partitions)
+        .filter(each -> each.failed != null && each.failed.endedAt() >= time)
+        .map(each -> each.failingSince)
+        .min(Comparator.naturalOrder());
   }
 
   /**
@@ -113,12 +115,7 @@ public final class ConsumerSpans {
    * {@code minNanos}.
    */
   List<Example> find(String group, List<PartitionLag> partitions, long since, long minNanos) {
-    List<Examples> own =
-        partitions.stream()
-            .flatMap(each -> Stream.of(each.partition(), each.topic()))
-            .map(each -> examples.get(new Key(group, each)))
-            .filter(Objects::nonNull)
-            .toList();
+    List<Examples> own = examplesOf(group, partitions).toList();
     Predicate<Example> isRecent = each -> each != null && each.endedAt() >= since;
     return Stream.of(
             own.stream()

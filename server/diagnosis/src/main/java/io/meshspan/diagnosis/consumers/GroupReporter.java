@@ -12,6 +12,7 @@ import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.diagnosis.report.GroupScopes;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
@@ -25,6 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reports the findings about one group, with the consumers' own spans and the cause. */
@@ -87,6 +89,13 @@ record GroupReporter(MeshId mesh, String group, Reporter reporter, ConsumerSpans
         Stream.concat(members.stream(), examples.stream().map(ConsumerSpans.Example::statement))
             .map(each -> new Note(Note.Type.MEMBER, each.text()))
             .toList());
+    if (!key.kind().equals(KindNames.LOST_RECORDS)
+        && reporter.find(key).filter(each -> !each.isHint()).isPresent()) {
+      Set<String> topics = partitions.stream().map(PartitionLag::topic).collect(Collectors.toSet());
+      Set<String> names =
+          partitions.stream().map(PartitionLag::partition).collect(Collectors.toSet());
+      reporter.groupScopes().put(group, new GroupScopes.Scope(key, topics, names), now);
+    }
   }
 
   /** Names the members that hold some partitions. */
@@ -129,8 +138,9 @@ record GroupReporter(MeshId mesh, String group, Reporter reporter, ConsumerSpans
         broker ->
             BROKER_FAULTS.forEach(
                 fault -> causes.add(FindingKey.of(mesh, fault, new Subject.OfNode(broker, true)))));
-    // A fault that begins much later has not caused the lag.
-    long latest = reporter.find(effect).map(each -> each.since() + MINUTE).orElse(NEVER);
+
+    long latest =
+        reporter.find(effect).map(each -> latestCause(each.since(), partitions)).orElse(NEVER);
     explainBy(
         kind,
         causes.stream()
@@ -143,6 +153,15 @@ record GroupReporter(MeshId mesh, String group, Reporter reporter, ConsumerSpans
                                 each.since() <= latest
                                     || cause.subjects().equals(effect.subjects()))
                         .isPresent()));
+  }
+
+  /** A fault has not caused the lag if it began much later, or after the consumer began to fail. */
+  private long latestCause(long since, List<PartitionLag> partitions) {
+    return spans
+        .failingSince(group, partitions, since)
+        .filter(start -> Math.abs(start - since) < MINUTE)
+        .map(start -> Math.max(start, since))
+        .orElse(since + MINUTE);
   }
 
   /**

@@ -4,6 +4,7 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 
 import io.meshspan.diagnosis.finding.Change;
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingKind;
 import io.meshspan.diagnosis.finding.FindingKinds;
@@ -12,6 +13,7 @@ import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.finding.Limits;
 import io.meshspan.diagnosis.finding.Note;
+import io.meshspan.diagnosis.finding.Priority;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.rhythm.Rhythms;
@@ -34,6 +36,7 @@ public final class Reporter {
 
   private final FindingLog log;
   private final Rhythms rhythms;
+  private final GroupScopes groupScopes = new GroupScopes();
   private final FindingKinds builtIn;
   private final BooleanSupplier hasSeveralMeshes;
 
@@ -62,6 +65,13 @@ public final class Reporter {
     settings = changed;
     kinds = builtIn.with(changed.rules().ownKinds());
     log.setKinds(kinds);
+    log.setPriorities(
+        key ->
+            switch (changed.rules().alertMode(key)) {
+              case TRUE -> Priority.REQUESTED;
+              case FALSE -> Priority.MUTED;
+              case DEFAULT -> Priority.DEFAULT;
+            });
   }
 
   /** The settings in force. Rules must not keep them, since they may be reloaded. */
@@ -72,6 +82,10 @@ public final class Reporter {
   /** What recurs without harm. Rules learn it here, so that it outlasts a restart. */
   public Rhythms rhythms() {
     return rhythms;
+  }
+
+  public GroupScopes groupScopes() {
+    return groupScopes;
   }
 
   /** Opens or confirms a finding, which expires after {@link FindingLog#EXPIRY}. */
@@ -153,6 +167,11 @@ public final class Reporter {
   /** Returns the open finding with this key. */
   public Optional<FindingReport> find(FindingKey findingKey) {
     return log.find(findingKey);
+  }
+
+  /** Returns the latest finding with this key, open or ended. */
+  public Optional<Finding> latest(FindingKey findingKey) {
+    return log.latest(findingKey);
   }
 
   /** Returns the open findings of a mesh, oldest first. */

@@ -11,6 +11,7 @@ import io.meshspan.diagnosis.finding.Limits;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.requests.faults.Deployments;
 import io.meshspan.diagnosis.requests.faults.FaultReporter;
+import io.meshspan.diagnosis.requests.graph.ClusterDirectory;
 import io.meshspan.diagnosis.requests.graph.Measure;
 import io.meshspan.diagnosis.requests.graph.RequestGraph;
 import io.meshspan.diagnosis.requests.graph.Signal;
@@ -20,6 +21,7 @@ import io.meshspan.diagnosis.requests.measure.RequestAssembler;
 import io.meshspan.diagnosis.requests.profile.Profiles;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.SpanNames;
 import java.util.function.DoubleSupplier;
 import java.util.function.Predicate;
 
@@ -34,6 +36,7 @@ final class RequestRule implements Rule {
   private final FaultReporter faults;
   private final RequestGraph graph;
   private final Profiles profiles = new Profiles();
+  private final ClusterDirectory clusters = new ClusterDirectory();
   private final RequestAssembler requests;
   private long evaluatedAt = NEVER;
 
@@ -46,7 +49,7 @@ final class RequestRule implements Rule {
             blindSpots.counter(BlindSpot.Reason.TOO_MANY_OPERATIONS));
     faults =
         new FaultReporter(
-            signals, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_FINDINGS));
+            signals, clusters, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_FINDINGS));
     graph = new RequestGraph(blindSpots, deployment -> Deployments.note(reporter, deployment));
     requests =
         new RequestAssembler(
@@ -72,6 +75,9 @@ final class RequestRule implements Rule {
     spans.addTyped(requests::addTyped);
     spans.addServerSpans(requests::addServerSpan);
     spans.addContacts(requests::addContact);
+    spans.add(SpanNames.CONSUMER_GROUP_LOG_STATUS, clusters::onLogStatus);
+    spans.add(SpanNames.REPLICATION_APPEND, clusters::onAppend);
+    spans.add(SpanNames.REPLICATION_RING_STATUS, clusters::onRingStatus);
   }
 
   void onSpansSkipped(long now) {

@@ -7,6 +7,7 @@ import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.requests.graph.ServiceProcess;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
@@ -47,9 +48,17 @@ final class SlowReplicaRule implements Rule {
   /** The owner is a node or a service. */
   private record Key(Object owner, String operation) {}
 
-  private record Operation(PeerComparison peers, DecayingHistogram past) {}
+  private record Operation(
+      PeerComparison peers, DecayingHistogram past, ReplicaTraffic.Total requests) {}
 
-  private record Replica(OperationTimings timings, Operation operation) {}
+  private record Replica(
+      OperationTimings timings, Operation operation, ReplicaTraffic traffic, long addedAt) {
+    /** A new process with the name of an old one is compared with that one's warm baseline. */
+    boolean isWarmingUp(long now) {
+      long startedAt = timings.node.startedAt();
+      return startedAt > addedAt && now - startedAt < ServiceProcess.WARM_UP;
+    }
+  }
 
   SlowReplicaRule(Reporter reporter, Runnable onActiveDropped) {
     this.reporter = reporter;
@@ -67,21 +76,25 @@ final class SlowReplicaRule implements Rule {
     if (!node.service().hasReplicas()
         || span.failed()
         || span.name().length() > MAX_NAME
-        || !node.isPastStartup(now)) {
+        || !node.isUp()) {
       return;
     }
     Key key = new Key(node, span.name());
     Replica replica = replicas.get(key);
     if (replica == null) {
+      if (!node.isPastStartup(now)) {
+        return;
+      }
       replica = replicas.getOrAdd(key, any -> add(node, span.name(), now), now);
     }
     OperationTimings own = replica.timings();
     if (!own.operation.prepare(own)) {
       return;
     }
-    if (own.add(span, span.durationNanos(), minSlowdown(), now)) {
+    if (own.add(span, span.durationNanos(), minSlowdown(), now) && !replica.isWarmingUp(now)) {
       slow.add(replica);
     }
+    replica.traffic().add(own);
     if (!own.isReported) {
       replica.operation().past().add(span.durationNanos());
     }
@@ -91,9 +104,14 @@ final class SlowReplicaRule implements Rule {
     Operation operation =
         operations.computeIfAbsent(
             new Key(node.service(), name),
-            any -> new Operation(new PeerComparison(name), new DecayingHistogram()));
+            any ->
+                new Operation(
+                    new PeerComparison(name), new DecayingHistogram(), new ReplicaTraffic.Total()));
     return new Replica(
-        operation.peers().add(node, reporter.isOpen(node.findingKey(KIND)), now), operation);
+        operation.peers().add(node, reporter.isOpen(node.findingKey(KIND)), now),
+        operation,
+        new ReplicaTraffic(operation.requests()),
+        now);
   }
 
   private void remove(Replica replica) {
@@ -126,6 +144,7 @@ final class SlowReplicaRule implements Rule {
     OperationTimings own = replica.timings();
     if (!own.isReported
         && (!isBeyondChance(own, replica.operation().past())
+            || replica.traffic().mayBeJob(own)
             || own.operation.isSlowOnPeers(own, now))) {
       return;
     }

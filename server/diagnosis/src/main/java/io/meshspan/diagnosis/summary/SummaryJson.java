@@ -10,8 +10,10 @@ import io.meshspan.store.node.MeshId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Writes findings together with the coverage. */
 public final class SummaryJson {
@@ -53,7 +55,7 @@ public final class SummaryJson {
    * Writes the document.
    *
    * @param silencedBy ids of silences, by the ids of findings
-   * @param mesh restricts the findings and the number of nodes
+   * @param mesh selects the incidents with a finding in it, and the nodes that are counted
    */
   public ObjectNode write(
       List<Finding> shown, Map<Long, String> silencedBy, Optional<String> mesh) {
@@ -64,8 +66,13 @@ public final class SummaryJson {
             .put("nodes", mesh.map(name -> meshes.getOrDefault(name, 0)).orElse(all))
             .put("forming", coverage.isForming());
     ArrayNode findings = json.putArray("findings");
+    Set<Long> incidents =
+        shown.stream()
+            .filter(each -> isIn(mesh, each))
+            .map(Finding::incident)
+            .collect(Collectors.toSet());
     shown.stream()
-        .filter(each -> isIn(mesh, each))
+        .filter(each -> incidents.contains(each.incident()))
         .forEach(each -> findings.add(write(each, Optional.ofNullable(silencedBy.get(each.id())))));
     ArrayNode sizes = json.putArray("meshes");
     meshes.forEach((name, nodes) -> sizes.addObject().put("name", name).put("nodes", nodes));

@@ -17,7 +17,10 @@ import java.util.regex.Pattern;
 /** Decides which fault is a consequence of which. */
 final class FaultCauses {
   /** A fault that begins this much later than another is independent of it. */
-  private static final long REACH = 5 * MINUTE;
+  static final long REACH = 5 * MINUTE;
+
+  /** A consequence begins within this time, unless it builds up. */
+  static final long PROMPT = 45 * SECOND;
 
   /** A consequence may be seen this long before its cause. */
   private static final long LEAD = 15 * SECOND;
@@ -89,15 +92,37 @@ final class FaultCauses {
     return causeSince <= effectSince + LEAD && effectSince - causeSince <= REACH;
   }
 
+  /** Returns how soon a direct consequence shows. With few requests that takes longer. */
+  static long promptly(ServiceFault effect) {
+    long gap = (effect.lastSeen() - effect.since) / Math.max(1, effect.badObservations());
+    return PROMPT + 3 * gap;
+  }
+
+  /** Queues grow, and pools run dry, over minutes. Other errors and steady delays begin at once. */
+  private static boolean mayBuildUp(ServiceFault cause, ServiceFault effect) {
+    if (effect.kind.isSlowness()) {
+      return cause.faulty.equals(effect.faulty)
+          ? cause.kind.isSlowness() && !isSlowItself(effect, cause)
+          : cause.kind.makesCallersWait();
+    }
+    String error = BadRequests.error(effect.examples());
+    return effect.kind == ServiceFaultKind.QUEUE_DELAY
+        || effect.kind == ServiceFaultKind.UNANSWERED_CALLS
+        || (!error.isEmpty() && OVERLOAD.matcher(error).find());
+  }
+
   private boolean explains(ServiceFault cause, ServiceFault effect) {
     if (cause.equals(effect) || !cause.faulty.mesh().equals(effect.faulty.mesh())) {
       return false;
     }
     if (effect.kind == ServiceFaultKind.INCOMPLETE_REQUESTS) {
-      return Math.abs(cause.since - effect.since) <= REACH && explainsSkippedCalls(cause, effect);
+      return cause.since - effect.since <= promptly(cause)
+          && effect.since - cause.since <= REACH
+          && explainsSkippedCalls(cause, effect);
     }
     if (cause.kind == ServiceFaultKind.INCOMPLETE_REQUESTS
-        || !fitsInTime(cause.since, effect.since)) {
+        || !fitsInTime(cause.since, effect.since)
+        || (effect.since - cause.since > promptly(effect) && !mayBuildUp(cause, effect))) {
       return false;
     }
     if (cause.faulty.equals(effect.faulty)) {

@@ -1,11 +1,13 @@
 package io.meshspan.diagnosis.requests.faults;
 
 import static io.meshspan.diagnosis.support.Times.MILLI;
+import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.changepoint.ChangeDetector;
 import io.meshspan.diagnosis.changepoint.ChangePoint;
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.requests.graph.BadRequest;
 import io.meshspan.diagnosis.requests.graph.Measure;
 import io.meshspan.diagnosis.requests.graph.Signal;
 import io.meshspan.diagnosis.requests.graph.TracedService;
@@ -23,6 +25,18 @@ final class FaultConfidence {
 
   private static final double SMALL_SHARE = 0.02;
 
+  /** With this share of bad requests in its past, an operation has a slow or failing path. */
+  private static final double HABIT = 0.04;
+
+  /** Chance reaches this evidence 400 times less often than the detector's threshold. */
+  private static final double BEYOND_CHANCE = ChangeDetector.THRESHOLD + 6;
+
+  /** A fault with weak evidence still alerts after this many bad requests. */
+  private static final int MAX_RUN = 30;
+
+  /** A shorter watch gives chance too few tries. */
+  private static final long LONG_WATCH = 10 * MINUTE;
+
   private FaultConfidence() {}
 
   /**
@@ -32,6 +46,9 @@ final class FaultConfidence {
   static Confidence of(ServiceFault fault, Impact impact, FaultCauses causes) {
     if (fault.kind == ServiceFaultKind.INCOMPLETE_REQUESTS
         || mayBeErrorPage(fault)
+        || mayBeChance(fault)
+        || (fault.kind.isSlowness()
+            && BadRequests.most(fault.examples(), FaultConfidence::isLargerBatch))
         || (fault.kind.isSlowness()
             && !impact.affectsRequests()
             && !causes.hasConsequences(fault)
@@ -48,6 +65,39 @@ final class FaultConfidence {
             && (!fault.kind.isSlowness() || impact.affectsRequests())
         ? Confidence.VERY_LIKELY
         : Confidence.LIKELY;
+  }
+
+  /**
+   * Whether a consumer takes longer only because it processes more messages a second. A slow
+   * consumer gets larger batches too, but fewer of them.
+   */
+  private static boolean isLargerBatch(BadRequest example) {
+    Signal signal = example.narrowest();
+    if (example.consumed().isEmpty() || signal.usualBatch() == 0) {
+      return false;
+    }
+    double growth = example.consumed().get().messages() / signal.usualBatch();
+    ChangePoint change = signal.changePoint();
+    double usualBatches =
+        signal.detector.usualRate() * (double) (change.lastBad() - change.since()) / SECOND;
+    return (double) example.value() <= 1.5 * growth * (double) example.usual()
+        && growth * (double) change.badObservations() >= 2 * usualBatches
+        && growth >= 2;
+  }
+
+  /** Sooner or later, an operation with steady errors or cache misses has a run of them. */
+  private static boolean mayBeChance(ServiceFault fault) {
+    Signal main = fault.main();
+    return main.changePoint().course() == ChangePoint.Course.RISE
+        && fault.evidence() < BEYOND_CHANCE
+        && fault.badObservations() < MAX_RUN
+        && (main.service.isRestored() || fault.since - main.service.firstSeenAt > LONG_WATCH)
+        && BadRequests.most(main.examples(), each -> hasBadPast(each.narrowest()));
+  }
+
+  /** A rare operation's latest bad requests are not yet in its history. */
+  private static boolean hasBadPast(Signal signal) {
+    return Math.max(signal.detector.usualShare(), signal.changePoint().usualShare()) >= HABIT;
   }
 
   private static boolean lacksWitness(ServiceFault fault, Impact impact) {

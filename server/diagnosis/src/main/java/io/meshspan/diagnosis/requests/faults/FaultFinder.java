@@ -30,6 +30,12 @@ final class FaultFinder {
    */
   private static final double BATCH = 2;
 
+  /** The same for a few messages, whose rate is less exact. */
+  private static final double SMALL_BATCH = 6;
+
+  /** The first messages of a batch find their queue empty, and wait less than this. */
+  private static final long FIRST_WAIT = 15 * SECOND;
+
   /** One user's retries can end early a dozen times in a row. */
   private static final int MIN_INCOMPLETE = 16;
 
@@ -84,7 +90,9 @@ final class FaultFinder {
     finder
         .faults
         .values()
-        .removeIf(each -> !known.contains(each.findingKey()) && mayBeHiccups(each));
+        .removeIf(
+            each ->
+                !known.contains(each.findingKey()) && (mayBeHiccups(each) || isSmallBatch(each)));
     return List.copyOf(finder.faults.values());
   }
 
@@ -145,6 +153,25 @@ final class FaultFinder {
     return signal.changePoint().isMoreTraffic()
         || BadRequests.most(
             signal.examples(), each -> each.narrowest().changePoint().isMoreTraffic());
+  }
+
+  /**
+   * Whether a surge of messages in a quiet queue waits behind itself. After a consumer's outage,
+   * the oldest message would come first, and the waits would fall.
+   */
+  private static boolean isSmallBatch(ServiceFault fault) {
+    return fault.kind == ServiceFaultKind.QUEUE_DELAY
+        && fault.signals.stream().allMatch(FaultFinder::isSmallBatch);
+  }
+
+  private static boolean isSmallBatch(Signal signal) {
+    ChangePoint change = signal.changePoint();
+    double expected =
+        signal.detector.usualRate() * (double) (change.lastBad() - change.since()) / SECOND;
+    BadRequest first = signal.examples().get(0);
+    return expected > 0
+        && (double) change.badObservations() >= SMALL_BATCH * expected
+        && first.end() - first.value() > change.since() - FIRST_WAIT;
   }
 
   /** A long poll may be recognised only after its first slow requests. */

@@ -9,6 +9,7 @@ import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.requests.graph.BadRequest;
+import io.meshspan.diagnosis.requests.graph.ClusterDirectory;
 import io.meshspan.diagnosis.requests.graph.GraphComponent;
 import io.meshspan.diagnosis.requests.graph.Measure;
 import io.meshspan.diagnosis.requests.graph.Signal;
@@ -16,6 +17,7 @@ import io.meshspan.diagnosis.requests.graph.Signals;
 import io.meshspan.model.names.KindNames;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,10 +37,12 @@ public final class FaultReporter {
   private final Signals signals;
   private final Reporter reporter;
   private final ReplicaFindings replicas;
+  private final GroupFindings groups;
+  private final ServerFindings servers;
   private final Runnable onDropped;
 
   /** The findings of this evaluation, and of the one before. */
-  private Map<FindingKey, Reported> reported = Map.of();
+  private Map<FindingKey, Reported> reported = new LinkedHashMap<>();
 
   private Map<FindingKey, Reported> before = Map.of();
 
@@ -50,10 +54,13 @@ public final class FaultReporter {
    */
   private record Reported(Detection detection, List<Signal> signals, FindingKey fault) {}
 
-  public FaultReporter(Signals signals, Reporter reporter, Runnable onDropped) {
+  public FaultReporter(
+      Signals signals, ClusterDirectory clusters, Reporter reporter, Runnable onDropped) {
     this.signals = signals;
     this.reporter = reporter;
     this.replicas = new ReplicaFindings(reporter);
+    this.groups = new GroupFindings(reporter, clusters);
+    this.servers = new ServerFindings(reporter, clusters);
     this.onDropped = onDropped;
   }
 
@@ -129,9 +136,11 @@ public final class FaultReporter {
   private void report(
       Map<Degradation.Symptom, List<Degradation>> degradations, double orphanShare, long now) {
     Map<ServiceFault, Impact> impacts = new LinkedHashMap<>();
-    for (ServiceFault fault : faults) {
+    for (ServiceFault fault : faults.size() > MAX_FAULTS ? inTurns() : faults) {
       if (impacts.size() >= MAX_FAULTS) {
-        onDropped.run();
+        if (fault.kind != ServiceFaultKind.INCOMPLETE_REQUESTS) {
+          onDropped.run();
+        }
         continue;
       }
       reporter.find(fault.findingKey()).ifPresent(open -> fault.since = open.since());
@@ -160,6 +169,7 @@ public final class FaultReporter {
               .ifPresent(cause -> reporter.explain(findingKey, cause));
           replicas.explainSlowOnes(fault, impacts.get(fault), findingKey);
         });
+    findingKeys.forEach((fault, key) -> linkToClusters(fault, impacts.get(fault), key));
     Set<GraphComponent> faultyComponents =
         findingKeys.keySet().stream()
             .filter(each -> each.kind != ServiceFaultKind.INCOMPLETE_REQUESTS)
@@ -168,6 +178,28 @@ public final class FaultReporter {
     findingKeys.forEach(
         (fault, findingKey) ->
             reportAffected(fault, findingKey, impacts.get(fault), faultyComponents, now));
+  }
+
+  /** Orders the faults so that meshes and kinds take turns. Hints come last. */
+  private List<ServiceFault> inTurns() {
+    Map<List<Object>, Integer> counts = new HashMap<>();
+    Map<ServiceFault, Integer> turns = new HashMap<>();
+    for (ServiceFault each : faults) {
+      turns.put(each, counts.merge(List.of(each.faulty.mesh(), each.kind), 1, Integer::sum));
+    }
+    return faults.stream()
+        .sorted(
+            Comparator.comparing(
+                    (ServiceFault each) -> each.kind == ServiceFaultKind.INCOMPLETE_REQUESTS)
+                .thenComparingInt(turns::get))
+        .toList();
+  }
+
+  private void linkToClusters(ServiceFault fault, Impact impact, FindingKey key) {
+    groups.link(fault, impact, key);
+    if (reporter.latest(key).filter(each -> each.cause().isEmpty()).isPresent()) {
+      servers.causeOf(fault).ifPresent(cause -> reporter.explain(key, cause));
+    }
   }
 
   /** Reports a fault, and returns the key of its finding. */
@@ -238,6 +270,13 @@ public final class FaultReporter {
     for (Degradation degradation : degradations) {
       Signal signal = degradation.signal();
       FindingKey findingKey = signal.service.findingKey(AFFECTED);
+      if (reporter
+          .find(findingKey)
+          .filter(open -> open.since() < fault.since - FaultCauses.PROMPT)
+          .isPresent()) {
+        reporter.end(findingKey, fault.since); // an earlier fault has caused that finding
+        before.remove(findingKey);
+      }
       report(
           new Detection(
               findingKey,

@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.requests.faults;
 
+import io.meshspan.diagnosis.requests.graph.BadRequest;
 import io.meshspan.diagnosis.requests.graph.GraphComponent;
 import io.meshspan.diagnosis.requests.graph.TracedService;
 import java.util.ArrayDeque;
@@ -67,6 +68,10 @@ final class Impact {
 
   Set<GraphComponent> reached() {
     return reached;
+  }
+
+  Stream<BadRequest> examples() {
+    return degraded.stream().flatMap(each -> each.examples().stream());
   }
 
   boolean affectsRequests() {

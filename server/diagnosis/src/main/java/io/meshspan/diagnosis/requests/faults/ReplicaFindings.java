@@ -58,10 +58,13 @@ final class ReplicaFindings {
    */
   void explainSlowOnes(ServiceFault fault, Impact impact, FindingKey findingKey) {
     impact.reached().stream()
-        .filter(each -> !each.equals(fault.faulty))
+        .filter(each -> !each.equals(fault.faulty) && each.mesh().equals(findingKey.mesh()))
         .flatMap(ReplicaFindings::replicas)
         .flatMap(node -> reporter.find(node.findingKey(SLOW)).stream())
         .filter(each -> FaultCauses.fitsInTime(fault.since, each.since()))
+        .filter(
+            each ->
+                fault.kind.makesCallersWait() || each.since() - fault.since <= FaultCauses.PROMPT)
         .forEach(each -> reporter.explain(each.findingKey(), findingKey));
   }
 

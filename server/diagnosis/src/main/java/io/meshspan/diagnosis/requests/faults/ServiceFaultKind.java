@@ -20,6 +20,10 @@ enum ServiceFaultKind {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
+  boolean makesCallersWait() {
+    return isSlowness() || this == UNANSWERED_CALLS;
+  }
+
   boolean isSlowness() {
     return this == SLOW_DEPENDENCY || this == SLOW_SERVICE || this == SLOW_CALLS;
   }

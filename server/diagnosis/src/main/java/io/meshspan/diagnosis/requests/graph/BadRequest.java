@@ -1,6 +1,7 @@
 package io.meshspan.diagnosis.requests.graph;
 
 import io.meshspan.diagnosis.finding.SpanRef;
+import java.util.Optional;
 
 /**
  * An example of a slow or failed request.
@@ -12,6 +13,7 @@ import io.meshspan.diagnosis.finding.SpanRef;
  * @param error "" if there is none
  * @param blamed where the request failed or spent most of its time
  * @param narrowest the signal of only that operation or call
+ * @param consumed empty unless the request is the span of a consumer
  */
 public record BadRequest(
     SpanRef span,
@@ -22,4 +24,33 @@ public record BadRequest(
     Outcome outcome,
     String error,
     GraphComponent blamed,
-    Signal narrowest) {}
+    Signal narrowest,
+    Optional<Consumption> consumed) {
+
+  public BadRequest(
+      SpanRef span,
+      long end,
+      String label,
+      long value,
+      long usual,
+      Outcome outcome,
+      String error,
+      GraphComponent blamed,
+      Signal narrowest) {
+    this(span, end, label, value, usual, outcome, error, blamed, narrowest, Optional.empty());
+  }
+
+  BadRequest with(Consumption consumption) {
+    return new BadRequest(
+        span,
+        end,
+        label,
+        value,
+        usual,
+        outcome,
+        error,
+        blamed,
+        narrowest,
+        Optional.of(consumption));
+  }
+}

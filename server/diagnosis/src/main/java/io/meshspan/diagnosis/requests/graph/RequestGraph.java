@@ -9,6 +9,7 @@ import io.meshspan.diagnosis.coverage.BlindSpots;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.Nodes;
 import io.meshspan.diagnosis.support.BoundedMap;
+import io.meshspan.diagnosis.support.Environments;
 import io.meshspan.diagnosis.support.OperationNames;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.CallTarget;
@@ -119,6 +120,7 @@ public final class RequestGraph {
       TracedService service = service(lastIdentity.mesh(), lastIdentity.service(), now);
       ServiceProcess added = new ServiceProcess(service, node, span.resource(), now);
       service.usedAt = now;
+      service.environment = Environments.of(span.resource());
       noteVersion(added, span, now);
       processes.remove(lastIdentity);
       process = processes.getOrAdd(lastIdentity, any -> added, now);

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** One process of a replica. */
 public final class ServiceProcess {
   /** A new process is slow until its code is compiled and its caches are filled. */
-  static final long WARM_UP = MINUTE;
+  public static final long WARM_UP = MINUTE;
 
   /** Slow requests that are closer together belong to one slowdown. */
   private static final long MAX_GAP = 10 * SECOND;

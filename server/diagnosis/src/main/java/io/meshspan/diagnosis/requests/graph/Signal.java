@@ -36,6 +36,7 @@ public final class Signal {
 
   long lastTrace;
   long newNormalAt = NEVER;
+  private float usualBatch;
 
   Signal(Measure measure, TracedService service, Edge edge, String label) {
     this(measure, service, edge, label, null);
@@ -63,6 +64,15 @@ public final class Signal {
 
   public ChangePoint changePoint() {
     return detector.changePoint();
+  }
+
+  /** The smoothed number of messages in a consumer's good spans; 0 if there was none. */
+  public double usualBatch() {
+    return usualBatch;
+  }
+
+  void learnBatch(double messages) {
+    usualBatch = (float) (usualBatch == 0 ? messages : 0.95 * usualBatch + 0.05 * messages);
   }
 
   boolean isActive() {

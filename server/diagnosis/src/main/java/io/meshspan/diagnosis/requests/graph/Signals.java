@@ -8,6 +8,7 @@ import io.meshspan.diagnosis.changepoint.ChangePolicy;
 import io.meshspan.diagnosis.changepoint.Observation;
 import io.meshspan.diagnosis.support.SpanKeys;
 import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -105,8 +106,11 @@ public final class Signals {
       active.add(signal);
     }
     signal.detector.add(observation);
+    boolean isConsumer = request.kind() == SpanKind.CONSUMER;
     if (observation.isBad() && signal.wantsExample(observation.end())) {
-      signal.addExample(example.get());
+      signal.addExample(isConsumer ? example.get().with(Consumption.of(request)) : example.get());
+    } else if (isConsumer && !observation.isBad() && !signal.detector.isSuspicious()) {
+      signal.learnBatch(Consumption.messagesOf(request));
     }
     if (signal.comparison != null && signal.detector.isOngoing()) {
       signal.comparison.add(request, process, observation);

@@ -44,6 +44,9 @@ public final class TracedService extends GraphComponent {
   /** The version of its newest process. */
   String version = "";
 
+  /** Its deployment environment; "" if it names none. */
+  public String environment = "";
+
   /** Whether it has sent a client or producer span. */
   public boolean makesCalls;
 

@@ -10,6 +10,9 @@ import java.util.List;
 public final class UntracedDependency extends GraphComponent {
   private final CallTarget.Type type;
 
+  /** The latest address that a call named, or "". Failed calls often name none. */
+  public String address = "";
+
   UntracedDependency(MeshId mesh, String name, CallTarget.Type type, long now) {
     super(mesh, name, now);
     this.type = type;

@@ -136,6 +136,9 @@ final class CallScorer {
     }
     CallTarget.Type type = call.target == null ? CallTarget.Type.SERVER : call.target.type();
     UntracedDependency callee = graph.dependency(caller.mesh(), call.targetName(), type, now);
+    if (call.target != null && !call.target.address().isEmpty()) {
+      callee.address = call.target.address();
+    }
     Edge edge = graph.edge(caller, callee, now);
     boolean isUnreached = call.mayHaveServerSpan() && call.outcome.isFailure();
     if (isUnreached) {
