@@ -73,6 +73,16 @@ public final class Findings {
         f.id(), f.report(), f.foundAt(), until, f.incident(), f.cause(), List.of(), isWithdrawn);
   }
 
+  public static Finding in(String mesh, Finding f) {
+    FindingReport old = f.report();
+    FindingKey key = new FindingKey(new MeshId(mesh), old.kind(), old.subjects());
+    FindingReport report =
+        new FindingReport(
+            key, false, old.title(), old.since(), old.confidence(), old.sentence(), List.of());
+    return new Finding(
+        f.id(), report, f.foundAt(), f.until(), f.incident(), f.cause(), List.of(), false);
+  }
+
   public static Finding causedBy(Finding f, Finding cause) {
     OptionalLong id = OptionalLong.of(cause.id());
     return new Finding(

@@ -13,6 +13,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The latest event of each finding, from which a client catches up. Not thread-safe.
@@ -34,8 +35,13 @@ final class EventLog {
   private long sequence;
   private long floor = 1;
 
-  /** A finding that began, changed or ended. */
-  record Event(long sequence, long floor, Finding finding, Optional<String> silence) {}
+  /**
+   * A finding that began, changed or ended.
+   *
+   * @param meshes those that its incident has or had findings in
+   */
+  record Event(
+      long sequence, long floor, Finding finding, Optional<String> silence, Set<String> meshes) {}
 
   /**
    * @param restored the findings of earlier runs
@@ -48,14 +54,22 @@ final class EventLog {
   List<Event> update(List<Finding> findings, Map<Long, String> silencedBy) {
     List<Event> events = new ArrayList<>();
     Set<Long> present = new HashSet<>();
+    Map<Long, Set<String>> meshesByIncident =
+        findings.stream()
+            .collect(
+                Collectors.groupingBy(
+                    Finding::incident,
+                    Collectors.mapping(each -> each.report().mesh().name(), Collectors.toSet())));
     for (Finding each : findings) {
       present.add(each.id());
       Optional<String> silence = Optional.ofNullable(silencedBy.get(each.id()));
       Event old = latest.get(each.id());
-      if (old != null && !hasChanged(old, each, silence)) {
-        latest.put(each.id(), new Event(old.sequence(), old.floor(), each, silence));
+      Set<String> meshes = new HashSet<>(old == null ? Set.of() : old.meshes());
+      boolean hasSpread = meshes.addAll(meshesByIncident.get(each.incident()));
+      if (old != null && !hasSpread && !hasChanged(old, each, silence)) {
+        latest.put(each.id(), new Event(old.sequence(), old.floor(), each, silence, meshes));
       } else {
-        Event event = new Event(++sequence, Math.min(floor, each.id()), each, silence);
+        Event event = new Event(++sequence, Math.min(floor, each.id()), each, silence, meshes);
         latest.remove(each.id());
         latest.put(each.id(), event);
         events.add(event);

@@ -158,7 +158,7 @@ final class FindingStream implements HttpService, AutoCloseable {
   private String text(List<EventLog.Event> events, Optional<String> mesh) {
     StringBuilder text = new StringBuilder();
     for (EventLog.Event each : events) {
-      if (SummaryJson.isIn(mesh, each.finding())) {
+      if (mesh.map(each.meshes()::contains).orElse(true)) {
         text.append("id: ").append(log.id(each)).append("\ndata: ");
         text.append(SummaryJson.write(each.finding(), each.silence())).append("\n\n");
       }

@@ -8,6 +8,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Client;
+import io.meshspan.backend.alerting.Findings;
+import io.meshspan.diagnosis.FindingsFile;
+import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Finding;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,6 +19,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -82,6 +87,18 @@ final class ControlApiTest {
       assertThat(call(backend, "DELETE", "silences/" + id, "")).startsWith("404");
       assertThat(metrics(backend))
           .contains("meshspan_findings{confidence=\"certain\",kind=\"stall\"} 2");
+    }
+  }
+
+  @Test
+  void anAlertIsCountedAlthoughAHintIsItsCause(@TempDir Path data) throws Exception {
+    Finding hint = Findings.slowDatabase(1, Confidence.POSSIBLE);
+    Finding alert = Findings.causedBy(Findings.slowDatabase(2, Confidence.LIKELY), hint);
+    new FindingsFile(data.resolve("findings.json")).write(List.of(hint, alert), alert.foundAt());
+
+    try (Backend backend = Backend.start(BackendConfig.onFreePorts().withData(data))) {
+      assertThat(metrics(backend))
+          .contains("meshspan_findings{confidence=\"likely\",kind=\"slow-dependency\"} 1");
     }
   }
 

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.linecorp.armeria.server.Server;
 import io.meshspan.backend.TestServers;
+import io.meshspan.backend.alerting.Findings;
 import io.meshspan.backend.task.Scheduler;
 import io.meshspan.backend.task.TaskHealth;
 import io.meshspan.diagnosis.finding.Finding;
@@ -180,6 +181,18 @@ final class FindingStreamTest {
   void aClientChoosesAMesh() throws IOException {
     assertThat(new Client("?mesh=default", "").batch()).hasSize(2);
     assertThat(new Client("?mesh=eu", "").batch()).isEmpty();
+  }
+
+  @Test
+  void aClientOfOneMeshGetsTheCauseInAnother() throws IOException {
+    Client client = new Client("?mesh=eu", "");
+    assertThat(client.batch()).isEmpty();
+
+    findings =
+        List.of(old, oslo, lima, Findings.causedBy(Findings.in("eu", silent(4, "riga")), oslo));
+    stream.onChange(findings);
+
+    assertThat(client.batch()).containsExactly("oslo silent open", "riga silent open");
   }
 
   @Test
