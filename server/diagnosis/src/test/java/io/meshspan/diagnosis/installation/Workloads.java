@@ -1,4 +1,4 @@
-package io.meshspan.diagnosis.cluster;
+package io.meshspan.diagnosis.installation;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +59,10 @@ final class Workloads {
     return ready.isEmpty()
         ? Optional.empty()
         : Optional.of(ready.get(random.nextInt(ready.size())));
+  }
+
+  Optional<Pod> oldest() {
+    return ready.stream().findFirst();
   }
 
   /**

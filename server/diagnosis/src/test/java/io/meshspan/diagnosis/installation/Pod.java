@@ -1,4 +1,6 @@
-package io.meshspan.diagnosis.cluster;
+package io.meshspan.diagnosis.installation;
+
+import static io.meshspan.diagnosis.installation.Spans.nanos;
 
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Resource;
@@ -9,19 +11,17 @@ import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
 /** A simulated pod, whose exporter sends a batch every five seconds. Times are seconds. */
 final class Pod {
-  static final long START = 1_790_000_000_000_000_000L;
 
   final String name;
   final int host;
   final double startedAt;
   double slowdown = 1;
+  double polledAt;
   double stopsAt = Double.POSITIVE_INFINITY;
 
   private final Resource resource;
@@ -53,10 +53,6 @@ final class Pod {
     this.resource = new Resource(attributes);
   }
 
-  static long nanos(double seconds) {
-    return START + (long) (seconds * 1e9);
-  }
-
   SpanBuilder span(TraceId trace, String operation, SpanKind kind, double start, double length) {
     return Span.builder(trace, new SpanId(2), operation)
         .kind(kind)
@@ -74,11 +70,11 @@ final class Pod {
     if (ended.isEmpty() || now % 5 != phase) {
       return List.of();
     }
-    Map<Boolean, List<Span>> byEnd =
-        ended.stream()
-            .collect(Collectors.partitioningBy(span -> span.endEpochNanos() <= nanos(now)));
-    ended = new ArrayList<>(byEnd.get(false));
-    return byEnd.get(true);
+    List<Span> batch = new ArrayList<>();
+    List<Span> running = new ArrayList<>();
+    ended.forEach(span -> (span.endEpochNanos() <= nanos(now) ? batch : running).add(span));
+    ended = running;
+    return batch;
   }
 
   boolean isGone(int now) {

@@ -1,9 +1,5 @@
-package io.meshspan.diagnosis.cluster;
+package io.meshspan.diagnosis.installation;
 
-import io.meshspan.diagnosis.Diagnosis;
-import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.finding.FindingKinds;
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanBuilder;
 import io.meshspan.store.model.SpanId;
@@ -11,72 +7,84 @@ import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.Status;
 import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A simulated Kubernetes cluster in which nothing is wrong: 200 services with deployments,
- * autoscaling, cron jobs, nights, queues, sampling, steady errors and Collectors that restart.
+ * Services on Kubernetes, with deployments, autoscaling, cron jobs, nightly jobs, queues, sampling,
+ * steady errors and Collectors that restart.
  */
-final class Cluster {
-  private static final int SERVICES = 200;
-  private static final int DAY = 24 * 3_600;
+final class ServiceCluster implements Part {
+  private static final int FAULT_AT = 6 * DAY + 15 * HOUR + 40 * 60;
 
-  final List<Workloads> services = new ArrayList<>();
-  final Diagnosis diagnosis = new Diagnosis(FindingKinds.ofBuild(), DiagnosisSettings.DEFAULTS);
+  /** Each night a report and an export run for ten minutes. */
+  private static final int NIGHTLY_AT = 2 * HOUR;
 
-  /** All that were ever open, also those that were withdrawn. */
-  final Map<Long, Finding> findings = new TreeMap<>();
-
-  long spans;
+  private final List<Workloads> services = new ArrayList<>();
+  private final Fault failures =
+      new Fault("failing-requests", "service0", FAULT_AT, FAULT_AT + 240);
+  private final List<Fault> faults = new ArrayList<>(List.of(failures));
 
   private final Random random = new Random(Long.getLong("test.seed", 20_261_226L));
-  private final double[] rates = new double[SERVICES];
-  private final Map<Pod, Double> pollingSince = new HashMap<>();
+  private final double[] rates;
+
   private final List<Pod> jobs = new ArrayList<>();
   private final List<List<Span>> held = new ArrayList<>();
   private int now;
 
-  /** Starts at this hour of the day. */
-  Cluster(int hour) {
-    now = hour * 3_600;
-    for (int i = 0; i < SERVICES; i++) {
+  /**
+   * Creates this many services, at least 80. Below 100 known pods, a pod that ends counts as
+   * missing.
+   */
+  ServiceCluster(int size) {
+    rates = new double[size];
+    for (int i = 0; i < rates.length; i++) {
       services.add(new Workloads("service" + i, i % 20 == 7, random));
       rates[i] = i == 0 ? 3 : Math.min(3, 0.1 * Math.exp(1.3 * random.nextGaussian()));
     }
   }
 
-  void run(int seconds) {
-    for (int end = now + seconds; now < end; now++) {
-      int hour = now % DAY / 3_600;
-      // Traffic falls to a fiftieth at ten, all at once.
-      double load =
-          hour >= 22 || hour < 6
-              ? 0.02
-              : 0.3 + 0.7 * Math.sin(Math.PI * (now % DAY / 3_600.0 - 6) / 16);
-      for (int i = 0; i < SERVICES; i++) {
-        services.get(i).step(now, load);
-        for (double at = gap(rates[i] * load); at < 1; at += gap(rates[i] * load)) {
-          request(i, now + at);
-        }
-      }
-      runJobs();
-      deliver();
-      for (double half : new double[] {0, 0.5}) {
-        diagnosis
-            .evaluate(Pod.nanos(now + half))
-            .forEach(each -> findings.merge(each.id(), each, Cluster::surer));
+  @Override
+  public void step(int second, Consumer<Span> spans) {
+    now = second;
+    int hour = now % DAY / 3_600;
+    // Traffic falls to a fiftieth at ten, all at once.
+    double load =
+        hour >= 22 || hour < 6
+            ? 0.02
+            : 0.3 + 0.7 * Math.sin(Math.PI * (now % DAY / 3_600.0 - 6) / 16);
+    for (int i = 0; i < rates.length; i++) {
+      services.get(i).step(now, load);
+      for (double at = gap(rates[i] * load); at < 1; at += gap(rates[i] * load)) {
+        request(i, now + at);
       }
     }
+    runJobs();
+    runNightlyJobs();
+    deliver(spans);
   }
 
-  private static Finding surer(Finding old, Finding newer) {
-    return newer.report().confidence().compareTo(old.report().confidence()) >= 0 ? newer : old;
+  @Override
+  public List<Fault> faults() {
+    return faults;
+  }
+
+  /** Gives the busiest service three pods, and ends its deployments. */
+  void holdBusiestService() {
+    services.get(0).hold(3);
+  }
+
+  /** Plants a further fault, from now on. */
+  Fault slowDownPod() {
+    Pod pod = services.get(0).pick().orElseThrow();
+    pod.slowdown = 300;
+    String replica = "service0 " + pod.name.substring(pod.name.length() - 5);
+    Fault fault = new Fault("slow-replica", replica, now, now + DAY);
+    faults.add(fault);
+    return fault;
   }
 
   private double gap(double rate) {
@@ -104,12 +112,13 @@ final class Cluster {
     int next = 2 * service + 1 + random.nextInt(2);
     double length =
         own
-            + (next < SERVICES && random.nextInt(3) == 0
+            + (next < rates.length && random.nextInt(3) == 0
                 ? call(pod, next, trace, id, at + own)
                 : 0);
     SpanBuilder span =
         pod.span(trace, "GET /route" + route, SpanKind.SERVER, at, length).parent(parent);
-    if (random.nextDouble() < (service % 25 == 4 ? 0.3 : 0.005)) {
+    if (random.nextDouble() < (service % 25 == 4 ? 0.3 : 0.005)
+        || (service == 0 && failures.isActive(now))) {
       span.status(new Status(Status.Code.ERROR, "500"));
     }
     pod.record(span, id);
@@ -122,7 +131,7 @@ final class Cluster {
     if (service % 10 == 9) {
       caller.record(
           caller.span(trace, "send", SpanKind.PRODUCER, at, 0.002).parent(Optional.of(parent)), id);
-      callee.ifPresent(consumer -> consume(consumer, trace, id, at));
+      callee.ifPresent(consumer -> consume(consumer, trace, id, at, usualWait()));
       return 0.002;
     }
     boolean timesOut = callee.isEmpty() || random.nextInt(500) == 0;
@@ -134,13 +143,18 @@ final class Cluster {
     return length;
   }
 
+  private double usualWait() {
+    return 0.01 + (random.nextInt(10) == 0 ? 30 * random.nextDouble() : 0);
+  }
+
   /** The consumer's span begins with its poll, long before the message. */
-  private void consume(Pod consumer, TraceId trace, SpanId message, double sentAt) {
-    double end = sentAt + 0.01 + (random.nextInt(10) == 0 ? 30 * random.nextDouble() : 0);
+  private void consume(Pod consumer, TraceId trace, SpanId message, double sentAt, double wait) {
+    double end = sentAt + wait;
     double start =
         Math.min(
-            end, pollingSince.getOrDefault(consumer, Math.max(consumer.startedAt, sentAt - 5)));
-    pollingSince.put(consumer, end);
+            end,
+            consumer.polledAt > 0 ? consumer.polledAt : Math.max(consumer.startedAt, sentAt - 5));
+    consumer.polledAt = end;
     consumer.record(
         consumer
             .span(trace, "receive", SpanKind.CONSUMER, start, end - start)
@@ -176,11 +190,38 @@ final class Cluster {
     jobs.removeIf(pod -> pod.isGone(now));
   }
 
+  /** The report sends heavy requests over one connection. The export outruns its consumers. */
+  private void runNightlyJobs() {
+    int elapsed = now % DAY - NIGHTLY_AT;
+    if (elapsed < 0 || elapsed >= 600) {
+      return;
+    }
+    for (int service = 0; service + 9 < rates.length; service += 50) {
+      services.get(service).oldest().ifPresent(this::serveReport);
+      Workloads consumers = services.get(service + 9);
+      services.get(service + 4).oldest().ifPresent(pod -> export(pod, consumers, elapsed / 4.0));
+    }
+  }
+
+  private void serveReport(Pod pod) {
+    TraceId trace = new TraceId(3, random.nextLong() | 1);
+    pod.record(
+        pod.span(trace, "GET /route0", SpanKind.SERVER, now, 0.7 + 0.2 * random.nextDouble()),
+        new SpanId(random.nextLong() | 1));
+  }
+
+  private void export(Pod producer, Workloads consumers, double wait) {
+    TraceId trace = new TraceId(4, random.nextLong() | 1);
+    SpanId id = new SpanId(random.nextLong() | 1);
+    producer.record(producer.span(trace, "send", SpanKind.PRODUCER, now, 0.002), id);
+    consumers.pick().ifPresent(consumer -> consume(consumer, trace, id, now, 0.01 + wait));
+  }
+
   /**
    * Each hour, one host's Collector restarts and loses 30 s. Every third hour the central one does,
    * and the spans of 45 s come late.
    */
-  private void deliver() {
+  private void deliver(Consumer<Span> spans) {
     int lostHost = now % 3_600 >= 600 && now % 3_600 < 630 ? now / 3_600 % 20 : -1;
     for (List<Pod> pods :
         Stream.concat(services.stream().map(each -> each.pods), Stream.of(jobs)).toList()) {
@@ -192,10 +233,7 @@ final class Cluster {
       }
     }
     if (now % 10_800 < 1_200 || now % 10_800 >= 1_245) {
-      for (List<Span> batch : held) {
-        spans += batch.size();
-        diagnosis.observe(batch, Pod.nanos(now));
-      }
+      held.forEach(batch -> batch.forEach(spans));
       held.clear();
     }
   }
