@@ -36,7 +36,6 @@ public final class DeclaredFindings {
   private final Set<WatchedSubject> updated = new LinkedHashSet<>();
   private final Set<FindingKey> reported = new HashSet<>();
   private boolean hasInput;
-  private double minPerMinute;
 
   public DeclaredFindings(FindingKind kind, Nodes nodes, Reporter reporter, Runnable onDropped) {
     this.kind = kind;
@@ -45,14 +44,6 @@ public final class DeclaredFindings {
     this.reporter = reporter;
     this.onDropped = onDropped;
     subjects = new BoundedMap<>(MAX_SUBJECTS, each -> each.updatedAt, onDropped, updated::remove);
-  }
-
-  /**
-   * For a kind whose measure is a count: only the time in which the counts keep up this rate counts
-   * towards {@code hint_for}. Call it before the first span.
-   */
-  public void requireRate(double perMinute) {
-    minPerMinute = perMinute;
   }
 
   /** Takes a span with the name that the evidence gives. */
@@ -88,8 +79,7 @@ public final class DeclaredFindings {
       return;
     }
     WatchedSubject subject =
-        subjects.getOrAdd(
-            key, any -> new WatchedSubject(kind, key, minPerMinute, reporter), report.at());
+        subjects.getOrAdd(key, any -> new WatchedSubject(kind, key, reporter), report.at());
     subject.add(report, limits);
     updated.add(subject);
   }

@@ -6,7 +6,6 @@ import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.ring.Reachability;
 import io.meshspan.diagnosis.ring.RingFaults;
 import io.meshspan.diagnosis.servers.ReceivedSpan;
-import io.meshspan.model.names.KindNames;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.node.MeshId;
 import java.util.LinkedHashMap;
@@ -19,9 +18,6 @@ import java.util.function.BiConsumer;
  * the rules for any mesh.
  */
 final class RingRule implements Rule {
-  /** Fewer reads over tombstones cost a node little, as long as they succeed. */
-  private static final int TOMBSTONE_READS_PER_MINUTE = 20;
-
   private final Reporter reporter;
 
   private final Map<String, DeclaredFindings> declared;
@@ -31,7 +27,6 @@ final class RingRule implements Rule {
     this.reporter = reporter;
 
     this.declared = declared;
-    declared.get(KindNames.TOMBSTONE_READS).requireRate(TOMBSTONE_READS_PER_MINUTE);
   }
 
   @Override
