@@ -1153,7 +1153,8 @@ groups:
     reports: 3
     gap: 5m # the query may be a job that runs only now and then
     keep: 10s
-    hint_for: 30s # at the rate that RingRule requires
+    hint_for: 30s
+    per_minute: 20 # fewer reads cost a node little, as long as they succeed
 
   - id: finding.hot-partition
     type: finding

@@ -107,7 +107,7 @@ public final class ReferencePages {
     page.blank().heading(2, "Defaults");
     page.paragraph(
         "The [settings](../diagnosis/rules.md) can change these. Every kind takes `for` and `alert`."
-            + " A declared kind also takes `reports`, `spacing`, `gap`, `keep` and `hint_for`.");
+            + " A declared kind also takes `reports`, `spacing`, `gap`, `keep`, `hint_for` and `per_minute`.");
     page.row("Kind", "Declared", "`threshold`", "Is compared with", "Other defaults")
         .row("---", "---", "---", "---", "---");
     for (FindingDefinition finding : findings) {
@@ -125,7 +125,7 @@ public final class ReferencePages {
             finding.isDeclared() ? "yes" : "",
             bound.orElse(rule.getOrDefault("threshold", "")).toString(),
             bound.isPresent() ? attribute : rule.getOrDefault("threshold_of", "").toString(),
-            Stream.of("for", "reports", "spacing", "gap", "keep", "hint_for")
+            Stream.of("for", "reports", "spacing", "gap", "keep", "hint_for", "per_minute")
                 .filter(rule::containsKey)
                 .map(key -> "`" + key + ": " + rule.get(key) + "`")
                 .collect(Collectors.joining(", ")));

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class FindingReader {
   private static final String TIMES = "for spacing gap keep hint_for";
   private static final String RULE =
-      "sentence words about about_type per_node same rising confidence threshold threshold_of reports "
+      "sentence words about about_type per_node same rising confidence threshold threshold_of reports per_minute "
           + TIMES;
   static final List<String> KEYS =
       YamlMap.keys("id type stability title brief check evidence explains lag " + RULE);
@@ -93,7 +93,7 @@ final class FindingReader {
 
   private static void checkRule(YamlMap map) {
     checkForm(map, TIMES, "\\d{1,9}(ms|s|m|h|d)", "write a time with its unit, such as 90s");
-    checkForm(map, "reports", "[1-9]\\d{0,8}", "write a whole number");
+    checkForm(map, "reports per_minute", "[1-9]\\d{0,8}", "write a whole number");
     checkForm(map, "per_node rising", "true|false", "write true");
     checkForm(
         map,

@@ -4,7 +4,6 @@ import io.meshspan.backend.alerting.DeliveryCounts;
 import io.meshspan.diagnosis.FindingSource;
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.Coverage;
-import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.silence.Silences;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
@@ -90,7 +89,8 @@ final class DiagnosisMetrics {
     List<Finding> findings = diagnosis.findings();
     Map<Long, String> silencedBy = silences.silencedBy(findings);
     // The consequences of a hint, or of a finding that the settings mute, alert by themselves.
-    List<Finding> open = findings.stream().filter(each -> each.isOpen() && !isHint(each)).toList();
+    List<Finding> open =
+        findings.stream().filter(each -> each.isOpen() && !each.report().isHint()).toList();
     Set<Long> explaining =
         open.stream()
             .map(Finding::id)
@@ -113,11 +113,7 @@ final class DiagnosisMetrics {
         findings.stream()
             .filter(each -> !each.isOpen() && !each.isWithdrawn() && each.cause().isEmpty())
             .filter(each -> Math.max(each.foundAt(), each.until().getAsLong()) >= since)
-            .filter(each -> !isHint(each) && !silencedBy.containsKey(each.id())));
-  }
-
-  private static boolean isHint(Finding finding) {
-    return finding.report().confidence() == Confidence.POSSIBLE;
+            .filter(each -> !each.report().isHint() && !silencedBy.containsKey(each.id())));
   }
 
   private static void count(Series series, Stream<Finding> findings) {

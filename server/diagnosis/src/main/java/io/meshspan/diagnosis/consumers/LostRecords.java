@@ -87,7 +87,7 @@ final class LostRecords {
     return findings
         .reporter()
         .find(findings.keyOf(kind))
-        .filter(each -> each.confidence() != Confidence.POSSIBLE)
+        .filter(each -> !each.isHint())
         .isPresent();
   }
 }

@@ -4,14 +4,14 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 
 /** Measures for how long the counts in a series of reports have kept up a rate. */
 final class SustainedRate {
-  private final double perMinute;
+
   private double surplus;
   private double lastCount;
   private long since;
   private long until;
 
-  SustainedRate(double perMinute, long since) {
-    this.perMinute = perMinute;
+  SustainedRate(long since) {
+
     this.since = since;
     this.until = since;
   }
@@ -20,7 +20,7 @@ final class SustainedRate {
    * The smaller of two counts must cover the time between them, so that one burst is no rate. A
    * surplus covers up to 15 seconds.
    */
-  void add(double count, long at) {
+  void add(double count, long at, double perMinute) {
     double due = perMinute * (double) Math.max(0, at - until) / MINUTE;
     surplus = Math.min(perMinute / 4, surplus + Math.min(count, lastCount) - due);
     lastCount = count;

@@ -37,7 +37,7 @@ final class WatchedSubject {
   private final Reporter reporter;
   private final Map<String, Episode<SpanReport>> episodes = new LinkedHashMap<>();
   private final Set<String> senders = new HashSet<>();
-  private final double minPerMinute; // 0 if the kind needs no rate
+
   private final Map<String, SustainedRate> rates = new HashMap<>();
   private long alertedAt = NEVER;
 
@@ -47,10 +47,10 @@ final class WatchedSubject {
   private boolean isUpdated;
   private boolean wasReported;
 
-  WatchedSubject(FindingKind kind, FindingKey key, double minPerMinute, Reporter reporter) {
+  WatchedSubject(FindingKind kind, FindingKey key, Reporter reporter) {
     this.kind = kind;
     this.key = key;
-    this.minPerMinute = minPerMinute;
+
     this.reporter = reporter;
   }
 
@@ -66,21 +66,28 @@ final class WatchedSubject {
     if (episode == null || !continues(episode, report, limits)) {
       episode = new Episode<>(span.endEpochNanos() - Math.min(span.durationNanos(), MINUTE));
       episodes.put(node, episode);
-      if (minPerMinute > 0) {
-        rates.put(node, new SustainedRate(minPerMinute, episode.since()));
-      }
+      rates.remove(node);
       senders.clear();
       wasReported = false;
     }
     episode.add(report, span.endEpochNanos(), report.severity(), limits);
-    if (minPerMinute > 0) {
-      rates.get(node).add(report.severity(), episode.until());
+    if (needsRate(limits)) {
+      long since = episode.since();
+      rates
+          .computeIfAbsent(node, any -> new SustainedRate(since))
+          .add(report.severity(), episode.until(), limits.value(Limit.PER_MINUTE));
+    } else {
+      rates.remove(node);
     }
     if (senders.size() < MAX_NODES) {
       senders.add(report.node().name());
     }
     updatedAt = report.at();
     isUpdated = true;
+  }
+
+  private static boolean needsRate(Limits limits) {
+    return limits.value(Limit.PER_MINUTE) > 0;
   }
 
   private String episodeKey(SpanReport report) {
@@ -142,7 +149,7 @@ final class WatchedSubject {
     boolean isHint = lasting.stream().allMatch(each -> isHint(each, limits));
     if (!isHint || !isOpen) {
       alertedAt = isHint ? NEVER : now;
-    } else if (minPerMinute > 0
+    } else if (needsRate(limits)
         && alertedAt != NEVER
         && now - alertedAt > limits.nanos(Limit.GAP)) {
       quietAt = worst.until();

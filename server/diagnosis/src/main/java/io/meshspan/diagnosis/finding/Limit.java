@@ -17,7 +17,11 @@ public enum Limit {
   /** The least time for which a finding stays open without a report. */
   KEEP("keep", 20),
   /** The finding is only a hint until the fault has lasted this long. */
-  HINT_FOR("hintFor", 0);
+  HINT_FOR("hintFor", 0),
+  /**
+   * Only time in which the measured counts reach this sum a minute counts for {@link #HINT_FOR}.
+   */
+  PER_MINUTE("perMinute", 0);
 
   final String field;
   final double fallback;

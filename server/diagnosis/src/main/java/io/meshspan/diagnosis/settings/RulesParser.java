@@ -170,7 +170,10 @@ final class RulesParser {
       return kind.threshold().map(Quantity::unit);
     }
     return limit == Limit.FOR || !kind.declared().isEmpty()
-        ? Optional.of(limit == Limit.REPORTS ? Quantity.Unit.NUMBER : Quantity.Unit.TIME)
+        ? Optional.of(
+            limit == Limit.REPORTS || limit == Limit.PER_MINUTE
+                ? Quantity.Unit.NUMBER
+                : Quantity.Unit.TIME)
         : Optional.empty();
   }
 
