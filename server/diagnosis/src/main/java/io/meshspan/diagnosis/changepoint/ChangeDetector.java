@@ -421,7 +421,7 @@ public final class ChangeDetector {
                 : all.share(),
             changePoint.usualShare(),
             changePoint.badObservations() + (isStillBad ? badWhileChanged : 0),
-            changePoint.isMoreTraffic() && !hasLostItsGoodRequests(),
+            changePoint.isMoreTraffic() && !(isStillBad && hasLostItsGoodRequests()),
             changePoint.growth(),
             changePoint.course());
     badWhileChanged = 0;
@@ -429,7 +429,7 @@ public final class ChangeDetector {
   }
 
   private boolean hasLostItsGoodRequests() {
-    double expected = history.rate * (double) window.length();
+    double expected = history.steadyRate() * (double) window.length();
     if (expected >= MIN_EXTRA_REQUESTS) {
       return window.goodWeight() < expected / 4;
     }

@@ -58,6 +58,11 @@ final class ObservationHistory {
     return Math.max(Math.max(rate, earlierRate), weightOfPeriod / RATE_OVER_SECONDS);
   }
 
+  /** The lower of the latest two rates. A few requests that come together do not raise it. */
+  float steadyRate() {
+    return earlierRate > 0 ? Math.min(rate, earlierRate) : rate;
+  }
+
   double share() {
     return weight == 0 ? 0 : badWeight / weight;
   }

@@ -79,7 +79,8 @@ final class LostRecords {
     return partition.hasDeletedRecords()
         && !progress.mayBeDropped(partition)
         && ((!presence.isActive() && presence.hasHadMembers())
-            || partition.pace().isLate(partition.lag().nanos(), at)
+            || (partition.pace().isLate(partition.lag().nanos(), at)
+                && !partition.readsFetchedRecords())
             || CAUSES.stream().anyMatch(this::alerts));
   }
 

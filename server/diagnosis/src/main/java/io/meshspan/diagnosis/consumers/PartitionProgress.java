@@ -32,6 +32,7 @@ final class PartitionProgress {
   private long activeWait;
 
   private int starts;
+  private boolean isCatchingUp;
 
   /** How long the first wait may have lasted before the first report. */
   private long unseenWait;
@@ -57,6 +58,7 @@ final class PartitionProgress {
     if (hasMoved || (next.isKnown() && !next.isBehind())) {
       unseenWait = 0;
     }
+    isCatchingUp = hasMoved && next.waiting() < lag.waiting();
     lag = next;
     seenAt = at;
     if (next.isKnown() && !next.isEstimate() && next.nanos() < BEHIND) {
@@ -164,6 +166,11 @@ final class PartitionProgress {
                     lag.committed() <= log.stable()
                         && log.stable() < Math.min(log.end(), endWhileCurrent))
             .isPresent();
+  }
+
+  /** Whether it works off a recent burst, which a client fetches at once. */
+  boolean readsFetchedRecords() {
+    return isCatchingUp && lag.nanos() < 4 * BEHIND;
   }
 
   /** Whether records were deleted that the group has not committed yet. */

@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.contact;
 
+import static io.meshspan.diagnosis.support.Times.HOUR;
 import static io.meshspan.diagnosis.support.Times.MILLI;
 
 import io.meshspan.diagnosis.node.Node;
@@ -9,6 +10,7 @@ import io.meshspan.store.model.Aliases;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.TraceId;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,6 +42,7 @@ public final class RecentSpans {
 
   private long[] fields; // allocated with the first span
   private int[] slots = new int[2];
+  private long cleanedAt;
 
   /**
    * Adds a span under its id, under its trace if it is the root, and under its alias. Call {@link
@@ -64,6 +67,14 @@ public final class RecentSpans {
     Optional<TraceId> alias = Aliases.declaredBy(span);
     if (alias.isPresent()) {
       put(alias.get().low(), node, span.startEpochNanos(), tag, times);
+    }
+  }
+
+  /** Releases the nodes that are no longer tracked. A cluster replaces thousands of pods a day. */
+  public void forgetRetired(long now) {
+    if (Math.abs(now - cleanedAt) > HOUR) {
+      cleanedAt = now;
+      Arrays.setAll(nodes, i -> nodes[i] == null || nodes[i].isRetired() ? null : nodes[i]);
     }
   }
 

@@ -20,6 +20,8 @@ final class MeshIndex {
   private final Map<String, ServiceNodes> services = new HashMap<>();
   private final Set<Node> members = new LinkedHashSet<>();
   private int pods;
+  private int mostPods;
+  private long firstSeenAt = Long.MAX_VALUE;
 
   MeshIndex(MeshId id) {
     this.id = id;
@@ -29,7 +31,12 @@ final class MeshIndex {
     return id;
   }
 
+  long firstSeenAt() {
+    return firstSeenAt;
+  }
+
   ServiceNodes service(String name, long now) {
+    firstSeenAt = Math.min(firstSeenAt, now);
     return services.computeIfAbsent(name, any -> new ServiceNodes(this, name, now));
   }
 
@@ -37,6 +44,7 @@ final class MeshIndex {
     byName.put(node.name(), node);
     node.service().add(node, now);
     pods += node.isPod() ? 1 : 0;
+    mostPods = Math.max(mostPods, pods);
   }
 
   void remove(Node node) {
@@ -84,8 +92,9 @@ final class MeshIndex {
     return members;
   }
 
-  int pods() {
-    return pods;
+  /** The most pods that it has had. A cluster that scales down at night keeps its ways. */
+  int mostPods() {
+    return mostPods;
   }
 
   boolean isEmpty() {

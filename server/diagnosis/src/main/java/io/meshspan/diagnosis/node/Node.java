@@ -43,6 +43,8 @@ public final class Node {
   /** This member and its peers; empty for a replica. */
   private Set<Node> cluster = Set.of();
 
+  private boolean serves;
+
   private boolean isMember;
   private boolean hasTypedSpans;
   private boolean isRetired;
@@ -85,6 +87,7 @@ public final class Node {
     if (kind == SpanKind.SERVER || kind == SpanKind.CONSUMER || span.parent().isEmpty()) {
       share.addRequest(now);
     }
+    serves |= kind == SpanKind.SERVER || kind == SpanKind.CONSUMER;
     if (kind == SpanKind.CLIENT) {
       service.unanswered().add(span, this, now);
     }
@@ -243,7 +246,15 @@ public final class Node {
     return !isMember()
         && (workload() == Workload.JOB
             || service.scales(now)
-            || (isPod() && service.isInLargeCluster()));
+            || (isPod() && (service.isInLargeCluster() || mayBeJob())));
+  }
+
+  /**
+   * Not every job has Kubernetes' attributes. Its pods appear at some time, and serve no request or
+   * message.
+   */
+  private boolean mayBeJob() {
+    return !serves && service.hasAppearedLater();
   }
 
   /**

@@ -72,8 +72,13 @@ public final class ServiceNodes {
     return changedAt != NEVER && now - changedAt < CHANGE_RETENTION;
   }
 
+  /** Whether it began after the other services of its mesh. */
+  boolean hasAppearedLater() {
+    return firstSeenAt - mesh.firstSeenAt() > Lifecycle.STARTUP;
+  }
+
   boolean isInLargeCluster() {
-    return mesh.pods() >= LARGE_CLUSTER;
+    return mesh.mostPods() >= LARGE_CLUSTER;
   }
 
   /** Returns true if none of its nodes is tracked any longer. */

@@ -220,6 +220,7 @@ public final class Rules {
   public void evaluate(long now) {
     contacts.join();
     reporter.rhythms().forgetExpired(now);
+    recent.forgetRetired(now);
     boolean isWaiting = nodes.nodesInGracePeriod() > 0;
     if (isWaiting) {
       contacts.onSpansSkipped(now);

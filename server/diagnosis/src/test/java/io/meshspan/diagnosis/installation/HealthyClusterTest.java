@@ -39,6 +39,16 @@ final class HealthyClusterTest {
   }
 
   @Test
+  void jobsWithoutLabelsMayEndInASmallCluster() {
+    Installation installation = new Installation(0, new ServiceCluster(10));
+
+    installation.runUntil(500);
+
+    assertThat(installation.spans()).isPositive();
+    assertThat(installation.falseAlerts()).isEmpty();
+  }
+
+  @Test
   void thePlantedFaultIsNamed() {
     ServiceCluster cluster = new ServiceCluster(80);
     Part.Fault fault = cluster.faults().get(0);

@@ -89,10 +89,17 @@ final class FaultConfidence {
   private static boolean mayBeChance(ServiceFault fault) {
     Signal main = fault.main();
     return main.changePoint().course() == ChangePoint.Course.RISE
-        && fault.evidence() < BEYOND_CHANCE
+        && Math.min(fault.evidence(), evidenceOfRun(main.changePoint())) < BEYOND_CHANCE
         && fault.badObservations() < MAX_RUN
         && (main.service.isRestored() || fault.since - main.service.firstSeenAt > LONG_WATCH)
         && BadRequests.most(main.examples(), each -> hasBadPast(each.narrowest()));
+  }
+
+  /**
+   * The evidence if the bad requests came in a row. The detector counts extremely slow ones twice.
+   */
+  private static double evidenceOfRun(ChangePoint change) {
+    return (double) -change.badObservations() * Math.log(change.usualShare());
   }
 
   /** A rare operation's latest bad requests are not yet in its history. */

@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.requests.measure;
 
+import static io.meshspan.diagnosis.support.Times.HOUR;
 import static io.meshspan.diagnosis.support.Times.MILLI;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
@@ -18,6 +19,7 @@ import io.meshspan.store.model.Link;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.CallTarget;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
@@ -36,6 +38,9 @@ final class QueueWaits {
   /** A consumer's span may arrive before its producer's. */
   private static final long EXPORT = 6 * SECOND;
 
+  /** Covers a consumer that runs once a day. */
+  private static final long MAX_WAIT = 30 * HOUR;
+
   private static final int MAX_EARLY = 10_000;
 
   private static final int MAX_QUEUES = 4_000;
@@ -46,6 +51,7 @@ final class QueueWaits {
   private final Map<UntracedDependency, Sampler> samplers = new HashMap<>();
   private final Deque<Request> early = new ArrayDeque<>();
   private Message[] messages; // allocated with the first message
+  private long cleanedAt;
 
   /** A sampled message, which represents {@code weight} messages. */
   private record Message(long id, long sentAt, UntracedDependency queue, int weight) {}
@@ -83,6 +89,16 @@ final class QueueWaits {
       messages[slotOf(send.key)] = new Message(send.key, send.end, queue, sampler.messages);
       sampler.sampledAt = send.end;
       sampler.messages = 0;
+      forgetOld(now);
+    }
+  }
+
+  private void forgetOld(long now) {
+    if (Math.abs(now - cleanedAt) > HOUR) {
+      cleanedAt = now;
+      Arrays.setAll(
+          messages,
+          i -> messages[i] == null || now - messages[i].sentAt() > MAX_WAIT ? null : messages[i]);
     }
   }
 
