@@ -31,6 +31,17 @@ final class ConsumerRhythmsTest {
   }
 
   @Test
+  void waitsAfterWhichAlmostNothingIsCommittedAreNoHabit() {
+    group.healthy(60);
+    for (int i = 0; i < 2; i++) {
+      group.run(90, any -> {}).read(2, 0, 1, 2, 3);
+    }
+
+    assertThat(group.run(140, any -> {}).alerts())
+        .containsExactly("stuck-consumer billing, likely");
+  }
+
+  @Test
   void aConsumerThatHasRecoveredAndHangsAgainIsNamedAsQuickly() {
     group.healthy(60).commitAfter(600).healthy(60).run(140, any -> {});
 

@@ -3,7 +3,6 @@ package io.meshspan.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
@@ -134,10 +133,8 @@ final class HealthyConsumersTest {
         });
 
     assertThat(group.findings())
-        .isEqualTo(
-            hasMembers
-                ? Collections.nCopies(2, "stuck-consumer billing, possible, over")
-                : List.of("empty-group billing, possible, over"));
+        .containsExactly(
+            (hasMembers ? "stuck-consumer" : "empty-group") + " billing, possible, over");
   }
 
   @ParameterizedTest

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *       of the incidents.
  *   <li>{@code finding KIND SUBJECT}: one of the findings.
  *   <li>{@code sentence TEXT}: the sentence of one of the findings.
+ *   <li>{@code hints}: hints are allowed. Each other finding then needs a line {@code cause}.
  * </ul>
  */
 final class ServerRecordingsTest {
@@ -40,6 +41,7 @@ final class ServerRecordingsTest {
     List<Finding> findings = replay.run();
     assertThat(replay.coverage().rules()).allMatch(rule -> rule.failures() == 0);
 
+    List<Finding> causes = findings.stream().filter(each -> each.cause().isEmpty()).toList();
     List<String> faults = new ArrayList<>();
     Map<String, Deque<Double>> injectedAt = new HashMap<>();
     for (String line : Files.readAllLines(recording.resolveSibling(name + ".expected"))) {
@@ -52,12 +54,12 @@ final class ServerRecordingsTest {
               .computeIfAbsent(fault[1], any -> new ArrayDeque<>())
               .add(Double.valueOf(fault[0]));
         }
+        case "hints" -> causes = findings.stream().filter(each -> !each.report().isHint()).toList();
         case "finding" -> assertThat(names(findings)).contains(words[1]);
         case "sentence" -> assertThat(Servers.sentences(findings)).contains(words[1]);
         default -> assertThat(line).as("a comment or an empty line").matches("(#.*)?");
       }
     }
-    List<Finding> causes = findings.stream().filter(each -> each.cause().isEmpty()).toList();
     assertThat(names(causes)).containsExactlyInAnyOrderElementsOf(faults);
     for (Finding each : causes) {
       double injected = injectedAt.get(names(List.of(each)).get(0)).remove();

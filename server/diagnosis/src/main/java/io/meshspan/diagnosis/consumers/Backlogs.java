@@ -21,12 +21,12 @@ final class Backlogs {
   private List<Optional<GroupMember>> owners = List.of();
   private Map<List<PartitionProgress>, LagTrend> trends = new LinkedHashMap<>();
 
-  void add(List<PartitionProgress> partitions, long minLag, long at) {
+  void add(List<PartitionProgress> partitions, long minLag, boolean isReported, long at) {
     if (hasOtherAssignment(partitions)) {
       assign(partitions);
     }
     trends.replaceAll((set, trend) -> hasStalledBesideHealthy(set, at) ? new LagTrend() : trend);
-    trends.forEach((set, trend) -> trend.add(set, minLag, at));
+    trends.forEach((set, trend) -> trend.add(set, minLag, isReported, at));
   }
 
   private boolean hasOtherAssignment(List<PartitionProgress> partitions) {

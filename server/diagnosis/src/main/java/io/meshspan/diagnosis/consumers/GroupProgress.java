@@ -44,8 +44,13 @@ final class GroupProgress {
     this.surge = new InputSurge(rhythms.apply(KindNames.LAGGING_GROUP, ""));
   }
 
-  /** Takes the wait from which a partition is stuck, and the lag from which a backlog counts. */
-  void add(GroupLag group, long minWait, long minLag) {
+  /**
+   * Adds a report.
+   *
+   * @param isLagging whether a growing backlog is reported already, as after a restart of the
+   *     backend
+   */
+  void add(GroupLag group, GroupLimits limits, boolean isLagging) {
     long elapsed = group.at() - at;
     at = group.at();
     boolean hasMembers = group.memberCount() > 0;
@@ -60,7 +65,7 @@ final class GroupProgress {
     }
     int starts = presence.takeStarts();
     for (PartitionProgress each : current) {
-      if (isQueued(each) && !each.isBlocked() && !each.isStuck(at, minWait)) {
+      if (isQueued(each) && !each.isBlocked() && !each.isStuck(at, limits.stuckFor())) {
         each.restartWait(at);
       }
       each.addActivity(activeTime, starts, at);
@@ -68,7 +73,7 @@ final class GroupProgress {
     if (isActive) {
       droppedTopics = hasMembers ? Set.of() : findDroppedTopics(group);
     }
-    addOffsets(group, isActive, minLag);
+    addOffsets(group, isActive, limits.growingLag(), isLagging);
   }
 
   /** A member with a backlog reads one partition after the other. */
@@ -124,7 +129,7 @@ final class GroupProgress {
     return dropped;
   }
 
-  private void addOffsets(GroupLag group, boolean isActive, long minLag) {
+  private void addOffsets(GroupLag group, boolean isActive, long minLag, boolean isLagging) {
     List<PartitionProgress> read = new ArrayList<>(current.size());
     long committed = 0;
     end = 0;
@@ -141,6 +146,7 @@ final class GroupProgress {
     backlogs.add(
         read,
         group.nanos() < minLag ? minLag : Math.max(minLag, presence.usualPause(at) / 4 * 5),
+        isLagging,
         at);
     surge.add(committed, end, group.nanos(), at);
     if (isActive) {

@@ -27,12 +27,12 @@ final class LagTrend {
   private long committed;
   private long keptUpAt;
 
-  /** The lag when the backlog last did not grow. */
+  /** The lag when the backlog last did not grow, or its age was only estimated. */
   private long steadyLag;
 
   private boolean isFallingBehind;
 
-  void add(List<PartitionProgress> partitions, long minLag, long at) {
+  void add(List<PartitionProgress> partitions, long minLag, boolean isReported, long at) {
     Sample sample = sampleOf(partitions, at);
     long nanos = sample.nanos();
     if (nanos < USUAL_LAG) {
@@ -42,7 +42,9 @@ final class LagTrend {
       samples.clear(); // the offsets were reset
     }
     if (samples.isEmpty() || (sample.committed() > committed && at - last().at() >= PERIOD)) {
-      if (samples.isEmpty() || sample.backlog() <= last().backlog()) {
+      if (samples.isEmpty()
+          || sample.backlog() <= last().backlog()
+          || partitions.stream().anyMatch(each -> each.lag().isEstimate())) {
         steadyLag = nanos;
       }
       samples.add(sample);
@@ -52,7 +54,7 @@ final class LagTrend {
       isFallingBehind =
           isFallingBehind
               ? last().backlog() > samples.get(0).backlog()
-              : growsInEachPeriod() && getsOlder(partitions);
+              : growsInEachPeriod() && (isReported || getsOlder(partitions));
     }
     committed = sample.committed();
     isFallingBehind &= nanos >= minLag;

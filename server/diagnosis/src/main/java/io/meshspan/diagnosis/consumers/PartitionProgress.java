@@ -32,6 +32,13 @@ final class PartitionProgress {
   private long activeWait;
 
   private int starts;
+
+  /**
+   * Whether its last commit covered a tiny part of what had arrived meanwhile. No habit excuses
+   * that.
+   */
+  private boolean isCrawling;
+
   private boolean isCatchingUp;
 
   /** How long the first wait may have lasted before the first report. */
@@ -53,7 +60,13 @@ final class PartitionProgress {
     boolean hasMoved = next.committed() != lag.committed() && next.committed() >= 0;
     if (hasMoved) {
       long waited = waitingSince == NEVER ? 0 : unseenWait + activeWait + at - seenAt;
-      pace.onCommit(next, next.committed() - lag.committed(), waited, at);
+      long records = next.committed() - lag.committed();
+      isCrawling =
+          waited >= STALLED
+              && !isBlocked()
+              && records > 0
+              && records < (next.end() - endAtWait) / 20;
+      pace.onCommit(next, records, waited, at);
     }
     if (hasMoved || (next.isKnown() && !next.isBehind())) {
       unseenWait = 0;
@@ -124,7 +137,7 @@ final class PartitionProgress {
     if (tried(at) < minWait) {
       return false;
     }
-    long limit = Math.max(minWait, pace.usualWait(at) * 5 / 2);
+    long limit = isCrawling ? minWait : Math.max(minWait, pace.usualWait(at) * 5 / 2);
     return tried(at) >= limit
         && (grewAt == NEVER ? lag.waiting() >= MANY_RECORDS : at - grewAt >= limit / 2);
   }
@@ -142,7 +155,7 @@ final class PartitionProgress {
   boolean isUnusual(boolean doOthersMove, long at) {
     boolean isBlocked = isBlocked();
     boolean hasCaughtUp = isBlocked || lag.nanos() - waited(at) < BEHIND;
-    if (tried(at) <= pace.plausibleWait(hasCaughtUp, at)) {
+    if (!isCrawling && tried(at) <= pace.plausibleWait(hasCaughtUp, at)) {
       return false;
     }
     if (keepsRestarting() && !isBlocked) {

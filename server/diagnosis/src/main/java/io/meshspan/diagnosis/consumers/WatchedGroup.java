@@ -85,7 +85,7 @@ final class WatchedGroup {
     if (!limits.settings().equals(findings.reporter().settings())) {
       limits = GroupLimits.of(findings);
     }
-    progress.add(next, limits.stuckFor(), limits.growingLag());
+    progress.add(next, limits, findings.isOpen(KindNames.LAGGING_GROUP));
     if (next.memberCount() == 0
         && next.isKnown()
         && next.nanos() <= next.idleNanos() + 2 * SECOND) {

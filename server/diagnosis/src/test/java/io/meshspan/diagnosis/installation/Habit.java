@@ -6,8 +6,8 @@ import static io.meshspan.diagnosis.installation.Part.HOUR;
 import java.util.stream.IntStream;
 
 /**
- * How the clients of a topic behave. The habits up to {@link #CRON_JOB} are those of the recordings
- * {@code kafka-habits*}; the others take too long to record.
+ * How the clients of a topic behave. Those from {@link #CHECKPOINTS} to {@link #CRON_JOB} follow
+ * the real clients in the recording {@code kafka-habits}.
  *
  * <p>Each is a function of the clients' own time, in seconds. Amounts are seconds of average
  * traffic.
