@@ -14,10 +14,11 @@ record Topic(Habit habit, int rate, int lateness, List<AttributeValue> partition
   /** The clients have been running for this long. */
   private static final int HISTORY = 28 * Part.DAY;
 
+  private static final List<Habit> HABITS = List.of(Habit.values());
+
   /** Every other topic has plain consumers. */
   static Topic draw(int index, Random random) {
-    Habit habit =
-        index % 2 == 0 ? Habit.AUTO_COMMIT : Habit.values()[index / 2 % Habit.values().length];
+    Habit habit = index % 2 == 0 ? Habit.AUTO_COMMIT : HABITS.get(index / 2 % HABITS.size());
     int size = index % 100 == 0 ? 24 : 1 + random.nextInt(4);
     return new Topic(
         habit,

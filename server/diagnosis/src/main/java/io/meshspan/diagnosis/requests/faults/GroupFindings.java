@@ -90,7 +90,7 @@ record GroupFindings(Reporter reporter, ClusterDirectory clusters) {
     if (scope.topics().isEmpty() || consumed.topic().isEmpty()) {
       return true;
     }
-    return scope.key().kind().equals(KindNames.STUCK_CONSUMER) && consumed.hasPartition()
+    return (scope.key().kind().equals(KindNames.STUCK_CONSUMER) && consumed.hasPartition())
         ? scope.partitions().contains(consumed.partition())
         : scope.topics().contains(consumed.topic());
   }
