@@ -6,6 +6,9 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 final class RequestShare {
   private static final long WINDOW = MINUTE;
 
+  /** With fewer requests, as in a quiet night, the share would be chance. */
+  private static final int MIN_REQUESTS = 20;
+
   private final ServiceNodes service;
   private long own;
   private Counts older;
@@ -24,7 +27,7 @@ final class RequestShare {
   void addRequest(long now) {
     own++;
     ofServiceWhenSeen = service.addRequest();
-    if (now - newer.at() > WINDOW) {
+    if (now - newer.at() > WINDOW && own - newer.own() >= MIN_REQUESTS) {
       older = newer;
       newer = new Counts(own, ofServiceWhenSeen, now);
     }
