@@ -80,12 +80,14 @@ final class CatalogSource {
   private String use(AttributeUse use) {
     attributes.put(use.attribute().name(), use.attribute());
     int position = List.copyOf(attributes.keySet()).indexOf(use.attribute().name());
-    return AttributeCatalogSource.className(family, position)
-        + "."
-        + AttributeCatalogSource.method(use.attribute())
-        + "("
-        + JavaFile.quote(use.javaName())
-        + ")";
+    String method =
+        AttributeCatalogSource.className(family, position)
+            + "."
+            + AttributeCatalogSource.method(use.attribute());
+    String endOfList = "),";
+    String call =
+        JavaFile.fit(" ".repeat(12), method, List.of(JavaFile.quote(use.javaName())), endOfList);
+    return call.substring(0, call.length() - endOfList.length()).strip();
   }
 
   private String event(EventDefinition event) {
