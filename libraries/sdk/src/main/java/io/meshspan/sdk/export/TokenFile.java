@@ -41,7 +41,7 @@ public final class TokenFile {
       headers = Map.of("Authorization", "Bearer " + read());
       loggedProblem = "";
     } catch (NoSuchFileException e) {
-      warn("it does not exist; create it, or correct the path");
+      warn("it does not exist; create it, or correct the path (usually in MESHSPAN_TOKEN_FILE)");
     } catch (AccessDeniedException e) {
       warn("this process may not read it; correct its owner or permissions");
     } catch (IOException | RuntimeException e) {
