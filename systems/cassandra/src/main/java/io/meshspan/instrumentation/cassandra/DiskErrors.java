@@ -68,11 +68,16 @@ final class DiskErrors {
     if (error instanceof CorruptSSTableException corrupt
         && (policy == Config.DiskFailurePolicy.stop_paranoid
             || policy == Config.DiskFailurePolicy.die)) {
-      return Optional.of(Objects.toString(corrupt.path, ""));
+      return Optional.of(pathOf(corrupt));
     }
     return error instanceof FSError failure && policy != Config.DiskFailurePolicy.ignore
         ? Optional.of(failure.path)
         : Optional.empty();
+  }
+
+  /** After a failed read, Cassandra gives the description of the file's reader as the path. */
+  private static String pathOf(CorruptSSTableException corrupt) {
+    return Objects.toString(corrupt.path, "").replaceFirst("^\\w+:[^(]*\\((.+?\\.db)\\b.*", "$1");
   }
 
   private void failed(File directory, Throwable error, boolean isFatal) {
@@ -101,7 +106,7 @@ final class DiskErrors {
     }
     if (error instanceof CorruptSSTableException corrupt) {
       // Its causes may quote the row that could not be read.
-      return Optional.of(new IOException("corrupt SSTable " + corrupt.path));
+      return Optional.of(new IOException("corrupt SSTable " + pathOf(corrupt)));
     }
     return causes.stream()
         .filter(IOException.class::isInstance)

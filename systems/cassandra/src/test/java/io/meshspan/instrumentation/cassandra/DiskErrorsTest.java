@@ -39,4 +39,16 @@ final class DiskErrorsTest {
   void aHaltForAnotherReasonIsNoDiskError() {
     assertThat(DiskErrors.failedFile(new InternalError(), DiskFailurePolicy.die)).isEmpty();
   }
+
+  @Test
+  void theFileIsTakenFromTheDescriptionOfItsReader() {
+    String reader =
+        "RandomAccessReader:CompressedChunkReader.Standard(/data/k/t/nb-2-big-Data.db - LZ4Compressor, chunk length 16384)";
+
+    assertThat(
+            DiskErrors.failedFile(
+                new CorruptSSTableException(new IOException(), reader),
+                DiskFailurePolicy.stop_paranoid))
+        .contains("/data/k/t/nb-2-big-Data.db");
+  }
 }
