@@ -198,6 +198,51 @@ final class ConsumerGroupsTest {
   }
 
   @Test
+  void classicMembersOfAMigratingGroupJoinOnceAndLeaveWithTheirReason() {
+    Object member =
+        GROUPS
+            .with(GroupAccessors.CONSUMER_ID, "old")
+            .with(GroupAccessors.CONSUMER_CLIENT, "worker")
+            .with(GroupAccessors.CONSUMER_HOST, "/10.2.0.14")
+            .with(GroupAccessors.CONSUMER_TIMEOUT, 40_000);
+    Object group =
+        GROUPS
+            .create(
+                "org.apache.kafka.coordinator.group.modern.consumer.ConsumerGroup",
+                GroupAccessors.GROUP_ID)
+            .with(GroupAccessors.GROUP_ID, "billing")
+            .with(GroupAccessors.CONSUMER_MEMBERS, Map.of("old", member));
+    Object request =
+        GROUPS
+            .with(GroupAccessors.REQUEST_CLIENT, "worker")
+            .with(GroupAccessors.REQUEST_ADDRESS, "/10.2.0.15");
+    Object leaving =
+        GROUPS
+            .with(GroupAccessors.LEAVING_ID, "old")
+            .with(GroupAccessors.LEAVING_REASON, "consumer poll timeout has expired.");
+
+    for (String id : List.of("new", "old")) {
+      broker
+          .hooks
+          .members()
+          .classicJoinAccepted(group, request, GROUPS.with(GroupAccessors.JOINING_ID, id));
+    }
+    broker
+        .hooks
+        .members()
+        .classicMembersLeaving(group, GROUPS.with(GroupAccessors.LEAVING, List.of(leaving)));
+    node.run(1);
+
+    assertThat(
+            node.values(
+                CHANGE,
+                "consumer_group.member.id",
+                "consumer_group.member.change",
+                "consumer_group.member.max_poll_interval"))
+        .containsExactly("new joined", "old poll_timeout 40.0");
+  }
+
+  @Test
   void aBurstOfChangesIsSpreadOverTime() {
     Object group = group("billing");
     IntStream.range(0, 80).forEach(i -> broker.hooks.members().joined(group, "m1"));
