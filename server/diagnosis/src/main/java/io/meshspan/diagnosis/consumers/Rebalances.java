@@ -25,6 +25,9 @@ import java.util.stream.Stream;
 final class Rebalances {
   private static final int MAX_KEPT = 64;
 
+  /** Longer than the window of any reason. */
+  private static final long KEPT_FOR = 30 * MINUTE;
+
   /** Changes within this time have one cause, such as a process with several consumers. */
   private static final long TOGETHER = 5 * SECOND;
 
@@ -92,6 +95,7 @@ final class Rebalances {
                 reason ->
                     count(new Occurrence(change.at(), reason, change.member(), change.memberId())));
     storm.ifPresent(each -> stormEndsAt = each.until() + each.quietTime());
+    changes.removeIf(each -> change.at() - each.at() > KEPT_FOR);
     keep(changes, change);
     if (!change.change().equals(EnumValues.CONSUMER_GROUP_MEMBER_CHANGE_UPDATED)) {
       forget(Reason.UPDATE); // a cooperative rebalance has a second round
