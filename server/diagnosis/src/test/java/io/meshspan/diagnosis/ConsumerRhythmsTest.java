@@ -98,6 +98,17 @@ final class ConsumerRhythmsTest {
     assertThat(group.alerts()).containsExactly("lagging-group billing, likely");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1_800, 2_130})
+  void aRestartOfTheBackendBeforeOrDuringAKnownImportFiresNoAlert(int restart) {
+    importFor(300);
+    importFor(300);
+
+    assertThat(group.scene.findingsWithRestartAt(restart))
+        .hasSize(2)
+        .allMatch(each -> each.report().isHint());
+  }
+
   private void importFor(int seconds) {
     group.rate = 10;
     group.run(900, any -> group.read(50, 0, 1, 2, 3)).rate = 100;

@@ -41,9 +41,14 @@ final class InputSurge {
     if (since == NEVER) {
       double[] sorted = arrivalRates.clone();
       Arrays.sort(sorted);
-      rateBefore = sorted[MINUTES / 2];
-      if (samples > MINUTES && arriving > 3 * rateBefore && read > 1.5 * rateBefore) {
-        since = sampledAt;
+      rateBefore = samples > MINUTES ? sorted[MINUTES / 2] : 0;
+      // After a restart of the backend the earlier rate is unknown, but earlier imports are not.
+      boolean isSurge =
+          samples > MINUTES
+              ? arriving > 3 * rateBefore && read > 1.5 * rateBefore
+              : delays.longest(at) > 0;
+      if (isSurge) {
+        since = at - MINUTE;
         peakLag = lag;
       }
     } else if (read <= 1.5 * rateBefore || (lag < PartitionProgress.BEHIND && read >= arriving)) {
