@@ -130,7 +130,9 @@ final class LogMessage {
       id = id == null ? key.id(loader) : id;
       boolean isOwnText = key.origin() == MessageOrigin.DEAD_THREAD;
       text = isOwnText ? taken.text : filter.message(taken.text, taken.site.frames(), loader);
-      thread = filter.threadName(taken.thread, taken.site.frames(), loader);
+      // An unknown word in a thread's name starts a scan of the jars, which routine is not worth.
+      thread =
+          key.isPlainInfo() ? "" : filter.threadName(taken.thread, taken.site.frames(), loader);
       exception = taken.thrown == null ? NO_EXCEPTION : filter.exception(taken.thrown, loader);
       exception = keepsStack ? exception : withoutStack();
       describedSeries = series;
