@@ -149,6 +149,7 @@
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-kafka</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-zookeeper</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-fixture</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-kafka-watcher</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-kafka-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-zookeeper-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-cassandra-cluster</artifactId><version>${project.version}</version></dependency>

@@ -24,6 +24,7 @@
     <module>java-spiffe</module>
     <module>kafka</module>
     <module>kafka/cluster</module>
+    <module>kafka/watcher</module>
     <module>onnxruntime</module>
     <module>operator-sdk</module>
     <module>pekko</module>

@@ -114,6 +114,22 @@ groups:
         examples: [[4, 86400]]
         java: idleTimes
         stability: development
+      - id: consumer_group.offsets.ages
+        type: "int[]"
+        brief: For each partition, the age in seconds of the oldest unread record, or -1.
+        note: A watcher takes it from the timestamps of the log.
+        examples:
+          - [7200, -1]
+        java: ages
+        stability: development
+      - id: consumer_group.offsets.min_ages
+        type: "int[]"
+        brief: For each partition whose age is unknown, a lower bound in seconds, or -1.
+        note: It is 0 if the unread offsets may all be transaction markers and aborted records.
+        examples:
+          - [-1, 600]
+        java: minAges
+        stability: development
       - id: consumer_group.offsets.epoch_start
         type: "int[]"
         brief: For each partition, the end of the leader's log when its epoch began, or -1.
@@ -205,6 +221,10 @@ groups:
               value: rebalance_timeout
               brief: It was removed, because it did not complete a rebalance in time.
               stability: development
+            - id: departed
+              value: departed
+              brief: It has left or was removed. A watcher cannot see which, or why.
+              stability: development
         brief: What happened to the member.
         java_enum: MemberChangeReason
         examples: [joined, poll_timeout]
@@ -262,6 +282,10 @@ groups:
       - ref: consumer_group.offsets.committed
         requirement_level: recommended
       - ref: consumer_group.offsets.idle_times
+        requirement_level: opt_in
+      - ref: consumer_group.offsets.ages
+        requirement_level: opt_in
+      - ref: consumer_group.offsets.min_ages
         requirement_level: opt_in
       - ref: consumer_group.owners
         requirement_level: recommended

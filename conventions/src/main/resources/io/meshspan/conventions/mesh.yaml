@@ -236,6 +236,63 @@ groups:
         brief: The error because of which the node has stopped using the directory.
         examples: [No space left on device]
         stability: development
+      - id: mesh.watcher.id
+        type: string
+        brief: ID of a process that reads a cluster from outside. It changes with each start.
+        note: >-
+          The watcher's resource has it too. Its other spans are about the node in their
+          `mesh.node.id`, and are no sign of that node's life.
+        examples: [7f3a09c2]
+        java: watcherId
+        stability: development
+      - id: mesh.watcher.state
+        type:
+          members:
+            - id: connected
+              value: connected
+              brief: It has just read the cluster.
+              stability: development
+            - id: disconnected
+              value: disconnected
+              brief: It could not read the cluster.
+              stability: development
+            - id: stopped
+              value: stopped
+              brief: It was told to stop.
+              stability: development
+        brief: State of the watcher.
+        examples: [connected]
+        java_enum: WatcherState
+        java: state
+        stability: development
+      - id: mesh.watcher.period
+        type: double
+        brief: The time from the start of this reading to the start of the next.
+        unit: s
+        min: 0
+        examples: [5.0]
+        java: period
+        stability: development
+      - id: mesh.watcher.error
+        type: string
+        brief: Why the watcher could not read the cluster.
+        examples: [no broker answers]
+        java: reason
+        stability: development
+      - id: mesh.watcher.gaps
+        type: "string[]"
+        brief: One sentence for each fact that the watcher cannot read, with the reason.
+        examples:
+          - ["Disks are not watched: the right Describe on the cluster is missing."]
+        java: gaps
+        stability: development
+      - id: mesh.watcher.unreachable
+        type: "string[]"
+        brief: The nodes that the cluster lists, and that do not answer the watcher.
+        examples:
+          - [kafka-2]
+        java: unreachable
+        stability: development
       - id: mesh.certificate.subject
         type: string
         brief: Distinguished name of the certificate's subject.
@@ -529,6 +586,28 @@ groups:
       - ref: mesh.disk.free
         requirement_level: recommended
       - ref: mesh.disk.error
+        requirement_level: opt_in
+
+  - id: span.mesh.watcher_status
+    type: span
+    java: watcherStatus
+    span_kind: internal
+    stability: development
+    brief: What a watcher can see of its cluster, reported after each reading.
+    note: It has no duration.
+    source: Huang et al., Gray Failure, HotOS 2017
+    attributes:
+      - ref: mesh.watcher.id
+        requirement_level: required
+      - ref: mesh.watcher.state
+        requirement_level: required
+      - ref: mesh.watcher.period
+        requirement_level: recommended
+      - ref: mesh.watcher.error
+        requirement_level: opt_in
+      - ref: mesh.watcher.gaps
+        requirement_level: opt_in
+      - ref: mesh.watcher.unreachable
         requirement_level: opt_in
 
   - id: span.mesh.certificate_status

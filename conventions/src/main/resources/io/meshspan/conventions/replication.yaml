@@ -161,6 +161,12 @@ groups:
               value: unregistered
               brief: The broker was removed from the cluster.
               stability: development
+            - id: missing
+              value: missing
+              brief: >-
+                The broker has replicas, but the cluster does not list it. A watcher reports this
+                unless the broker may be restarting.
+              stability: development
         brief: State of the broker, as the controllers have committed it.
         examples: [active, fenced]
         stability: development

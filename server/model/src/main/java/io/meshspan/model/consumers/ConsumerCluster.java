@@ -91,7 +91,7 @@ public final class ConsumerCluster {
             position.idleSeconds(),
             Optional.empty(),
             0,
-            false);
+            PartitionLag.AgeSource.ARRIVAL);
   }
 
   private void evict(long now) {

@@ -46,7 +46,13 @@ public record GroupLag(
   /** Whether {@link #nanos} is an estimate. */
   @JsonProperty("lagEstimated")
   public boolean isEstimate() {
-    return furthestBehind().map(PartitionLag::isEstimate).orElse(false);
+    return isLowerBound() || furthestBehind().map(PartitionLag::isEstimate).orElse(false);
+  }
+
+  /** Whether the group may be further behind than {@link #nanos}. */
+  @JsonProperty("lagLowerBound")
+  public boolean isLowerBound() {
+    return partitions.stream().anyMatch(PartitionLag::isLowerBound);
   }
 
   @JsonProperty

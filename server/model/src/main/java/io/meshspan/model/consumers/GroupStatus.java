@@ -4,8 +4,10 @@ import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_IDLE_TIME;
 import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_MEMBERS_HOSTS;
 import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_MEMBERS_NAMES;
 import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_MEMBER_COUNT;
+import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_OFFSETS_AGES;
 import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_OFFSETS_COMMITTED;
 import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_OFFSETS_IDLE_TIMES;
+import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_OFFSETS_MIN_AGES;
 import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_OWNERS;
 import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_PARTITIONS;
 import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_PARTITION_COUNT;
@@ -42,9 +44,22 @@ public record GroupStatus(
    *
    * @param committed -1 before the first commit
    * @param idleSeconds the time since the last commit for this partition; -1 if unknown
+   * @param ageSeconds of the oldest unread record, by its timestamp; -1 if unknown
+   * @param minAgeSeconds a lower bound of that; -1 if unknown, and 0 if no record may be waiting
    */
   public record Position(
-      String partition, long committed, Optional<GroupMember> owner, long idleSeconds) {}
+      String partition,
+      long committed,
+      Optional<GroupMember> owner,
+      long idleSeconds,
+      long ageSeconds,
+      long minAgeSeconds) {
+    /** Creates a position whose age follows only from the reports of its log. */
+    public Position(
+        String partition, long committed, Optional<GroupMember> owner, long idleSeconds) {
+      this(partition, committed, owner, idleSeconds, -1, -1);
+    }
+  }
 
   /** Reads a span that started at {@code at}. */
   public static GroupStatus read(long at, String coordinator, SpanFields span) {
@@ -53,6 +68,8 @@ public record GroupStatus(
     List<GroupMember> members = membersOf(span, partitionCount <= partitions.size());
     long[] idle = span.numbers(CONSUMER_GROUP_OFFSETS_IDLE_TIMES, partitions.size());
     long[] committed = span.numbers(CONSUMER_GROUP_OFFSETS_COMMITTED, partitions.size());
+    long[] ages = span.numbers(CONSUMER_GROUP_OFFSETS_AGES, partitions.size());
+    long[] minAges = span.numbers(CONSUMER_GROUP_OFFSETS_MIN_AGES, partitions.size());
     long[] owners = span.numbers(CONSUMER_GROUP_OWNERS, partitions.size());
     List<Position> positions = new ArrayList<>(partitions.size());
     for (int i = 0; i < partitions.size(); i++) {
@@ -62,7 +79,9 @@ public record GroupStatus(
               partitions.get(i),
               committed[i],
               isOwned ? Optional.of(members.get((int) owners[i])) : Optional.empty(),
-              idle[i]));
+              idle[i],
+              ages[i],
+              minAges[i]));
     }
     return new GroupStatus(
         at,

@@ -12,8 +12,7 @@ import java.util.Optional;
  * @param idleSeconds the time since the last commit for this partition; -1 if unknown
  * @param log empty if its leader does not report
  * @param nanos how long the oldest unread record has waited; 0 unless {@link #isBehind}
- * @param isEstimate whether that record is older than the reports, so that its age is derived from
- *     the rate of writes
+ * @param source how {@code nanos} was found
  */
 public record PartitionLag(
     @JsonProperty("name") String partition,
@@ -22,9 +21,34 @@ public record PartitionLag(
     @JsonIgnore long idleSeconds,
     @JsonIgnore Optional<LogStatus> log,
     @JsonIgnore long nanos,
-    @JsonProperty("lagEstimated") boolean isEstimate) {
+    @JsonIgnore AgeSource source) {
   /** Transaction markers have offsets, and a consumer may never commit past the last ones. */
   private static final int MAX_MARKERS = 10;
+
+  /** How the age of the oldest unread record is known. */
+  public enum AgeSource {
+    /** The record has arrived between two reports of its log. */
+    ARRIVAL,
+    /** It is older than the reports, and a watcher has found its timestamp. */
+    TIMESTAMP,
+    /** It is older than the reports, and its age is derived from the rate of writes. */
+    RATE,
+    /** A watcher knows only that it is at least this old. */
+    LOWER_BOUND,
+    /** A watcher cannot tell the unread offsets from transaction markers and aborted records. */
+    MAYBE_MARKERS
+  }
+
+  /** Whether {@link #nanos} is an estimate or a lower bound. */
+  @JsonProperty("lagEstimated")
+  public boolean isEstimate() {
+    return source == AgeSource.RATE || isLowerBound();
+  }
+
+  @JsonProperty("lagLowerBound")
+  public boolean isLowerBound() {
+    return source == AgeSource.LOWER_BOUND || source == AgeSource.MAYBE_MARKERS;
+  }
 
   public String topic() {
     return LogStatus.topicOf(partition);

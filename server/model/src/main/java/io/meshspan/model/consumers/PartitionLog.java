@@ -1,5 +1,6 @@
 package io.meshspan.model.consumers;
 
+import io.meshspan.model.consumers.PartitionLag.AgeSource;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -55,13 +56,36 @@ final class PartitionLog {
         latest.at() > at && previous.readable() <= latest.readable() ? previous : latest;
     long second = position.committed() + 1; // the first unread offset may be an old marker
     boolean isBehind = position.committed() >= 0 && second < log.readable();
+    AgeSource source = isBehind ? sourceOf(position, history.covers(second)) : AgeSource.ARRIVAL;
+    long nanos =
+        switch (source) {
+          case ARRIVAL, RATE ->
+              isBehind ? Math.max(0, at - Math.max(createdAfter, history.timeOf(second))) : 0;
+          case TIMESTAMP -> nanosOf(position.ageSeconds());
+          case LOWER_BOUND, MAYBE_MARKERS -> nanosOf(position.minAgeSeconds());
+        };
     return new PartitionLag(
         log.partition(),
         position.committed(),
         position.owner(),
         position.idleSeconds(),
         Optional.of(log),
-        isBehind ? Math.max(0, at - Math.max(createdAfter, history.timeOf(second))) : 0,
-        isBehind && !history.covers(second));
+        nanos,
+        source);
+  }
+
+  private static AgeSource sourceOf(GroupStatus.Position position, boolean wasSeenArriving) {
+    if (position.minAgeSeconds() == 0) {
+      return AgeSource.MAYBE_MARKERS;
+    } else if (wasSeenArriving) {
+      return AgeSource.ARRIVAL;
+    } else if (position.ageSeconds() >= 0) {
+      return AgeSource.TIMESTAMP;
+    }
+    return position.minAgeSeconds() > 0 ? AgeSource.LOWER_BOUND : AgeSource.RATE;
+  }
+
+  private static long nanosOf(long seconds) {
+    return Duration.ofSeconds(Math.min(seconds, Integer.MAX_VALUE)).toNanos();
   }
 }

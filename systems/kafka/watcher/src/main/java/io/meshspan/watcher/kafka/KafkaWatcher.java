@@ -1,0 +1,245 @@
+package io.meshspan.watcher.kafka;
+
+import static io.meshspan.instrumentation.common.server.SpanReporter.SECOND;
+
+import io.meshspan.api.Meshspan;
+import io.meshspan.api.mesh.WatcherState;
+import io.meshspan.api.mesh.WatcherStatusSpan;
+import io.meshspan.instrumentation.common.server.ClientNames;
+import io.meshspan.instrumentation.common.server.Interval;
+import io.meshspan.instrumentation.common.server.ServerIdentity;
+import io.meshspan.watcher.kafka.connection.KafkaConnection;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
+import org.apache.kafka.clients.admin.LogDirDescription;
+
+/**
+ * Reads a cluster every few seconds on a thread of its own, and reports spans. It only reads
+ * metadata: it joins no group, creates no topic and fetches no record.
+ */
+public final class KafkaWatcher implements AutoCloseable {
+  /** The first readings follow each other quickly, to show soon which offsets move. */
+  private static final int FIRST_READINGS = 3;
+
+  private static final long FIRST_PERIOD = 3 * SECOND;
+
+  private final String id = ServerIdentity.shortened(UUID.randomUUID().toString());
+  private final KafkaConnection connection;
+  private final Consumer<String> log;
+  private final Pace pace = new Pace();
+  private final Requests requests;
+  private final Settings settings;
+  private final Replication replication;
+  private final Logs logs;
+  private final Groups groups;
+  private final Transactions transactions;
+  private final Disks disks;
+  private final Interval offsetsDue = new Interval(9 * SECOND);
+  private final Interval settingsDue = new Interval(19 * SECOND);
+  private final CountDownLatch firstReadings = new CountDownLatch(FIRST_READINGS);
+  private final Thread thread = new Thread(this::run, "meshspan-watcher");
+  private Meshspan meshspan;
+  private List<String> logged = List.of();
+  private volatile String error = "";
+
+  /**
+   * Creates a watcher that is not started.
+   *
+   * @param log gets a sentence when the connection is lost or back, or a fact cannot be read
+   */
+  public KafkaWatcher(KafkaConnection connection, Consumer<String> log) {
+    this.connection = connection;
+    this.log = log;
+    Admin admin = connection.admin();
+    requests =
+        new Requests(new Gaps(connection::explain, System::nanoTime), pace, System::nanoTime);
+    settings = new Settings(admin, requests);
+    replication = new Replication(settings::minInSync);
+    logs = new Logs(admin, requests);
+    groups = new Groups(admin, requests, logs, this::spans);
+    transactions = new Transactions(admin, requests);
+    disks = new Disks(requests.gaps);
+  }
+
+  /**
+   * The resource that its spans need. The service and its namespace are those that the agent gives
+   * a broker.
+   */
+  public Map<String, String> resourceAttributes() {
+    return Map.of(
+        "service.name",
+        BrokerSpans.SYSTEM,
+        "service.namespace",
+        BrokerSpans.SYSTEM + "-" + ServerIdentity.shortened(connection.clusterId()),
+        "mesh.watcher.id",
+        id);
+  }
+
+  /** Call it once. */
+  public void start(Meshspan api) {
+    meshspan = api;
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  /**
+   * Waits until the spans show what is wrong now. Returns why the last reading has failed, if it
+   * has.
+   */
+  public Optional<String> awaitFirstReadings() throws InterruptedException {
+    firstReadings.await();
+    return Optional.of(error).filter(each -> !each.isEmpty());
+  }
+
+  private BrokerSpans spans() {
+    return new BrokerSpans(meshspan, connection.clusterId(), System.nanoTime(), Instant.now());
+  }
+
+  private void run() {
+    try {
+      while (!Thread.interrupted()) {
+        long start = System.nanoTime();
+        Optional<ClusterMetadata> cluster = read();
+        long duration = System.nanoTime() - start;
+        boolean areAllAnswering = cluster.filter(each -> each.unreachable().isEmpty()).isPresent();
+        long usual =
+            pace.pauseAfter(
+                duration,
+                !areAllAnswering
+                    && cluster.filter(each -> !each.answering().isEmpty()).isPresent());
+        long pause =
+            firstReadings.getCount() > 1 ? Math.max(SECOND / 2, FIRST_PERIOD - duration) : usual;
+        reportStatus(cluster, duration + pause);
+        firstReadings.countDown();
+        pause(pause, areAllAnswering && pause <= Pace.PERIOD);
+      }
+    } catch (InterruptedException | CancellationException e) {
+      Thread.currentThread().interrupt(); // it was closed
+    }
+  }
+
+  private void pause(long nanos, boolean followsGroups) throws InterruptedException {
+    long end = System.nanoTime() + nanos;
+    while (followsGroups && end - System.nanoTime() > SECOND * 3 / 2) {
+      TimeUnit.SECONDS.sleep(1);
+      guarded(Fact.MEMBERS, () -> groups.reportRestless(System.nanoTime()));
+    }
+    TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
+  }
+
+  private Optional<ClusterMetadata> read() {
+    String before = error;
+    Optional<ClusterMetadata> cluster = Optional.empty();
+    try {
+      cluster = ClusterMetadata.read(connection.admin(), requests);
+      error = cluster.isPresent() ? "" : connection.explain(requests.lastFailure());
+    } catch (CancellationException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      error = connection.explain(e);
+    }
+    if (!error.equals(before)) {
+      log.accept(
+          error.isEmpty()
+              ? "The cluster answers again."
+              : "The cluster cannot be read: " + error + ". The watcher keeps trying.");
+    }
+    cluster.ifPresent(this::report);
+    return cluster;
+  }
+
+  private void report(ClusterMetadata cluster) {
+    guarded(Fact.TOPICS, () -> replication.report(cluster, spans()));
+    if (offsetsDue.isDue(cluster.at()) || firstReadings.getCount() > 0) {
+      guarded(Fact.GROUPS, () -> groups.report(cluster));
+      if (logs.isAnyBlocked()) {
+        guarded(Fact.TRANSACTIONS, () -> transactions.report(spans()));
+      }
+      guarded(Fact.DISKS, () -> reportDisks(cluster));
+    }
+    if (settingsDue.isDue(cluster.at())) {
+      guarded(Fact.BROKER_SETTINGS, () -> settings.reportBrokers(cluster, spans()));
+      guarded(Fact.TOPIC_SETTINGS, () -> settings.reportTopics(cluster, spans()));
+    }
+  }
+
+  private void reportDisks(ClusterMetadata cluster) {
+    Map<Integer, Map<String, LogDirDescription>> answers =
+        requests.each(
+            Fact.DISKS,
+            cluster.answering(),
+            asked ->
+                connection
+                        .admin()
+                        .describeLogDirs(asked, requests.timed(new DescribeLogDirsOptions()))
+                        .descriptions()
+                    ::get);
+    answers.forEach((broker, directories) -> disks.report(broker, directories, spans()));
+  }
+
+  /**
+   * Other servers speak Kafka's protocol too. An answer that is not understood loses only its own
+   * fact.
+   */
+  private void guarded(Fact fact, Runnable work) {
+    try {
+      work.run();
+    } catch (CancellationException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      requests.gaps.add(fact, fact.title + " are not watched: " + connection.explain(e) + ".");
+    }
+  }
+
+  private void reportStatus(Optional<ClusterMetadata> cluster, long period) {
+    WatcherStatusSpan span =
+        spans()
+            .mesh()
+            .watcherStatus(
+                id, cluster.isPresent() ? WatcherState.CONNECTED : WatcherState.DISCONNECTED)
+            .period(period / 1e9);
+    if (cluster.isEmpty()) {
+      span.reason(error).close();
+      return;
+    }
+    List<Integer> unreachable = cluster.get().unreachable();
+    List<String> gaps =
+        Stream.concat(
+                requests.gaps.sentences().stream(),
+                unreachable.stream()
+                    .map(
+                        each ->
+                            "The offsets, groups and disks of %s are not watched: it does not answer at its advertised address, %s."
+                                .formatted(
+                                    BrokerSpans.nameOf(each),
+                                    ClientNames.clean(cluster.get().addresses().get(each)))))
+            .toList();
+    span.gaps(gaps).unreachable(unreachable.stream().map(BrokerSpans::nameOf).toList()).close();
+    gaps.stream().filter(each -> !logged.contains(each)).forEach(log);
+    logged = gaps;
+  }
+
+  /** Stops reading, and reports that. The connection stays open. */
+  @Override
+  public void close() {
+    if (thread.isAlive()) {
+      thread.interrupt();
+      try {
+        thread.join();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+      spans().mesh().watcherStatus(id, WatcherState.STOPPED).close();
+    }
+  }
+}

@@ -1,0 +1,158 @@
+package io.meshspan.watcher.kafka;
+
+import static io.meshspan.instrumentation.common.server.SpanReporter.SECOND;
+
+import io.meshspan.api.core.TypedSpan;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+
+/** Reads the offsets of all partitions, and reports {@code consumer_group.log_status}. */
+final class Logs {
+  /**
+   * An age takes about 12 searches, and each reads the broker's disk. The rest wait for the next
+   * reading.
+   */
+  private static final int MAX_SEARCHES = 30;
+
+  private static final int MAX_SEARCHED_PARTITIONS = 4_000;
+
+  private final Admin admin;
+  private final Requests requests;
+  private final Map<TopicPartition, WatchedLog> logs = new HashMap<>();
+  private Set<TopicPartition> current = Set.of();
+
+  Logs(Admin admin, Requests requests) {
+    this.admin = admin;
+    this.requests = requests;
+  }
+
+  void report(ClusterMetadata cluster, BrokerSpans spans) {
+    List<TopicPartition> led =
+        cluster.partitions().values().stream()
+            .filter(each -> !each.isInternal() && cluster.answering().contains(each.leader()))
+            .map(Partition::name)
+            .toList();
+    // In this order, a concurrent write does not look like an open transaction.
+    var starts =
+        ask(Fact.LOG_OFFSETS, led, any -> OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
+    var ends =
+        ask(
+            Fact.LOG_OFFSETS,
+            starts.keySet(),
+            any -> OffsetSpec.latest(),
+            IsolationLevel.READ_UNCOMMITTED);
+    var stables =
+        cluster.mayHaveTransactions()
+            ? ask(
+                Fact.LOG_OFFSETS,
+                ends.keySet(),
+                any -> OffsetSpec.latest(),
+                IsolationLevel.READ_COMMITTED)
+            : ends;
+    long now = spans.wallClock().toEpochMilli();
+    logs.keySet().retainAll(cluster.partitions().keySet());
+    ends.forEach(
+        (name, answer) -> {
+          long id = cluster.partitions().get(name).logId();
+          long end = answer.offset();
+          logs.compute(
+                  name,
+                  (any, old) ->
+                      old == null || old.id != id || end < old.end
+                          ? new WatchedLog(id, end, now)
+                          : old)
+              .update(
+                  starts.get(name).offset(),
+                  Math.min(end, stables.getOrDefault(name, answer).offset()),
+                  end,
+                  now);
+        });
+    current = ends.keySet();
+    Partition.byLeader(current.stream().map(cluster.partitions()::get))
+        .forEach(
+            (leader, all) -> {
+              for (List<Partition> part : Requests.batches(all, TypedSpan.MAX_LIST_SIZE)) {
+                spans.end(
+                    leader,
+                    spans
+                        .consumerGroup()
+                        .logStatus(
+                            part.stream().map(each -> each.name().toString()).toList(),
+                            column(part, log -> log.end))
+                        .startOffsets(column(part, log -> log.start))
+                        .stableOffsets(column(part, log -> log.stable))
+                        .logIds(column(part, log -> log.id)));
+              }
+            });
+  }
+
+  private long[] column(List<Partition> part, ToLongFunction<WatchedLog> value) {
+    return part.stream().map(each -> logs.get(each.name())).mapToLong(value).toArray();
+  }
+
+  /** Searches the times of the records at these committed offsets, for about a second at most. */
+  void searchAges(Map<TopicPartition, List<Long>> commits) {
+    long deadline = System.nanoTime() + SECOND;
+    Set<TopicPartition> open = new HashSet<>(commits.keySet());
+    open.retainAll(current);
+    int budget = MAX_SEARCHED_PARTITIONS;
+    for (int i = 0;
+        i < MAX_SEARCHES && budget > 0 && !open.isEmpty() && System.nanoTime() - deadline < 0;
+        i++) {
+      Map<TopicPartition, Long> times = new HashMap<>();
+      open.forEach(
+          name ->
+              logs.get(name)
+                  .nextQuestion(commits.get(name))
+                  .ifPresent(time -> times.put(name, time)));
+      var answers =
+          ask(
+              Fact.RECORD_AGES,
+              times.keySet().stream().limit(budget).toList(),
+              name -> OffsetSpec.forTimestamp(times.get(name)),
+              IsolationLevel.READ_UNCOMMITTED);
+      answers.forEach(
+          (name, found) ->
+              logs.get(name).answer(times.get(name), found.offset(), found.timestamp()));
+      open = answers.keySet();
+      budget -= times.size();
+    }
+  }
+
+  private Map<TopicPartition, ListOffsetsResultInfo> ask(
+      Fact fact,
+      Collection<TopicPartition> partitions,
+      Function<TopicPartition, OffsetSpec> spec,
+      IsolationLevel level) {
+    return requests.each(
+        fact,
+        partitions,
+        asked ->
+            admin.listOffsets(
+                    asked.stream().collect(Collectors.toMap(name -> name, spec)),
+                    requests.timed(new ListOffsetsOptions(level)))
+                ::partitionResult);
+  }
+
+  Optional<WatchedLog> find(TopicPartition partition) {
+    return Optional.ofNullable(logs.get(partition));
+  }
+
+  boolean isAnyBlocked() {
+    return current.stream().anyMatch(each -> logs.get(each).isBlocked);
+  }
+}
