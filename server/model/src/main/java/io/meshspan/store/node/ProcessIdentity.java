@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param run distinguishes the processes of one node
  * @param showsRestarts whether {@code run} is known to change with each process
  * @param release changes with a deployment, but not with a restart
+ * @param watcherId the resource's {@code mesh.watcher.id}
  */
 public record ProcessIdentity(
     MeshId mesh,
@@ -26,7 +27,8 @@ public record ProcessIdentity(
     String run,
     boolean showsRestarts,
     String podUid,
-    String release) {
+    String release,
+    String watcherId) {
   /** The attribute, of a resource or a span, that names a member. */
   public static final String NODE_ID = AttributeNames.MESH_NODE_ID;
 
@@ -58,7 +60,13 @@ public record ProcessIdentity(
         !start.isBlank()
             || (pod.isEmpty() && !join(resource, AttributeNames.PROCESS_PID).isBlank()),
         ResourceText.of(resource, "k8s.pod.uid"),
-        join(resource, "service.version", "container.image.tags", "k8s.pod.uid").strip());
+        join(resource, "service.version", "container.image.tags", "k8s.pod.uid").strip(),
+        ResourceText.of(resource, AttributeNames.MESH_WATCHER_ID));
+  }
+
+  /** Whether it reads a cluster from outside. A watcher is no node: its spans are about others. */
+  public boolean isWatcher() {
+    return !watcherId.isEmpty();
   }
 
   private static String join(Resource resource, String... keys) {
@@ -76,13 +84,13 @@ public record ProcessIdentity(
 
   /**
    * Returns the node of a span. An id that only spans have, such as a Raft peer's {@code n0}, is
-   * unique only within its service.
+   * unique only within its service. A watcher names nodes as their own resources do.
    *
    * @param spanNodeId the span's own {@code mesh.node.id}; "" for none
    */
   public NodeKey key(String spanNodeId) {
     return namesOtherNode(spanNodeId)
-        ? new NodeKey(mesh, service, spanNodeId.strip(), true)
+        ? new NodeKey(mesh, isWatcher() ? "" : service, spanNodeId.strip(), true)
         : key();
   }
 
