@@ -28,6 +28,11 @@ final class SimulatedGroup {
   List<String> partitions = List.of("orders-0", "orders-1", "orders-2", "orders-3");
 
   int logId = 1;
+
+  /** What a watcher says of each partition's oldest unread record, in seconds. */
+  long age = -1;
+
+  long minAge = -1;
   String coordinator = "k1";
   int maxPollInterval = 300;
   final int[] partitionCommittedAt = new int[4];
@@ -117,6 +122,8 @@ final class SimulatedGroup {
           .with(
               "consumer_group.offsets.idle_times",
               IntStream.of(partitionCommittedAt).mapToObj(each -> second - each).toList())
+          .with("consumer_group.offsets.ages", List.of(age, age, age, age))
+          .with("consumer_group.offsets.min_ages", List.of(minAge, minAge, minAge, minAge))
           .with("consumer_group.owners", List.of(0, 1, 0, 1))
           .with("consumer_group.members.names", hasMembers ? List.of("a", "b") : List.of())
           .with("consumer_group.members.hosts", List.of("10.2.0.14", "10.2.0.15"))

@@ -36,9 +36,11 @@ public final class ConsumerGroups {
         new BoundedMap<>(2 * ConsumerCluster.MAX_GROUPS, WatchedGroup::seenAt, onDropped);
     final BlockingTransactions transactions;
     final PartitionLosses logs;
+    final long firstSeenAt;
     long seenAt;
 
-    WatchedCluster(MeshId mesh) {
+    WatchedCluster(MeshId mesh, long now) {
+      this.firstSeenAt = now;
       this.mesh = mesh;
       this.transactions = new BlockingTransactions(mesh, reporter);
       this.logs = new PartitionLosses(mesh, reporter);
@@ -49,7 +51,11 @@ public final class ConsumerGroups {
           name,
           any ->
               new WatchedGroup(
-                  new GroupReporter(mesh, name, reporter, spans), transactions, logs, now),
+                  new GroupReporter(mesh, name, reporter, spans),
+                  transactions,
+                  logs,
+                  now - firstSeenAt < MINUTE / 2,
+                  now),
           now);
     }
   }
@@ -135,7 +141,7 @@ public final class ConsumerGroups {
   }
 
   private WatchedCluster cluster(MeshId mesh, long now) {
-    WatchedCluster cluster = clusters.getOrAdd(mesh, WatchedCluster::new, now);
+    WatchedCluster cluster = clusters.getOrAdd(mesh, any -> new WatchedCluster(mesh, now), now);
     cluster.seenAt = now;
     return cluster;
   }

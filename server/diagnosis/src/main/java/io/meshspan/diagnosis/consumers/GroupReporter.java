@@ -21,7 +21,10 @@ import io.meshspan.model.consumers.GroupMember;
 import io.meshspan.model.consumers.PartitionLag;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.store.node.MeshId;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -96,6 +99,21 @@ record GroupReporter(MeshId mesh, String group, Reporter reporter, ConsumerSpans
           partitions.stream().map(PartitionLag::partition).collect(Collectors.toSet());
       reporter.groupScopes().put(group, new GroupScopes.Scope(key, topics, names), now);
     }
+  }
+
+  /** Words the longest lag of some partitions. */
+  static Object timeBehind(List<PartitionLag> partitions) {
+    PartitionLag furthest =
+        Collections.max(partitions, Comparator.comparingLong(PartitionLag::nanos));
+    Duration time = Duration.ofNanos(furthest.nanos());
+    if (furthest.isLowerBound()) {
+      return Sentence.AT_LEAST.with(time);
+    }
+    return furthest.isEstimate() ? Sentence.ABOUT.with(time) : time;
+  }
+
+  boolean alerts(String kind) {
+    return reporter.find(keyOf(kind)).filter(each -> !each.isHint()).isPresent();
   }
 
   /** Names the members that hold some partitions. */

@@ -21,7 +21,7 @@ final class LostRecords {
   /** A backfill that goes on is one hint, even if some checks delete nothing uncommitted. */
   private static final long KEEP_HINT = 30 * MINUTE;
 
-  private static final List<String> CAUSES =
+  static final List<String> CAUSES =
       List.of(KindNames.EMPTY_GROUP, KindNames.STUCK_CONSUMER, KindNames.LAGGING_GROUP);
 
   private final GroupReporter findings;
@@ -42,7 +42,10 @@ final class LostRecords {
     }
     for (PartitionProgress each : progress.partitions()) {
       long lost = each.takeLost(at);
-      if (lost > 0 && !progress.mayBeDropped(each) && progress.presence().isInUse(at)) {
+      if (lost > 0
+          && !each.mayWaitForMarkers()
+          && !progress.mayBeDropped(each)
+          && progress.presence().isInUse(at)) {
         records += lost;
         topics.add(each.lag().topic());
         lostAt = at;
@@ -57,7 +60,7 @@ final class LostRecords {
     if (lostAt != at && !isLost) {
       return;
     }
-    long keepFor = isLost || alerts(KindNames.LOST_RECORDS) ? KEEP : KEEP_HINT;
+    long keepFor = isLost || findings.alerts(KindNames.LOST_RECORDS) ? KEEP : KEEP_HINT;
     findings.report(
         new Detection(
             findings.keyOf(KindNames.LOST_RECORDS),
@@ -77,18 +80,11 @@ final class LostRecords {
   private boolean wasUnread(PartitionProgress partition, long at) {
     GroupPresence presence = progress.presence();
     return partition.hasDeletedRecords()
+        && !partition.mayWaitForMarkers()
         && !progress.mayBeDropped(partition)
         && ((!presence.isActive() && presence.hasHadMembers())
             || (partition.pace().isLate(partition.lag().nanos(), at)
                 && !partition.readsFetchedRecords())
-            || CAUSES.stream().anyMatch(this::alerts));
-  }
-
-  private boolean alerts(String kind) {
-    return findings
-        .reporter()
-        .find(findings.keyOf(kind))
-        .filter(each -> !each.isHint())
-        .isPresent();
+            || CAUSES.stream().anyMatch(findings::alerts));
   }
 }

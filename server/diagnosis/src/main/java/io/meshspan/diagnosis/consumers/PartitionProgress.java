@@ -120,6 +120,11 @@ final class PartitionProgress {
     return waitingSince == NEVER ? 0 : at - waitingSince;
   }
 
+  /** Whether the unread offsets may hold no record, as far as a watcher can see. */
+  boolean mayWaitForMarkers() {
+    return lag.source() == PartitionLag.AgeSource.MAYBE_MARKERS;
+  }
+
   boolean keepsRestarting() {
     return starts >= FUTILE_STARTS;
   }
@@ -134,7 +139,7 @@ final class PartitionProgress {
    * time.
    */
   boolean isStuck(long at, long minWait) {
-    if (tried(at) < minWait) {
+    if (tried(at) < minWait || mayWaitForMarkers()) {
       return false;
     }
     long limit = isCrawling ? minWait : Math.max(minWait, pace.usualWait(at) * 5 / 2);

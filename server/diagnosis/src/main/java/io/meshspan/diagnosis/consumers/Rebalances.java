@@ -48,6 +48,10 @@ final class Rebalances {
     STALL(3, 20, true, Sentence.MEMBER_STALLS),
     SESSION_TIMEOUT(3, 10, true, Sentence.MEMBER_TIMES_OUT),
     REBALANCE_TIMEOUT(3, 20, true, Sentence.MEMBER_MISSES_REBALANCE),
+    /**
+     * A watcher sees no reasons, and a deployment looks the same, so this needs more in less time.
+     */
+    REJOIN(4, 6, true, Sentence.MEMBER_REJOINS),
     BRIEF_STAY(6, 5, false, Sentence.MEMBER_STAYS_BRIEFLY),
     UPDATE(10, 5, true, Sentence.MEMBER_UPDATES);
 
@@ -111,6 +115,7 @@ final class Rebalances {
    * timeout.
    */
   void onBatchEnded() {
+    forget(Reason.REJOIN);
     changes.clear();
   }
 
@@ -132,12 +137,46 @@ final class Rebalances {
           ifJoinedLately(Reason.REBALANCE_TIMEOUT, change, previous);
       case EnumValues.CONSUMER_GROUP_MEMBER_CHANGE_LEFT ->
           reasonOfLeave(change, previous.map(MemberChange::at).orElse(NEVER), hasStalled);
+      case EnumValues.CONSUMER_GROUP_MEMBER_CHANGE_DEPARTED ->
+          previous
+              .filter(
+                  each ->
+                      change.at() - each.at() < BRIEF
+                          && earlier(Reason.REJOIN, change).findAny().isEmpty())
+              .map(any -> Reason.BRIEF_STAY);
       case EnumValues.CONSUMER_GROUP_MEMBER_CHANGE_JOINED ->
           previous
               .filter(each -> each.change().equals(EnumValues.CONSUMER_GROUP_MEMBER_CHANGE_LEFT))
-              .map(any -> Reason.RETURN);
+              .map(any -> Reason.RETURN)
+              .or(() -> ifRejoined(change));
       default -> Optional.empty();
     };
+  }
+
+  /**
+   * Whether a member of this name has just departed. Members may share a name and restart one by
+   * one, so that one must have joined since the last time.
+   */
+  private Optional<Reason> ifRejoined(MemberChange join) {
+    long lastAt = earlier(Reason.REJOIN, join).mapToLong(Occurrence::at).max().orElse(NEVER);
+    boolean hasRejoined =
+        changes.stream()
+            .filter(each -> each.change().equals(EnumValues.CONSUMER_GROUP_MEMBER_CHANGE_DEPARTED))
+            .filter(
+                each ->
+                    each.member().equals(join.member())
+                        && join.at() - each.at() < MINUTE
+                        && each.at() > lastAt)
+            .anyMatch(each -> joinedAt(each) >= lastAt);
+    return hasRejoined ? Optional.of(Reason.REJOIN) : Optional.empty();
+  }
+
+  private long joinedAt(MemberChange departure) {
+    return changes.stream()
+        .filter(each -> each.memberId().equals(departure.memberId()) && each.at() < departure.at())
+        .mapToLong(MemberChange::at)
+        .max()
+        .orElse(NEVER);
   }
 
   private Optional<Reason> reasonOfLeave(MemberChange change, long joinedAt, boolean hasStalled) {

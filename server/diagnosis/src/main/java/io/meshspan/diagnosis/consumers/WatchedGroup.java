@@ -19,8 +19,6 @@ import io.meshspan.model.names.KindNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -35,6 +33,9 @@ final class WatchedGroup {
    */
   private static final long KEEP_UNUSED = 15 * MINUTE;
 
+  /** So many reports show which offsets move, and whether the timestamps can be trusted. */
+  private static final int FIRST_REPORTS = 3;
+
   private final GroupReporter findings;
   private final BlockingTransactions transactions;
   private final GroupProgress progress;
@@ -47,12 +48,23 @@ final class WatchedGroup {
 
   private long firstSeenAt = NEVER;
   private long seenAt;
+  private long reports;
+  private long emptyAt = NEVER;
+  private Optional<EarlierLag> earlier = Optional.empty();
+
+  /** False for a group that has appeared later than its cluster, or has had an alert. */
+  private boolean mayHaveEarlierLag;
 
   /** An open {@code empty-group} ends for its lag only if the threshold is raised. */
   private long lastMinLag = Long.MAX_VALUE;
 
   WatchedGroup(
-      GroupReporter findings, BlockingTransactions transactions, PartitionLosses logs, long now) {
+      GroupReporter findings,
+      BlockingTransactions transactions,
+      PartitionLosses logs,
+      boolean isOfFirstReports,
+      long now) {
+    this.mayHaveEarlierLag = isOfFirstReports;
     this.findings = findings;
     this.transactions = transactions;
     this.progress =
@@ -75,11 +87,15 @@ final class WatchedGroup {
 
   void onMemberChange(MemberChange change, GroupStatus offsets, SpanRef ref, long now) {
     seenAt = now;
+    emptyAt = change.memberCount() == 0 ? change.at() : emptyAt;
     resets.onJoin(offsets, ref);
     progress.presence().onMemberChange(change);
     boolean hasStalled =
         change.maxPollNanos() > 0 && progress.hasStalled(change.maxPollNanos(), change.at());
-    rebalances.add(change, hasStalled).ifPresent(storm -> reportStorm(storm, ref, now));
+    rebalances
+        .add(change, hasStalled)
+        .filter(storm -> storm.reason() != Rebalances.Reason.REJOIN || !mayBeBatchJob(storm))
+        .ifPresent(storm -> reportStorm(storm, ref, now));
   }
 
   void onStatus(GroupLag next, SpanRef ref, Collection<WatchedGroup> others, long now) {
@@ -90,17 +106,52 @@ final class WatchedGroup {
     if (!limits.settings().equals(findings.reporter().settings())) {
       limits = GroupLimits.of(findings);
     }
-    progress.add(next, limits, findings.isOpen(KindNames.LAGGING_GROUP));
+    progress.add(next, limits, earlier.isEmpty() && findings.isOpen(KindNames.LAGGING_GROUP));
     if (next.memberCount() == 0
         && next.isKnown()
         && next.nanos() <= next.idleNanos() + 2 * SECOND) {
       rebalances.onBatchEnded();
     }
+    findEarlierLag();
     checkAbsence(others, now);
     checkStuck(now);
     checkBacklog(now);
     resets.onStatus(next, ref, now);
     losses.check(evidence, next.at(), now);
+  }
+
+  /**
+   * A watcher may miss the end of each run of a frequent job. Such a group is empty in between, and
+   * keeps up.
+   */
+  private boolean mayBeBatchJob(Rebalances.Storm storm) {
+    return emptyAt > storm.since() && (lag == null || lag.nanos() < storm.quietTime());
+  }
+
+  private void findEarlierLag() {
+    long watched = lag.at() - firstSeenAt;
+    mayHaveEarlierLag =
+        mayHaveEarlierLag
+            && (earlier.isPresent() || watched < 3 * MINUTE)
+            && LostRecords.CAUSES.stream().noneMatch(findings::alerts);
+    earlier =
+        ++reports >= FIRST_REPORTS && mayHaveEarlierLag
+            ? EarlierLag.of(lag, progress, limits, watched)
+            : Optional.empty();
+  }
+
+  /** Ends a finding, unless a lag from before the first report is a hint of its kind. */
+  private void endOrHint(String kind, long now) {
+    if (earlier.isEmpty() || !earlier.get().kind().equals(kind)) {
+      findings.end(kind);
+      return;
+    }
+    List<PartitionLag> behind =
+        earlier.get().partitions().stream().map(PartitionProgress::lag).toList();
+    Detection found = detection(kind, Confidence.POSSIBLE, firstSeenAt, earlier.get().statement());
+    Optional<FindingKey> transaction = transactions.explain(found, earlier.get().partitions(), now);
+    findings.report(found, GroupReporter.ownersOf(behind, namesOf(behind)), behind, KEEP, now);
+    transaction.ifPresent(cause -> findings.reporter().explain(found.findingKey(), cause));
   }
 
   private void reportStorm(Rebalances.Storm storm, SpanRef ref, long now) {
@@ -135,7 +186,7 @@ final class WatchedGroup {
     boolean isNowAllowed = minLag > lastMinLag && lag.nanos() < minLag;
     lastMinLag = minLag;
     if (!presence.isOverdue(lag.at(), limits.emptyFor()) || isNowAllowed) {
-      findings.end(KindNames.EMPTY_GROUP);
+      endOrHint(KindNames.EMPTY_GROUP, now);
       return;
     }
     List<PartitionLag> waiting = lag.partitions().stream().filter(PartitionLag::isBehind).toList();
@@ -215,7 +266,7 @@ final class WatchedGroup {
             lag.name(),
             namesOf(partitions),
             Duration.ofNanos(waited),
-            behind(partitions),
+            GroupReporter.timeBehind(partitions),
             othersThatMove(moving.size(), lag.partitions().size() - stuck.size()),
             stuck.stream().anyMatch(PartitionProgress::keepsRestarting)
                 ? Sentence.MEMBERS_KEEP_RESTARTING.with()
@@ -278,7 +329,7 @@ final class WatchedGroup {
             lag.name(),
             backlog.trend().percentRead(),
             isWhole ? lag.topics() : namesOf(backlog.partitions()),
-            behind(behind),
+            GroupReporter.timeBehind(behind),
             backlog.partitions().stream().mapToLong(PartitionLag::records).sum());
     findings.report(
         detection(
@@ -304,19 +355,12 @@ final class WatchedGroup {
             .isPresent()) {
       findings.reporter().keep(findings.keyOf(kind), now);
     } else {
-      findings.end(kind);
+      endOrHint(kind, now);
     }
   }
 
   private Detection detection(String kind, Confidence confidence, long since, Statement statement) {
     return new Detection(findings.keyOf(kind), confidence, since, lag.at(), statement, evidence);
-  }
-
-  private static Object behind(List<PartitionLag> partitions) {
-    PartitionLag furthest =
-        Collections.max(partitions, Comparator.comparingLong(PartitionLag::nanos));
-    Duration time = Duration.ofNanos(furthest.nanos());
-    return furthest.isEstimate() ? Sentence.ABOUT.with(time) : time;
   }
 
   private static List<String> namesOf(List<PartitionLag> partitions) {

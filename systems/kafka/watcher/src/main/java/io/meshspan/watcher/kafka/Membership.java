@@ -70,7 +70,7 @@ final class Membership {
     broker.state = BrokerState.ACTIVE;
     broker.hasAnswered |= answers;
     broker.isSilent = broker.hasAnswered && !answers && (isInSync || broker.isSilent);
-    broker.hasHandedOver = !isInSync && answers;
+    broker.hasHandedOver = !isInSync;
     broker.listedAt = at;
   }
 
