@@ -28,6 +28,7 @@
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-demo-launcher</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-demo-load</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-sdk</artifactId></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-kafka-watcher</artifactId></dependency>
     <!-- so that "meshspan config" tries a file that an application will read -->
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-extension-declarative-config</artifactId><scope>runtime</scope></dependency>
     <!-- parses that file -->

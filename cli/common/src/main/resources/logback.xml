@@ -9,11 +9,8 @@
   <logger name="com.linecorp.armeria.server.HttpServerPipelineConfigurator" level="ERROR"/>
   <!-- Warns of a renewed certificate, whose gauge nobody here reads. -->
   <logger name="io.micrometer.core.instrument.MeterRegistry" level="ERROR"/>
-  <!-- The benchmark's producer warns of each new partition. -->
-  <logger name="org.apache.kafka" level="ERROR"/>
-  <!-- These log each login and commit that a benchmark makes fail. -->
-  <logger name="org.apache.kafka.clients.NetworkClient" level="OFF"/>
-  <logger name="org.apache.kafka.clients.consumer.internals.ConsumerCoordinator" level="OFF"/>
+  <!-- Can quote the secrets of client.properties. -->
+  <logger name="org.apache.kafka" level="OFF"/>
   <!-- The benchmark's writer warns of each attempt to reach a server that a fault has killed. -->
   <logger name="org.apache.zookeeper" level="ERROR"/>
   <!-- Confirms that an edited file applies. -->

@@ -15,6 +15,7 @@ import io.meshspan.cli.mcp.McpCommand;
 import io.meshspan.cli.transfer.ExportCommand;
 import io.meshspan.cli.transfer.ImportCommand;
 import io.meshspan.cli.up.UpCommand;
+import io.meshspan.cli.watch.WatchCommand;
 import io.meshspan.demo.launcher.DemoCommand;
 import io.meshspan.demo.launcher.FaultCommand;
 import io.meshspan.demo.launcher.IdentityCommand;
@@ -38,6 +39,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
     versionProvider = VersionProvider.class,
     subcommands = {
       DemoCommand.class,
+      WatchCommand.class,
       UpCommand.class,
       AttachCommand.class,
       DetachCommand.class,
@@ -76,6 +78,9 @@ public final class MeshspanCli implements Runnable {
   @Command(name = "meshspan", subcommands = UpCommand.class)
   private static final class OnlyUp {}
 
+  @Command(name = "meshspan", subcommands = WatchCommand.class)
+  private static final class OnlyWatch {}
+
   /** Exit codes: 0 success, 1 failure, 2 invalid command line. */
   public static void main(String[] arguments) {
     System.exit(run(arguments));
@@ -83,9 +88,11 @@ public final class MeshspanCli implements Runnable {
 
   static int run(String... arguments) {
     CommandLine commands =
-        arguments.length > 0 && arguments[0].equals("up")
-            ? new CommandLine(new OnlyUp())
-            : new CommandLine(new MeshspanCli());
+        switch (arguments.length > 0 ? arguments[0] : "") {
+          case "up" -> new CommandLine(new OnlyUp());
+          case "watch" -> new CommandLine(new OnlyWatch());
+          default -> new CommandLine(new MeshspanCli());
+        };
     commands.setParameterExceptionHandler(MeshspanCli::reportInvalid);
     commands.setExecutionExceptionHandler(MeshspanCli::reportFailure);
     commands.setUsageHelpAutoWidth(false);
@@ -97,7 +104,7 @@ public final class MeshspanCli implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "missing command: demo, up, attach, detach, identity, node, fault, findings, silence,"
+        "missing command: demo, watch, up, attach, detach, identity, node, fault, findings, silence,"
             + " forget, mcp, check, config, load, export, import or help");
   }
 
@@ -112,7 +119,9 @@ public final class MeshspanCli implements Runnable {
   private static String message(ParameterException e) {
     String message = e.getMessage().lines().findFirst().orElse("invalid command line");
     if (!(e instanceof UnmatchedArgumentException unmatched)) {
-      return message;
+      return message.equals("Missing required subcommand")
+          ? "missing command: " + String.join(" or ", e.getCommandLine().getSubcommands().keySet())
+          : message;
     }
     String word = unmatched.getUnmatched().get(0);
     for (String each : unmatched.getUnmatched()) {

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Calls the routes of a backend's diagnosis. Failures are {@link UserErrorException}s. */
-final class DiagnosisClient {
+public final class DiagnosisClient {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String API = "/api/meshspan/";
   private static final Set<Integer> USER_ERRORS = Set.of(400, 403, 404, 421);
@@ -24,11 +24,20 @@ final class DiagnosisClient {
 
   private final RemoteBackend backend;
 
-  DiagnosisClient(RemoteBackend backend) {
+  public DiagnosisClient(RemoteBackend backend) {
     this.backend = backend;
   }
 
-  JsonNode findings(Optional<String> mesh) {
+  /** The cluster of a route such as {@code consumers}: that of the namespace, else the first. */
+  public JsonNode cluster(String route, String namespace) {
+    JsonNode all = read(backend.get(API + route), "clusters", "list clusters").get("clusters");
+    return all.valueStream()
+        .filter(each -> each.path("mesh").asText().endsWith(namespace))
+        .findFirst()
+        .orElse(all.path(0));
+  }
+
+  public JsonNode findings(Optional<String> mesh) {
     return read(backend.get(API + "findings" + query(mesh)), "findings", "return findings");
   }
 

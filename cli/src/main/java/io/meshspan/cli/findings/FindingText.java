@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The JSON of a diagnosis as text for a terminal. That of an older backend has fewer fields. */
-final class FindingText {
+public final class FindingText {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
   private static final int MAX_LINKS = 2;
@@ -35,11 +35,13 @@ final class FindingText {
   private final Set<String> meshes = new HashSet<>();
 
   /**
+   * Creates the text of a diagnosis.
+   *
    * @param summary the findings with what was watched
    * @param clock has the reader's time zone
    * @param page where traces can be opened
    */
-  FindingText(JsonNode summary, Clock clock, Optional<URI> page) {
+  public FindingText(JsonNode summary, Clock clock, Optional<URI> page) {
     this.summary = summary;
     this.clock = clock;
     this.page = page;
@@ -47,7 +49,7 @@ final class FindingText {
   }
 
   /** All incidents, the oldest first, so that the newest stays on the screen. */
-  String ofAll() {
+  public String ofAll() {
     Map<Long, List<JsonNode>> incidents =
         summary
             .path("findings")
@@ -157,7 +159,7 @@ final class FindingText {
     return lines.stream().map(Printable::line).toList();
   }
 
-  String of(JsonNode finding) {
+  public String of(JsonNode finding) {
     return of(finding, new HashSet<>());
   }
 
@@ -235,7 +237,7 @@ final class FindingText {
         .orElse("");
   }
 
-  private static String count(long number, String noun) {
+  public static String count(long number, String noun) {
     return number + " " + noun + (number == 1 ? "" : "s");
   }
 

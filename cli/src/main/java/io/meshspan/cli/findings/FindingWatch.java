@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Follows a backend's stream of findings, and resumes it when the connection is lost. */
-final class FindingWatch {
+public final class FindingWatch {
   /** Three of the backend's heartbeats. */
   static final Duration IDLE_TIMEOUT = Duration.ofSeconds(45);
 
@@ -45,12 +45,19 @@ final class FindingWatch {
     this.retryDelay = retryDelay;
   }
 
+  /** Follows all meshes, and skips the findings in {@code known} until they change. */
+  public FindingWatch(DiagnosisClient client, JsonNode known) {
+    this(client, Optional.empty(), IDLE_TIMEOUT, RETRY_DELAY);
+    known.forEach(each -> print(each, any -> true));
+  }
+
   /**
    * Runs until the printer returns false.
    *
    * @param notices gets a sentence when the connection is lost, and when it is back
    */
-  void run(Predicate<JsonNode> printer, Consumer<String> notices) throws InterruptedException {
+  public void run(Predicate<JsonNode> printer, Consumer<String> notices)
+      throws InterruptedException {
     String problem = "";
     while (true) {
       String next = "the connection was lost";

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -35,11 +36,19 @@ public final class RemoteOptions {
 
   RemoteOptions() {}
 
+  /** For a command that declares these options itself. */
+  public RemoteOptions(CommandSpec command, Optional<Path> token, Optional<Path> certificate) {
+    this.command = command;
+    this.tokenFile = token.orElse(null);
+    this.caCertificate = certificate.orElse(null);
+  }
+
   /** Creates a client of the backend at this address. Invalid options are usage errors. */
   public RemoteBackend connect(URI endpoint) {
     if (endpoint.getHost() == null
         || !("http".equals(endpoint.getScheme()) || "https".equals(endpoint.getScheme()))) {
-      String example = command.findOption("--endpoint").defaultValue();
+      String example =
+          Objects.toString(command.findOption("--endpoint").defaultValue(), "http://host:4318");
       throw invalid("--endpoint: \"" + endpoint + "\" is not an address like " + example);
     }
     return new RemoteBackend(endpoint, currentToken(), trust().map(TrustedCertificates::context));

@@ -1,0 +1,89 @@
+package io.meshspan.cli.up;
+
+import io.meshspan.backend.BackendConfig;
+import io.meshspan.backend.Ports;
+import io.meshspan.backend.page.TraceLink;
+import io.meshspan.backend.sampling.SamplingStrategies;
+import io.meshspan.cli.common.PortOffset;
+import io.meshspan.cli.common.UserErrorException;
+import io.meshspan.cli.findings.SettingsOption;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The options of a command that starts a backend. */
+public final class BackendOptions {
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
+  @Mixin private PortOffset portOffset;
+
+  @Option(
+      names = "--sampling",
+      paramLabel = "FILE",
+      description =
+          "Sampling strategies for Jaeger clients, in the format of Jaeger's strategies file"
+              + " (default: sample everything). Changes apply at once.")
+  private Path sampling;
+
+  @Option(
+      names = "--trace-link",
+      paramLabel = "URL",
+      description =
+          "Address of a trace in another backend that has the same spans, with {traceId} for its"
+              + " id. The web UI and MCP's tools offer it, also for traces that are no longer stored.")
+  private String traceLink;
+
+  @Mixin private SettingsOption diagnosisSettings;
+
+  @Mixin private AlertOptions alertOptions;
+
+  @Mixin final ReceiveOptions receiveOptions = new ReceiveOptions(Runtime.getRuntime().maxMemory());
+
+  @Mixin StorageOptions storageOptions;
+
+  @Mixin private AccessOptions accessOptions;
+
+  BackendOptions() {}
+
+  public BackendConfig config() {
+    return config(Ports.withOffset(portOffset.value()));
+  }
+
+  public BackendConfig config(Ports ports) {
+    BackendConfig config =
+        BackendConfig.on(ports)
+            .withAccess(accessOptions.access())
+            .withMessageLimit(receiveOptions.limit())
+            .withSampling(strategies())
+            .withDiagnosis(diagnosisSettings.read())
+            .withAlerting(alertOptions.config(System.getenv()));
+    return storageOptions.applyTo(traceLink == null ? config : config.withTraceLink(traceLink()));
+  }
+
+  private TraceLink traceLink() {
+    try {
+      return new TraceLink(traceLink);
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), "--trace-link: " + e.getMessage());
+    }
+  }
+
+  private SamplingStrategies strategies() {
+    if (sampling == null) {
+      return SamplingStrategies.everything();
+    }
+    try {
+      return SamplingStrategies.ofFile(sampling);
+    } catch (NoSuchFileException e) {
+      throw new UserErrorException("--sampling: there is no file " + sampling, e);
+    } catch (IOException | IllegalArgumentException e) {
+      throw new UserErrorException("--sampling: " + sampling + " is invalid: " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,192 @@
+package io.meshspan.cli.watch;
+
+import io.meshspan.backend.Backend;
+import io.meshspan.backend.BackendConfig;
+import io.meshspan.backend.PortInUseException;
+import io.meshspan.backend.Ports;
+import io.meshspan.cli.common.Printable;
+import io.meshspan.cli.common.UserErrorException;
+import io.meshspan.cli.common.VersionProvider;
+import io.meshspan.cli.findings.FindingText;
+import io.meshspan.cli.findings.FindingWatch;
+import io.meshspan.cli.up.BackendOptions;
+import io.meshspan.cli.up.ClassArchive;
+import io.meshspan.sdk.FlushResult;
+import io.meshspan.sdk.MeshspanSdk;
+import io.meshspan.store.memory.StoreLimits;
+import io.meshspan.watcher.kafka.KafkaWatcher;
+import io.meshspan.watcher.kafka.connection.KafkaConnection;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code meshspan watch kafka}: a watcher, and a backend unless one is running. */
+@Command(
+    name = "kafka",
+    header = "Reads a cluster's metadata, and says what is wrong.",
+    description = "Starts a backend with the options of \"up\", and prints findings until Ctrl-C.",
+    abbreviateSynopsis = true,
+    sortOptions = false,
+    mixinStandardHelpOptions = true,
+    versionProvider = VersionProvider.class)
+final class WatchKafkaCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "--bootstrap-server",
+      paramLabel = "HOST:PORT",
+      required = true,
+      description = "One or more brokers, separated by commas.")
+  private String servers;
+
+  @Option(names = "--command-config", paramLabel = "FILE", description = "As for Kafka's tools.")
+  private Optional<Path> clientConfig = Optional.empty();
+
+  @Option(names = "--login-jar", paramLabel = "JAR", description = "Login module; repeatable.")
+  private List<Path> loginJars = List.of();
+
+  @Option(
+      names = "--once",
+      description =
+          "Prints what is wrong now, and ends. Exit codes: 0 nothing found, 1 cluster not read, 2 invalid command line, 3 alerts, 4 only hints.")
+  private boolean isOnce;
+
+  @Option(names = "--json", description = "Like --once, but prints one JSON document.")
+  private boolean isJson;
+
+  @Option(
+      names = "--endpoint",
+      paramLabel = "URL",
+      description =
+          "Sends to a running backend, such as http://host:4318, with the first token of --token-file.")
+  private URI endpoint;
+
+  @Option(names = "--ca-cert", paramLabel = "FILE", description = "Backend's certificate, in PEM.")
+  Path caCertificate;
+
+  @Mixin private BackendOptions backendOptions;
+
+  /** What was started last is stopped first, so that the watcher's last span is delivered. */
+  private final Deque<Runnable> stops = new ConcurrentLinkedDeque<>();
+
+  @Override
+  public Integer call() throws InterruptedException {
+    isOnce |= isJson;
+    checkOptions();
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> stops.forEach(Runnable::run)));
+    ClassArchive.writeIfRequested();
+    var connecting = new FutureTask<>(() -> KafkaConnection.open(servers, clientConfig, loginJars));
+    new Thread(connecting, "meshspan-connect").start();
+    Destination destination =
+        endpoint == null ? startBackend() : new Destination(spec, endpoint, Optional.empty());
+    destination.check();
+    KafkaConnection connection;
+    try {
+      connection = connecting.get();
+    } catch (ExecutionException e) {
+      throw new UserErrorException(e.getCause().getMessage(), e);
+    }
+    stops.push(connection::close);
+    return watch(connection, destination);
+  }
+
+  private void checkOptions() {
+    if (isOnce && endpoint != null) {
+      throw new ParameterException(spec.commandLine(), "--once and --json take no --endpoint");
+    }
+    var usable =
+        isOnce ? List.of("--diagnosis-settings", "--port-offset") : List.of("--token-file");
+    for (OptionSpec option : spec.mixins().get("backendOptions").options()) {
+      String name = option.longestName();
+      if ((isOnce || endpoint != null)
+          && !option.stringValues().isEmpty()
+          && !usable.contains(name)) {
+        String mode = isOnce ? "--once or --json" : "--endpoint; pass it to the running backend";
+        throw new ParameterException(spec.commandLine(), name + " does not apply with " + mode);
+      }
+    }
+  }
+
+  private Destination startBackend() {
+    BackendConfig config = isOnce ? backendOptions.config(Ports.free()) : backendOptions.config();
+    // A watcher runs for weeks, and so fills any store in memory.
+    StoreLimits usual = config.storeLimits();
+    long bytes = Math.max(32 << 20, usual.bytes() / 16);
+    StoreLimits limits = new StoreLimits(usual.spans(), usual.spansPerTrace(), bytes);
+    try {
+      Backend backend = Backend.start(isOnce ? config : config.withStoreLimits(limits));
+      stops.push(backend::close);
+      URI page = URI.create(config.access().url(backend.queryPort()));
+      URI otlp = URI.create(config.access().url(backend.otlpHttpPort()));
+      return new Destination(spec, otlp, Optional.of(page));
+    } catch (PortInUseException e) {
+      String flag = "--endpoint " + config.access().url(config.ports().otlpHttp());
+      throw new UserErrorException(e.getMessage() + " If that is Meshspan, use " + flag, e);
+    }
+  }
+
+  private int watch(KafkaConnection connection, Destination destination)
+      throws InterruptedException {
+    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter err = spec.commandLine().getErr();
+    var watcher =
+        new KafkaWatcher(connection, text -> err.println("meshspan: " + Printable.line(text)));
+    MeshspanSdk sdk = destination.startSdk(watcher.resourceAttributes());
+    stops.push(sdk::close);
+    AtomicLong firstExport = new AtomicLong();
+    sdk.onExport(spans -> firstExport.compareAndSet(0, System.nanoTime()));
+    watcher.start(sdk.meshspan());
+    stops.push(watcher::close);
+    String cluster = Printable.line(connection.clusterId());
+    if (!isOnce) {
+      String place = destination.page().map(url -> "Page: " + url).orElse("Sending to " + endpoint);
+      out.printf("Watching the cluster %s. Press Ctrl-C to stop.%n%s%n%n", cluster, place);
+    }
+    if (endpoint != null) {
+      new CountDownLatch(1).await(); // until a signal stops the process
+    }
+    Optional<String> error = watcher.awaitFirstReadings();
+    if (isOnce && error.isPresent()) {
+      throw new UserErrorException("the cluster cannot be read: " + error.get());
+    }
+    var client = destination.queries();
+    if (!(sdk.flush(Duration.ofSeconds(30)) instanceof FlushResult.Complete)) {
+      throw new UserErrorException("the readings did not reach the backend; see the errors above");
+    }
+    // The diagnosis needs 8 s of spans, and two evaluations after the last of them.
+    Thread.sleep(Math.max(1_200, 8_000 - (System.nanoTime() - firstExport.get()) / 1_000_000));
+    String namespace = watcher.resourceAttributes().get("service.namespace");
+    ClusterSummary summary = ClusterSummary.read(client, cluster, namespace);
+    var text =
+        new FindingText(
+            summary.json(),
+            Clock.system(ZoneId.systemDefault()),
+            destination.page().filter(any -> !isOnce));
+    out.println(
+        isJson ? Printable.json(summary.json().toPrettyString()) : summary.text() + text.ofAll());
+    if (!isOnce) {
+      new FindingWatch(client, summary.json().get("findings"))
+          .run(finding -> !out.printf("%n%s%n", text.of(finding)).checkError(), notice -> {});
+    }
+    return isOnce ? summary.exitCode() : 0;
+  }
+}
