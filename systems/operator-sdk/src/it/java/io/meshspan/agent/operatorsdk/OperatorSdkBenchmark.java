@@ -1,8 +1,10 @@
 package io.meshspan.agent.operatorsdk;
 
+import io.meshspan.agent.fixture.ApiServer;
 import io.meshspan.agent.fixture.Application;
 import io.meshspan.agent.fixture.ApplicationProcess;
 import io.meshspan.agent.fixture.TestBed;
+import io.meshspan.fixture.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +21,7 @@ final class OperatorSdkBenchmark {
 
   @Test
   void measure(@TempDir Path folder) throws Exception {
-    try (ApiServer server = new ApiServer(folder);
+    try (ApiServer server = new ApiServer(folder, Ports.free()::of);
         TestBed testBed = TestBed.start()) {
       server.start();
       ApplicationProcess untraced = program(server, testBed, "untraced").start();
@@ -34,8 +36,7 @@ final class OperatorSdkBenchmark {
   }
 
   private static Application program(ApiServer server, TestBed testBed, String namespace) {
-    return server
-        .program(testBed, "TimedReconciler", OperatorSdkIT.NEWEST, namespace)
+    return Operators.program(server, testBed, "TimedReconciler", OperatorSdkIT.NEWEST, namespace)
         .jvmOptions("-XX:TieredStopAtLevel=4");
   }
 

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.meshspan.agent.fixture.AgentKind;
+import io.meshspan.agent.fixture.ApiServer;
 import io.meshspan.agent.fixture.Application;
 import io.meshspan.agent.fixture.ApplicationProcess;
 import io.meshspan.agent.fixture.LibraryContract;
 import io.meshspan.agent.fixture.ReceivedSpan;
 import io.meshspan.agent.fixture.TestBed;
+import io.meshspan.fixture.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,7 +40,7 @@ final class OperatorSdkIT extends LibraryContract {
 
   @BeforeAll
   void startServer(@TempDir Path folder) throws Exception {
-    server = new ApiServer(folder);
+    server = new ApiServer(folder, Ports.free()::of);
     server.start();
   }
 
@@ -50,7 +52,8 @@ final class OperatorSdkIT extends LibraryContract {
   @Override
   protected Application program(String version) {
     runs++;
-    return server.program(testBed(), "SitesOn" + version.charAt(0), version, namespace());
+    return Operators.program(
+        server, testBed(), "SitesOn" + version.charAt(0), version, namespace());
   }
 
   private String namespace() {
@@ -64,7 +67,7 @@ final class OperatorSdkIT extends LibraryContract {
   /** The program has this prefix in specs, statuses, selectors, rejected values and messages. */
   @Override
   protected List<String> secrets() {
-    return List.of("private-", "index.html", server.token);
+    return List.of("private-", "index.html", server.token());
   }
 
   @Override
