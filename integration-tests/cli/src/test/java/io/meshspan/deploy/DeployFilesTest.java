@@ -35,7 +35,8 @@ final class DeployFilesTest {
       List<Path> all = files.filter(Files::isRegularFile).toList();
       assertThat(all).hasSizeGreaterThan(8);
       for (Path file : all) {
-        if (file.toString().matches(".*\\.ya?ml")) {
+        boolean isHelmTemplate = file.getParent().endsWith("templates");
+        if (file.toString().matches(".*\\.ya?ml") && !isHelmTemplate) {
           assertThat(Manifests.documents(file)).as(file.toString()).isNotEmpty();
         } else if (file.toString().endsWith(".json")) {
           assertThat(new ObjectMapper().readTree(file.toFile())).as(file.toString()).isNotEmpty();

@@ -27,7 +27,9 @@ final class RecipesInDocumentationTest {
     }
     try (Stream<Path> files = Files.walk(Manual.REPOSITORY.resolve("deploy"))) {
       for (Path file : files.filter(each -> each.toString().endsWith(".yaml")).toList()) {
-        recipes.add(Files.readString(file));
+        if (!file.getParent().endsWith("templates")) { // HelmChartIT renders those
+          recipes.add(Files.readString(file));
+        }
       }
     }
   }

@@ -1,0 +1,75 @@
+{{- define "meshspan.fullname" -}}
+{{ .Release.Name }}{{ if not (contains "meshspan" .Release.Name) }}-meshspan{{ end }}
+{{- end }}
+
+{{- define "meshspan.labels" -}}
+app.kubernetes.io/name: meshspan
+app.kubernetes.io/instance: {{ quote .Release.Name }}
+{{- end }}
+
+{{/* Empty if the backend has no token. */}}
+{{- define "meshspan.hasTokens" -}}
+{{ if compact (values .Values.tokens) }}true{{ end }}
+{{- end }}
+
+{{/*
+A Deployment with one pod. It ends within the container, so the caller appends that one's other fields.
+Takes root, name, component, pod (its values), args, and volumes (their sources by mount path).
+*/}}
+{{- define "meshspan.deployment" -}}
+{{- $image := .root.Values.image }}
+{{- $labels := set (include "meshspan.labels" .root | fromYaml) "app.kubernetes.io/component" .component }}
+{{- $volumes := .pod.extraVolumes | default list }}
+{{- $mounts := .pod.extraVolumeMounts | default list }}
+{{- range $path, $source := set .volumes "/tmp" (dict "emptyDir" dict) }}
+  {{- $volumes = append $volumes (set $source "name" (base $path)) }}
+  {{- $mounts = append $mounts (dict "name" (base $path) "mountPath" $path) }}
+{{- end }}
+{{- $env := .pod.extraEnv | default list }}
+{{- with .pod.javaOptions }}
+  {{- $env = append $env (dict "name" "JDK_JAVA_OPTIONS" "value" .) }}
+{{- end -}}
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: {{ .name }}
+  labels: {{- toYaml $labels | nindent 4 }}
+spec:
+  replicas: 1
+  strategy: {type: Recreate} # the backend's store has one writer
+  selector:
+    matchLabels: {{- toYaml $labels | nindent 6 }}
+  template:
+    metadata:
+      labels: {{- toYaml $labels | nindent 8 }}
+      annotations: {{ .pod.podAnnotations | default dict | toJson }}
+    spec:
+      enableServiceLinks: false # MESHSPAN_PORT would look like a setting
+      automountServiceAccountToken: false
+      securityContext: {{- toYaml .root.Values.podSecurityContext | nindent 8 }}
+      imagePullSecrets: {{ toJson .root.Values.imagePullSecrets }}
+      {{- range $key, $value := pick .pod "serviceAccountName" "nodeSelector" "tolerations" "initContainers" }}
+      {{- if $value }}
+      {{ $key }}: {{- toYaml $value | nindent 8 }}
+      {{- end }}
+      {{- end }}
+      volumes: {{- toYaml $volumes | nindent 8 }}
+      containers:
+        - name: meshspan
+          image: "{{ $image.repository }}:{{ toJson $image.tag | trimAll `"` }}"
+          imagePullPolicy: {{ $image.pullPolicy }}
+          args: {{- concat .args (.pod.extraArgs | default list) | toYaml | nindent 12 }}
+          env: {{- toYaml $env | nindent 12 }}
+          resources: {{- toYaml .pod.resources | nindent 12 }}
+          volumeMounts: {{- toYaml $mounts | nindent 12 }}
+          terminationMessagePolicy: FallbackToLogsOnError
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+{{- end }}
+
+{{/* The volume of a token's Secret. The backend refuses a file that all users can read. */}}
+{{- define "meshspan.tokenVolume" -}}
+secret: {secretName: {{ quote . }}, defaultMode: 0440, items: [{key: token, path: token}]}
+{{- end }}

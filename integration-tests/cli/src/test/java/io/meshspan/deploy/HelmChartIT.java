@@ -1,0 +1,281 @@
+package io.meshspan.deploy;
+
+import static io.meshspan.deploy.Manifests.texts;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.meshspan.agent.fixture.ApiServer;
+import io.meshspan.cli.MeshspanProcess;
+import io.meshspan.deploy.Manifests.Start;
+import io.meshspan.fixture.Ports;
+import java.io.File;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Installs the Helm chart on an API server without a kubelet, and runs its containers as processes.
+ */
+@Tag("process")
+final class HelmChartIT {
+  private static final Path CHART = Manifests.DEPLOY.resolve("helm/meshspan");
+  private static final String CORE = "/api/v1/namespaces/tracing/";
+  private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/tracing/deployments";
+  private static final String MONITORS =
+      "/apis/monitoring.coreos.com/v1/namespaces/tracing/servicemonitors";
+
+  private final Ports ports = Ports.free();
+  private final int offset = MeshspanProcess.freePortOffset();
+  private final String closedPort = Ports.HOST + ":" + ports.of("closed", 0);
+  private ApiServer server;
+  @TempDir Path folder;
+
+  @BeforeEach
+  void requireHelm() {
+    server = new ApiServer(folder, ports::of);
+    assumeTrue(
+        Stream.of(System.getenv("PATH").split(File.pathSeparator))
+            .anyMatch(each -> new File(each, "helm").canExecute()),
+        "put helm on the PATH, such as conda-forge's kubernetes-helm");
+  }
+
+  @AfterEach
+  void stopServer() {
+    server.close();
+  }
+
+  @Test
+  void installsUpgradesAndUninstallsInARestrictedNamespace() throws Exception {
+    startServer();
+    helm(0, "lint", "--strict", ".");
+    assertThat(helm(0, "install", "meshspan", "."))
+        .contains("port-forward service/meshspan 16686", "There is no token");
+    assertBackendIsThatOfTheManifests();
+
+    helm(0, "upgrade", "meshspan", ".", "--values=" + valuesOfReadme());
+    assertThat(get(DEPLOYMENTS).path("items")).hasSize(3);
+    assertThat(get(DEPLOYMENTS).findValues("matchLabels"))
+        .containsOnlyOnce(get(CORE + "services/meshspan").at("/spec/selector"));
+    assertThat(admittedPod("meshspan-watcher-orders").findValuesAsText("secretName"))
+        .containsExactlyInAnyOrder("orders-client", "meshspan-send-token");
+    assertContainersRun();
+
+    helm(0, "uninstall", "meshspan");
+    for (String kind : List.of(DEPLOYMENTS, MONITORS, CORE + "services", CORE + "configmaps")) {
+      assertThat(get(kind).path("items")).as(kind).isEmpty();
+    }
+    assertThat(get(CORE + "persistentvolumeclaims/meshspan").findValues("deletionTimestamp"))
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      persistence.existingClaim=mine | claimName: mine          | kind: PersistentVolumeClaim
+      persistence.enabled=false      | emptyDir                 | /data
+      persistence.storageClass=fast  | storageClassName: "fast" | kind: ConfigMap
+      persistence.size=5Gi           | --keep-bytes=4096m       | 25Gi
+      extraArgs={--keep-bytes=1g}    | --keep-bytes=1g          | --keep-bytes=20480m
+      tokens.fullSecret=mine         | secretName: mine         | --insecure
+      image.tag=20270101             | meshspan:20270101        | meshspan:1
+      """)
+  void valuesChangeTheManifests(String value, String present, String absent) throws Exception {
+    assertThat(helm(0, "template", ".", "--set", value)).contains(present).doesNotContain(absent);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      {persistance: {}}                                | persistance
+      {watchers: [{name: a}]}                          | bootstrapServers
+      {watchers: [{name: a, bootstrapServers: kafka}]} | bootstrapServers
+      {service: {type: LoadBalancer}}                  | set tokens.fullSecret
+      {tokens: {sendSecret: s}}                        | nobody can read
+      {watchers: [&a {name: a, bootstrapServers: "k:1"}, *a]}                   | two watchers
+      {watchers: [{name: a, bootstrapServers: "k:1"}], tokens: {readSecret: r}} | set tokens.sendSecret
+      """)
+  void namesTheMistakeInValues(String values, String message) throws Exception {
+    Path file = Files.writeString(folder.resolve("values.yaml"), "# A mistake\n" + values);
+    assertThat(helm(1, "template", ".", "--values=" + file)).contains(message);
+  }
+
+  /** {@link KubernetesIT} runs the manifests' backend, and tries its host names. */
+  private void assertBackendIsThatOfTheManifests() throws Exception {
+    Start manifest =
+        Manifests.start(Manifests.container("meshspan"), Map.of("metadata.namespace", "tracing"));
+    assertThat(texts(admittedPod("meshspan").at("/containers/0/args")))
+        .containsAll(manifest.arguments());
+    assertThat(get(CORE + "services/meshspan").findValues("port"))
+        .isEqualTo(Manifests.object("meshspan", "Service").findValues("port"));
+  }
+
+  private void assertContainersRun() throws Exception {
+    JsonNode pod = admittedPod("meshspan");
+    try (MeshspanProcess backend = run(pod, "--port-offset=" + offset)) {
+      backend.awaitOut("Press Ctrl-C to stop");
+      assertThat(pod.findValues("httpGet")).hasSize(3);
+      for (JsonNode probe : pod.findValues("httpGet")) {
+        assertThat(statusOf(probe, "none")).isEqualTo(200);
+      }
+      JsonNode scrape = get(MONITORS + "/meshspan").at("/spec/endpoints/0");
+      assertThat(statusOf(scrape, "none")).isEqualTo(401);
+      assertThat(statusOf(scrape, tokenOf(scrape.at("/authorization/credentials/name"))))
+          .isEqualTo(200);
+
+      try (MeshspanProcess watcher = run(admittedPod("meshspan-watcher-payments"))) {
+        assertThat(watcher.awaitEnd()).isNotZero();
+        assertThat(watcher.err()).contains(closedPort, "refused");
+      }
+    }
+  }
+
+  private void startServer() throws Exception {
+    server.start();
+    create(
+        "/api/v1/namespaces",
+        "metadata: {name: tracing, labels: {pod-security.kubernetes.io/enforce: restricted}}");
+    create(CORE + "serviceaccounts", "metadata: {name: default}");
+    create(CORE + "serviceaccounts", "metadata: {name: kafka-reader}");
+    create(
+        "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
+        """
+        metadata: {name: servicemonitors.monitoring.coreos.com}
+        spec:
+          group: monitoring.coreos.com
+          scope: Namespaced
+          names: {kind: ServiceMonitor, plural: servicemonitors}
+          versions:
+            - name: v1
+              served: true
+              storage: true
+              schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+        """);
+  }
+
+  private Path valuesOfReadme() throws Exception {
+    String values =
+        Pattern.compile("(?s)```yaml\\R(.*?)```")
+            .matcher(Files.readString(CHART.resolve("README.md")))
+            .results()
+            .map(block -> block.group(1))
+            .collect(Collectors.joining());
+    return Files.writeString(
+        folder.resolve("values.yaml"),
+        values.replaceAll("(bootstrapServers: ).*", "$1" + closedPort));
+  }
+
+  /** Submits a Deployment's pod as its controller would: pod security is enforced only on pods. */
+  private JsonNode admittedPod(String deployment) throws Exception {
+    JsonNode pod = get(DEPLOYMENTS + "/" + deployment).at("/spec/template/spec");
+    create(CORE + "pods?dryRun=All", "metadata: {name: pod}\nspec: " + pod);
+    return pod;
+  }
+
+  /** Runs a pod's container on loopback, with its volumes below a new folder. */
+  private MeshspanProcess run(JsonNode pod, String... moreArguments) throws Exception {
+    Path root = Files.createTempDirectory(folder, "pod");
+    JsonNode container = pod.at("/containers/0");
+    for (JsonNode mount : container.path("volumeMounts")) {
+      for (JsonNode volume : pod.path("volumes")) {
+        if (volume.path("name").equals(mount.path("name"))) {
+          fill(Files.createDirectories(Path.of(root + mount.path("mountPath").asText())), volume);
+        }
+      }
+    }
+    Start start = Manifests.start(container, Map.of());
+    List<String> arguments = new ArrayList<>();
+    for (String argument : start.arguments()) {
+      arguments.add(
+          argument
+              .replace("=/", "=" + root + "/")
+              .replace("0.0.0.0", Ports.HOST)
+              .replace("meshspan:4318", Ports.HOST + ":" + (4_318 + offset)));
+    }
+    arguments.addAll(List.of(moreArguments));
+    return MeshspanProcess.startIn(
+        root.resolve("tmp"), start.environment(), arguments.toArray(String[]::new));
+  }
+
+  private void fill(Path mount, JsonNode volume) throws Exception {
+    JsonNode secret = volume.path("secret");
+    if (secret.has("items")) {
+      Path file = mount.resolve(secret.at("/items/0/path").asText());
+      Files.writeString(file, tokenOf(secret.path("secretName")));
+      assertThat(secret.path("defaultMode").asInt()).isEqualTo(0440);
+      Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r-----"));
+    } else if (volume.has("secret")) {
+      Files.writeString(mount.resolve("client.properties"), "security.protocol=PLAINTEXT");
+    } else if (volume.has("configMap")) {
+      JsonNode map = get(CORE + "configmaps/" + volume.at("/configMap/name").asText());
+      for (Map.Entry<String, JsonNode> file : map.path("data").properties()) {
+        Files.writeString(mount.resolve(file.getKey()), file.getValue().asText());
+      }
+    } else if (mount.endsWith("login")) {
+      new JarOutputStream(Files.newOutputStream(mount.resolve("login.jar")), new Manifest())
+          .close();
+    }
+  }
+
+  private static String tokenOf(JsonNode secretName) {
+    return "content-of-" + secretName.asText();
+  }
+
+  private int statusOf(JsonNode endpoint, String token) throws Exception {
+    URI uri = URI.create("http://127.0.0.1:" + (8_888 + offset) + endpoint.path("path").asText());
+    HttpRequest request =
+        HttpRequest.newBuilder(uri).header("Authorization", "Bearer " + token).build();
+    return HttpClient.newHttpClient()
+        .send(request, HttpResponse.BodyHandlers.discarding())
+        .statusCode();
+  }
+
+  private void create(String path, String yaml) throws Exception {
+    HttpResponse<String> response = server.send("POST", path, yaml);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
+  }
+
+  private JsonNode get(String path) throws Exception {
+    HttpResponse<String> response = server.send("GET", path, "");
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    return new ObjectMapper().readTree(response.body());
+  }
+
+  /** Runs Helm without the user's environment, so that it reaches no other cluster. */
+  private String helm(int exitCode, String... arguments) throws InterruptedException {
+    ProcessBuilder builder =
+        new ProcessBuilder("helm", "--namespace=tracing", "--kubeconfig=" + server.kubeconfig());
+    builder.command().addAll(List.of(arguments));
+    builder.directory(CHART.toFile()).redirectErrorStream(true);
+    builder.environment().clear();
+    builder.environment().put("HOME", folder.toString());
+    try (MeshspanProcess helm = MeshspanProcess.start(builder)) {
+      assertThat(helm.awaitEnd()).as(helm::out).isEqualTo(exitCode);
+      return helm.out();
+    }
+  }
+}
