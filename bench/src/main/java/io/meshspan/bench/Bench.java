@@ -22,6 +22,7 @@ import io.meshspan.bench.store.DayOfSpans;
 import io.meshspan.bench.store.StoreBench;
 import io.meshspan.bench.store.StoreKills;
 import io.meshspan.bench.unhooked.UnhookedBench;
+import io.meshspan.bench.watch.WatchBench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +64,8 @@ import picocli.CommandLine.Parameters;
       RecordingBench.class,
       ReportsBench.class,
       StoreBench.class,
-      StoreKills.class
+      StoreKills.class,
+      WatchBench.class
     })
 public final class Bench {
   private Bench() {}

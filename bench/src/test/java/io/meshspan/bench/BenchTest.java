@@ -42,6 +42,11 @@ class BenchTest {
     "unhooked healthy 0, 'MINUTES: must be 1 or more'",
     "reports pears, 'is unknown; choose from'",
     "reports kafka --wait-seconds 0, 'must be 1 or more'",
+    "watch, 'Missing required subcommand'",
+    "watch faults 2.8, 'must be one of [2.8.2,'",
+    "watch faults 4.4.0 --burrow nowhere, 'nowhere is not executable'",
+    "watch faults 4.4.0 --only quota, 'some of [stuck-partition,'",
+    "watch cost 5, 'Unmatched argument'",
     "score true, DIR",
     "pears, pears"
   })

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A running backend. */
-final class BackendProcess implements AutoCloseable {
+public final class BackendProcess implements AutoCloseable {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
 
   private final Process process;
@@ -58,15 +58,16 @@ final class BackendProcess implements AutoCloseable {
 
   /** Returns the largest resident memory so far in bytes, or 0 on systems without {@code /proc}. */
   long peakMemory() throws IOException {
-    return memory("VmHWM");
+    return memory(process, "VmHWM");
   }
 
   /** The resident memory without mapped files, which the system can take back at any time. */
   long ownMemory() throws IOException {
-    return memory("RssAnon");
+    return memory(process, "RssAnon");
   }
 
-  private long memory(String field) throws IOException {
+  /** A field of the process's status, in bytes. */
+  public static long memory(Process process, String field) throws IOException {
     Path status = Path.of("/proc", Long.toString(process.pid()), "status");
     if (!Files.isReadable(status)) {
       return 0;

@@ -29,8 +29,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * A run of {@code bench/run faults}: starts a backend and a cluster with the agent, and scores the
- * findings. A subclass supplies the cluster, its load and its faults.
+ * A run of {@code bench/run faults}: starts a backend and a cluster, and scores the findings. A
+ * subclass supplies the cluster, its load and its faults.
  */
 public abstract class FaultBench<C extends Cluster> implements Callable<Integer> {
   public static final List<Integer> NODES = List.of(1, 2, 3);
@@ -61,7 +61,7 @@ public abstract class FaultBench<C extends Cluster> implements Callable<Integer>
       new ArrayList<>(List.of("-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
   protected Path directory;
   protected C cluster;
-  private ObservedBackend backend;
+  protected ObservedBackend backend;
 
   /** Describes the cluster in {@link #directory}, and does not start it. */
   protected abstract C createCluster() throws IOException;

@@ -33,7 +33,7 @@ public record InjectedFault(
   }
 
   /** The first finding for each that is expected; empty if one is missing. */
-  List<ReportedFinding> firstFindings(List<ReportedFinding> findings) {
+  public List<ReportedFinding> firstFindings(List<ReportedFinding> findings) {
     List<ReportedFinding> naming =
         findings.stream()
             .filter(this::isNamedBy)

@@ -85,6 +85,11 @@ public final class ObservedBackend implements AutoCloseable {
   }
 
   private JsonNode get(String route) {
+    return get(page, route);
+  }
+
+  /** Reads a route of any backend's API. */
+  public static JsonNode get(String page, String route) {
     try (InputStream response = URI.create(page + "/api/meshspan/" + route).toURL().openStream()) {
       return new ObjectMapper().readTree(response);
     } catch (IOException e) {

@@ -38,6 +38,7 @@ final class CaseClients implements AutoCloseable {
   private static final int BACKLOG_SECONDS = 3_600;
 
   private final CasePlan plan;
+  private final CaseBench.Timing timing;
   private final GroupSpec spec;
   private final KafkaCluster cluster;
   private final TopicAdmin topics;
@@ -46,9 +47,10 @@ final class CaseClients implements AutoCloseable {
   private volatile SteadyProducer producer;
 
   /** Creates the topic, and starts healthy clients. */
-  CaseClients(CasePlan plan, KafkaCluster cluster, TopicAdmin topics)
+  CaseClients(CasePlan plan, CaseBench.Timing timing, KafkaCluster cluster, TopicAdmin topics)
       throws InterruptedException, ExecutionException {
     this.plan = plan;
+    this.timing = timing;
     this.spec = plan.group();
     this.cluster = cluster;
     this.topics = topics;
@@ -99,17 +101,18 @@ final class CaseClients implements AutoCloseable {
         group.start();
       }
       case IDLE_TOPIC -> producer.close();
+      case STEADY_GROUP -> {}
     }
     return null;
   }
 
   private void pauseBeyondRetention() throws InterruptedException, ExecutionException {
-    configureTopic("retention.ms", 15_000);
+    configureTopic("retention.ms", 1_000 * timing.retentionSeconds());
     while (true) {
       group.setFault(GroupFault.PAUSED_GROUP, true);
-      SECONDS.sleep(45);
+      SECONDS.sleep(timing.retentionSeconds() + 30L);
       group.setFault(GroupFault.PAUSED_GROUP, false);
-      SECONDS.sleep(15);
+      SECONDS.sleep(timing.retentionSeconds());
     }
   }
 
@@ -151,6 +154,7 @@ final class CaseClients implements AutoCloseable {
     Map<String, Object> settings = new HashMap<>();
     settings.put("bootstrap.servers", cluster.bootstrapServers());
     settings.put("client.id", plan.client());
+    settings.put("linger.ms", timing.lingerMillis());
     if (plan.type() == ClientCase.WRONG_PASSWORD) {
       settings.put("bootstrap.servers", cluster.loginServers());
       settings.put("enable.idempotence", false); // or it would give up after the first failure

@@ -20,7 +20,7 @@ import org.apache.kafka.common.TopicPartition;
  * @param group also describes the topic, and is not started if the case has no group
  * @param delay how long the clients are healthy before the case begins
  */
-record CasePlan(ClientCase type, GroupSpec group, Duration delay) {
+public record CasePlan(ClientCase type, GroupSpec group, Duration delay) {
   private static final Duration FIRST_DELAY = Duration.ofSeconds(75);
   private static final Duration STAGGER = Duration.ofSeconds(3);
 
@@ -80,7 +80,7 @@ record CasePlan(ClientCase type, GroupSpec group, Duration delay) {
     return plans;
   }
 
-  String topic() {
+  public String topic() {
     return group.partitions().get(0).topic();
   }
 

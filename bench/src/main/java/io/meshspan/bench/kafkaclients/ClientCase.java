@@ -1,9 +1,11 @@
 package io.meshspan.bench.kafkaclients;
 
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 
 /** A fault of Kafka's clients, or healthy behaviour that resembles one. */
-enum ClientCase {
+public enum ClientCase {
   STUCK_PARTITION("stuck-consumer"),
   SLOW_GROUP("lagging-group"),
   REBALANCE_STORM("rebalance-storm"),
@@ -16,13 +18,19 @@ enum ClientCase {
   BATCH_CONSUMER(""),
   CONSUMER_RESTART(""),
   NEW_GROUP(""),
-  IDLE_TOPIC("");
+  IDLE_TOPIC(""),
+  STEADY_GROUP("");
 
   /** The kind of finding that must name it; empty for a healthy case. */
-  final String kind;
+  public final String kind;
 
   ClientCase(String kind) {
     this.kind = kind;
+  }
+
+  /** The cases of {@code faults kafka-clients}. */
+  static List<ClientCase> drawn() {
+    return List.copyOf(EnumSet.range(STUCK_PARTITION, IDLE_TOPIC));
   }
 
   boolean isHealthy() {

@@ -39,7 +39,7 @@ class CasePlanTest {
   }
 
   private static List<CasePlan> draw(long seed) {
-    return CasePlan.draw(List.of(ClientCase.values()), List.of(GroupProtocol.CLASSIC), seed);
+    return CasePlan.draw(ClientCase.drawn(), List.of(GroupProtocol.CLASSIC), seed);
   }
 
   private CasePlan planOf(ClientCase type) {
