@@ -894,6 +894,20 @@ groups:
     check: >-
       Start with the cause of the incident.
 
+  - id: finding.lost-cluster
+    type: finding
+    stability: development
+    title: Contact with cluster lost
+    brief: >-
+      No watcher has been able to read a cluster for 15 seconds, or the last one has been silent for
+      over two minutes. It is a hint while agents report from the cluster.
+    check: >-
+      Check that the watcher runs, and read its log. Check its credentials, the network to the
+      cluster, and that the cluster runs.
+    evidence:
+      - {span: mesh.watcher_status}
+    for: 15s
+
   - id: finding.failed-disk
     type: finding
     stability: development

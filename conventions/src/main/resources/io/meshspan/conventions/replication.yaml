@@ -966,7 +966,9 @@ groups:
     type: finding
     stability: development
     title: Broker fenced
-    brief: The controller has missed a broker's heartbeats, and the broker has not announced a stop.
+    brief: >-
+      The controller has missed a broker's heartbeats, or a watcher sees that a broker with replicas
+      is missing. The broker has not announced a stop.
     check: Check that the broker runs, that it reaches the active controller, and its pauses.
     evidence:
       - {span: replication.broker_change}

@@ -26,6 +26,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Runs all rules on a stream of spans. The caller supplies the time, in epoch nanoseconds. Not
@@ -180,6 +181,7 @@ public final class Diagnosis {
             node.hasPeers() || node.isMessagingClient() || node.activity().hasPeriod() ? 0 : 1;
       }
     }
+    nodes.watchedOnly().forEach(node -> nodesByMesh.merge(node.mesh(), 1, Integer::sum));
     rules.countBlindSpots(now);
     blindSpots.set(BlindSpot.Reason.IGNORED_KINDS, settings.ignoredKinds().size());
     blindSpots.set(BlindSpot.Reason.INVALID_SETTINGS, source.isOutdated() ? 1 : 0);
@@ -189,7 +191,7 @@ public final class Diagnosis {
     return new Coverage(
         nodesByMesh,
         rules.isForming(now),
-        blindSpots.list(),
+        Stream.concat(rules.watcherGaps(), blindSpots.list().stream()).toList(),
         rules.health(now),
         rules.profiles().summaries(now));
   }

@@ -63,6 +63,7 @@ mesh.disk.free mesh.handshake.rejected.id mesh.handshake.problem
 consumer_group.offsets.end raft.commit.index
 consumer_group.partitions replication.node.address runtime.uptime
 runtime.message.level runtime.stall.activity code.function.name
+mesh.watcher.state mesh.watcher.period
 """
               .split("\\s+"));
 

@@ -3,7 +3,7 @@ package io.meshspan.diagnosis.coverage;
 import java.util.Locale;
 
 /** A gap in the diagnosis's coverage. A fault there may have no finding. */
-public record BlindSpot(Reason reason, long count) {
+public record BlindSpot(Reason reason, long count, String sentence) {
   /** The cause of a gap in coverage. */
   public enum Reason {
     STORE_UNREACHABLE(
@@ -13,6 +13,11 @@ public record BlindSpot(Reason reason, long count) {
     INTERRUPTED(
         false,
         "A backend or a shard was unavailable, so new findings wait for the spans of nodes: %,d."),
+    WATCHER_GAPS(false, "Facts that a watcher cannot read: %,d."),
+    WITHOUT_AGENT(
+        false,
+        "Brokers without the agent: %,d. It would add pauses, slow disks, errors in the log, the"
+            + " controllers' quorum, failed logins, and why members leave their groups."),
     STILL_LEARNING(false, "Nodes whose usual behaviour is still being learnt: %,d."),
     SERVICES_LEARNING(false, "Services whose usual requests are still being learnt: %,d."),
     FEW_REQUESTS(false, "Services with too few successful requests to notice a slowdown: %,d."),
@@ -88,7 +93,11 @@ public record BlindSpot(Reason reason, long count) {
     }
   }
 
-  public String sentence() {
-    return String.format(Locale.ROOT, reason.template, count);
+  public BlindSpot(Reason reason, long count) {
+    this(reason, count, String.format(Locale.ROOT, reason.template, count));
+  }
+
+  public static BlindSpot ofWatcher(String sentence) {
+    return new BlindSpot(Reason.WATCHER_GAPS, 1, sentence);
   }
 }

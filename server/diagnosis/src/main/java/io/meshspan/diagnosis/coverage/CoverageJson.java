@@ -18,7 +18,13 @@ public final class CoverageJson {
     ObjectNode meshes = json.putObject("meshes");
     coverage.nodesByMesh().forEach((mesh, nodes) -> meshes.put(mesh.name(), nodes));
     ObjectNode blindSpots = json.putObject("blindSpots");
-    coverage.blindSpots().forEach(each -> blindSpots.put(each.reason().label(), each.count()));
+    for (BlindSpot each : coverage.blindSpots()) {
+      if (each.reason() == BlindSpot.Reason.WATCHER_GAPS) {
+        json.withArray("watcherGaps").add(each.sentence());
+      } else {
+        blindSpots.put(each.reason().label(), each.count());
+      }
+    }
     ArrayNode rules = json.putArray("rules");
     for (RuleHealth each : coverage.rules()) {
       rules
@@ -36,13 +42,15 @@ public final class CoverageJson {
   public static Coverage read(JsonNode json) {
     SortedMap<MeshId, Integer> meshes = new TreeMap<>();
     json.path("meshes").forEachEntry((name, nodes) -> meshes.put(new MeshId(name), nodes.asInt()));
+    var gaps = json.path("watcherGaps").valueStream().map(gap -> BlindSpot.ofWatcher(gap.asText()));
+    var counted =
+        Stream.of(BlindSpot.Reason.values())
+            .map(each -> new BlindSpot(each, json.path("blindSpots").path(each.label()).asLong()))
+            .filter(each -> each.count() > 0);
     return new Coverage(
         meshes,
         json.path("forming").asBoolean(),
-        Stream.of(BlindSpot.Reason.values())
-            .map(each -> new BlindSpot(each, json.path("blindSpots").path(each.label()).asLong()))
-            .filter(each -> each.count() > 0)
-            .toList(),
+        Stream.concat(gaps, counted).toList(),
         json.path("rules").valueStream().map(CoverageJson::rule).toList(),
         json.path("entryPoints").valueStream().map(EntrySummary::ofJson).toList());
   }

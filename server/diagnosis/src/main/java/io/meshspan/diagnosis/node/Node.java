@@ -173,6 +173,11 @@ public final class Node {
     lastProcess = process;
   }
 
+  /** Whether a watcher reports it. Each report then holds until the next, however late that is. */
+  public boolean isWatched() {
+    return firstProcess != null && firstProcess.isWatcher();
+  }
+
   /** The service of its first process. */
   public ServiceNodes service() {
     return service;
@@ -368,7 +373,7 @@ public final class Node {
 
   /** Whether its spans are arriving as usual. */
   public boolean isSending(long now) {
-    return isUp() && now - activity.lastSeenAt() <= activity.silenceLimit(true);
+    return isUp() && (isWatched() || now - activity.lastSeenAt() <= activity.silenceLimit(true));
   }
 
   public long startedAt() {

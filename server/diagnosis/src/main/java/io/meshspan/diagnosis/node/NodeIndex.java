@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** All nodes, by key and by name. When it is full it evicts the least recently seen. */
 final class NodeIndex {
@@ -117,7 +118,7 @@ final class NodeIndex {
     return byKey.values();
   }
 
-  boolean hasSeveralMeshes() {
-    return meshes.size() > 1;
+  Stream<MeshId> meshes() {
+    return meshes.keySet().stream();
   }
 }

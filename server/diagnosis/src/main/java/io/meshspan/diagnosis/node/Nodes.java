@@ -16,6 +16,7 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.NodeKey;
 import io.meshspan.store.node.ProcessIdentity;
+import io.meshspan.store.node.ReportSources;
 import io.meshspan.store.node.Workload;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Tracks all nodes: assigns spans to them and updates their states. */
 public final class Nodes {
@@ -60,6 +63,7 @@ public final class Nodes {
   private final BlindSpots blindSpots;
   private final NodeIndex directory;
   private final SendingProcesses senders;
+  private final WatchedNodes watched;
   private final AbsenceDetector absences = new AbsenceDetector();
   private final Map<Node, Long> ageOffsets = new HashMap<>();
   private List<Restart> restarts = List.of();
@@ -72,8 +76,11 @@ public final class Nodes {
   public Nodes(DiagnosisSettings settings, BlindSpots blindSpots) {
     this.blindSpots = blindSpots;
     this.minSilence = settings.minSilence().toNanos();
-    this.directory =
-        new NodeIndex(() -> minSilence, blindSpots.counter(BlindSpot.Reason.TOO_MANY_NODES));
+    Runnable onDropped = blindSpots.counter(BlindSpot.Reason.TOO_MANY_NODES);
+    this.directory = new NodeIndex(() -> minSilence, onDropped);
+    this.watched =
+        new WatchedNodes(
+            new NodeIndex(() -> minSilence, onDropped), directory, new ReportSources());
     this.senders = new SendingProcesses(settings, directory);
   }
 
@@ -113,6 +120,8 @@ public final class Nodes {
     if (run == null) {
       if (hasLongName(sender.identity.key(id))) {
         return skip(BlindSpot.Reason.LONG_NAMES);
+      } else if (sender.identity.isWatcher()) {
+        return watched.add(span, sender.identity, sender.identity.key(id), now);
       }
       run = senders.addRun(sender, id, span, now);
       if (isTyped && RUNTIME_SPANS.contains(span.name()) && run.node.isMember()) {
@@ -235,6 +244,7 @@ public final class Nodes {
 
   /** Updates the states of all nodes. Called before the rules are evaluated. */
   public void update(long now) {
+    forgetWatched(node -> watched.sendsItself(node.key(), now));
     restarts = senders.restartDetector().update(now);
     if (nodesInGracePeriod > 0) {
       nodesInGracePeriod = (int) all().stream().filter(node -> isInGracePeriod(node, now)).count();
@@ -323,7 +333,9 @@ public final class Nodes {
   /** Finds the node that a reporter names: by its id, an alias, or a URI that ends with its id. */
   public Optional<Node> find(Node reporter, String name) {
     String id = name.strip();
-    if (id.isEmpty() || reporter.isRetired()) {
+    if (reporter.isWatched()) {
+      return directory.named(reporter.mesh(), id);
+    } else if (id.isEmpty() || reporter.isRetired()) {
       return Optional.empty();
     }
     String service = reporter.key().service();
@@ -396,10 +408,20 @@ public final class Nodes {
   }
 
   public boolean hasSeveralMeshes() {
-    return directory.hasSeveralMeshes();
+    return Stream.concat(directory.meshes(), watched.index().meshes()).distinct().limit(2).count()
+        > 1;
   }
 
-  /** Returns an unordered view. */
+  /** The nodes that are known only through a watcher. */
+  public Stream<Node> watchedOnly() {
+    return watched.index().all().stream().filter(node -> !contains(node.mesh(), node.name()));
+  }
+
+  public void forgetWatched(Predicate<Node> isGone) {
+    watched.index().all().stream().filter(isGone).toList().forEach(watched.index()::remove);
+  }
+
+  /** Returns an unordered view, without watched nodes. */
   public Collection<Node> all() {
     return directory.all();
   }

@@ -92,6 +92,9 @@ public enum Sentence {
   ONE_PARTITION("1 partition{1}"),
   PARTITIONS("{0} partitions{1}"),
   FENCED("{0} is fenced: {1} has missed its heartbeats, so it leads no partition."),
+  BROKER_MISSING("{0} is missing from the cluster, which still has replicas on it."),
+  WATCHER_FAILS("The watcher cannot read the cluster: {0}."),
+  WATCHER_SILENT("The cluster's watcher sends no spans, and has not announced a stop."),
   STALLED_BY_FOLLOWER("Commits of {1} have waited {2} for {0}."),
   STALLED_AT_LEADER(
       "Commits of {1} have waited {2} on their leader {0}: its records do not reach {3}."),

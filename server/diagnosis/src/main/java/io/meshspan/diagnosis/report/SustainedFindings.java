@@ -13,11 +13,18 @@ import java.util.Set;
  */
 public final class SustainedFindings {
   private final Reporter reporter;
+  private boolean needsTwoReports;
   private final Map<FindingKey, Episode<Detection>> open = new HashMap<>();
   private final Set<FindingKey> seen = new HashSet<>();
 
   public SustainedFindings(Reporter reporter) {
     this.reporter = reporter;
+  }
+
+  /** Also waits for a later span: a single reading does not show that a condition has lasted. */
+  public SustainedFindings afterTwoReports() {
+    needsTwoReports = true;
+    return this;
   }
 
   /**
@@ -35,7 +42,8 @@ public final class SustainedFindings {
     seen.add(key);
     Episode<Detection> episode = open.computeIfAbsent(key, any -> new Episode<>(now));
     episode.add(detection, now, (double) size, limits);
-    if (episode.hasLasted(limits)) {
+    boolean isConfirmed = !needsTwoReports || detection.lastSeen() != episode.first().lastSeen();
+    if (isConfirmed && episode.hasLasted(limits)) {
       reporter.report(
           new Detection(
               key,

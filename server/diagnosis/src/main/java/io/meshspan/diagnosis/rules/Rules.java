@@ -23,6 +23,7 @@ import io.meshspan.diagnosis.rhythm.Rhythms;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.model.consumers.GroupLag;
 import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
@@ -51,6 +52,7 @@ public final class Rules {
   private final RequestRule requests;
   private final ConsumerRule consumers;
   private final RuntimeRule runtime;
+  private final WatcherRule watchers;
   private final SpanReducer reducer = new SpanReducer();
   private final Set<String> events = new HashSet<>(PeerReports.EVENTS);
 
@@ -98,6 +100,7 @@ public final class Rules {
     rules.add("raft", new UnstableLeaderRule(groups, partitions, reporter));
 
     rules.add("controllers", new ReconcileRule(reporter));
+    watchers = rules.add("servers", new WatcherRule(nodes, reporter));
     rules.add("servers", new ServerRule(nodes, reporter));
     rules.add("servers", rings);
     rules.add("servers", new DiskSpaceRule(reporter));
@@ -189,12 +192,15 @@ public final class Rules {
     }
     Node node = nodes.add(span, isTyped, isTyped && !handlers.isEmpty(), now);
     if (node == null) {
+      if (span.name().equals(SpanNames.MESH_WATCHER_STATUS) && nodes.isCurrent(span, now)) {
+        watchers.onStatus(span, now);
+      }
       return;
     }
     boolean isHop =
         isTyped && span.kind() == SpanKind.CONSUMER && span.name().equals(MessageRule.SPAN);
     boolean sharesId = !isTyped && contacts.sharesId(span, node);
-    if (!sharesId) {
+    if (!sharesId && !node.isWatched()) {
       recent.add(span, node, isHop ? MessageRule.tag(span) : span.name().hashCode(), isTyped, now);
     }
     contacts.add(
@@ -246,7 +252,7 @@ public final class Rules {
 
   /** Returns a copy of the span with only the fields that rules read, to save memory. */
   public Span reduce(Span span, Resource resource) {
-    if (own.reads(span)) {
+    if (own.reads(span) || span.name().equals(SpanNames.MESH_WATCHER_STATUS)) {
       return span;
     }
     List<Rule.Handler> handlers = rules.handlersOf(span.name());
@@ -282,9 +288,14 @@ public final class Rules {
   /** Updates the counts of services that are not fully monitored. */
   public void countBlindSpots(long now) {
     requests.countBlindSpots(now);
+    blindSpots.set(BlindSpot.Reason.WITHOUT_AGENT, nodes.watchedOnly().count());
     blindSpots.set(BlindSpot.Reason.WITHOUT_RESOURCES, runtime.withUnwatchedResources());
     blindSpots.set(BlindSpot.Reason.RULES_WITHOUT_SPANS, own.withoutInput());
     blindSpots.set(BlindSpot.Reason.MISSING_PARENTS, (long) (100 * contacts.orphanShare()));
+  }
+
+  public Stream<BlindSpot> watcherGaps() {
+    return watchers.gaps().map(BlindSpot::ofWatcher);
   }
 
   public Rhythms rhythms() {

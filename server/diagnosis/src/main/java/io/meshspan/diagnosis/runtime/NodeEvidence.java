@@ -80,6 +80,8 @@ final class NodeEvidence {
       startedAt = at - uptime;
       firstReportAt = at;
       service.onStart(startedAt);
+    } else if (isWatched()) {
+      service.onStart(node.startedAt());
     }
     firstReportAt = sender == null && !isBesideRunning ? at : firstReportAt;
     SpanRef ref = SpanRef.of(span, name());
@@ -219,6 +221,10 @@ final class NodeEvidence {
   /** Whether one of its processes has become a node. */
   boolean hasRun() {
     return node != null;
+  }
+
+  boolean isWatched() {
+    return node != null && node.isWatched();
   }
 
   boolean isServer() {

@@ -35,7 +35,7 @@ final class WatchedSettings implements ClueSource {
   private static final long CALM = 40 * SECOND;
 
   private final NodeEvidence node;
-  private final NodeSettings settings = new NodeSettings();
+  private NodeSettings settings = new NodeSettings();
   private final BoundedMap<String, SettingChange> changes =
       new BoundedMap<>(256, SettingChange::at, () -> {});
   private final Map<String, Long> differsSince = new HashMap<>();
@@ -43,6 +43,7 @@ final class WatchedSettings implements ClueSource {
   private List<SettingDifference> differences = List.of();
   private int comparedNodes; // 0 if the differences are outdated
   private SpanRef span;
+  private boolean isFromWatcher;
 
   WatchedSettings(NodeEvidence node) {
     this.node = node;
@@ -58,6 +59,9 @@ final class WatchedSettings implements ClueSource {
       return;
     }
     span = ref;
+    // An agent and a watcher see different sets of settings.
+    settings = isFromWatcher == node.isWatched() ? settings : new NodeSettings();
+    isFromWatcher = node.isWatched();
     SettingsReport report = SettingsReport.read(at, SpanFields.of(added));
     boolean isFirst = settings.values(report.scope()).isEmpty();
     List<SettingChange> found = new ArrayList<>(settings.add(report));
@@ -111,8 +115,13 @@ final class WatchedSettings implements ClueSource {
   public List<Clue> clues(Reporter reporter, long time) {
     if (span != null && comparedNodes != node.service().nodes().size()) {
       comparedNodes = node.service().nodes().size();
+      boolean isMixed = all().anyMatch(each -> each.isFromWatcher != isFromWatcher);
       differences =
           SettingDifference.of(settings, all().map(each -> each.settings).toList()).stream()
+              .filter(
+                  each ->
+                      !isMixed
+                          || Stream.of(each.value(), each.usual()).allMatch(NodeSettings::isShown))
               .sorted(Comparator.comparing(SettingDifference::isExpected))
               .limit(10)
               .toList();
@@ -127,10 +136,9 @@ final class WatchedSettings implements ClueSource {
     long since = differsSince.computeIfAbsent(name, any -> time);
     boolean isSetByHand = changes.get(name) != null && !changes.get(name).isAtRestart();
     boolean isCalm = time > node.service().calmSince(time) + (mayBeRollout(name) ? ROLLOUT : CALM);
-    if (node.isServer()
-        && !difference.isExpected()
-        && time > since + CALM
-        && (isCalm || (isSetByHand && !mayBeRollout(name)))) {
+    boolean hasLasted = time > since + CALM && (isCalm || (isSetByHand && !mayBeRollout(name)));
+    boolean isOld = isFromWatcher && isCalm && all().allMatch(it -> it.changes.get(name) == null);
+    if (node.isServer() && !difference.isExpected() && (hasLasted || isOld)) {
       hints.add(name); // it stays one while a peer restarts
     }
     return new Clue(
@@ -154,7 +162,7 @@ final class WatchedSettings implements ClueSource {
     return all()
         .flatMap(each -> Stream.ofNullable(each.changes.get(name)))
         .max(Comparator.comparingLong(SettingChange::at))
-        .map(SettingChange::isAtRestart)
+        .map(each -> each.isAtRestart() || (isFromWatcher && node.service().isAtStart(each.at())))
         .orElse(name.endsWith("version") || starts.getMax() > starts.getMin() + 5 * MINUTE);
   }
 

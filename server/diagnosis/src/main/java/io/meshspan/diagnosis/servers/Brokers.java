@@ -5,6 +5,7 @@ import static io.meshspan.model.names.AttributeNames.REPLICATION_BROKER_ID;
 import static io.meshspan.model.names.AttributeNames.REPLICATION_BROKER_STATE;
 import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_ACTIVE;
 import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_FENCED;
+import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_MISSING;
 import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_STARTING;
 
 import io.meshspan.diagnosis.finding.FindingKey;
@@ -23,16 +24,18 @@ import io.meshspan.store.node.MeshId;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The brokers of one cluster, as its nodes report them. A broker without the agent has no {@link
- * Node}, and is known only from its peers' spans.
+ * The brokers of one cluster, as its nodes report them. {@link #node} finds only those with the
+ * agent. The others are known from the spans of their peers, or of a watcher.
  */
 final class Brokers {
   /** Bounds the memory that malformed spans can use. */
@@ -49,10 +52,18 @@ final class Brokers {
   private final MeshId mesh;
   private final Map<Node, ReceivedStatus> statuses = new LinkedHashMap<>();
   private final Map<String, Fencing> fenced = new TreeMap<>();
+  private final Set<String> announcedStops = new HashSet<>();
   private Node anyNode;
 
-  /** The first and the latest report that a broker is fenced. */
-  record Fencing(ReceivedSpan first, ReceivedSpan last) {}
+  /** The first and the latest report that a broker is fenced or missing. */
+  record Fencing(ReceivedSpan first, ReceivedSpan last) {
+    boolean isOver(long now) {
+      Node node = last.node();
+      return node.isWatched() && !node.isRetired()
+          ? node.isUp()
+          : now - last.at() > FENCED_STATE_TIMEOUT;
+    }
+  }
 
   Brokers(Nodes nodes, Reporter reporter, Node first) {
     this.nodes = nodes;
@@ -73,7 +84,11 @@ final class Brokers {
     anyNode = node;
     String name = nameIn(span, REPLICATION_BROKER_ID);
     ReceivedSpan report = new ReceivedSpan(node, span, now);
-    if (!Attributes.text(span, REPLICATION_BROKER_STATE).equals(REPLICATION_BROKER_STATE_FENCED)) {
+    boolean isMissing = isIn(REPLICATION_BROKER_STATE_MISSING, report);
+    if (isMissing && (announcedStops.contains(name) || hasLeft(name))) {
+      announcedStops.add(name); // a node that has left is soon forgotten
+    } else if (!isMissing && !isIn(REPLICATION_BROKER_STATE_FENCED, report)) {
+      announcedStops.remove(name);
       Fencing ended = fenced.get(name);
       if (ended != null && !ended.first().isNewerThan(span, now)) {
         fenced.remove(name);
@@ -92,7 +107,7 @@ final class Brokers {
   /** Removes retired nodes and expired fencings. Returns false once the cluster is gone. */
   boolean update(long now) {
     statuses.keySet().removeIf(Node::isRetired);
-    fenced.values().removeIf(each -> now - each.last().at() > FENCED_STATE_TIMEOUT);
+    fenced.values().removeIf(each -> each.isOver(now));
     return !statuses.isEmpty() || !fenced.isEmpty();
   }
 
@@ -116,6 +131,10 @@ final class Brokers {
 
   Optional<Node> node(String name) {
     return nodes.find(anyNode, name);
+  }
+
+  boolean hasLeft(String name) {
+    return node(name).filter(node -> node.state() == NodeState.LEFT).isPresent();
   }
 
   /** Whether a broker has announced its stop, or has just started. */
@@ -148,7 +167,7 @@ final class Brokers {
         .filter(each -> each.isCurrent(now));
   }
 
-  private static boolean isIn(String state, ReceivedSpan status) {
+  static boolean isIn(String state, ReceivedSpan status) {
     return Attributes.text(status.span(), REPLICATION_BROKER_STATE).equals(state);
   }
 

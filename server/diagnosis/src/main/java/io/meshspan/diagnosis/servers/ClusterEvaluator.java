@@ -9,12 +9,12 @@ import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.node.Node;
-import io.meshspan.diagnosis.node.NodeState;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.diagnosis.report.SustainedFindings;
+import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.replication.ClusterSnapshot;
 import io.meshspan.model.replication.ClusterSnapshot.Blame;
@@ -49,8 +49,8 @@ final class ClusterEvaluator {
     this.inSync = new InSyncSets(brokers, reporter);
 
     this.fenced = new SustainedFindings(reporter);
-    this.stalled = new SustainedFindings(reporter);
-    this.offline = new SustainedFindings(reporter);
+    this.stalled = new SustainedFindings(reporter).afterTwoReports();
+    this.offline = new SustainedFindings(reporter).afterTwoReports();
   }
 
   /** Returns false once the cluster is gone. */
@@ -70,14 +70,16 @@ final class ClusterEvaluator {
     FindingKey key = brokers.findingKey(KindNames.FENCED_BROKER, name);
     boolean isPlanned =
         fenced.isOpen(key)
-            ? brokers.node(name).filter(node -> node.state() == NodeState.LEFT).isPresent()
+            ? brokers.hasLeft(name)
             : brokers.isRestarting(name, now) || brokers.isStarting(name, now);
     if (isPlanned) {
       return;
     }
     boolean isNew = now - first.at() < FENCING_EFFECTS;
+    boolean isMissing = Brokers.isIn(EnumValues.REPLICATION_BROKER_STATE_MISSING, first);
+    Sentence sentence = isMissing ? Sentence.BROKER_MISSING : Sentence.FENCED;
     Confidence confidence;
-    if (brokers.node(name).isPresent()) {
+    if (isMissing || brokers.node(name).isPresent()) {
       confidence = Confidence.CERTAIN;
     } else if (mayBeNeeded(name, isNew, cluster)) {
       confidence = Confidence.LIKELY; // without the agent, it cannot announce a planned stop
@@ -91,7 +93,7 @@ final class ClusterEvaluator {
               confidence,
               first.end(),
               first.end() + now - first.at(),
-              Sentence.FENCED.with(name, brokers.words().controller()),
+              sentence.with(name, brokers.words().controller()),
               List.of(first.ref())),
           0,
           now);
@@ -135,6 +137,10 @@ final class ClusterEvaluator {
               blame.followers(),
               brokers.words().replicatedWrites());
       acceptStall(blame, BELOW_MINIMUM, 0, statement, now);
+      FindingKey cause = brokers.findingKey(KindNames.FENCED_BROKER, blame.broker());
+      if (blame.leaders().get(0).node().isWatched() && reporter.isOpen(cause)) {
+        reporter.explain(brokers.findingKey(KindNames.STALLED_PARTITIONS, blame.broker()), cause);
+      }
     }
   }
 

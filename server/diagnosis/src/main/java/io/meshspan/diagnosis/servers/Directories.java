@@ -64,7 +64,11 @@ public final class Directories {
     byNode.keySet().removeIf(Node::isRetired);
     byNode.forEach(
         (node, own) -> {
-          if (node.isSending(now)) {
+          if (node.isWatched()) { // a reading may be slow, or lack the disks
+            own.values()
+                .removeIf(
+                    each -> node.activity().lastSeenAt() - each.latest.at() > 10 * REMOVED_AFTER);
+          } else if (node.isSending(now)) {
             own.values()
                 .removeIf(
                     each -> now - Math.max(each.latest.at(), node.steadyAt()) > REMOVED_AFTER);

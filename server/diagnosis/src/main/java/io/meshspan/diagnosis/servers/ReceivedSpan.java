@@ -21,7 +21,8 @@ public record ReceivedSpan(Node node, Span span, long at) {
 
   /** Whether it is recent, and from the node's running process. */
   public boolean isCurrent(long now) {
-    return now - at <= MAX_AGE && node.isSending(now) && at >= node.startedAt() - SECOND;
+    boolean isRecent = now - at <= MAX_AGE || node.isWatched();
+    return isRecent && node.isSending(now) && at >= node.startedAt() - SECOND;
   }
 
   /** Whether a span that arrives now is older than this one. Batches are not sorted. */

@@ -15,6 +15,9 @@ public final class ReportSources {
   private static final long SECOND = 1_000_000_000L;
   private static final int MAX_NODES = 10_000;
 
+  /** A watcher takes over once the node itself has sent nothing for this long. */
+  public static final long OWN_TIMEOUT = 8 * SECOND;
+
   private record Source(String watcherId, long at, long timeout, boolean isBlind) {}
 
   private final Map<NodeKey, Source> sources = new HashMap<>();
@@ -44,8 +47,8 @@ public final class ReportSources {
     } else if (sources.size() > MAX_NODES) {
       sources.clear();
     }
-    sources.put(
-        node, new Source(sender.watcherId(), at, (sender.isWatcher() ? 25 : 8) * SECOND, false));
+    long timeout = sender.isWatcher() ? 25 * SECOND : OWN_TIMEOUT;
+    sources.put(node, new Source(sender.watcherId(), at, timeout, false));
     return true;
   }
 }
