@@ -25,5 +25,7 @@ if errorlevel 1 exit /b 1
 rem From 24 on a JVM warns, in four lines, of what Armeria's queues have always done.
 set "quiet="
 if %major% geq 24 set "quiet=--sun-misc-unsafe-memory-access=allow"
-java %quiet% "-XX:Flags=%lib%\meshspan.flags" -Dmeshspan.terminal=true "-Dmeshspan.command=%typed%" -Djdk.console=java.base -jar "%jar%" %*
+set "tuning="
+if "%~1"=="watch" if not defined JAVA_TOOL_OPTIONS if not defined JDK_JAVA_OPTIONS if not defined _JAVA_OPTIONS set "tuning=-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms32m -Xmn16m -XX:MinHeapFreeRatio=20"
+java %quiet% %tuning% "-XX:Flags=%lib%\meshspan.flags" -Dmeshspan.terminal=true "-Dmeshspan.command=%typed%" -Djdk.console=java.base -jar "%jar%" %*
 exit /b %errorlevel%

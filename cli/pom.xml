@@ -122,6 +122,11 @@
                   <includes><include>org/locationtech/jts/geom/**</include><include>org/locationtech/jts/io/**</include></includes>
                 </filter>
                 <filter>
+                  <!-- The sources of its generated messages. -->
+                  <artifact>org.apache.kafka:kafka-clients</artifact>
+                  <excludes><exclude>common/message/**</exclude></excludes>
+                </filter>
+                <filter>
                   <!-- The page loads only the minified modules. -->
                   <artifact>org.webjars.npm:*</artifact>
                   <excludes><exclude>**/*.map</exclude><exclude>**/*.ts</exclude><exclude>**/*.md</exclude><exclude>**/development/**</exclude><exclude>**/node/**</exclude></excludes>

@@ -29,7 +29,7 @@ final class IncrementalBuild {
       List.of("pom.xml", ".mvn", "conventions", "libraries", "systems");
 
   private static final Jar COMMAND =
-      new Jar("the command", "cli", "meshspan.jar", List.of("server", "cli", "demo"));
+      new Jar("the command", "cli", "meshspan.jar", List.of("server", "cli", "demo", "agent/hooks"));
   private static final Jar MESH =
       new Jar("the mesh", "demo/mesh", "meshspan-mesh.jar", List.of("demo/mesh"));
   private static final Jar AGENT =

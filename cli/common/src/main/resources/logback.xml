@@ -9,8 +9,8 @@
   <logger name="com.linecorp.armeria.server.HttpServerPipelineConfigurator" level="ERROR"/>
   <!-- Warns of a renewed certificate, whose gauge nobody here reads. -->
   <logger name="io.micrometer.core.instrument.MeterRegistry" level="ERROR"/>
-  <!-- Can quote the secrets of client.properties. -->
-  <logger name="org.apache.kafka" level="OFF"/>
+  <!-- Can quote the secrets of client.properties. The demo's clients have none, and set the property. -->
+  <logger name="org.apache.kafka" level="${meshspan.kafka.log:-OFF}"/>
   <!-- The benchmark's writer warns of each attempt to reach a server that a fault has killed. -->
   <logger name="org.apache.zookeeper" level="ERROR"/>
   <!-- Confirms that an edited file applies. -->

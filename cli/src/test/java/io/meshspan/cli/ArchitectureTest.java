@@ -12,6 +12,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.meshspan.store.clickhouse.ClickHouseOptions;
+import io.meshspan.store.memory.StoreLimits;
 
 @AnalyzeClasses(
     packages = {"io.meshspan.cli", "io.meshspan.demo"},
@@ -25,7 +26,7 @@ final class ArchitectureTest {
           .resideInAnyPackage("io.meshspan.mesh..", "org.apache.ratis..", "org.apache.pekko..");
 
   @ArchTest
-  static final ArchRule kafkasClientIsNotInTheJar =
+  static final ArchRule leavesKafkasClientToTheWatcherAndTheFixture =
       noClasses()
           .that()
           .resideOutsideOfPackage("io.meshspan.fixture.kafka.client")
@@ -43,7 +44,8 @@ final class ArchitectureTest {
                       "io.meshspan.query..",
                       "io.meshspan.backend.api..",
                       "io.meshspan.store..")
-                  .and(not(equivalentTo(ClickHouseOptions.class))));
+                  .and(not(equivalentTo(ClickHouseOptions.class)))
+                  .and(not(equivalentTo(StoreLimits.class))));
 
   @ArchTest
   static final ArchRule onlyTheCommandIsPublic =

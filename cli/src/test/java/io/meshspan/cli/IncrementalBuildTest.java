@@ -37,7 +37,7 @@ final class IncrementalBuildTest {
             "libraries/sdk/src/test",
             "systems",
             "server",
-            "agent",
+            "agent/hooks",
             "cli/target",
             "demo/mesh/target")) {
       Files.createDirectories(sources.resolve(folder));

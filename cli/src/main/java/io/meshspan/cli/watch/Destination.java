@@ -42,6 +42,8 @@ record Destination(CommandSpec command, URI otlp, Optional<URI> page) {
     System.setProperty("otel.traces.sampler", "always_on");
     System.setProperty("otel.exporter.otlp.traces.endpoint", otlp + "/v1/traces");
     System.setProperty("otel.exporter.otlp.traces.protocol", "http/protobuf");
+    System.setProperty("otel.metrics.exporter", "none");
+    System.setProperty("meshspan.node.id", "");
     System.setProperty("meshspan.tail.sampling", "off");
     System.setProperty("meshspan.node.lifecycle", "off");
     System.setProperty("meshspan.pause.threshold", "0");

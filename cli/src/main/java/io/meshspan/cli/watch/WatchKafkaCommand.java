@@ -10,7 +10,6 @@ import io.meshspan.cli.common.VersionProvider;
 import io.meshspan.cli.findings.FindingText;
 import io.meshspan.cli.findings.FindingWatch;
 import io.meshspan.cli.up.BackendOptions;
-import io.meshspan.cli.up.ClassArchive;
 import io.meshspan.sdk.FlushResult;
 import io.meshspan.sdk.MeshspanSdk;
 import io.meshspan.store.memory.StoreLimits;
@@ -93,20 +92,16 @@ final class WatchKafkaCommand implements Callable<Integer> {
     isOnce |= isJson;
     checkOptions();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stops.forEach(Runnable::run)));
-    ClassArchive.writeIfRequested();
     var connecting = new FutureTask<>(() -> KafkaConnection.open(servers, clientConfig, loginJars));
     new Thread(connecting, "meshspan-connect").start();
     Destination destination =
         endpoint == null ? startBackend() : new Destination(spec, endpoint, Optional.empty());
     destination.check();
-    KafkaConnection connection;
     try {
-      connection = connecting.get();
+      return watch(connecting.get(), destination);
     } catch (ExecutionException e) {
       throw new UserErrorException(e.getCause().getMessage(), e);
     }
-    stops.push(connection::close);
-    return watch(connection, destination);
   }
 
   private void checkOptions() {
@@ -146,6 +141,7 @@ final class WatchKafkaCommand implements Callable<Integer> {
 
   private int watch(KafkaConnection connection, Destination destination)
       throws InterruptedException {
+    stops.push(connection::close);
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
     var watcher =

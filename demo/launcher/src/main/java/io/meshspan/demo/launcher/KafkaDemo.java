@@ -4,7 +4,6 @@ import io.meshspan.cli.common.ProgramName;
 import io.meshspan.fixture.Cluster;
 import io.meshspan.fixture.Ports;
 import io.meshspan.fixture.kafka.KafkaCluster;
-import java.io.File;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -88,13 +87,9 @@ final class KafkaDemo implements DemoSystem {
   }
 
   private ClientsProcess createClients(int otlpHttpPort, Consumer<String> messages) {
-    Path client =
-        plan.jars().stream()
-            .filter(jar -> jar.getFileName().toString().startsWith("kafka-clients-"))
-            .findFirst()
-            .orElseThrow();
-    String classPath = System.getProperty("java.class.path") + File.pathSeparator + client;
+    String classPath = System.getProperty("java.class.path");
     List<String> command = DemoProcess.java(CLIENTS_MEGABYTES);
+    command.add("-Dmeshspan.kafka.log=ERROR");
     command.addAll(List.of("-cp", classPath, CLIENTS, cluster.bootstrapServers()));
     command.addAll(List.of(String.valueOf(plan.partitions()), String.valueOf(plan.rate())));
     command.add("http://" + Ports.HOST + ":" + otlpHttpPort);

@@ -41,8 +41,8 @@ final class JarsIT {
   }
 
   @Test
-  void theCommandsJarIsSmallerThanFortyFourMegabytes() throws IOException {
-    assertThat(Files.size(MeshspanProcess.JAR)).isLessThan(44_000_000);
+  void theCommandsJarIsSmallerThanFiftyFourMegabytes() throws IOException {
+    assertThat(Files.size(MeshspanProcess.JAR)).isLessThan(54_000_000);
   }
 
   private MeshspanProcess startMesh(String name, String... arguments) {

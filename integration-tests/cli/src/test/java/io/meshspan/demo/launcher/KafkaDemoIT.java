@@ -34,9 +34,9 @@ final class KafkaDemoIT {
   private final DemoApi api = new DemoApi(offset);
 
   @Test
-  void kafkaIsNotInTheCommandsJar() throws IOException {
+  void kafkasServerIsNotInTheCommandsJar() throws IOException {
     try (JarFile jar = new JarFile(MeshspanProcess.JAR.toFile())) {
-      assertThat(jar.stream().filter(entry -> entry.getName().startsWith("org/apache/kafka")))
+      assertThat(jar.stream().filter(entry -> entry.getName().startsWith("kafka/server/")))
           .isEmpty();
     }
   }
