@@ -43,6 +43,7 @@ final class EverySpan {
           "raft.catch_up",
           "raft.session_expiry",
           "mesh.disk_status",
+          "mesh.watcher_status",
           "mesh.certificate_status",
           "mesh.handshake_failure",
           "mesh.login_failure",

@@ -64,7 +64,7 @@ class ConsumersPageTest {
     person.clicks("a[href*='rows=all']");
 
     person.sees("archive about 2 h");
-    assertThat(person.count("tbody tr")).isEqualTo(500);
+    assertThat(person.count("[aria-label^=Groups] tbody tr")).isEqualTo(500);
   }
 
   @Test

@@ -52,7 +52,7 @@ final class ConsumerMetrics implements MultiCollector {
             group -> (double) group.nanos() / 1e9),
         gauge(
             "meshspan_consumer_group_lag_estimated",
-            "1 if the lag in seconds is estimated from the rate of writes.",
+            "1 if the lag in seconds is estimated from the rate of writes, or is a lower bound.",
             kept,
             GroupLag::isKnown,
             group -> group.isEstimate() ? 1 : 0),

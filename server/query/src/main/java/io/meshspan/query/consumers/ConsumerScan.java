@@ -4,6 +4,7 @@ import static io.meshspan.model.names.AttributeNames.MESSAGING_CONSUMER_GROUP_NA
 import static io.meshspan.model.names.SpanNames.CONSUMER_GROUP_LOG_STATUS;
 import static io.meshspan.model.names.SpanNames.CONSUMER_GROUP_MEMBER_CHANGE;
 import static io.meshspan.model.names.SpanNames.CONSUMER_GROUP_STATUS;
+import static io.meshspan.model.names.SpanNames.MESH_WATCHER_STATUS;
 
 import io.meshspan.model.consumers.GroupStatus;
 import io.meshspan.model.consumers.LogStatus;
@@ -72,13 +73,15 @@ final class ConsumerScan {
 
   private static List<Selection> reportsOf(String group) {
     if (group.isEmpty()) {
-      return List.of(Selection.of(CONSUMER_GROUP_LOG_STATUS, CONSUMER_GROUP_STATUS));
+      return List.of(
+          Selection.of(CONSUMER_GROUP_LOG_STATUS, CONSUMER_GROUP_STATUS, MESH_WATCHER_STATUS));
     }
     SpanPredicate ofGroup =
         SpanPredicate.OnAttribute.ofText(
             Set.of(SpanPredicate.Place.SPAN), MESSAGING_CONSUMER_GROUP_NAME, group);
     return List.of(
-        LOGS, Selection.of(CONSUMER_GROUP_STATUS, CONSUMER_GROUP_MEMBER_CHANGE).and(ofGroup));
+        Selection.of(CONSUMER_GROUP_LOG_STATUS, MESH_WATCHER_STATUS),
+        Selection.of(CONSUMER_GROUP_STATUS, CONSUMER_GROUP_MEMBER_CHANGE).and(ofGroup));
   }
 
   private static Update<ClusterReplay> parse(Report span, SpanFields fields) {

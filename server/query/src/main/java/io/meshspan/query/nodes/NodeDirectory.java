@@ -134,7 +134,7 @@ public final class NodeDirectory {
     if (Math.max(nodeId.length(), lengthOf(process)) > MAX_ID_CHARS) {
       return;
     }
-    if (process.nodeId().isEmpty() && process.namesOtherNode(nodeId)) {
+    if (!process.isWatcher() && process.nodeId().isEmpty() && process.namesOtherNode(nodeId)) {
       host(process, process.key(nodeId));
     }
     NodeKey key = keyOf(process, nodeId);

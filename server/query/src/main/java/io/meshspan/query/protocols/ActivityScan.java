@@ -296,7 +296,7 @@ final class ActivityScan {
     String name = span.series().name();
     if (!name.startsWith("raft.")) {
       String state =
-          name.equals(NodeRoles.BROKER)
+          name.equals(NodeRoles.BROKER) || name.equals(SpanNames.REPLICATION_BROKER_CHANGE)
               ? SpanSums.label(fields, AttributeNames.REPLICATION_BROKER_STATE)
               : "";
       return new Activity.Type(name, span.series().kind(), "", "", state, Activity.NO_TERM);
@@ -337,6 +337,7 @@ final class ActivityScan {
                     sum.last,
                     sum.count,
                     sum.number)));
+    activities.removeIf(each -> each.process().isWatcher() && !each.node().isNamed());
     Map<NodeKey, String> byKey =
         sums.keySet().stream()
             .map(Key::sender)

@@ -1,5 +1,6 @@
 package io.meshspan.query.protocols;
 
+import io.meshspan.model.names.EnumValues;
 import io.meshspan.query.FamilyClassifier;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.ProcessIdentity;
@@ -36,7 +37,14 @@ final class NodeHistory {
   private final Map<NodeHistory, Boolean> silentBeside = new HashMap<>();
 
   NodeHistory(List<Activity> activities) {
-    oldestFirst = activities.stream().sorted(Comparator.comparingLong(Activity::last)).toList();
+    // A watcher stands in for a node that the cluster lists, and that sends no spans itself.
+    long own = lastOf(activities.stream().filter(each -> !each.process().isWatcher()));
+    long listed = lastOf(activities.stream().filter(each -> each.is(NodeRoles.BROKER)));
+    oldestFirst =
+        activities.stream()
+            .filter(each -> !each.process().isWatcher() || own == 0 || listed - own > MIN_SILENCE)
+            .sorted(Comparator.comparingLong(Activity::last))
+            .toList();
     lifecycle =
         oldestFirst.stream()
             .filter(each -> each.is(Activity.START) || each.is(Activity.STOP))
@@ -50,6 +58,10 @@ final class NodeHistory {
         regular.put(Operation.of(each), each);
       }
     }
+  }
+
+  private static long lastOf(Stream<Activity> activities) {
+    return activities.mapToLong(Activity::last).max().orElse(0);
   }
 
   /** By their newest spans. */
@@ -71,6 +83,9 @@ final class NodeHistory {
 
   /** Whether the node announced a stop, and has not run since. */
   boolean hasStopped() {
+    if (newest().process().isWatcher()) {
+      return newest().type().state().equals(EnumValues.REPLICATION_BROKER_STATE_STOPPED);
+    }
     // A process reports its messages and its exit however long it takes to stop.
     return oldestFirst.stream()
         .filter(each -> !FamilyClassifier.isRuntime(each.type().name()))

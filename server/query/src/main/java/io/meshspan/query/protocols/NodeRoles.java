@@ -70,6 +70,11 @@ public record NodeRoles(
   public record Result(
       List<NodeRoles> nodes, @Json.UnixNano Optional<Long> readFrom, boolean isPartial) {}
 
+  @JsonProperty
+  public boolean isWatched() {
+    return process.isWatcher();
+  }
+
   /** What a cluster knows about its brokers. */
   public interface BrokerStateLookup {
     /** Returns a broker's state at the time of its cluster's last report; "" if it is unknown. */
@@ -102,13 +107,15 @@ public record NodeRoles(
     List<NodeRoles> nodes = new ArrayList<>();
     histories.forEach(
         (key, history) -> {
+          long lastReport = lastReports.getOrDefault(key.mesh(), history.lastHeard());
           List<String> roles = new ArrayList<>(leaders.getOrDefault(key, raftRole(history)));
           Optional.ofNullable(aggregations.get(key.mesh()))
               .filter(each -> each.node().equals(key))
               .ifPresent(each -> roles.add("aggregator" + numbered(", round", each)));
           history
               .newest(BROKER)
-              .map(status -> brokerRole(status, history, lastReports.get(key.mesh()), brokers))
+              .or(() -> Optional.of(history.newest()).filter(each -> each.process().isWatcher()))
+              .map(status -> brokerRole(status, history, lastReport, brokers))
               .ifPresent(roles::add);
           roles.addAll(otherRoles(history));
           nodes.add(

@@ -1,6 +1,8 @@
 package io.meshspan.query.protocols;
 
 import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.names.AttributeNames;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.query.QueryService;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanPredicate;
@@ -9,6 +11,7 @@ import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.ProcessIdentity;
+import io.meshspan.store.node.ReportSources;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -43,7 +46,12 @@ public final class ReportScan<C> {
    *
    * @param node its sender without the mesh, so that it matches the IDs in attributes
    */
-  public record Report(MeshId mesh, String node, String name, long at, long nanos, TraceId trace) {}
+  public record Report(
+      ProcessIdentity sender, String node, String name, long at, long nanos, TraceId trace) {
+    public MeshId mesh() {
+      return sender.mesh();
+    }
+  }
 
   /** A parsed report: the number of items in its lists, and how to add it to its cluster. */
   public record Update<C>(Report report, int items, Consumer<C> action) {}
@@ -72,6 +80,8 @@ public final class ReportScan<C> {
   private final Map<MeshId, C> clusters = new TreeMap<>();
   private final Map<MeshId, NodeNames> names = new HashMap<>();
   private final IdentityHashMap<Resource, Sender> senders = new IdentityHashMap<>();
+  private final ReportSources sources = new ReportSources();
+  private final Map<ProcessIdentity, Long> periods = new HashMap<>();
   private long entries;
   private boolean isPartial;
 
@@ -93,7 +103,8 @@ public final class ReportScan<C> {
 
   /**
    * Adds reports to their clusters in the order of their times. A range has too many to sort in
-   * memory, so they are read and sorted in consecutive windows.
+   * memory, so they are read and sorted in consecutive windows. Each node has one source at a time;
+   * select {@code mesh.watcher_status} too, so that a watcher can take over at once.
    *
    * @param windowSize in spans of the first selection
    * @param ties orders reports with equal times, so that all stores agree
@@ -113,6 +124,8 @@ public final class ReportScan<C> {
           (report, fields) -> {
             if (++entries > MAX_ENTRIES) {
               isPartial = true;
+            } else if (report.name().equals(SpanNames.MESH_WATCHER_STATUS)) {
+              updates.add(watcherStatus(report, SpanColumns.copyOf(report.name(), fields)));
             } else if (clusterOf(report).isPresent()) {
               Update<C> update = parser.apply(report, fields);
               entries += update.items();
@@ -121,8 +134,24 @@ public final class ReportScan<C> {
           };
       selections.forEach(spans -> read(window, spans, collect));
       updates.sort(Comparator.comparing(Update::report, order));
-      updates.forEach(each -> each.action().accept(clusters.get(each.report().mesh())));
+      for (Update<C> each : updates) {
+        Report span = each.report();
+        if (span.name().equals(SpanNames.MESH_WATCHER_STATUS)
+            || sources.accept(span.sender(), span.sender().key(span.node()), span.at())) {
+          each.action().accept(clusters.get(span.mesh()));
+        }
+      }
     }
+  }
+
+  private Update<C> watcherStatus(Report span, SpanFields fields) {
+    periods.merge(span.sender(), fields.nanos(AttributeNames.MESH_WATCHER_PERIOD), Math::max);
+    return new Update<>(span, 0, any -> sources.onWatcherStatus(span.sender(), fields));
+  }
+
+  /** The longest time between a watcher's readings so far, in nanoseconds; 0 for other senders. */
+  public long periodOf(ProcessIdentity sender) {
+    return sender.isWatcher() ? Math.max(1, periods.getOrDefault(sender, 0L)) : 0;
   }
 
   /** Finds or creates the cluster of a report. Returns empty if there are too many. */
@@ -149,7 +178,7 @@ public final class ReportScan<C> {
     Sender sender = senders.computeIfAbsent(span.series().resource(), this::identify);
     String ownId = fields.text(ProcessIdentity.NODE_ID);
     return new Report(
-        sender.process().mesh(),
+        sender.process(),
         sender.process().namesOtherNode(ownId) ? ownId.strip() : sender.name(),
         span.series().name(),
         span.startEpochNanos(),

@@ -8,6 +8,7 @@ import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanProjection;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.node.ProcessIdentity;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +41,13 @@ public final class SpanColumns {
   /** Selects all attributes that the registry declares for spans with these names. */
   public static SpanColumns declaredFor(Set<String> names) {
     return new SpanColumns(names.stream().sorted().flatMap(name -> DECLARED.get(name).stream()));
+  }
+
+  /** Copies the declared attributes of a span with this name, so that they outlive its visit. */
+  public static SpanFields copyOf(String name, SpanFields fields) {
+    Map<String, AttributeValue> copy = new HashMap<>();
+    DECLARED.get(name).forEach(key -> copy.put(key, fields.get(key)));
+    return copy::get;
   }
 
   /** Visits spans in any order. The visitor's arguments are valid only until it returns. */

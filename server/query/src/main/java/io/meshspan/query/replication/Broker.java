@@ -15,22 +15,24 @@ import java.util.Optional;
  * @param report its newest status, unless it is silent or out of service
  * @param commits the durations of the probes that it led
  * @param commitsByStep the same, by time step
- * @param slowCommits the number of slow commits, including slow probes
+ * @param slowCommits the number of slow commits, including slow probes; -1 if only watchers report
  * @param periods its states, and the times in which it caused problems
  * @param events oldest first
  */
 public record Broker(
     String name,
     @Json.OmitUnknown String state,
+    @Json.OmitUnknown @Json.Seconds @JsonProperty("watcherPeriodSeconds") long watcherPeriod,
     @JsonProperty("partitions") Optional<PartitionCounts> report,
     Optional<Timing> commits,
     @JsonProperty("steps") @Json.Entries(key = "step") Map<Integer, Timing> commitsByStep,
-    @JsonProperty("slowCount") long slowCommits,
+    @Json.OmitUnknown @JsonProperty("slowCount") long slowCommits,
     List<Period> periods,
     List<Event> events) {
 
   /** The partitions that a broker leads and follows, and the faults of those that it leads. */
-  public record PartitionCounts(long leading, long following, long stalled, long underReplicated) {}
+  public record PartitionCounts(
+      long leading, long following, @Json.OmitUnknown long stalled, long underReplicated) {}
 
   /**
    * A time in one state. Interruptions shorter than half a step are bridged.

@@ -42,13 +42,17 @@ final class BrokerSpans {
   Broker toBroker(String name, ClusterHistory history) {
     Map<Integer, Timing> byStep = new TreeMap<>();
     commitsByStep.forEach((step, durations) -> byStep.put(step, durations.timing().orElseThrow()));
+    long period = reports.stream().mapToLong(StatusReport::watcherPeriod).max().orElse(0);
+    boolean hasAgent =
+        slowCommits > 0 || reports.stream().anyMatch(each -> each.watcherPeriod() == 0);
     return new Broker(
         name,
         history.state(name),
+        period > 0 ? period : -1,
         history.report(name).map(StatusReport::counts),
         commits.timing(),
         byStep,
-        slowCommits,
+        period > 0 && !hasAgent ? -1 : slowCommits,
         history.periods(name),
         events.values().stream().sorted(Comparator.comparingLong(Event::at)).toList());
   }

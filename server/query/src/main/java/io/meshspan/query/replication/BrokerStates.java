@@ -45,7 +45,7 @@ final class BrokerStates {
   /**
    * A state of the broker, as one span reports it.
    *
-   * @param reporter the node that saw a committed change; "" for the broker's own status
+   * @param reporter the node that saw a committed change; "" for a status, and for a watcher
    */
   record Observation(long at, String state, String reporter, TraceId trace) {}
 
@@ -73,14 +73,15 @@ final class BrokerStates {
       observations.add(new Observation(report.at(), report.state(), "", report.trace()));
       boolean isLast = i == reports.size() - 1;
       long next = isLast ? reportTimes.last() : reports.get(i + 1).at();
-      if (next - report.at() > (isLast ? MAX_REPORT_AGE : MAX_GAP)) {
+      boolean isWatched = report.watcherPeriod() > 0; // its gaps say nothing about the broker
+      if (next - report.at() > (isLast || isWatched ? report.maxAge() : MAX_GAP)) {
         // If no broker reported, the backend was probably down.
         boolean othersReported =
             !reportTimes.subSet(report.at() + INTERVAL, next - INTERVAL).isEmpty();
         observations.add(
             new Observation(
                 report.at() + INTERVAL,
-                isLast || othersReported ? SILENT : UNKNOWN,
+                !isWatched && (isLast || othersReported) ? SILENT : UNKNOWN,
                 "",
                 report.trace()));
       }

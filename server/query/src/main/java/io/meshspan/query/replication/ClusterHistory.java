@@ -80,16 +80,19 @@ final class ClusterHistory {
   private void addSecond(List<StatusReport> reports) {
     long now = newest(reports);
     reports.forEach(report -> current.put(report.broker(), report));
-    current.values().removeIf(report -> now - report.at() > BrokerStates.MAX_REPORT_AGE);
+    current.values().removeIf(report -> now - report.at() > report.maxAge());
     Predicate<String> isInService = broker -> states.get(broker).isInServiceAt(now);
     snapshot = new ClusterSnapshot<>(List.copyOf(current.values()), isInService);
     current.keySet().removeIf(isInService.negate());
     updateCatchingUp(now);
     for (PartitionFault fault : PartitionFault.values()) {
       long partitions = snapshot.partitions(fault);
-      counts
-          .computeIfAbsent(steps.indexOf(now), any -> new EnumMap<>(Kind.class))
-          .merge(Kind.of(fault), partitions, Math::max);
+      if (fault != PartitionFault.STALLED
+          || reports.stream().anyMatch(each -> each.watcherPeriod() == 0)) {
+        counts
+            .computeIfAbsent(steps.indexOf(now), any -> new EnumMap<>(Kind.class))
+            .merge(Kind.of(fault), partitions, Math::max);
+      }
       if (partitions == 0) {
         beginnings.remove(fault);
         continue;
@@ -97,8 +100,9 @@ final class ClusterHistory {
       StatusReport evidence = evidence(fault);
       beginnings.putIfAbsent(fault, evidence);
       if (BLAMED_STATES.containsKey(fault)) {
+        long until = Math.min(now + evidence.watcherPeriod(), reportTimes.last()) + SECOND;
         for (String suspect : suspects(fault, now)) {
-          periods.get(suspect).add(BLAMED_STATES.get(fault), now, now + SECOND, evidence.trace());
+          periods.get(suspect).add(BLAMED_STATES.get(fault), now, until, evidence.trace());
         }
       }
     }
@@ -156,6 +160,7 @@ final class ClusterHistory {
   List<Problem> problems() {
     List<Problem> problems = new ArrayList<>();
     beginnings.forEach((fault, first) -> problems.add(ofPartitions(fault, first)));
+    ofBrokers(Kind.MISSING, "is missing", "are missing").ifPresent(problems::add);
     ofBrokers(Kind.FENCED, "is fenced", "are fenced").ifPresent(problems::add);
     ofBrokers(Kind.SILENT, "has stopped reporting", "have stopped reporting")
         .ifPresent(problems::add);

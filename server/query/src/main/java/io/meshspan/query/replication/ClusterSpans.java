@@ -56,7 +56,7 @@ final class ClusterSpans {
     return Optional.ofNullable(brokers.get(name));
   }
 
-  void addStatus(Report span, SpanFields fields) {
+  void addStatus(Report span, SpanFields fields, long watcherPeriod) {
     BrokerSpans broker = broker(span.node()).orElse(null);
     if (broker == null) {
       return;
@@ -70,7 +70,8 @@ final class ClusterSpans {
             state.isEmpty() || state.equals(BrokerStates.ACTIVE) ? BrokerStates.ACTIVE : state,
             fields.count(AttributeNames.REPLICATION_PARTITIONS_LEADING),
             fields.count(AttributeNames.REPLICATION_PARTITIONS_FOLLOWING),
-            faults(fields));
+            faults(fields),
+            watcherPeriod);
     broker.reports.add(report);
     if (!report.faults().equals(Faults.NONE) && report.at() > broker.faultyAt) {
       broker.faultyAt = report.at();
@@ -113,8 +114,8 @@ final class ClusterSpans {
   void addBrokerChange(Report span, SpanFields fields) {
     String state = fields.text(AttributeNames.REPLICATION_BROKER_STATE);
     if (!state.isEmpty()) {
-      BrokerStates.Observation observation =
-          new BrokerStates.Observation(span.at(), state, span.node(), span.trace());
+      String reporter = span.sender().isWatcher() ? "" : span.node();
+      var observation = new BrokerStates.Observation(span.at(), state, reporter, span.trace());
       broker(fields.text(AttributeNames.REPLICATION_BROKER_ID))
           .ifPresent(broker -> broker.changes.add(observation));
     }

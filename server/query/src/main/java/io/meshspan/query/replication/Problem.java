@@ -30,6 +30,7 @@ public record Problem(
     BELOW_MINIMUM,
     STALLED,
     FENCED,
+    MISSING,
     SILENT,
     UNDER_REPLICATED;
 

@@ -10,6 +10,7 @@ import java.util.List;
  *
  * @param state according to the broker's own copy of the cluster's metadata
  * @param leading the number of partitions that it leads
+ * @param watcherPeriod in nanoseconds; 0 if the broker has sent it
  */
 public record StatusReport(
     String broker,
@@ -18,7 +19,8 @@ public record StatusReport(
     String state,
     long leading,
     long following,
-    Faults faults)
+    Faults faults,
+    long watcherPeriod)
     implements BrokerStatus {
 
   /**
@@ -57,7 +59,12 @@ public record StatusReport(
     return faults.outOfSync;
   }
 
+  long maxAge() {
+    return BrokerStates.MAX_REPORT_AGE + 2 * watcherPeriod;
+  }
+
   Broker.PartitionCounts counts() {
-    return new Broker.PartitionCounts(leading, following, faults.stalled, faults.underReplicated);
+    long stalled = watcherPeriod > 0 ? -1 : faults.stalled;
+    return new Broker.PartitionCounts(leading, following, stalled, faults.underReplicated);
   }
 }

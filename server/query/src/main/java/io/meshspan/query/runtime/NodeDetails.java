@@ -98,7 +98,8 @@ public record NodeDetails(Optional<Found> node, List<String> suggestions) {
   }
 
   private static Found read(QueryService queries, TimeRange range, NodeRoles node, String name) {
-    NodeKey key = queries.nodes().keyOf(node.process(), "");
+    String watchedId = node.isWatched() ? local(node.name(), node) : "";
+    NodeKey key = queries.nodes().keyOf(node.process(), watchedId);
     ProcessHistory history = new ProcessHistory();
     NodeMessages messages = new NodeMessages(range);
     NodeStalls stalls = new NodeStalls();
@@ -107,20 +108,25 @@ public record NodeDetails(Optional<Found> node, List<String> suggestions) {
     Set<String> spanNames = new HashSet<>();
     RuntimeScan.Visitor visitor =
         (owner, span, fields) -> {
-          spanNames.add(span.series().name());
-          history.add(owner, span, fields);
+          if (!queries.nodes().processOf(owner).isWatcher()) {
+            spanNames.add(span.series().name());
+            history.add(owner, span, fields);
+          } else if (!fields.text(ProcessIdentity.NODE_ID).equals(watchedId)) {
+            return;
+          }
           switch (span.series().name()) {
             case SpanNames.RUNTIME_MESSAGE -> messages.add(span, fields);
             case SpanNames.RUNTIME_THREAD_STALL -> stalls.add(span, fields);
             case SpanNames.RUNTIME_RESOURCES -> resources.addUse(span, fields);
             case SpanNames.RUNTIME_SHORTAGE -> resources.addShortage(span, fields);
             case SpanNames.RUNTIME_COUNTER -> counters.add(span, fields);
+            case SpanNames.MESH_DISK_STATUS -> resources.addDisk(span, fields);
             default -> {}
           }
         };
-    Predicate<ProcessIdentity> own = each -> queries.nodes().keyOf(each, "").equals(key);
+    Predicate<ProcessIdentity> own = each -> queries.nodes().keyOf(each, watchedId).equals(key);
     Optional<Long> readFrom =
-        Stream.of(RuntimeScan.EVENTS, RuntimeScan.READINGS)
+        Stream.of(RuntimeScan.EVENTS, node.isWatched() ? RuntimeScan.WATCHED : RuntimeScan.READINGS)
             .flatMap(each -> RuntimeScan.read(queries, range, each, own, visitor).stream())
             .max(Long::compare);
     SettingsScan.Settings settings = SettingsScan.read(queries, range, node, key);
@@ -138,8 +144,9 @@ public record NodeDetails(Optional<Found> node, List<String> suggestions) {
         node,
         new TreeSet<>(List.of(local(name, node), local(node.name(), node))),
         node.process().service(),
-        versionOf(queries, node),
-        spanNames.stream().anyMatch(FamilyClassifier::isRuntime) || !settings.values().isEmpty(),
+        node.isWatched() ? Optional.empty() : versionOf(queries, node),
+        spanNames.stream().anyMatch(FamilyClassifier::isRuntime)
+            || (!node.isWatched() && !settings.values().isEmpty()),
         events.stream().limit(MAX_LISTED).toList(),
         logged.stream().limit(MAX_LISTED).toList(),
         stalled.stream().limit(MAX_LISTED).toList(),

@@ -47,13 +47,24 @@ public final class NodeResources {
       lastAt = at;
       unwatched = fields.texts(AttributeNames.RUNTIME_RESOURCES_UNWATCHED);
     }
-    for (ResourceUse use : ResourceUse.read(fields)) {
-      if (peaks.size() < MAX_RESOURCES || peaks.containsKey(use.name())) {
-        uses.add(use.name(), span, use);
-        long[] steps = peaks.computeIfAbsent(use.name(), any -> new long[STEPS]);
-        for (int step = stepOf(at - PERIOD); step <= stepOf(at); step++) {
-          steps[step] = Math.max(steps[step], use.used());
-        }
+    ResourceUse.read(fields).forEach(use -> add(span, at, use));
+  }
+
+  void addDisk(SpanCursor span, SpanFields fields) {
+    String name = "volume " + fields.text(AttributeNames.MESH_DISK_DIRECTORY);
+    long size = fields.number(AttributeNames.MESH_DISK_SIZE);
+    long used = size - fields.number(AttributeNames.MESH_DISK_FREE);
+    if (size > 0) {
+      add(span, span.startEpochNanos(), new ResourceUse(name, used, size));
+    }
+  }
+
+  private void add(SpanCursor span, long at, ResourceUse use) {
+    if (peaks.size() < MAX_RESOURCES || peaks.containsKey(use.name())) {
+      uses.add(use.name(), span, use);
+      long[] steps = peaks.computeIfAbsent(use.name(), any -> new long[STEPS]);
+      for (int step = stepOf(at - PERIOD); step <= stepOf(at); step++) {
+        steps[step] = Math.max(steps[step], use.used());
       }
     }
   }

@@ -38,6 +38,9 @@ final class RuntimeScan {
       ReportScan.Selection.of(
           SpanNames.RUNTIME_COUNTER, SpanNames.RUNTIME_RESOURCES, SpanNames.RUNTIME_SHORTAGE);
 
+  static final ReportScan.Selection WATCHED =
+      ReportScan.Selection.of(SpanNames.RUNTIME_COUNTER, SpanNames.MESH_DISK_STATUS);
+
   private RuntimeScan() {}
 
   interface Visitor {

@@ -2,6 +2,7 @@ package io.meshspan.query.runtime;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.meshspan.model.Json;
+import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.NodeSettings;
 import io.meshspan.model.runtime.SettingDifference;
@@ -63,16 +64,19 @@ public final class SettingsScan {
             new TimeRange(Math.max(0, range.startEpochNanos() - LOOK_BACK), range.endEpochNanos()),
             ReportScan.Selection.of(SpanNames.RUNTIME_SETTINGS),
             each ->
-                each.mesh().equals(node.mesh()) && each.service().equals(node.process().service()),
+                each.mesh().equals(node.mesh())
+                    && each.isWatcher() == node.isWatched()
+                    && each.service().equals(node.process().service()),
             (owner, span, fields) -> {
               long at = span.startEpochNanos();
-              NodeKey sender = queries.nodes().keyOf(queries.nodes().processOf(owner), "");
+              String id = node.isWatched() ? fields.text(AttributeNames.MESH_NODE_ID) : "";
+              NodeKey sender = queries.nodes().keyOf(queries.nodes().processOf(owner), id);
               if (sender.equals(key) || Math.abs(at - node.lastSeenAt()) < PEER_AGE) {
                 scan.add(new Sent(sender, SettingsReport.read(at, fields), span.traceId()));
               }
             });
     scan.isPartial |= readFrom.filter(range::contains).isPresent();
-    return scan.replay(range, key, NodeDetails.local(node.name(), node));
+    return scan.replay(range, key, NodeDetails.local(node.name(), node), node.isWatched());
   }
 
   private void add(Sent sent) {
@@ -84,14 +88,19 @@ public final class SettingsScan {
     }
   }
 
-  private Settings replay(TimeRange range, NodeKey key, String name) {
+  private Settings replay(TimeRange range, NodeKey key, String name, boolean isWatched) {
     NodeSettings own = new NodeSettings();
     Map<NodeKey, NodeSettings> nodes = new LinkedHashMap<>(Map.of(key, own));
     Deque<Change> changes = new ArrayDeque<>();
+    Map<String, String> last = new TreeMap<>(); // two watchers report the same change
     while (!reports.isEmpty()) {
       Sent sent = reports.remove();
       nodes.computeIfAbsent(sent.node(), any -> new NodeSettings()).add(sent.report()).stream()
           .filter(each -> sent.node().equals(key) && range.contains(each.at()))
+          .filter(
+              each ->
+                  !isWatched
+                      || !each.value().equals(last.put(each.scope() + each.name(), each.value())))
           .forEach(each -> changes.push(new Change(each.at(), each.sentence(name), sent.trace())));
     }
     Map<String, Map<String, String>> values = new TreeMap<>();

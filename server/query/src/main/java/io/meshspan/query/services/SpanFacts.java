@@ -41,6 +41,7 @@ final class SpanFacts {
           SpanNames.CONSUMER_GROUP_MEMBER_CHANGE,
           SpanNames.CONSUMER_GROUP_OPEN_TRANSACTION,
           SpanNames.MESH_DISK_STATUS,
+          SpanNames.MESH_WATCHER_STATUS,
           SpanNames.MESH_CERTIFICATE_STATUS,
           SpanNames.MESH_HANDSHAKE_FAILURE,
           SpanNames.MESH_LOGIN_FAILURE,

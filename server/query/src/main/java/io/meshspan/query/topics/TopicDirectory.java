@@ -82,8 +82,9 @@ final class TopicDirectory {
 
   private void add(ProcessIdentity broker, SpanCursor span, SpanFields fields) {
     Map<String, String> services = nodes.computeIfAbsent(broker.mesh(), any -> new TreeMap<>());
-    if (!broker.nodeId().isEmpty()) {
-      services.put(broker.nodeId(), broker.service());
+    String id = broker.isWatcher() ? fields.text(ProcessIdentity.NODE_ID) : broker.nodeId();
+    if (!id.isEmpty()) {
+      services.put(id, broker.service());
     }
     // Others name a fenced broker, which may have no spans of its own.
     fields.optionalText(REPLICATION_BROKER_ID).ifPresent(name -> services.putIfAbsent(name, ""));

@@ -8,6 +8,7 @@ import io.meshspan.api.mesh.MeshSpans;
 import io.meshspan.api.mesh.MessageForwardingSpan;
 import io.meshspan.api.mesh.NodeDiscoverySpan;
 import io.meshspan.api.mesh.RouteCalculationSpan;
+import io.meshspan.api.mesh.WatcherState;
 import io.meshspan.api.propagation.TraceContext;
 import io.opentelemetry.api.trace.SpanKind;
 import java.util.ArrayList;
@@ -93,7 +94,7 @@ final class MeshScenarios extends Scenarios {
         .run(span -> context.take(node, 100_000));
   }
 
-  /** A node reports a disk that is half full, and a certificate with two months left. */
+  /** A node reports a half-full disk, a certificate with two months left, and a watcher's stop. */
   void status() {
     SimulatedNode node = context.anyNode();
     MeshSpans spans = node.meshspan().mesh();
@@ -106,6 +107,7 @@ final class MeshScenarios extends Scenarios {
         .certificateStatus(60 * 86_400, 90 * 86_400)
         .certificateSubject("CN=" + node.name())
         .run(span -> context.take(node, 20));
+    spans.watcherStatus("load", WatcherState.STOPPED).run(span -> context.take(node, 20));
   }
 
   /** A peer rejects one login. */

@@ -76,6 +76,8 @@ final class ConsumersTool {
           "Cluster %s, last report at %s",
           answer.value(cluster.mesh().name()), ToolResult.time(cluster.lastReport()));
       first("Groups, furthest behind first", cluster.groups()).forEach(this::group);
+      List<String> topics = cluster.topics().stream().map(each -> each.name()).toList();
+      answer.line("Topics, busiest first: %s", answer.value(String.join(", ", topics)));
       first("Open findings", findingsOf(cluster))
           .forEach(each -> answer.line("- %s: %s", each.report().kind(), each.report().sentence()));
       cluster.detail().ifPresent(detail -> detail(cluster.groups().get(0), detail));
@@ -113,7 +115,7 @@ final class ConsumersTool {
         "- %s: %s; %s%s; members: %d; partitions: %d; topics: %s",
         group.name(), // whole, so that it can be passed as an argument
         group.isKnown()
-            ? lag(group.nanos(), group.records(), group.isEstimate())
+            ? lag(group.nanos(), group.records(), group.isEstimate(), group.isLowerBound())
                 + ", peak "
                 + ToolResult.duration(history.history().peakNanos())
             : "lag unknown",
@@ -161,9 +163,8 @@ final class ConsumersTool {
               samples.subList(from, Math.min(samples.size(), from + width)),
               Comparator.comparingLong(LagSample::nanos));
       answer.line(
-          "- %s: %s",
-          ToolResult.time(highest.at()),
-          lag(highest.nanos(), highest.records(), /* isEstimate= */ false));
+          "- %s: lag %s, %d records",
+          ToolResult.time(highest.at()), ToolResult.duration(highest.nanos()), highest.records());
     }
   }
 
@@ -172,7 +173,11 @@ final class ConsumersTool {
         "- %s: %s%s; held by %s; led by %s",
         answer.value(partition.partition()),
         partition.isKnown()
-            ? lag(partition.nanos(), partition.records(), partition.isEstimate())
+            ? lag(
+                    partition.nanos(),
+                    partition.records(),
+                    partition.isEstimate(),
+                    partition.isLowerBound())
                 + " from offset "
                 + partition.committed()
             : "lag unknown",
@@ -191,12 +196,10 @@ final class ConsumersTool {
     return shown;
   }
 
-  private static String lag(long nanos, long records, boolean isEstimate) {
-    return "lag "
-        + (isEstimate ? "about " : "")
-        + ToolResult.duration(nanos)
-        + ", "
-        + records
-        + " records";
+  private static String lag(long nanos, long records, boolean isEstimate, boolean isLowerBound) {
+    String qualifier = isLowerBound ? "at least " : isEstimate ? "about " : "";
+    return isLowerBound && nanos == 0
+        ? "lag unknown, " + records + " offsets that may be only transaction markers"
+        : "lag " + qualifier + ToolResult.duration(nanos) + ", " + records + " records";
   }
 }

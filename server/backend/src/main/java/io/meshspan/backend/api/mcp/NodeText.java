@@ -31,7 +31,9 @@ record NodeText(NodeDetails.Found node, ToolResult answer) {
     findings.stream()
         .filter(new FindingsText(range, Optional.of(summary.mesh()), answer)::isSelected)
         .forEach(this::writeIfAboutNode);
-    answer.line("Starts, exits and pauses, newest first: %d", node.events().size());
+    if (!summary.isWatched() || !node.events().isEmpty()) {
+      answer.line("Starts, exits and pauses, newest first: %d", node.events().size());
+    }
     node.events().stream()
         .limit(MAX_EVENTS)
         .forEach(
@@ -44,16 +46,13 @@ record NodeText(NodeDetails.Found node, ToolResult answer) {
       node.stalls().forEach(this::writeStall);
       list("Shortages", node.shortages(), NodeText::textOf);
       list("Unusual counters", node.unusualCounters(), NodeText::textOf);
-      list(
-          "Changed settings, newest first",
-          node.settings().changes(),
-          each -> ToolResult.time(each.at()) + " " + each.sentence());
-      list(
-          "Differences from its peers",
-          node.settings().differences(),
-          each -> (each.isExpected() ? "Expected: " : "") + each.sentence());
+      writeChanges();
       answer.line("Messages, new ones first: %d", node.messages().size());
       node.messages().forEach(this::writeMessage);
+      writeReadings();
+    } else if (summary.isWatched()) {
+      answer.line("A watcher reports it. Its starts, threads, messages and memory need the agent.");
+      writeChanges();
       writeReadings();
     } else {
       answer.line("Its messages and threads are unknown: it has no agent that reports them.");
@@ -65,12 +64,25 @@ record NodeText(NodeDetails.Found node, ToolResult answer) {
     answer.noteQuotedText();
   }
 
+  private void writeChanges() {
+    list(
+        "Changed settings, newest first",
+        node.settings().changes(),
+        each -> ToolResult.time(each.at()) + " " + each.sentence());
+    list(
+        "Differences from its peers",
+        node.settings().differences(),
+        each -> (each.isExpected() ? "Expected: " : "") + each.sentence());
+  }
+
   private void writeReadings() {
     list(
         "Resources",
         node.resources(),
         each -> each.title() + ": " + each.figures() + "; peak " + each.peak());
-    list("Resources that are not watched", node.unwatched(), each -> each);
+    if (node.reportsEvidence()) {
+      list("Resources that are not watched", node.unwatched(), each -> each);
+    }
     list("Other counters", node.counters(), each -> each.title() + ": " + each.figures());
     node.settings()
         .values()

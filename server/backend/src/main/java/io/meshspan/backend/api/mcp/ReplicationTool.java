@@ -203,7 +203,8 @@ final class ReplicationTool {
   }
 
   private static String commits(Optional<Timing> probes, long slow) {
-    return probes.map(timing -> "commit " + quantiles(timing)).orElse("no probes")
+    String none = slow < 0 ? "commits and stalls need the agent" : "no probes";
+    return probes.map(timing -> "commit " + quantiles(timing)).orElse(none)
         + (slow > 0 ? "; slow commits: " + slow : "");
   }
 

@@ -1,6 +1,6 @@
 // @ts-check
 // The boxes and lines of a cluster's picture: producers, topics, brokers and consumer groups.
-import {lagTime} from './consumers.js';
+import {lagText} from './consumers.js';
 import {localName, nodePath} from './meshes.js';
 import {hasSuffered, impactsOf, mayDelaySends, usualDuration} from './producers.js';
 import {GONE} from './protocols.js';
@@ -18,7 +18,7 @@ import {duration} from './time.js';
  * @property {boolean} isStale whether all brokers have stopped reporting
  * @property {import('./producers.js').ClusterTopics} [traffic]
  * @property {import('./consumers.js').Cluster} [consumers] absent if the agents report no groups
- * @property {Array<{name: string, leader: boolean, stopped: boolean, families: string[]}>} nodes its servers
+ * @property {Array<{name: string, leader: boolean, stopped: boolean, watched: boolean, families: string[]}>} nodes its servers
  * @property {Finding[]} open
  * @property {Array<{name: string, topics: string[]}>} writers untraced clients and transactions that brokers name
  * @property {import('./registry.js').Registry} registry
@@ -54,6 +54,10 @@ const namesOf = (facts, type, known) => [...new Set([...known, ...subjectsOf(fac
 /** @param {Facts} facts @param {string} family @param {Record<string, string>} [more] */
 export const viewOf = ({range, cluster}, family, more) =>
   pathTo(`/protocols/${family}`, {...range, mesh: cluster.mesh, ...more});
+
+/** Without an agent, no topic has commits to show. @param {Facts} facts @param {Record<string, string>} [more] */
+export const topicsView = (facts, more) =>
+  viewOf(facts, facts.nodes.some(node => node.watched) ? 'consumer_group' : 'replication', more);
 
 /** @param {Facts} facts @returns {Box[]} */
 export function boxesOf(facts) {
@@ -135,7 +139,7 @@ function topics(facts) {
       key: keyOf('topic', name),
       part: 'topics',
       name,
-      href: viewOf(facts, 'replication', {topic: name}),
+      href: topicsView(facts, {topic: name}),
       details: [
         [partitionCount && counted(partitionCount, 'partition'), where].filter(Boolean).join(' '),
         recordsPerSecond !== undefined && !facts.isStale && rateText(recordsPerSecond).replace('/', ' records/'),
@@ -167,7 +171,7 @@ function servers(facts) {
       details:
         state === 'active'
           ? [leading !== undefined && `leads ${counted(leading, 'partition')}`, node?.leader && 'active controller']
-          : [ABSENCES[state] ?? state.replace('_', ' ')],
+          : [state === 'silent' && node?.watched ? 'state unknown' : (ABSENCES[state] ?? state.replace('_', ' '))],
       weight: state !== 'active' || node?.leader ? Number.MAX_VALUE : leading,
       isAbsent: state !== 'active',
       fault: cluster.problems.some(({suspects}) => suspects.includes(name)) ? 'Check first' : '',
@@ -201,10 +205,7 @@ function consumerGroups(facts) {
       details: group
         ? [
             group.state === 'rebalancing' ? 'rebalancing' : counted(group.memberCount, 'member'),
-            group.lagSeconds !== undefined &&
-              (group.lagRecords === 0
-                ? 'up to date'
-                : `${group.lagEstimated ? 'about ' : ''}${lagTime(group.lagSeconds)} behind`),
+            group.lagSeconds !== undefined && (group.lagRecords === 0 ? 'up to date' : `${lagText(group)} behind`),
           ]
         : [],
       // Not by lag, which changes with every report, and is highest for abandoned groups.

@@ -9,7 +9,8 @@ import {duration} from './time.js';
  * @typedef {{atUnixNano: string, lagSeconds: number, lagRecords: number, traceId: string}} Step
  * @typedef {object} Lag of a group or partition; without figures if it is unknown
  * @property {string} name @property {number} [lagSeconds] @property {number} [lagRecords]
- * @property {boolean} lagEstimated @property {number} [peakLagSeconds] @property {Step[]} [steps]
+ * @property {boolean} lagEstimated @property {boolean} lagLowerBound
+ * @property {number} [peakLagSeconds] @property {Step[]} [steps]
  * @typedef {Lag & {state: string, inactive: boolean, protocol?: string, coordinator: string, memberCount: number,
  *   partitionCount: number, topics: string[], idleSeconds?: number, lastReportUnixNano: string, traceId: string}} Group
  * @typedef {{name: string, host: string, number?: number}} Member
@@ -72,6 +73,12 @@ export function lagTime(seconds) {
   if (seconds === undefined) return '–';
   return seconds < 10 ? `${Number(seconds.toFixed(1))}\u202fs` : duration(Math.round(seconds) * 1e9);
 }
+
+/** A lower bound of 0 means that the unread offsets may hold no record. @param {Lag} lag */
+export const lagText = ({lagSeconds, lagEstimated, lagLowerBound}) =>
+  lagLowerBound && !lagSeconds
+    ? 'maybe only markers'
+    : `${lagLowerBound ? 'at least ' : lagEstimated ? 'about ' : ''}${lagTime(lagSeconds)}`;
 
 /** @param {Member} member */
 export const memberName = ({name, number}) => `${name || '(no name)'}${number ? ` #${number}` : ''}`;

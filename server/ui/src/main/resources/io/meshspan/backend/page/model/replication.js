@@ -10,9 +10,10 @@ import {tracePath} from './route.js';
  * @property {string} sinceUnixNano @property {boolean} older @property {string} traceId
  * @typedef {{kind: string, atUnixNano: string, count: number, maxNano: string, traceId: string}} BrokerEvent
  * @typedef {object} Broker
- * @property {string} name @property {string} [state] @property {Timing} [commits] @property {number} slowCount
- * @property {{leading: number, following: number, stalled: number, underReplicated: number}} [partitions]
+ * @property {string} name @property {string} [state] @property {Timing} [commits] @property {number} [slowCount]
+ * @property {{leading: number, following: number, stalled?: number, underReplicated: number}} [partitions]
  * @property {Array<Timing & {step: number}>} steps @property {BrokerEvent[]} events
+ * @property {number} [watcherPeriodSeconds]
  * @property {Array<{state: string, fromUnixNano: string, toUnixNano: string, traceId: string}>} periods
  * @typedef {object} Commit
  * @property {string} partition @property {string} leader @property {string} atUnixNano @property {string} durationNano
@@ -48,10 +49,11 @@ const STALE_MILLIS = 30_000;
 
 /**
  * Whether all nodes fell silent well before a time.
- * @param {{lastReportUnixNano?: string}} cluster @param {number} time in epoch milliseconds
+ * @param {{lastReportUnixNano?: string, brokers?: Broker[]}} cluster @param {number} time in epoch milliseconds
  */
-export const isStale = ({lastReportUnixNano = '0'}, time) =>
-  Math.min(time, Date.now()) - millis(lastReportUnixNano) > STALE_MILLIS;
+export const isStale = ({lastReportUnixNano = '0', brokers = []}, time) =>
+  Math.min(time, Date.now()) - millis(lastReportUnixNano) >
+  STALE_MILLIS + 1000 * Math.max(0, ...brokers.map(broker => broker.watcherPeriodSeconds ?? 0));
 
 /** For a cluster without problems. @param {Cluster} cluster */
 export function calm({brokers}) {

@@ -20,7 +20,7 @@ import {duration} from '../model/time.js';
  * @typedef {{name: string, names: string[], mesh: string, roles: string[], stopped: boolean, service: string,
  *   version?: string, lastHeardUnixNano: string, reportsEvidence: boolean, events: ProcessEvent[], stalls: Stall[],
  *   resources: Reading[], shortages: Stall[], unwatched: string[], unusualCounters: Stall[], counters: Reading[],
- *   settings: Settings, messages: Message[], readFromUnixNano?: string, partial: boolean}} Node
+ *   settings: Settings, messages: Message[], readFromUnixNano?: string, partial: boolean, watched: boolean}} Node
  */
 
 /** By a message's novelty or origin. */
@@ -105,6 +105,10 @@ export const timeAt = nanos => timeOf(new Date(millis(nanos)).toISOString(), Dat
 export function nodePanels(node, {start, end}) {
   const {events, stalls, messages, reportsEvidence} = node;
   const history = section('Starts, exits and pauses', [rows(events, event, 5)], 'None in this time range.');
+  if (node.watched && !reportsEvidence) {
+    return html`<p class="notice">A watcher reports this node. Its starts, threads and messages need the agent.</p>
+      ${section('Disks', [rows([...node.resources, ...node.counters], reading, 10)])}${settings(node.settings)}`;
+  }
   if (!reportsEvidence) {
     return html`${history}
       <p class="notice">

@@ -103,11 +103,10 @@ class NodeView extends LitElement {
       rolesOf({...node, isGone}),
       `service ${node.service}`,
       node.version && `version ${node.version}`,
-      `last heard at ${timeAt(heard)}`,
+      `last ${node.watched ? 'reported' : 'heard'} at ${timeAt(heard)}`,
     ];
-    return html`<p>
-        ${facts.filter(Boolean).join(' · ')} · <a class="search" href=${tracesOf(node.name)}>Search its traces</a>
-      </p>
+    const traces = node.watched ? pathTo('/traces', {tags: `mesh.node.id=${node.names[0]}`}) : tracesOf(node.name);
+    return html`<p>${facts.filter(Boolean).join(' · ')} · <a class="search" href=${traces}>Search its traces</a></p>
       ${findingList(own, findings) || html`<p class="muted">No findings about this node in this time range.</p>`}
       ${node.readFromUnixNano
         ? html`<p class="notice">

@@ -2,7 +2,7 @@
 // A panel for each cluster with replicated partitions: the state of its partitions, and its picture.
 import {html} from 'lit';
 import {timeOfDay} from '../charts/frame.js';
-import {boxesOf, viewOf} from '../model/cluster-graph.js';
+import {boxesOf, topicsView, viewOf} from '../model/cluster-graph.js';
 import {summarized} from '../model/cluster-summary.js';
 import {GONE} from '../model/protocols.js';
 import {calm} from '../model/replication.js';
@@ -47,7 +47,7 @@ const withoutProblems = ({cluster, open}) =>
 function picture(facts) {
   const graph = summarized(boxesOf(facts), {
     producers: pathTo('/services', facts.range),
-    topics: viewOf(facts, 'replication'),
+    topics: topicsView(facts),
     brokers: viewOf(facts, 'replication'),
     controllers: viewOf(facts, 'raft'),
     groups: viewOf(facts, 'consumer_group'),

@@ -4,9 +4,10 @@ import {html} from 'lit';
 import * as api from '../api.js';
 import {curves} from '../charts/curves.js';
 import {lanes} from '../charts/lanes.js';
+import {table} from '../charts/tables.js';
 import {findingsOf, lagTime, laneNames, memberText, readConsumers} from '../model/consumers.js';
 import {tracePath} from '../model/route.js';
-import {counted, millis} from '../model/sums.js';
+import {counted, figure, millis} from '../model/sums.js';
 import {changeTable, groupSummary, groupTable, memberTable, partitionTable, stateOf} from './consumer-tables.js';
 import {loadedFrom} from './sources.js';
 
@@ -46,6 +47,9 @@ const source = 'clusters';
 export function panels({clusters: [cluster]}, selection) {
   if (cluster?.group) return ofOneGroup(cluster.groups[0], cluster.group, selection);
   const drawn = cluster?.groups.filter(group => group.steps?.length) ?? [];
+  const topics = (cluster?.topics ?? [])
+    .filter(({name}) => name.toLowerCase().includes(selection.topic.toLowerCase()))
+    .map(each => [each.name, figure(each.partitionCount), figure(each.recordsPerSecond)]);
   return [
     {
       title: drawn.length === 1 ? `Lag of ${drawn[0].name}` : `Lag of ${highest(drawn, cluster?.groupCount, 'group')}`,
@@ -63,6 +67,11 @@ export function panels({clusters: [cluster]}, selection) {
       draw: (frame, title) =>
         cluster?.groupCount ? groupTable(title, cluster, frame, selection) : noGroups(selection),
     },
+    {
+      title: 'Topics',
+      source,
+      draw: (_, title) => table(title, ['Topic', '#Partitions', '#Records/s'], topics, 'Filter to see them.', 20),
+    },
   ];
 }
 
@@ -70,7 +79,9 @@ export function panels({clusters: [cluster]}, selection) {
 const noGroups = ({group, topic, pathWith}) =>
   group || topic
     ? html`<p>
-        ${group ? `The group "${group}" was not reported in this time range.` : `No group or topic matches "${topic}".`}
+        ${group
+          ? `The group "${group}" was not reported in this time range.`
+          : `No group matches "${topic}", or reads such a topic.`}
         <a href=${pathWith({group: '', topic: ''})}>All groups</a>
       </p>`
     : html`<p>The cluster reports no consumer group.</p>`;

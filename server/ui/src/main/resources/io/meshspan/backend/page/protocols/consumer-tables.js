@@ -3,7 +3,7 @@
 import {html} from 'lit';
 import {timeOfDay} from '../charts/frame.js';
 import {table, toned, when} from '../charts/tables.js';
-import {groupsOf, lagTime, memberName, memberText} from '../model/consumers.js';
+import {groupsOf, lagText, lagTime, memberName, memberText} from '../model/consumers.js';
 import {isOpenAt} from '../model/protocols.js';
 import {pathTo, tracePath} from '../model/route.js';
 import {figure, millis} from '../model/sums.js';
@@ -30,6 +30,7 @@ const STATES = new Map([
   ['unassigned', ['strong', 'holds no partition']],
   ['joined', ['usual', 'joined']],
   ['left', ['strong', 'left']],
+  ['departed', ['strong', 'left or was removed']],
   ['updated', ['usual', 'asked for a new assignment']],
   ['poll_timeout', ['failure', 'poll timeout']],
   ['session_timeout', ['failure', 'session timeout']],
@@ -52,11 +53,7 @@ const clipped = (text, href) =>
     : html`<span class="clipped" title=${text}>${text}</span>`;
 
 /** @param {Lag} lag */
-const lagCells = ({lagSeconds, lagRecords, lagEstimated, peakLagSeconds}) => [
-  `${lagEstimated ? 'about ' : ''}${lagTime(lagSeconds)}`,
-  figure(lagRecords),
-  lagTime(peakLagSeconds),
-];
+const lagCells = lag => [lagText(lag), figure(lag.lagRecords), lagTime(lag.peakLagSeconds)];
 
 /** @param {Group} group */
 const topicsOf = ({topics}) =>

@@ -23,6 +23,7 @@ export const STATES = new Map([
   ['stalling', ['failure', 'stalls commits']],
   ['silent', ['failure', 'no reports']],
   ['fenced', ['failure', 'fenced']],
+  ['missing', ['failure', 'missing']],
 ]);
 
 /** Of a partition. @type {ReadonlyMap<string, string>} */
@@ -109,11 +110,8 @@ export function brokerTable(title, {brokers, problems, mesh}) {
         bad(partitions?.stalled, 'failure'),
         bad(partitions?.underReplicated, 'warning'),
         ...quantiles(commits),
-        figure(slowCount),
-        bad(
-          sum(events.filter(isSlowIo), event => event.count),
-          'warning',
-        ),
+        slowCount === undefined ? 'needs the agent' : figure(slowCount),
+        bad(slowCount === undefined ? undefined : sum(events.filter(isSlowIo), event => event.count), 'warning'),
       ]),
     '',
     MOST_BROKERS,
@@ -148,7 +146,7 @@ export function topicTable(title, {topics, topicCount}, pathWith) {
       figure(partitionCount),
       figure(commits?.count ?? 0),
       ...quantiles(commits),
-      figure(slowCount),
+      figure(commits || slowCount ? slowCount : undefined),
     ]);
   return (
     rows.length > 0 &&
@@ -167,7 +165,7 @@ export function partitionTable(title, {partitions, partitionCount}, pathWith) {
       leader,
       figure(commits?.count ?? 0),
       commits ? duration(Number(commits.p50Nano)) : '–',
-      figure(slowCount),
+      figure(longest && slowCount),
       longest ? html`<a href=${tracePath(longest.traceId)}>${duration(Number(longest.durationNano))}</a>` : '–',
     ]);
   const heads = ['Partition', 'Problem', 'Last leader', '#Probes', '#Commit, median', '#Slow commits', '#Longest'];

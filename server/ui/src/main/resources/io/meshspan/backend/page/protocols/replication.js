@@ -202,7 +202,9 @@ function periods({name, periods}) {
 
 /** @param {Cluster} cluster @param {string[][]} kinds of problems, with their names */
 const troubled = ({counts, timeOf}, kinds) =>
-  kinds.flatMap(([kind, series]) => counts.map(step => ({series, at: timeOf(step.step), value: step[kind], href: ''})));
+  kinds.flatMap(([kind, series]) =>
+    counts.filter(step => kind in step).map(step => ({series, at: timeOf(step.step), value: step[kind], href: ''})),
+  );
 
 /** @param {string} title @param {Cluster} cluster @param {string} colour */
 function fetches(title, {fetches: {verdict, pairs, slowFollowers, slowLeaders}}, colour) {
