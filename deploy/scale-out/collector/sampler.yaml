@@ -60,6 +60,7 @@ processors:
             - span.name == "consumer_group.open_transaction"
             - span.name == "mesh.link_change"
             - span.name == "mesh.node_stop"
+            - span.name == "mesh.watcher_status"
             - span.name == "mesh.disk_status"
             - span.name == "mesh.handshake_failure"
             - span.name == "mesh.certificate_status"

@@ -48,6 +48,7 @@ const WITHOUT_VIEW = [
   'throttled-client',
   'dead-cleaner',
   'saturated-handlers',
+  'lost-cluster',
 ];
 
 /**
