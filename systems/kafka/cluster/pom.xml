@@ -45,6 +45,8 @@
         <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-fixture</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
         <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-kafka</artifactId><scope>test</scope></dependency>
         <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-agent-testing</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-kafka-watcher</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-testing</artifactId><scope>test</scope></dependency>
         <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-agent-extension</artifactId><classifier>classes</classifier><scope>test</scope></dependency>
       </dependencies>
     </profile>

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.security.oauthbearer.ClientJwtValidator;
 
 /** Combines the user's client.properties with the settings that the watcher depends on. */
 final class ClientSettings {
@@ -23,6 +24,7 @@ final class ClientSettings {
     own.setProperty("sasl.login.retry.backoff.max.ms", "1000");
     own.setProperty("sasl.login.read.timeout.ms", "8000");
     own.setProperty("sasl.login.connect.timeout.ms", "8000");
+    own.put("sasl.oauthbearer.jwt.validator.class", ClientJwtValidator.class); // needs no jose4j
     String text = file.isEmpty() ? "" : Files.readString(file.get(), StandardCharsets.ISO_8859_1);
     // A byte order mark, and spaces after the backslash that continues a line, are invisible.
     text = text.replaceAll("^\\xEF\\xBB\\xBF|(?m)[ \\t]+$", "");

@@ -20,7 +20,7 @@ record Failure(String reason, String advice) {
         MODULE required username="NAME" password="PASSWORD";
       UnrecoverableKey|BadPadding => the password of a store or key is wrong; check ssl.*.password
       SSL (key|trust) ?store|PEM => a key store or trust store is invalid; check its type and password
-      enabled mechanisms are \\[([\\w, -]*)] => the listener enables only $1; change sasl.mechanism
+      enabled mechanisms are \\[([\\w, -]+)] => the listener enables only $1; change sasl.mechanism
       IllegalSaslState => the listener does not use SASL; remove SASL_ from security.protocol
       SaslAuthentication => the broker refuses the login; check the user name and password, or the token
       Received fatal alert: \\w*(certificate|unknown_ca) =>
