@@ -78,9 +78,8 @@ public final class Nodes {
     this.minSilence = settings.minSilence().toNanos();
     Runnable onDropped = blindSpots.counter(BlindSpot.Reason.TOO_MANY_NODES);
     this.directory = new NodeIndex(() -> minSilence, onDropped);
-    this.watched =
-        new WatchedNodes(
-            new NodeIndex(() -> minSilence, onDropped), directory, new ReportSources());
+    NodeIndex ofWatchers = new NodeIndex(() -> minSilence, onDropped);
+    this.watched = new WatchedNodes(ofWatchers, directory, new ReportSources());
     this.senders = new SendingProcesses(settings, directory);
   }
 
@@ -408,8 +407,8 @@ public final class Nodes {
   }
 
   public boolean hasSeveralMeshes() {
-    return Stream.concat(directory.meshes(), watched.index().meshes()).distinct().limit(2).count()
-        > 1;
+    Stream<MeshId> meshes = Stream.concat(directory.meshes(), watched.index().meshes());
+    return meshes.distinct().limit(2).count() > 1;
   }
 
   /** The nodes that are known only through a watcher. */

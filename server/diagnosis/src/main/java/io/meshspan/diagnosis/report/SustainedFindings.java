@@ -9,22 +9,15 @@ import java.util.Set;
 
 /**
  * Findings that stay open while a condition holds in each evaluation. One is reported once the
- * condition has lasted, and keeps the sentence of its worst evaluation.
+ * condition has lasted beyond a single reading, and keeps the sentence of its worst evaluation.
  */
 public final class SustainedFindings {
   private final Reporter reporter;
-  private boolean needsTwoReports;
   private final Map<FindingKey, Episode<Detection>> open = new HashMap<>();
   private final Set<FindingKey> seen = new HashSet<>();
 
   public SustainedFindings(Reporter reporter) {
     this.reporter = reporter;
-  }
-
-  /** Also waits for a later span: a single reading does not show that a condition has lasted. */
-  public SustainedFindings afterTwoReports() {
-    needsTwoReports = true;
-    return this;
   }
 
   /**
@@ -42,8 +35,8 @@ public final class SustainedFindings {
     seen.add(key);
     Episode<Detection> episode = open.computeIfAbsent(key, any -> new Episode<>(now));
     episode.add(detection, now, (double) size, limits);
-    boolean isConfirmed = !needsTwoReports || detection.lastSeen() != episode.first().lastSeen();
-    if (isConfirmed && episode.hasLasted(limits)) {
+    boolean isOneReading = detection.lastSeen() == episode.first().lastSeen();
+    if (episode.hasLasted(limits) && (!isOneReading || limits.isImmediate())) {
       reporter.report(
           new Detection(
               key,

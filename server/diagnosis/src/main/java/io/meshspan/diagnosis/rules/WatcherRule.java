@@ -83,13 +83,12 @@ final class WatcherRule implements Rule {
     boolean hasAgents =
         nodes.all().stream()
             .filter(node -> now - node.activity().lastSeenAt() < RECENT)
-            .map(Node::service)
-            .anyMatch(
-                it -> it.mesh().equals(status.mesh) && it.name().equals(status.span.service()));
+            .filter(node -> node.mesh().equals(status.mesh))
+            .anyMatch(node -> node.service().name().equals(status.span.service()));
     FindingKey key = FindingKey.of(status.mesh, KindNames.LOST_CLUSTER, Subject.Whole.MESH);
     if (!hasAgents) {
       reporter.openIn(status.mesh).forEach(each -> reporter.keep(each.findingKey(), now));
-    } else if (lost.isOpen(key)) { // old readings must not outvote the agents
+    } else if (reporter.isOpen(key)) { // old readings must not outvote the agents
       nodes.forgetWatched(node -> node.mesh().equals(status.mesh));
     }
     boolean isSilent = status.isOlderThan(SILENCE, now);

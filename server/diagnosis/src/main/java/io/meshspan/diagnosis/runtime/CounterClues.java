@@ -108,7 +108,7 @@ final class CounterClues implements ClueSource {
       WatchedCounter same = peer.counters().latest.get(own.report().name());
       boolean hasNone =
           own.is(EnumValues.RUNTIME_COUNTER_ROLE_ERRORS) && peer.counters().latest.size() > 0;
-      if (!peer.equals(node) && !peer.isAway() && (same != null || hasNone)) {
+      if (!peer.equals(node) && !peer.isAway() && !peer.isWatched() && (same != null || hasNone)) {
         values.add(same == null ? 0 : same.report().value());
       }
     }

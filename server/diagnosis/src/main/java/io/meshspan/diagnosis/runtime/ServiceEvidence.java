@@ -94,7 +94,7 @@ final class ServiceEvidence {
   OptionalDouble shareWith(String id, long since, Predicate<NodeEvidence> among) {
     return nodes.stream()
         .filter(among)
-        .filter(each -> !each.isAway())
+        .filter(each -> !each.isAway() && !each.isWatched())
         .limit(MAX_COMPARED)
         .mapToInt(each -> each.has(id, since) ? 1 : 0)
         .average();

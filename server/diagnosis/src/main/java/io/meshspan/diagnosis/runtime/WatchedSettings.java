@@ -2,6 +2,7 @@ package io.meshspan.diagnosis.runtime;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
+import static io.meshspan.model.runtime.NodeSettings.isShown;
 
 import io.meshspan.diagnosis.finding.Change;
 import io.meshspan.diagnosis.finding.FindingReport;
@@ -118,10 +119,7 @@ final class WatchedSettings implements ClueSource {
       boolean isMixed = all().anyMatch(each -> each.isFromWatcher != isFromWatcher);
       differences =
           SettingDifference.of(settings, all().map(each -> each.settings).toList()).stream()
-              .filter(
-                  each ->
-                      !isMixed
-                          || Stream.of(each.value(), each.usual()).allMatch(NodeSettings::isShown))
+              .filter(each -> !isMixed || (isShown(each.value()) && isShown(each.usual())))
               .sorted(Comparator.comparing(SettingDifference::isExpected))
               .limit(10)
               .toList();

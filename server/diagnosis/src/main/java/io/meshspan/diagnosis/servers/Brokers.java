@@ -58,10 +58,8 @@ final class Brokers {
   /** The first and the latest report that a broker is fenced or missing. */
   record Fencing(ReceivedSpan first, ReceivedSpan last) {
     boolean isOver(long now) {
-      Node node = last.node();
-      return node.isWatched() && !node.isRetired()
-          ? node.isUp()
-          : now - last.at() > FENCED_STATE_TIMEOUT;
+      boolean isWatched = last.node().isWatched() && !last.node().isRetired();
+      return isWatched ? last.node().isUp() : now - last.at() > FENCED_STATE_TIMEOUT;
     }
   }
 

@@ -49,8 +49,8 @@ final class ClusterEvaluator {
     this.inSync = new InSyncSets(brokers, reporter);
 
     this.fenced = new SustainedFindings(reporter);
-    this.stalled = new SustainedFindings(reporter).afterTwoReports();
-    this.offline = new SustainedFindings(reporter).afterTwoReports();
+    this.stalled = new SustainedFindings(reporter);
+    this.offline = new SustainedFindings(reporter);
   }
 
   /** Returns false once the cluster is gone. */

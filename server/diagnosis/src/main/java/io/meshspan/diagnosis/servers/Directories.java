@@ -64,14 +64,11 @@ public final class Directories {
     byNode.keySet().removeIf(Node::isRetired);
     byNode.forEach(
         (node, own) -> {
-          if (node.isWatched()) { // a reading may be slow, or lack the disks
+          // A watcher's readings may be slow, lack the disks, or pause.
+          long time = node.isWatched() ? node.activity().lastSeenAt() - 270 * SECOND : now;
+          if (node.isSending(now)) {
             own.values()
-                .removeIf(
-                    each -> node.activity().lastSeenAt() - each.latest.at() > 10 * REMOVED_AFTER);
-          } else if (node.isSending(now)) {
-            own.values()
-                .removeIf(
-                    each -> now - Math.max(each.latest.at(), node.steadyAt()) > REMOVED_AFTER);
+                .removeIf(it -> time - Math.max(it.latest.at(), node.steadyAt()) > REMOVED_AFTER);
           }
           for (Directory each : own.values()) {
             if (each.failure != null) {
