@@ -28,7 +28,7 @@ import org.apache.kafka.common.utils.LogContext;
 /** Tries one address layer by layer. The admin client would only time out, or run out of memory. */
 record Probe(InetSocketAddress address) {
   private static final LogContext LOG = new LogContext();
-  private static final int MAX_BYTES = 1 << 20;
+  private static final int LIMIT = 1 << 20;
   private static final int TLS_ALERT = 21;
 
   /** An ApiVersions request. Its client ID is two line ends, so that HTTP servers answer too. */
@@ -65,10 +65,10 @@ record Probe(InetSocketAddress address) {
     var header = new RequestHeader(request.apiKey(), request.version(), "meshspan-watcher", 0);
     try (var metrics = new Metrics();
         var selector =
-            new Selector(
-                MAX_BYTES, -1, metrics, SYSTEM, "", Map.of(), false, login(settings), LOG)) {
+            new Selector(LIMIT, -1, metrics, SYSTEM, "", Map.of(), false, login(settings), LOG)) {
       selector.connect("0", address, -1, -1);
-      long end = SYSTEM.hiResClockMs() + 7000;
+      boolean mayBeHttp = "PLAINTEXT".equals(settings.get("security.protocol"));
+      long end = SYSTEM.hiResClockMs() + (mayBeHttp ? 7000 : 10_000); // leaves time to identify it
       boolean isSent = false;
       while (selector.disconnected().isEmpty() && SYSTEM.hiResClockMs() < end) {
         if (!isSent && selector.isChannelReady("0")) {
@@ -81,7 +81,7 @@ record Probe(InetSocketAddress address) {
         }
       }
       var state = selector.disconnected().get("0");
-      if (state == null && request instanceof MetadataRequest) {
+      if (state == null && (!mayBeHttp || request instanceof MetadataRequest)) {
         throw new SocketTimeoutException();
       } else if (state != null && state.exception() != null) {
         throw state.exception();
