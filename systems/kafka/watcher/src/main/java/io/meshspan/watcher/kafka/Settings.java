@@ -1,5 +1,6 @@
 package io.meshspan.watcher.kafka;
 
+import java.util.Comparator;
 import io.meshspan.instrumentation.common.server.SettingsTracker;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -57,11 +58,13 @@ final class Settings {
     if (unread.isEmpty()) {
       unread.addAll(cluster.topics());
     }
+    // Whether these still accept writes depends on a setting.
+    Stream<String> urgent = cluster.partitions().values().stream().filter(each -> !each.outOfSync().isEmpty()).sorted(Comparator.comparingInt(each -> each.inSync().size())).map(each -> each.name().topic()).filter(each -> !topics.containsKey(each)).distinct().limit(TOPICS_PER_READING);
     Stream<String> next =
         Stream.generate(unread::poll)
             .limit(TOPICS_PER_READING)
             .filter(each -> each != null && cluster.topics().contains(each));
-    read(Fact.TOPIC_SETTINGS, ConfigResource.Type.TOPIC, next)
+    read(Fact.TOPIC_SETTINGS, ConfigResource.Type.TOPIC, Stream.concat(urgent, next).distinct())
         .forEach(
             (resource, config) -> {
               long minimum =
