@@ -22,7 +22,7 @@
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-sdk</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency>
-      <!-- Not in the command's jar: the demo's producer gets it from the download. -->
+      <!-- The command's jar gets it with the watcher. -->
       <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka-demo.version}</version><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>

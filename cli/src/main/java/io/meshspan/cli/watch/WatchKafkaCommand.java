@@ -57,10 +57,16 @@ final class WatchKafkaCommand implements Callable<Integer> {
       description = "One or more brokers, separated by commas.")
   private String servers;
 
-  @Option(names = "--command-config", paramLabel = "FILE", description = "As for Kafka's tools.")
+  @Option(
+      names = "--command-config",
+      paramLabel = "FILE",
+      description = "The client.properties of Kafka's own tools, for TLS and logins.")
   private Optional<Path> clientConfig = Optional.empty();
 
-  @Option(names = "--login-jar", paramLabel = "JAR", description = "Login module; repeatable.")
+  @Option(
+      names = "--login-jar",
+      paramLabel = "JAR",
+      description = "A jar with a login module, such as that of Amazon MSK. Can be repeated.")
   private List<Path> loginJars = List.of();
 
   @Option(
@@ -79,7 +85,10 @@ final class WatchKafkaCommand implements Callable<Integer> {
           "Sends to a running backend, such as http://host:4318, with the first token of --token-file.")
   private URI endpoint;
 
-  @Option(names = "--ca-cert", paramLabel = "FILE", description = "Backend's certificate, in PEM.")
+  @Option(
+      names = "--ca-cert",
+      paramLabel = "FILE",
+      description = "The certificate or CA of the backend at --endpoint, in PEM.")
   Path caCertificate;
 
   @Mixin private BackendOptions backendOptions;

@@ -33,10 +33,11 @@ import java.util.stream.Stream;
  *
  * <p>A line is a span, whose id is the line's number. Its words are: start and duration in
  * milliseconds; {@code node/process}, or {@code node/process/service}, without a node if it is
- * pending; name; kind (Internal, Server, Client, Producer, consuMer); the number of its trace; its
- * parent ({@code -} for none, {@code ?} if it is not recorded, {@code ~id} for a link). Then follow
- * {@code key=value}, {@code key=[a,b]}, {@code event:key=value} and {@code error}. A space in a
- * value is written {@code %20}, and a bracket {@code %5B}.
+ * pending, and with the node {@code watcher} for a watcher; name; kind (Internal, Server, Client,
+ * Producer, consuMer); the number of its trace; its parent ({@code -} for none, {@code ?} if it is
+ * not recorded, {@code ~id} for a link). Then follow {@code key=value}, {@code key=[a,b]}, {@code
+ * event:key=value} and {@code error}. A space in a value is written {@code %20}, and a bracket
+ * {@code %5B}.
  */
 public final class Recording {
   private static final String KINDS = "ISCPM";
@@ -145,6 +146,8 @@ public final class Recording {
             Attribute.of("service.name", parts.length > 2 ? parts[2] : node),
             Attribute.of("service.namespace", mesh),
             Attribute.of("service.instance.id", process),
-            Attribute.of("mesh.node.id", node)));
+            node.equals("watcher")
+                ? Attribute.of("mesh.watcher.id", parts[1])
+                : Attribute.of("mesh.node.id", node)));
   }
 }

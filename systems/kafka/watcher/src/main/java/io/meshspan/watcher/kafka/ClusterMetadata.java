@@ -1,5 +1,6 @@
 package io.meshspan.watcher.kafka;
 
+import io.meshspan.instrumentation.common.server.ClientNames;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -115,6 +116,14 @@ record ClusterMetadata(
 
   List<Integer> unreachable() {
     return addresses.keySet().stream().filter(id -> !answering.contains(id)).toList();
+  }
+
+  String describeUnreachable(int broker) {
+    return "The offsets, groups and disks of "
+        + BrokerSpans.nameOf(broker)
+        + " are not watched: it does not answer at its advertised address, "
+        + ClientNames.clean(addresses.get(broker))
+        + ".";
   }
 
   /**

@@ -5,7 +5,6 @@ import static io.meshspan.instrumentation.common.server.SpanReporter.SECOND;
 import io.meshspan.api.Meshspan;
 import io.meshspan.api.mesh.WatcherState;
 import io.meshspan.api.mesh.WatcherStatusSpan;
-import io.meshspan.instrumentation.common.server.ClientNames;
 import io.meshspan.instrumentation.common.server.Interval;
 import io.meshspan.instrumentation.common.server.ServerIdentity;
 import io.meshspan.watcher.kafka.connection.KafkaConnection;
@@ -202,29 +201,22 @@ public final class KafkaWatcher implements AutoCloseable {
   }
 
   private void reportStatus(Optional<ClusterMetadata> cluster, long period) {
-    WatcherStatusSpan span =
-        spans()
-            .mesh()
-            .watcherStatus(
-                id, cluster.isPresent() ? WatcherState.CONNECTED : WatcherState.DISCONNECTED)
-            .period(period / 1e9);
+    BrokerSpans spans = spans();
+    WatcherState state = cluster.isPresent() ? WatcherState.CONNECTED : WatcherState.DISCONNECTED;
+    WatcherStatusSpan span = spans.mesh().watcherStatus(id, state).period(period / 1e9);
     if (cluster.isEmpty()) {
-      span.reason(error).close();
+      span.reason(error).closeAt(spans.wallClock());
       return;
     }
     List<Integer> unreachable = cluster.get().unreachable();
     List<String> gaps =
         Stream.concat(
                 requests.gaps.sentences().stream(),
-                unreachable.stream()
-                    .map(
-                        each ->
-                            "The offsets, groups and disks of %s are not watched: it does not answer at its advertised address, %s."
-                                .formatted(
-                                    BrokerSpans.nameOf(each),
-                                    ClientNames.clean(cluster.get().addresses().get(each)))))
+                unreachable.stream().map(cluster.get()::describeUnreachable))
             .toList();
-    span.gaps(gaps).unreachable(unreachable.stream().map(BrokerSpans::nameOf).toList()).close();
+    span.gaps(gaps)
+        .unreachable(unreachable.stream().map(BrokerSpans::nameOf).toList())
+        .closeAt(spans.wallClock());
     gaps.stream().filter(each -> !logged.contains(each)).forEach(log);
     logged = gaps;
   }
@@ -239,7 +231,8 @@ public final class KafkaWatcher implements AutoCloseable {
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
-      spans().mesh().watcherStatus(id, WatcherState.STOPPED).close();
+      BrokerSpans spans = spans();
+      spans.mesh().watcherStatus(id, WatcherState.STOPPED).closeAt(spans.wallClock());
     }
   }
 }

@@ -1,8 +1,8 @@
 package io.meshspan.watcher.kafka;
 
-import java.util.Comparator;
 import io.meshspan.instrumentation.common.server.SettingsTracker;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -59,7 +59,14 @@ final class Settings {
       unread.addAll(cluster.topics());
     }
     // Whether these still accept writes depends on a setting.
-    Stream<String> urgent = cluster.partitions().values().stream().filter(each -> !each.outOfSync().isEmpty()).sorted(Comparator.comparingInt(each -> each.inSync().size())).map(each -> each.name().topic()).filter(each -> !topics.containsKey(each)).distinct().limit(TOPICS_PER_READING);
+    Stream<String> urgent =
+        cluster.partitions().values().stream()
+            .filter(each -> !each.outOfSync().isEmpty())
+            .sorted(Comparator.comparingInt(each -> each.inSync().size()))
+            .map(each -> each.name().topic())
+            .filter(each -> !topics.containsKey(each))
+            .distinct()
+            .limit(TOPICS_PER_READING);
     Stream<String> next =
         Stream.generate(unread::poll)
             .limit(TOPICS_PER_READING)

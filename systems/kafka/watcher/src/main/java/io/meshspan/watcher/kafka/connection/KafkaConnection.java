@@ -25,7 +25,9 @@ import org.apache.kafka.common.utils.Utils;
 public final class KafkaConnection implements AutoCloseable {
   private static final String ADDRESS = "(\\w+://)?[\\w.:%\\[\\]-]+:\\d{1,5}";
 
-  private final long deadline = System.nanoTime() + Duration.ofSeconds(10).toNanos();
+  /** Only for a name lookup or a login that hangs. A probe gives up sooner. */
+  private final long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+
   private final Map<String, MetadataResponse> answers = new ConcurrentHashMap<>();
   private final Map<String, Throwable> failures = new ConcurrentHashMap<>();
   private final Map<String, Object> settings;

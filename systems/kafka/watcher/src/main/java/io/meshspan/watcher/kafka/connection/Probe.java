@@ -30,6 +30,7 @@ record Probe(InetSocketAddress address) {
   private static final LogContext LOG = new LogContext();
   private static final int LIMIT = 1 << 20;
   private static final int TLS_ALERT = 21;
+  private static final int POLL_MILLIS = 100;
 
   /** An ApiVersions request. Its client ID is two line ends, so that HTTP servers answer too. */
   private static final byte[] GREETING = {
@@ -68,14 +69,17 @@ record Probe(InetSocketAddress address) {
             new Selector(LIMIT, -1, metrics, SYSTEM, "", Map.of(), false, login(settings), LOG)) {
       selector.connect("0", address, -1, -1);
       boolean mayBeHttp = "PLAINTEXT".equals(settings.get("security.protocol"));
-      long end = SYSTEM.hiResClockMs() + (mayBeHttp ? 7000 : 10_000); // leaves time to identify it
+      long left = mayBeHttp ? 6000 : 8000; // leaves time to identify it
       boolean isSent = false;
-      while (selector.disconnected().isEmpty() && SYSTEM.hiResClockMs() < end) {
+      while (selector.disconnected().isEmpty() && left > 0) {
         if (!isSent && selector.isChannelReady("0")) {
           selector.send(new NetworkSend("0", request.toSend(header)));
           isSent = true;
         }
-        selector.poll(100);
+        long start = SYSTEM.hiResClockMs();
+        selector.poll(POLL_MILLIS);
+        // The rest is this JVM's own work, which takes long at a start with little processor time.
+        left -= Math.min(POLL_MILLIS, SYSTEM.hiResClockMs() - start);
         for (var received : selector.completedReceives()) {
           return AbstractResponse.parseResponse(received.payload(), header);
         }
