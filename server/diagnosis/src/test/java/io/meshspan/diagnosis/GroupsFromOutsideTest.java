@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** Consumer groups as a watcher reports them: with ages from timestamps, and without reasons. */
 final class GroupsFromOutsideTest {
-  private final SimulatedGroup group = new SimulatedGroup();
+  private final SimulatedGroup group = new SimulatedGroup().byWatcher();
 
   private void startBehind(long seconds, IntConsumer script) {
     Arrays.fill(group.end, 72_000);
@@ -70,6 +70,21 @@ final class GroupsFromOutsideTest {
     System.arraycopy(group.end, 0, group.start, 0, 4);
 
     assertThat(group.run(30, any -> {}).findings()).isEmpty();
+  }
+
+  @Test
+  void aGroupThatWasRunningAtTheStartIsMissedEvenIfItLeavesSoon() {
+    assertThat(group.healthy(25).absent(150).alerts())
+        .containsExactly("empty-group billing, likely");
+  }
+
+  @Test
+  void aBriefRunThatBeganLaterMayBeATest() {
+    group.rate = 0;
+    group.absent(60).rate = 10;
+
+    assertThat(group.healthy(25).absent(150).findings())
+        .containsExactly("empty-group billing, possible");
   }
 
   private void rejoin(String oldId, String newId, int others, int away) {

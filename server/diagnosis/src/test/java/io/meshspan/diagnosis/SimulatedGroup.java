@@ -39,9 +39,17 @@ final class SimulatedGroup {
   boolean hasMembers = true;
   int committedAt;
   int second;
+  private boolean isWatched;
 
   SimulatedGroup() {
     scene.describe("k1", "service.name", "broker", "mesh.node.id", "k1");
+  }
+
+  /** Lets a watcher send the spans about the broker. */
+  SimulatedGroup byWatcher() {
+    scene.describe("k1", "service.name", "broker", "mesh.watcher.id", "w1");
+    isWatched = true;
+    return this;
   }
 
   /** Commits up to this many further records of some partitions. */
@@ -63,6 +71,7 @@ final class SimulatedGroup {
   void change(String name, String id, String change, int members) {
     scene
         .span("k1", "consumer_group.member_change", second + 0.1)
+        .with("mesh.node.id", "k1")
         .with("messaging.consumer.group.name", "billing")
         .with("consumer_group.member.change", change)
         .with("consumer_group.member.name", name)
@@ -73,7 +82,8 @@ final class SimulatedGroup {
   }
 
   Scene.Draft span(String node, String name) {
-    return scene.span(node, name, second);
+    Scene.Draft draft = scene.span(node, name, second);
+    return isWatched ? draft.with("mesh.node.id", node) : draft;
   }
 
   SimulatedGroup healthy(int seconds) {
@@ -98,6 +108,9 @@ final class SimulatedGroup {
 
   private void report() {
     span("k1", "replication.status").add();
+    if (isWatched) {
+      scene.span("k1", "mesh.watcher_status", second).with("mesh.watcher.state", "connected").add();
+    }
     if (second % 5 == 0) {
       span("k1", "consumer_group.log_status")
           .with("consumer_group.partitions", partitions)

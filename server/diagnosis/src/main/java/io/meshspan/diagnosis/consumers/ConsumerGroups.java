@@ -36,11 +36,10 @@ public final class ConsumerGroups {
         new BoundedMap<>(2 * ConsumerCluster.MAX_GROUPS, WatchedGroup::seenAt, onDropped);
     final BlockingTransactions transactions;
     final PartitionLosses logs;
-    final long firstSeenAt;
+    long watchedSince = Times.NEVER;
     long seenAt;
 
-    WatchedCluster(MeshId mesh, long now) {
-      this.firstSeenAt = now;
+    WatchedCluster(MeshId mesh) {
       this.mesh = mesh;
       this.transactions = new BlockingTransactions(mesh, reporter);
       this.logs = new PartitionLosses(mesh, reporter);
@@ -54,7 +53,7 @@ public final class ConsumerGroups {
                   new GroupReporter(mesh, name, reporter, spans),
                   transactions,
                   logs,
-                  now - firstSeenAt < MINUTE / 2,
+                  now - watchedSince < MINUTE / 2,
                   now),
           now);
     }
@@ -84,6 +83,9 @@ public final class ConsumerGroups {
 
   public void onStatus(Span span, Node node, long now) {
     WatchedCluster cluster = cluster(node.mesh(), now);
+    if (node.isWatched() && cluster.watchedSince == Times.NEVER) {
+      cluster.watchedSince = now;
+    }
     cluster
         .lags
         .add(GroupStatus.read(timeOf(span, node), node.name(), fieldsOf(span)))
@@ -141,7 +143,7 @@ public final class ConsumerGroups {
   }
 
   private WatchedCluster cluster(MeshId mesh, long now) {
-    WatchedCluster cluster = clusters.getOrAdd(mesh, any -> new WatchedCluster(mesh, now), now);
+    WatchedCluster cluster = clusters.getOrAdd(mesh, WatchedCluster::new, now);
     cluster.seenAt = now;
     return cluster;
   }

@@ -28,6 +28,9 @@ final class GroupPresence {
   private boolean hasCrashed;
   private boolean followsOutage;
 
+  /** The run that was under way when a watcher started; null if there is none. */
+  private GroupRun foundRunning;
+
   // The last absence that fired an alert, and the time from the one before.
   private long outageSince = NEVER;
   private long outageLength;
@@ -69,6 +72,11 @@ final class GroupPresence {
     if (isActive() && at > run.until()) {
       absentSince = run.until() != NEVER ? run.until() : at - Math.max(0, idleNanos);
     }
+  }
+
+  /** A watcher rarely starts during a brief run, so the present one has probably been long. */
+  void onFoundRunning() {
+    foundRunning = run;
   }
 
   GroupRun run() {
@@ -128,7 +136,8 @@ final class GroupPresence {
     if (pause > 0) {
       return pause < HOUR; // a job with longer pauses may follow a calendar
     }
-    return !run.looksLikeBatch() && (run.length() >= BRIEF || (followsOutage && hasCrashed));
+    long minLength = run.equals(foundRunning) ? BRIEF / 4 : BRIEF;
+    return !run.looksLikeBatch() && (run.length() >= minLength || (followsOutage && hasCrashed));
   }
 
   /** The pause that repeats; 0 unless the group runs in batches. */

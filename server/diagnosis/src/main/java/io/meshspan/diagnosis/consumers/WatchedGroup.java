@@ -52,7 +52,9 @@ final class WatchedGroup {
   private long emptyAt = NEVER;
   private Optional<EarlierLag> earlier = Optional.empty();
 
-  /** False for a group that has appeared later than its cluster, or has had an alert. */
+  /** Whether a watcher found it at its start. */
+  private final boolean isOfFirstReadings;
+
   private boolean mayHaveEarlierLag;
 
   /** An open {@code empty-group} ends for its lag only if the threshold is raised. */
@@ -62,9 +64,10 @@ final class WatchedGroup {
       GroupReporter findings,
       BlockingTransactions transactions,
       PartitionLosses logs,
-      boolean isOfFirstReports,
+      boolean isOfFirstReadings,
       long now) {
-    this.mayHaveEarlierLag = isOfFirstReports;
+    this.isOfFirstReadings = isOfFirstReadings;
+    this.mayHaveEarlierLag = isOfFirstReadings;
     this.findings = findings;
     this.transactions = transactions;
     this.progress =
@@ -111,6 +114,9 @@ final class WatchedGroup {
         && next.isKnown()
         && next.nanos() <= next.idleNanos() + 2 * SECOND) {
       rebalances.onBatchEnded();
+    }
+    if (isOfFirstReadings && reports == 0 && next.memberCount() > 0) {
+      progress.presence().onFoundRunning();
     }
     findEarlierLag();
     checkAbsence(others, now);

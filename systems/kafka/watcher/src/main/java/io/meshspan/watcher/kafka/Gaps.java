@@ -3,8 +3,10 @@ package io.meshspan.watcher.kafka;
 import static io.meshspan.instrumentation.common.server.SpanReporter.SECOND;
 
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -24,6 +26,7 @@ final class Gaps {
   private final LongSupplier clock;
   private final Map<Fact, Gap> gaps = new EnumMap<>(Fact.class);
   private final Map<Fact, Integer> failures = new EnumMap<>(Fact.class);
+  private final Set<Fact> hidden = EnumSet.noneOf(Fact.class);
 
   Gaps(Function<Throwable, String> explain, LongSupplier clock) {
     this.explain = explain;
@@ -31,6 +34,9 @@ final class Gaps {
   }
 
   void succeeded(Fact fact) {
+    if (hidden.remove(fact)) {
+      gaps.remove(fact);
+    }
     failures.remove(fact);
   }
 
@@ -48,6 +54,7 @@ final class Gaps {
 
   /** Kafka leaves out of a list what a client may not describe, and gives no error. */
   void mayBeHidden(Fact fact, String observation) {
+    hidden.add(fact);
     add(fact, observation + "; the right " + fact.right + " may be missing.");
   }
 

@@ -50,6 +50,15 @@ final class RequestsTest {
   }
 
   @Test
+  void aListIsNoLongerSuspectOnceItHasEntries() {
+    gaps.mayBeHidden(Fact.DISKS, "No disk is visible");
+    assertThat(gaps.sentences()).hasSize(1);
+    ask(0, null);
+
+    assertThat(gaps.sentences()).isEmpty();
+  }
+
+  @Test
   void otherFailuresAreAGapOnlyIfTheyRepeat() {
     ask(0, new TimeoutException());
     ask(0, new TimeoutException());

@@ -54,8 +54,18 @@ class KafkaConnectionTest {
   @Test
   void readsAFileThatWasSavedForAnotherClient() throws Exception {
     String text =
-        "\uFEFFclient.id=o\\ \r\n  wn \r\ngroup.id=g\r\nacks=all\r\nbootstrap.servers=nonsense\r\n"
-            + "retries=2147483647\r\nrequest.timeout.ms=1\r\ndefault.api.timeout.ms=2\r\nmetric.reporters=a.B\r\n";
+        String.join(
+            "\r\n",
+            "\uFEFFclient.id=o\\ ",
+            "  wn ",
+            "group.id=g",
+            "acks=all",
+            "bootstrap.servers=nonsense",
+            "retries=2147483647",
+            "request.timeout.ms=1",
+            "default.api.timeout.ms=2",
+            "metric.reporters=a.B",
+            "");
     try (var broker = new FakeBroker().serve();
         var connection = open(broker.address(), text)) {
       assertThat(portsOf(connection)).containsExactly(broker.port());
