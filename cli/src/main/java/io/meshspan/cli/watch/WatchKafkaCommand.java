@@ -105,7 +105,9 @@ final class WatchKafkaCommand implements Callable<Integer> {
     new Thread(connecting, "meshspan-connect").start();
     Destination destination =
         endpoint == null ? startBackend() : new Destination(spec, endpoint, Optional.empty());
-    destination.check();
+    if (endpoint != null) {
+      destination.check();
+    }
     try {
       return watch(connecting.get(), destination);
     } catch (ExecutionException e) {
@@ -169,17 +171,21 @@ final class WatchKafkaCommand implements Callable<Integer> {
     if (endpoint != null) {
       new CountDownLatch(1).await(); // until a signal stops the process
     }
+    var client = destination.queries();
+    String namespace = watcher.resourceAttributes().get("service.namespace");
+    // The first query takes a second longer, so it runs while the watcher reads.
+    var unused = ClusterSummary.read(client, cluster, namespace);
     Optional<String> error = watcher.awaitFirstReadings();
     if (isOnce && error.isPresent()) {
       throw new UserErrorException("the cluster cannot be read: " + error.get());
     }
-    var client = destination.queries();
+
     if (!(sdk.flush(Duration.ofSeconds(30)) instanceof FlushResult.Complete)) {
       throw new UserErrorException("the readings did not reach the backend; see the errors above");
     }
-    // The diagnosis needs 8 s of spans, and two evaluations after the last of them.
-    Thread.sleep(Math.max(1_200, 8_000 - (System.nanoTime() - firstExport.get()) / 1_000_000));
-    String namespace = watcher.resourceAttributes().get("service.namespace");
+    // Partitions must be offline for 5 s, and the rules need two evaluations after the last span.
+    Thread.sleep(Math.max(1_200, 6_500 - (System.nanoTime() - firstExport.get()) / 1_000_000));
+
     ClusterSummary summary = ClusterSummary.read(client, cluster, namespace);
     var text =
         new FindingText(
