@@ -47,7 +47,7 @@ final class SimulatedGroup {
 
   /** Lets a watcher send the spans about the broker. */
   SimulatedGroup byWatcher() {
-    scene.describe("k1", "service.name", "broker", "mesh.watcher.id", "w1");
+    scene.describe("k1", "service.name", "broker", "mesh.node.id", "", "mesh.watcher.id", "w1");
     isWatched = true;
     return this;
   }

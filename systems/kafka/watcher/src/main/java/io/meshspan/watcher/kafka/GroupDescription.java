@@ -2,11 +2,15 @@ package io.meshspan.watcher.kafka;
 
 import io.meshspan.api.consumergroup.GroupState;
 import io.meshspan.instrumentation.common.server.ClientNames;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.kafka.clients.admin.ClassicGroupDescription;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.StreamsGroupDescription;
+import org.apache.kafka.common.ClassicGroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 
@@ -33,22 +37,34 @@ record GroupDescription(
     }
   }
 
-  static GroupDescription of(ConsumerGroupDescription group) {
+  private static Map<String, Member> membersOf(Collection<MemberDescription> described) {
     Map<String, Member> members = new TreeMap<>();
-    group
-        .members()
-        .forEach(
-            each ->
-                members.put(
-                    each.groupInstanceId().orElse(each.consumerId()),
-                    new Member(each.clientId(), each.host(), each.assignment().topicPartitions())));
+    for (MemberDescription each : described) {
+      members.put(
+          each.groupInstanceId().orElse(each.consumerId()),
+          new Member(each.clientId(), each.host(), each.assignment().topicPartitions()));
+    }
+    return members;
+  }
+
+  static GroupDescription of(ClassicGroupDescription group) {
+    return new GroupDescription(
+        group.groupId(),
+        group.coordinator().id(),
+        "classic",
+        group.state() == ClassicGroupState.STABLE,
+        0,
+        membersOf(group.members()));
+  }
+
+  static GroupDescription of(ConsumerGroupDescription group) {
     return new GroupDescription(
         group.groupId(),
         group.coordinator().id(),
         group.type() == GroupType.CONSUMER ? "consumer" : "classic",
         group.groupState() == org.apache.kafka.common.GroupState.STABLE,
         group.groupEpoch().orElse(0),
-        members);
+        membersOf(group.members()));
   }
 
   /** Its members hold tasks, not partitions. */

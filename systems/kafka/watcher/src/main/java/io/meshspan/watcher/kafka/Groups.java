@@ -9,18 +9,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.DescribeClassicGroupsOptions;
 import org.apache.kafka.clients.admin.DescribeConsumerGroupsOptions;
 import org.apache.kafka.clients.admin.DescribeStreamsGroupsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
-import org.apache.kafka.clients.admin.StreamsGroupDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 
 /** Reads the members and committed offsets of all consumer groups. */
@@ -102,32 +103,11 @@ final class Groups {
   /** Returns the groups that were described. */
   private List<String> describe(List<String> names) {
     List<GroupDescription> found = new ArrayList<>();
-    for (List<String> batch : Requests.batches(names, BATCH)) {
-      var byStreams =
-          batch.stream()
-              .collect(Collectors.partitioningBy(name -> types.get(name) == GroupType.STREAMS));
-      Map<String, ConsumerGroupDescription> consumers =
-          requests.each(
-              Fact.MEMBERS,
-              byStreams.get(false),
-              asked ->
-                  admin
-                          .describeConsumerGroups(
-                              asked, requests.timed(new DescribeConsumerGroupsOptions()))
-                          .describedGroups()
-                      ::get);
-      Map<String, StreamsGroupDescription> streams =
-          requests.each(
-              Fact.MEMBERS,
-              byStreams.get(true),
-              asked ->
-                  admin
-                          .describeStreamsGroups(
-                              asked, requests.timed(new DescribeStreamsGroupsOptions()))
-                          .describedGroups()
-                      ::get);
-      consumers.values().forEach(each -> found.add(GroupDescription.of(each)));
-      streams.values().forEach(each -> found.add(GroupDescription.of(each)));
+    for (var byType : names.stream().collect(Collectors.groupingBy(types::get)).entrySet()) {
+      for (List<String> batch : Requests.batches(byType.getValue(), BATCH)) {
+        found.addAll(
+            requests.each(Fact.MEMBERS, batch, asked -> send(byType.getKey(), asked)).values());
+      }
     }
     BrokerSpans reading = spans.get();
     found.forEach(
@@ -136,6 +116,24 @@ final class Groups {
                 .computeIfAbsent(each.name(), any -> new GroupReadings(each, reading.now()))
                 .reportMembers(each, reading));
     return found.stream().map(GroupDescription::name).toList();
+  }
+
+  /**
+   * The call for consumer groups also finds classic ones, but a broker counts an error for each.
+   */
+  private Function<String, KafkaFuture<GroupDescription>> send(GroupType type, List<String> names) {
+    if (type == GroupType.STREAMS) {
+      var options = requests.timed(new DescribeStreamsGroupsOptions());
+      var results = admin.describeStreamsGroups(names, options).describedGroups();
+      return name -> results.get(name).thenApply(GroupDescription::of);
+    } else if (type == GroupType.CONSUMER) {
+      var options = requests.timed(new DescribeConsumerGroupsOptions());
+      var results = admin.describeConsumerGroups(names, options).describedGroups();
+      return name -> results.get(name).thenApply(GroupDescription::of);
+    }
+    var options = requests.timed(new DescribeClassicGroupsOptions());
+    var results = admin.describeClassicGroups(names, options).describedGroups();
+    return name -> results.get(name).thenApply(GroupDescription::of);
   }
 
   private Map<String, Map<TopicPartition, Long>> readOffsets(List<String> names) {
