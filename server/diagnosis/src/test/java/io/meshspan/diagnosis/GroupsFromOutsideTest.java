@@ -81,7 +81,7 @@ final class GroupsFromOutsideTest {
   @Test
   void aBriefRunThatBeganLaterMayBeATest() {
     group.rate = 0;
-    group.absent(60).rate = 10;
+    group.absent(20).rate = 10;
 
     assertThat(group.healthy(25).absent(150).findings())
         .containsExactly("empty-group billing, possible");
