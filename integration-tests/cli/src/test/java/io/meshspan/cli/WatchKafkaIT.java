@@ -74,7 +74,7 @@ final class WatchKafkaIT {
     try (MeshspanProcess watch =
         MeshspanProcess.startCold(
             "watch", "kafka", "--bootstrap-server", servers, "--once", "--json")) {
-      assertThat(watch.awaitEnd()).as(watch.err() + watch.out()).isEqualTo(0);
+      assertThat(watch.awaitEnd()).as(watch.err() + watch.out()).isEqualTo(4);
       JsonNode json =
           new ObjectMapper()
               .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -82,6 +82,7 @@ final class WatchKafkaIT {
       assertThat(json.get("brokers").findValuesAsText("name")).containsExactly("kafka-1");
       assertThat(json.get("topics").findValuesAsText("name")).containsExactly("orders");
       assertThat(json.get("groups").findValuesAsText("name")).containsExactly("billing");
+      assertThat(json.get("findings").findValuesAsText("kind")).containsExactly("empty-group");
       JsonNode group = json.get("groups").get(0);
       double age = group.get("lastReportUnixNano").asDouble() / 1e9 - oldestUnread / 1e3;
       assertThat(group.get("lagRecords").asInt()).isEqualTo(RECORDS - COMMITTED);
