@@ -26,8 +26,6 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Reads the members and committed offsets of all consumer groups. */
 final class Groups {
-  /** Groups in one call. The admin client's work for a call grows faster than their number. */
-  private static final int BATCH = 250;
 
   private static final int MAX_RESTLESS = 20;
   private static final long FORGOTTEN_AFTER = 120 * SECOND;
@@ -53,7 +51,7 @@ final class Groups {
   void report(ClusterMetadata cluster) {
     list(cluster);
     Map<String, Map<TopicPartition, Long>> offsets = new LinkedHashMap<>();
-    Requests.batches(describe(List.copyOf(types.keySet())), BATCH)
+    Requests.batches(describe(List.copyOf(types.keySet())), Requests.BATCH)
         .forEach(batch -> offsets.putAll(readOffsets(batch)));
     BrokerSpans reading = spans.get();
     logs.report(cluster, reading);
@@ -104,7 +102,7 @@ final class Groups {
   private List<String> describe(List<String> names) {
     List<GroupDescription> found = new ArrayList<>();
     for (var byType : names.stream().collect(Collectors.groupingBy(types::get)).entrySet()) {
-      for (List<String> batch : Requests.batches(byType.getValue(), BATCH)) {
+      for (List<String> batch : Requests.batches(byType.getValue(), Requests.BATCH)) {
         found.addAll(
             requests.each(Fact.MEMBERS, batch, asked -> send(byType.getKey(), asked)).values());
       }

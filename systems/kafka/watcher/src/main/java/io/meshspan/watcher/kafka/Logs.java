@@ -4,8 +4,10 @@ import static io.meshspan.instrumentation.common.server.SpanReporter.SECOND;
 
 import io.meshspan.api.core.TypedSpan;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +46,7 @@ final class Logs {
     List<TopicPartition> led =
         cluster.partitions().values().stream()
             .filter(each -> !each.isInternal() && cluster.answering().contains(each.leader()))
+            .sorted(Comparator.comparingInt(Partition::leader))
             .map(Partition::name)
             .toList();
     // In this order, a concurrent write does not look like an open transaction.
@@ -82,22 +85,16 @@ final class Logs {
                   now);
         });
     current = ends.keySet();
-    Partition.byLeader(current.stream().map(cluster.partitions()::get))
-        .forEach(
-            (leader, all) -> {
-              for (List<Partition> part : Requests.batches(all, TypedSpan.MAX_LIST_SIZE)) {
-                spans.end(
-                    leader,
-                    spans
-                        .consumerGroup()
-                        .logStatus(
-                            part.stream().map(each -> each.name().toString()).toList(),
-                            column(part, log -> log.end))
-                        .startOffsets(column(part, log -> log.start))
-                        .stableOffsets(column(part, log -> log.stable))
-                        .logIds(column(part, log -> log.id)));
-              }
-            });
+    for (var byLeader :
+        Partition.byLeader(current.stream().map(cluster.partitions()::get)).entrySet()) {
+      for (List<Partition> part : Requests.batches(byLeader.getValue(), TypedSpan.MAX_LIST_SIZE)) {
+        List<String> names = part.stream().map(each -> each.name().toString()).toList();
+        var span = spans.consumerGroup().logStatus(names, column(part, log -> log.end));
+        span.startOffsets(column(part, log -> log.start))
+            .stableOffsets(column(part, log -> log.stable));
+        spans.end(byLeader.getKey(), span.logIds(column(part, log -> log.id)));
+      }
+    }
   }
 
   private long[] column(List<Partition> part, ToLongFunction<WatchedLog> value) {
@@ -138,14 +135,19 @@ final class Logs {
       Collection<TopicPartition> partitions,
       Function<TopicPartition, OffsetSpec> spec,
       IsolationLevel level) {
-    return requests.each(
-        fact,
-        partitions,
-        asked ->
-            admin.listOffsets(
-                    asked.stream().collect(Collectors.toMap(name -> name, spec)),
-                    requests.timed(new ListOffsetsOptions(level)))
-                ::partitionResult);
+    Map<TopicPartition, ListOffsetsResultInfo> answers = new LinkedHashMap<>();
+    for (List<TopicPartition> batch : Requests.batches(List.copyOf(partitions), Requests.BATCH)) {
+      answers.putAll(
+          requests.each(
+              fact,
+              batch,
+              asked -> {
+                var specs = asked.stream().collect(Collectors.toMap(name -> name, spec));
+                return admin.listOffsets(specs, requests.timed(new ListOffsetsOptions(level)))
+                    ::partitionResult;
+              }));
+    }
+    return answers;
   }
 
   Optional<WatchedLog> find(TopicPartition partition) {

@@ -26,6 +26,12 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
  * its own fact. An interrupt ends the wait with a {@link CancellationException}.
  */
 final class Requests {
+  /**
+   * Groups or partitions in one call. The admin client's work grows with the square of their
+   * number.
+   */
+  static final int BATCH = 200;
+
   /** A broker logs each refusal, so a refused call is not repeated at once. */
   private static final long RETRY_REFUSED = 60 * SECOND;
 
