@@ -24,8 +24,8 @@ public final class BlindSpots {
   /** Returns the blind spots with a count above 0. */
   public List<BlindSpot> list() {
     return counts.entrySet().stream()
+        .filter(each -> each.getValue()[0] > 0)
         .map(each -> new BlindSpot(each.getKey(), each.getValue()[0]))
-        .filter(each -> each.count() > 0)
         .toList();
   }
 }

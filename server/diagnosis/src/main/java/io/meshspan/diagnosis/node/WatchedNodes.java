@@ -6,10 +6,10 @@ import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.SpanNames;
+import io.meshspan.model.replication.ReportSources;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.NodeKey;
 import io.meshspan.store.node.ProcessIdentity;
-import io.meshspan.store.node.ReportSources;
 
 /**
  * Assigns watchers' spans to nodes. These have their own index, so that they are nobody's peers and

@@ -1,8 +1,10 @@
-package io.meshspan.store.node;
+package io.meshspan.model.replication;
 
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.EnumValues;
+import io.meshspan.store.node.NodeKey;
+import io.meshspan.store.node.ProcessIdentity;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
