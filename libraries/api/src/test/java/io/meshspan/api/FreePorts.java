@@ -10,6 +10,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -50,7 +51,7 @@ public final class FreePorts {
 
   /** Reserves a port. */
   public static int one() {
-    return attempts(FIRST, END).filter(FreePorts::take).findFirst().orElseThrow();
+    return attempts(FIRST, END).filter(port -> take(port, MINE)).findFirst().orElseThrow();
   }
 
   /** Reserves an offset for these ports. */
@@ -58,7 +59,7 @@ public final class FreePorts {
     int lowest = IntStream.of(ports).min().orElseThrow();
     int highest = IntStream.of(ports).max().orElseThrow();
     return attempts(Math.max(1, FIRST - lowest), END - highest)
-        .filter(offset -> IntStream.of(ports).allMatch(port -> take(port + offset)))
+        .filter(offset -> takeAll(ports, offset))
         .findFirst()
         .orElseThrow();
   }
@@ -77,13 +78,30 @@ public final class FreePorts {
     return ThreadLocalRandom.current().ints(ATTEMPTS, from, to);
   }
 
-  private static boolean take(int port) {
+  /** Takes all ports or none. Ports kept from failed attempts would make further ones fail. */
+  private static boolean takeAll(int[] ports, int offset) {
+    Set<FileLock> locks = new HashSet<>();
+    if (IntStream.of(ports).allMatch(port -> take(port + offset, locks))) {
+      MINE.addAll(locks);
+      return true;
+    }
+    try {
+      for (FileLock lock : locks) {
+        lock.release();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return false;
+  }
+
+  private static boolean take(int port, Set<FileLock> locks) {
     try {
       FileLock lock = LEDGER.tryLock(port, 1, false);
       if (lock == null) {
         return false;
       }
-      MINE.add(lock);
+      locks.add(lock);
     } catch (OverlappingFileLockException e) { // reserved by this JVM
       return false;
     } catch (IOException e) {
