@@ -46,7 +46,7 @@ final class HelmChartIT {
       "/apis/monitoring.coreos.com/v1/namespaces/tracing/servicemonitors";
 
   private final Ports ports = Ports.free();
-  private final int offset = MeshspanProcess.freePortOffset();
+  private static final int OFFSET = MeshspanProcess.freePortOffset();
   private final String closedPort = Ports.HOST + ":" + ports.of("closed", 0);
   private ApiServer server;
   @TempDir Path folder;
@@ -136,7 +136,7 @@ final class HelmChartIT {
 
   private void assertContainersRun() throws Exception {
     JsonNode pod = admittedPod("meshspan");
-    try (MeshspanProcess backend = run(pod, "--port-offset=" + offset)) {
+    try (MeshspanProcess backend = run(pod, "--port-offset=" + OFFSET)) {
       backend.awaitOut("Press Ctrl-C to stop");
       assertThat(pod.findValues("httpGet")).hasSize(3);
       for (JsonNode probe : pod.findValues("httpGet")) {
@@ -214,7 +214,7 @@ final class HelmChartIT {
           argument
               .replace("=/", "=" + root + "/")
               .replace("0.0.0.0", Ports.HOST)
-              .replace("meshspan:4318", Ports.HOST + ":" + (4_318 + offset)));
+              .replace("meshspan:4318", Ports.HOST + ":" + (4_318 + OFFSET)));
     }
     arguments.addAll(List.of(moreArguments));
     return MeshspanProcess.startIn(
@@ -246,7 +246,7 @@ final class HelmChartIT {
   }
 
   private int statusOf(JsonNode endpoint, String token) throws Exception {
-    URI uri = URI.create("http://127.0.0.1:" + (8_888 + offset) + endpoint.path("path").asText());
+    URI uri = URI.create("http://127.0.0.1:" + (8_888 + OFFSET) + endpoint.path("path").asText());
     HttpRequest request =
         HttpRequest.newBuilder(uri).header("Authorization", "Bearer " + token).build();
     return HttpClient.newHttpClient()
