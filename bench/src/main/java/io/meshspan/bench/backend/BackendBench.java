@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -62,6 +61,9 @@ public final class BackendBench implements Callable<Integer> {
   @Option(names = "--peers")
   private Path peers;
 
+  @Option(names = "--baseline", paramLabel = "SCRIPT")
+  private Path baseline;
+
   /** When Meshspan writes to disk; both compares the two. */
   enum Durability {
     SYNC,
@@ -111,11 +113,15 @@ public final class BackendBench implements Callable<Integer> {
 
   private List<BackendUnderTest> backends() {
     List<BackendUnderTest> backends = new ArrayList<>();
+    String mode = durability == Durability.INTERVAL ? "interval" : "sync";
     if (durability == Durability.BOTH) {
       backends.add(new MeshspanBackend("sync", "Meshspan, sync"));
       backends.add(new MeshspanBackend("interval", "Meshspan, interval"));
     } else {
-      backends.add(new MeshspanBackend(durability.name().toLowerCase(Locale.ROOT), "Meshspan"));
+      backends.add(new MeshspanBackend(mode, "Meshspan"));
+    }
+    if (baseline != null) {
+      backends.add(MeshspanBackend.baseline(mode, baseline, spec.commandLine()));
     }
     if (peers != null) {
       backends.addAll(peers());
@@ -127,7 +133,7 @@ public final class BackendBench implements Callable<Integer> {
   private List<BackendUnderTest> peers() {
     Map<String, Function<Path, BackendUnderTest>> known =
         protocol == BackendUnderTest.Protocol.GRPC
-            ? Map.of("tempo", TempoBackend::new, "jaeger", JaegerBackend::new)
+            ? Map.of("jaeger", JaegerBackend::new)
             : Map.of("victoria-traces", VictoriaTracesBackend::new, "jaeger", JaegerBackend::new);
     List<String> names = known.keySet().stream().sorted().toList();
     List<BackendUnderTest> found =
@@ -138,7 +144,7 @@ public final class BackendBench implements Callable<Integer> {
     if (found.isEmpty()) {
       throw new ParameterException(
           spec.commandLine(),
-          "--peers: no executable %s in %s; victoria-traces needs --protocol http, and tempo grpc"
+          "--peers: no executable %s in %s; victoria-traces needs --protocol http"
               .formatted(String.join(" or ", names), peers));
     }
     return found;
@@ -149,14 +155,16 @@ public final class BackendBench implements Callable<Integer> {
     Path data = Files.createDirectory(directory.resolve("data"));
     BackendUnderTest.Launch launch = backend.launch(data);
     try (BackendProcess process = BackendProcess.start(launch, directory.resolve("backend.log"))) {
+      List<BenchQuery> asked =
+          isWithoutQueries
+              ? List.of()
+              : launch.queries().stream().map(query -> query.about(workload)).toList();
+      QueryRunner warmUpQueries = QueryRunner.start(asked);
       JsonNode warmUp = load(launch, rate, WARM_UP_SEED, warmUpTime, directory);
+      var unused = warmUpQueries.stop();
       long warmUpSpans = awaitSpans(launch.received(), warmUp.path("exported").longValue());
       double cpuBefore = process.cpuSeconds();
-      QueryRunner queries =
-          QueryRunner.start(
-              isWithoutQueries
-                  ? List.of()
-                  : launch.queries().stream().map(query -> query.about(workload)).toList());
+      QueryRunner queries = QueryRunner.start(asked);
       JsonNode load = load(launch, rate, SEED, runTime, directory);
       Map<String, QueryTimings> timings = queries.stop();
       if (queries.failures() > 0) {

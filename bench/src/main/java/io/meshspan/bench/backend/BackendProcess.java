@@ -83,11 +83,6 @@ public final class BackendProcess implements AutoCloseable {
     process.destroyForcibly();
   }
 
-  /** Ends the backend at once. */
-  void kill() {
-    process.destroyForcibly().onExit().join();
-  }
-
   @Override
   public void close() {
     stop();

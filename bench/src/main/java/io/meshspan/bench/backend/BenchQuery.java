@@ -15,6 +15,10 @@ import java.util.List;
 record BenchQuery(String name, String template) {
   static final String TRACE_BY_ID = "trace by id";
 
+  boolean isTraceQl() {
+    return name.endsWith("(TraceQL)");
+  }
+
   String url(String traceId, Instant now) {
     return template
         .replace("{traceId}", traceId)

@@ -13,13 +13,14 @@ final class Curve {
         .append(
             String.format(
                 Locale.ROOT,
-                "| %s | %,d | %.1f %% | %,.0f | %.0f | %.0f | %.1f |\n",
+                "| %s | %,d | %.1f %% | %,.0f | %.0f | %.0f%s | %.1f |\n",
                 result.name(),
                 rate,
                 100.0 * (double) result.lost() / (double) result.created(),
                 result.spansPerCpuSecond(),
                 (double) result.peakMemory() / 1e6,
                 Ratios.acknowledgementMillis(result, "p99"),
+                Ratios.acknowledgements(result),
                 Ratios.queryMillis(result, BenchQuery.TRACE_BY_ID, 0.5)));
   }
 

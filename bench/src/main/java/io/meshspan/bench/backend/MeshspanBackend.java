@@ -5,13 +5,30 @@ import io.meshspan.bench.process.Poll;
 import io.meshspan.store.disk.DiskStore;
 import io.meshspan.store.disk.DiskStoreOptions;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
 
 /** Meshspan as {@code ./meshspan up --data} starts it, with the launcher's heap. */
-record MeshspanBackend(String durability, String name) implements BackendUnderTest {
+record MeshspanBackend(String durability, String name, Path script) implements BackendUnderTest {
+  MeshspanBackend(String durability, String name) {
+    this(durability, name, JavaProcess.SCRIPT);
+  }
+
+  /** Another build, with the JVM flags of its own launcher. */
+  static MeshspanBackend baseline(String durability, Path script, CommandLine command) {
+    if (!Files.isRegularFile(script) || !Files.isExecutable(script)) {
+      throw new ParameterException(
+          command,
+          "--baseline: " + script + " is not executable; name another build's meshspan script");
+    }
+    return new MeshspanBackend(durability, "baseline", script);
+  }
+
   @Override
   public Launch launch(Path data) {
     // Up to port 32767, above which systems choose ports for connections.
@@ -23,7 +40,7 @@ record MeshspanBackend(String durability, String name) implements BackendUnderTe
     arguments.addAll(List.of("--data", data.toString(), "--port-offset", "" + offset));
     arguments.addAll(List.of("--durability", durability));
     return new Launch(
-        JavaProcess.meshspan(arguments),
+        JavaProcess.meshspan(script, arguments),
         BackendUnderTest.otlp(4_317 + offset, 4_318 + offset),
         jaeger,
         jaeger + "/api/services",

@@ -65,7 +65,11 @@ final class OtlpSender {
     senders.close();
     ObjectNode report = new ObjectMapper().createObjectNode();
     report.put("created", created).put("exported", exported).put("dropped", created - exported);
-    report.putObject("batchAnswerNanos").put("p50", waits.at(0.5)).put("p99", waits.at(0.99));
+    report
+        .putObject("batchAnswerNanos")
+        .put("count", waits.count())
+        .put("p50", waits.at(0.5))
+        .put("p99", waits.at(0.99));
     return report;
   }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,7 +64,12 @@ final class QueryRunner {
     try {
       HttpResponse<String> response = Http.get(url);
       if (response.statusCode() == 200) {
-        timings.get(query.name()).add(System.nanoTime() - start, response.body().length());
+        long nanos = System.nanoTime() - start;
+        for (String row : rowsOf(query)) {
+          timings
+              .computeIfAbsent(row, any -> new QueryTimings())
+              .add(nanos, response.body().length());
+        }
         remember(response.body());
       } else {
         fail(url + " returned " + response.statusCode() + " " + response.body());
@@ -71,6 +77,20 @@ final class QueryRunner {
     } catch (IOException e) {
       fail(url + ": " + e);
     }
+  }
+
+  /** One search has too few samples for a p99, so each also counts in the rows of all searches. */
+  private List<String> rowsOf(BenchQuery query) {
+    List<String> rows = new ArrayList<>(List.of(query.name()));
+    if (!query.name().equals(BenchQuery.TRACE_BY_ID)) {
+      if (!query.isTraceQl()) {
+        rows.add("all searches (Jaeger's API)");
+      }
+      if (queries.stream().anyMatch(BenchQuery::isTraceQl)) {
+        rows.add("all searches (both APIs)");
+      }
+    }
+    return rows;
   }
 
   private void remember(String body) {

@@ -7,10 +7,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /** Formats the results as a Markdown table with the ratios of the first backend to the others. */
 final class Ratios {
+  private static final int MIN_SAMPLES = 1_000;
+
   private final List<BackendResult> results;
   private final StringBuilder table = new StringBuilder();
 
@@ -37,21 +40,40 @@ final class Ratios {
     row("temporary files, MB", "%.0f", result -> result.temporaryBytes() / 1e6);
     row("peak resident memory, MB", "%.0f", result -> result.peakMemory() / 1e6);
     row("batch acknowledged, p50 ms", "%.1f", result -> acknowledgementMillis(result, "p50"));
-    row("batch acknowledged, p99 ms", "%.1f", result -> acknowledgementMillis(result, "p99"));
+    row(
+        "batch acknowledged, p99 ms",
+        "%.1f",
+        result -> acknowledgementMillis(result, "p99"),
+        Ratios::acknowledgements);
     row("failed queries", "%.0f", BackendResult::failedQueries);
     Set<String> queries = new LinkedHashSet<>();
     results.forEach(result -> queries.addAll(result.queries().keySet()));
     for (String query : queries) {
       row(query + ", p50 ms", "%.1f", result -> queryMillis(result, query, 0.5));
-      row(query + ", p99 ms", "%.1f", result -> queryMillis(result, query, 0.99));
+      row(
+          query + ", p99 ms",
+          "%.1f",
+          result -> queryMillis(result, query, 0.99),
+          result -> samples(result.queries().get(query).times().count()));
     }
     return table.toString();
   }
 
   private void row(String label, String format, ToDoubleFunction<BackendResult> value) {
+    row(label, format, value, result -> "");
+  }
+
+  private void row(
+      String label,
+      String format,
+      ToDoubleFunction<BackendResult> value,
+      Function<BackendResult, String> note) {
     double[] values = results.stream().mapToDouble(value).toArray();
     List<String> cells = new ArrayList<>(List.of(label));
-    Arrays.stream(values).forEach(each -> cells.add(text(format, each)));
+    for (int i = 0; i < values.length; i++) {
+      cells.add(
+          text(format, values[i]) + (Double.isNaN(values[i]) ? "" : note.apply(results.get(i))));
+    }
     Arrays.stream(values)
         .skip(1)
         .forEach(each -> cells.add(text("%.2fx", each == 0 ? Double.NaN : values[0] / each)));
@@ -64,6 +86,16 @@ final class Ratios {
 
   private static String text(String format, double value) {
     return Double.isNaN(value) ? "–" : String.format(Locale.ROOT, format, value);
+  }
+
+  /** The note on a p99 of acknowledgements. */
+  static String acknowledgements(BackendResult result) {
+    return samples(result.load().path("batchAnswerNanos").path("count").longValue());
+  }
+
+  private static String samples(long count) {
+    return String.format(
+        Locale.ROOT, " (%,d samples%s)", count, count < MIN_SAMPLES ? ": TOO FEW" : "");
   }
 
   static double acknowledgementMillis(BackendResult result, String percentile) {

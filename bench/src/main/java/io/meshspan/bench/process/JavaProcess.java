@@ -16,6 +16,9 @@ public final class JavaProcess {
   public static final String AGENT_EXTENSION =
       "-Dotel.javaagent.extensions=agent/target/meshspan-agent-extension.jar";
 
+  /** The launcher of this build. */
+  public static final Path SCRIPT = Path.of("meshspan");
+
   private JavaProcess() {}
 
   /** Returns a process that exports nothing but traces, whatever this process has as settings. */
@@ -34,7 +37,12 @@ public final class JavaProcess {
    * JVM's flags, and is then replaced by the JVM, so the process's id is that of the JVM.
    */
   public static ProcessBuilder meshspan(List<String> arguments) {
-    List<String> command = new ArrayList<>(List.of("./meshspan"));
+    return meshspan(SCRIPT, arguments);
+  }
+
+  /** The same for the launcher of any build. */
+  public static ProcessBuilder meshspan(Path script, List<String> arguments) {
+    List<String> command = new ArrayList<>(List.of(Path.of(".").resolve(script).toString()));
     command.addAll(arguments);
     ProcessBuilder builder = withoutSettings(command);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));

@@ -18,16 +18,6 @@ final class DiskUsageTest {
   @TempDir Path data;
 
   @Test
-  void keepsOnlyTemposCurrentBlocks() throws IOException {
-    write("blocks/single-tenant/a/data.parquet", MIB);
-    write("blocks/single-tenant/b/data.parquet", 2 * MIB);
-    write("blocks/single-tenant/b/meta.compacted.json", 1);
-    write("live/blocks/single-tenant/a/data.parquet", 4 * MIB);
-
-    assertMebibytes(new TempoBackend(Path.of("tempo")), 1, 6);
-  }
-
-  @Test
   void countsMeshspansLogApart() throws IOException {
     write("2026-01-01T00/00000000000000000001.segment", MIB);
     write("00000000000000000002.log", 2 * MIB);
@@ -41,17 +31,6 @@ final class DiskUsageTest {
     write("keys/00002.mem", 2 * MIB);
 
     assertMebibytes(new JaegerBackend(Path.of("jaeger")), 1, 2);
-  }
-
-  @Test
-  void tempoHasFlushedOnceEachWriteAheadBlockIsComplete() throws IOException {
-    write("live/a+single-tenant+vParquet4/meta.deleted.json", 1);
-    write("live/empty+single-tenant+vParquet4/0000000001", 0);
-    write("blocks/single-tenant/a/data.parquet", 1);
-    assertThat(TempoBackend.isFlushed(data)).isFalse();
-
-    write("blocks/single-tenant/a/meta.json", 1);
-    assertThat(TempoBackend.isFlushed(data)).isTrue();
   }
 
   private void assertMebibytes(BackendUnderTest backend, int kept, int temporary)

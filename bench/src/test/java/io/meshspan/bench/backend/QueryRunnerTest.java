@@ -53,6 +53,9 @@ class QueryRunnerTest {
     assertThat(search.times().count()).isPositive();
     assertThat(search.meanLength()).isBetween(40L, 60L);
     assertThat(timings.get(BenchQuery.TRACE_BY_ID).times().max()).isPositive();
+    assertThat(timings.get("all searches (Jaeger's API)").times().count())
+        .isEqualTo(requests.stream().filter(each -> each.startsWith("/api/traces?")).count());
+    assertThat(timings).doesNotContainKey("all searches (both APIs)");
     assertThat(runner.failures()).isZero();
   }
 

@@ -34,6 +34,17 @@ class RatiosTest {
   }
 
   @Test
+  void marksAP99OfFewerThanAThousandSamples() {
+    BackendResult ours = result("Ours", 2, 50);
+    BackendResult theirs = result("Theirs", 2, 50);
+    ours.queries().get("by id").times().record(3_000_000, 999);
+    theirs.queries().get("by id").times().record(6_000_000, 998);
+
+    assertThat(Ratios.of(List.of(ours, theirs)))
+        .contains("| by id, p99 ms | 3.0 (1,000 samples) | 6.0 (999 samples: TOO FEW) | 0.50x |");
+  }
+
+  @Test
   void showsADashForAQueryThatWasNotSent() {
     BackendResult without =
         new BackendResult("Silent", LOAD, 1_000, 1_000, 4, 0, 0, 0, Map.of(), 0);

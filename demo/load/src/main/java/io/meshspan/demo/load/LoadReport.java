@@ -117,6 +117,7 @@ record LoadReport(
   }
 
   private static void write(Histogram times, ObjectNode json) {
+    json.put("count", times.count());
     json.put("mean", times.mean());
     json.put("p50", times.at(0.5));
     json.put("p90", times.at(0.9));
