@@ -22,6 +22,8 @@
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-kafka-cluster</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-zookeeper-cluster</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-cassandra-cluster</artifactId></dependency>
+    <!-- the simulated large installation -->
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-diagnosis</artifactId><type>test-jar</type></dependency>
     <!-- starts ClickHouse -->
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store-clickhouse</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

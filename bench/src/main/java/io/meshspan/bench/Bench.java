@@ -5,6 +5,7 @@ import io.meshspan.bench.agent.EvidenceBench;
 import io.meshspan.bench.backend.BackendBench;
 import io.meshspan.bench.backend.DiskBench;
 import io.meshspan.bench.backend.ScaleBench;
+import io.meshspan.bench.backend.SizingBench;
 import io.meshspan.bench.backend.StartBench;
 import io.meshspan.bench.cassandra.CassandraBench;
 import io.meshspan.bench.diagnosis.ClusterFaultBench;
@@ -50,6 +51,7 @@ import picocli.CommandLine.Parameters;
     subcommands = {
       BackendBench.class,
       ScaleBench.class,
+      SizingBench.class,
       StartBench.class,
       CassandraBench.class,
       ClusterFaultBench.class,

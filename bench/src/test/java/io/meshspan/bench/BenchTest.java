@@ -19,6 +19,7 @@ class BenchTest {
     "backend --baseline nowhere, 'nowhere is not executable'",
     "backend --traffic services, 'needs --protocol http'",
     "scale --only everything, 'expected one of [TRACE, SERVICES, CONTRACTS, STORE]'",
+    "sizing --fill 2d, '--fill: must be from 15m to 24h'",
     "spans --skip (, --skip",
     "evidence --for 1s, '--for: must be 20s or more'",
     "disk, FILE",

@@ -100,7 +100,7 @@ final class ScaleRun implements AutoCloseable {
   }
 
   /** How the page's, Tempo's and Jaeger's routes say so. */
-  private static boolean isPartial(String body) {
+  static boolean isPartial(String body) {
     return body.contains("\"partial\":true")
         || (body.contains("\"totalJobs\"") && !body.contains("\"completedJobs\""))
         || body.contains("\"errors\":[{");

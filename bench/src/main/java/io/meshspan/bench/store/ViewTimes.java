@@ -9,6 +9,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,10 +19,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** How long a backend takes to answer all requests of a view, which the page sends at once. */
-final class ViewTimes {
+public final class ViewTimes {
   private static final int ROUNDS = 3;
 
-  private final HttpClient http =
+  private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final String page;
   private final String tempo;
@@ -104,12 +105,14 @@ final class ViewTimes {
     millis.put(name, (double) times.at(0.5) / 1e6);
   }
 
-  private void ask(List<String> urls) {
+  /** Sends requests at once, and throws unless all succeed. */
+  public static List<HttpResponse<String>> ask(List<String> urls) {
+    List<HttpResponse<String>> responses = new ArrayList<>();
     for (CompletableFuture<HttpResponse<String>> each :
         urls.stream()
             .map(
                 url ->
-                    http.sendAsync(
+                    HTTP.sendAsync(
                         HttpRequest.newBuilder(URI.create(url)).build(),
                         HttpResponse.BodyHandlers.ofString()))
             .toList()) {
@@ -117,6 +120,8 @@ final class ViewTimes {
       if (response.statusCode() != 200) {
         throw new IllegalStateException(response.uri() + " answers " + response.body());
       }
+      responses.add(response);
     }
+    return responses;
   }
 }

@@ -16,14 +16,7 @@ final class HealthyWeekTest {
   @Test
   @Tag("soak")
   void aWeekOfALargeInstallationFiresAlertsOnlyForItsTenFaults(@TempDir Path data) {
-    KafkaBrokers brokers = new KafkaBrokers(30);
-    Installation installation =
-        new Installation(
-            0,
-            brokers,
-            new KafkaGroups(2_000, brokers),
-            new CassandraRing(48),
-            new ServiceCluster(80));
+    Installation installation = new Installation(0, LargeInstallation.parts());
     long[] heap = new long[8];
 
     for (int day = 1; day <= 7; day++) {
