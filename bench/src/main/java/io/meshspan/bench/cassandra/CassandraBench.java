@@ -43,7 +43,7 @@ public final class CassandraBench implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Mixin private RoundOptions plan;
+  @Mixin private final RoundOptions plan = new RoundOptions(6, Duration.ofMinutes(5));
 
   @Option(names = "--rate", defaultValue = "1000")
   private int rate;

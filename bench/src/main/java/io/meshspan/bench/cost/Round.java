@@ -28,6 +28,10 @@ public record Round(
     return plain.stream().mapToDouble(value).average().orElseThrow();
   }
 
+  public double added(ToDoubleFunction<Usage> value) {
+    return value.applyAsDouble(traced) - withoutAgent(value);
+  }
+
   /** The seconds of the threads that only the traced node has, by name. */
   public Map<String, Double> agentThreads() {
     Map<String, Double> threads = new TreeMap<>(traced.threadSeconds());

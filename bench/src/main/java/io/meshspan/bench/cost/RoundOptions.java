@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** How often and how long a benchmark measures a cluster of three. */
+/** How often and how long a benchmark measures a cluster. */
 public final class RoundOptions {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
@@ -21,7 +21,13 @@ public final class RoundOptions {
 
   private Optional<Integer> rounds = Optional.empty();
 
-  RoundOptions() {}
+  private final int defaultRounds;
+  private final Duration defaultWarmUp;
+
+  public RoundOptions(int defaultRounds, Duration defaultWarmUp) {
+    this.defaultRounds = defaultRounds;
+    this.defaultWarmUp = defaultWarmUp;
+  }
 
   @Option(names = "--rounds", paramLabel = "N")
   void setRounds(int count) {
@@ -36,12 +42,12 @@ public final class RoundOptions {
   }
 
   public int rounds() {
-    return rounds.orElse(isQuick ? 1 : 6);
+    return rounds.orElse(isQuick ? 1 : defaultRounds);
   }
 
   /** The time under load before a measurement. On two cores, the JIT compilers need minutes. */
   public Duration warmUp() {
-    return warmUp.orElse(Duration.ofSeconds(isQuick ? 30 : 300));
+    return warmUp.orElse(isQuick ? Duration.ofSeconds(30) : defaultWarmUp);
   }
 
   public Duration length() {

@@ -62,7 +62,7 @@ public final class Rounds {
   /** The lines of a Markdown table of processor time. {@code others} titles the controls. */
   public static List<String> table(List<Round> rounds, String others) {
     return List.of(
-        "| a node's processor time | %s | this agent | difference | 95 %% interval | in each round | control |"
+        "| a node's processor time | %s | this agent | difference | 95 %% interval | in each window | control |"
             .formatted(others),
         "|---|---|---|---|---|---|---|",
         row(rounds, "all threads", Usage::cpuSeconds),
@@ -72,14 +72,12 @@ public final class Rounds {
             usage -> usage.cpuSeconds() - usage.compilerSeconds()),
         row(rounds, "the agent's own threads", Usage::agentSeconds),
         "",
-        "Percentages are of the whole processor time of the other two nodes.",
+        "Percentages are of the whole processor time of the two control nodes.",
         "The control is the mean absolute difference between those two.");
   }
 
   private static String row(List<Round> rounds, String title, ToDoubleFunction<Usage> seconds) {
-    ToDoubleFunction<Round> difference =
-        round ->
-            percent(round, seconds.applyAsDouble(round.traced()) - round.withoutAgent(seconds));
+    ToDoubleFunction<Round> difference = round -> percent(round, round.added(seconds));
     ToDoubleFunction<Round> noise =
         round ->
             percent(
@@ -96,7 +94,7 @@ public final class Rounds {
         over(rounds, difference).getAverage(),
         interval(rounds, difference)
             .map(each -> format("%+.2f to %+.2f %%", each.low(), each.high()))
-            .orElse("too few rounds"),
+            .orElse("too few windows"),
         each(rounds, "%+.2f", difference),
         over(rounds, noise).getAverage());
   }

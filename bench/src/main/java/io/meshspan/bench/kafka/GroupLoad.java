@@ -25,12 +25,14 @@ final class GroupLoad implements AutoCloseable {
   private final TopicAdmin topics;
   private final List<ConsumerApplication> groups = new ArrayList<>();
 
-  GroupLoad(TopicAdmin topics, String servers, int partitions, int groupCount, int rate)
+  GroupLoad(
+      TopicAdmin topics, String servers, int partitions, int groupCount, int rate, boolean lingers)
       throws InterruptedException, ExecutionException {
     this.topics = topics;
     Map<String, Integer> sizes = new LinkedHashMap<>();
     for (int left = partitions; left > 0; left -= TOPIC_PARTITIONS) {
-      sizes.put("topic" + sizes.size(), Math.min(left, TOPIC_PARTITIONS));
+      String name = sizes.isEmpty() ? TopicAdmin.ORDERS : "topic" + sizes.size();
+      sizes.put(name, Math.min(left, TOPIC_PARTITIONS));
     }
     topics.create(sizes);
     List<List<TopicPartition>> byTopic = new ArrayList<>();
@@ -64,7 +66,9 @@ final class GroupLoad implements AutoCloseable {
     groups.forEach(ConsumerApplication::start);
     producer =
         SteadyProducer.start(
-            Map.of("bootstrap.servers", servers, "linger.ms", 200, "retry.backoff.ms", 20),
+            lingers
+                ? Map.of("bootstrap.servers", servers, "linger.ms", 200, "retry.backoff.ms", 20)
+                : Map.of("bootstrap.servers", servers),
             byTopic.stream().flatMap(List::stream).toList(),
             rate,
             TracerProvider.noop().get(""));

@@ -4,7 +4,6 @@ import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.bench.cost.Flow;
 import io.meshspan.bench.cost.MeasuredCluster;
-import io.meshspan.bench.cost.Round;
 import io.meshspan.bench.cost.RoundOptions;
 import io.meshspan.bench.cost.Usage;
 import io.meshspan.cli.common.BundledJar;
@@ -37,12 +36,14 @@ import picocli.CommandLine.Spec;
 
 /**
  * {@code bench/run kafka}. Two runs differ by more than the agent may cost, so it compares brokers
- * of one cluster at the same time: all do the same work, and one has the agent.
+ * of one cluster at the same time: all do the same work, one has the agent, and one jmx_exporter.
  */
 @Command(name = "kafka")
 public final class KafkaBench implements Callable<Integer> {
-  private static final int BROKERS = 3;
-  private static final int FEW_PARTITIONS = 6;
+  private static final int BROKERS = 4;
+  private static final int REPLICAS = 3;
+  private static final int CONTROLLER = BROKERS + 1;
+  private static final int FEW_PARTITIONS = 2 * BROKERS;
   private static final int MANY_PARTITIONS = 1_000;
   private static final int LIGHT_RATE = 1_000;
   private static final int MAX_CREATION_SECONDS = 120;
@@ -62,7 +63,7 @@ public final class KafkaBench implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Mixin private RoundOptions plan;
+  @Mixin private final RoundOptions plan = new RoundOptions(1, Duration.ofMinutes(30));
 
   @Option(names = "--rate", defaultValue = "100000")
   private int rate;
@@ -79,8 +80,13 @@ public final class KafkaBench implements Callable<Integer> {
   @Option(names = "--repository")
   private Optional<String> repository;
 
+  @Option(names = "--only-load")
+  private boolean isOnlyLoad;
+
+  private final List<BrokerWindow> windows = new ArrayList<>();
+  private long idleGroups;
   private PrintWriter out;
-  private Schedule schedule;
+  private Path exporterJar;
   private List<Path> jars;
   private Backend backend;
   private List<String> agent;
@@ -94,22 +100,31 @@ public final class KafkaBench implements Callable<Integer> {
         !isStandard || rate > LIGHT_RATE,
         "--rate: must be above the light load of 1000, not " + rate);
     require(rate > 0, "--rate: must be 1 or more, not " + rate);
-    require(partitionCount >= BROKERS, "--partitions: must be 3 or more, not " + partitionCount);
+    require(partitionCount >= BROKERS, "--partitions: must be 4 or more, not " + partitionCount);
     require(groups >= 0, "--groups: must be 0 or more, not " + groups);
     baseline.ifPresent(
         jar -> require(Files.isRegularFile(jar), "--baseline: " + jar + " is not a file"));
     require(Usage.isSupported(), "this benchmark needs Linux's /proc");
     out = spec.commandLine().getOut();
-    schedule = Schedule.of(plan.isQuick(), new Schedule.Window(plan.warmUp(), plan.length()));
-    require(
-        !isStandard || plan.warmUp().compareTo(schedule.early().end()) >= 0,
-        "--warm-up: must be " + schedule.early().end().toSeconds() + "s or more");
+    exporterJar = JmxExporter.JARS.fetch(repository, out).get(0);
     jars = KafkaCluster.jarsOf(KafkaCluster.VERSION).fetch(repository, out);
     try (Backend started = Backend.start(BackendConfig.onFreePorts())) {
       backend = started;
       agent = List.of(Cluster.agentOption(BundledJar.AGENT.find(), backend.otlpHttpPort()));
       out.println("Kafka " + KafkaCluster.VERSION + " with " + agent.get(0));
-      out.printf("%n%s", isStandard ? measureStandardLoad().text() : measureChosenLoad().text());
+      out.printf("%d partitions, %d groups, %d records a second%n", partitionCount, groups, rate);
+      Report report = new Report(rate);
+      for (int round = 1; round <= plan.rounds(); round++) {
+        runRound(round, isStandard, report);
+      }
+      var load =
+          new LoadReport(
+              rate, groups > 0, baseline.isPresent(), windows, plan.rounds(), idleGroups);
+      out.printf("%n%s", load.text());
+      if (isStandard && !isOnlyLoad) {
+        measureStarts(report);
+        out.printf("%n%s", report.text());
+      }
     }
     return 0;
   }
@@ -120,73 +135,61 @@ public final class KafkaBench implements Callable<Integer> {
     }
   }
 
-  private Report measureStandardLoad()
+  /** All brokers start anew, so that their compiled code is equally old. */
+  private void runRound(int round, boolean isStandard, Report report)
       throws IOException, InterruptedException, ExecutionException {
-    Report report = new Report(rate, schedule);
-    out.println("starts of a single broker");
-    measureStarts(report);
-    for (int round = 1; round <= plan.rounds(); round++) {
-      runRound(round, report);
-    }
-    return report;
-  }
-
-  private LoadReport measureChosenLoad()
-      throws IOException, InterruptedException, ExecutionException {
-    out.printf("%d partitions, %d groups, %d records a second%n", partitionCount, groups, rate);
-    List<Round> rounds = new ArrayList<>();
-    long idleGroups = 0;
-    for (int round = 1; round <= plan.rounds(); round++) {
-      // The baseline sends elsewhere, so that its spans are not counted.
-      try (Backend other = Backend.start(BackendConfig.onFreePorts());
-          MeasuredCluster<KafkaCluster> brokers = createBrokers(BROKERS)) {
-        int traced =
-            startRound(
-                brokers,
-                round,
-                baseline.stream()
-                    .map(jar -> Cluster.agentOption(jar.toAbsolutePath(), other.otlpHttpPort()))
-                    .toList());
-        String servers = brokers.cluster.bootstrapServers();
-        try (TopicAdmin topics = TopicAdmin.connect(servers);
-            GroupLoad load = new GroupLoad(topics, servers, partitionCount, groups, rate)) {
-          sleep(plan.warmUp());
-          require(baseline.isEmpty() || other.spansReceived() > 0, "--baseline: it sends no spans");
-          List<Long> before = load.committed();
-          rounds.add(measure(brokers, topics, load.producer, traced, plan.length()));
-          List<Long> after = load.committed();
-          idleGroups +=
-              IntStream.range(0, groups).filter(i -> after.get(i) <= before.get(i)).count();
-        }
+    int traced = RoundOptions.tracedNode(round);
+    out.printf("%nround %d of %d: kafka-%d has the agent%n", round, plan.rounds(), traced);
+    // The baseline sends elsewhere, so that its spans are not counted.
+    try (Backend other = Backend.start(BackendConfig.onFreePorts());
+        MeasuredCluster<KafkaCluster> brokers = createBrokers(BROKERS, CONTROLLER);
+        TopicAdmin topics = start(brokers, traced, other.otlpHttpPort())) {
+      String servers = brokers.cluster.bootstrapServers();
+      try (var load = new GroupLoad(topics, servers, partitionCount, groups, rate, !isStandard);
+          var exporter = new JmxExporter(brokers.cluster)) {
+        var meter = new BrokerMeter(brokers, traced, topics, load.producer, exporter, backend, out);
+        meter.warmUp(plan.warmUp());
+        require(baseline.isEmpty() || other.spansReceived() > 0, "--baseline: it sends no spans");
+        List<Long> before = load.committed();
+        windows.addAll(meter.measure(plan));
+        List<Long> after = load.committed();
+        idleGroups += IntStream.range(0, groups).filter(i -> after.get(i) <= before.get(i)).count();
+      }
+      if (isStandard && !isOnlyLoad && round == plan.rounds()) {
+        countSpans(brokers, topics, report);
       }
     }
-    return new LoadReport(rate, baseline.isPresent(), rounds, idleGroups);
   }
 
-  /** Returns the broker that has the agent. */
-  private int startRound(
-      MeasuredCluster<KafkaCluster> brokers, int round, List<String> optionsOfOthers)
+  /** The brokers must do equal work, so none is a controller, and each coordinates groups. */
+  private TopicAdmin start(MeasuredCluster<KafkaCluster> brokers, int traced, int baselinePort)
       throws IOException, InterruptedException {
-    int traced = RoundOptions.tracedNode(round);
-    out.printf("round %d of %d: kafka-%d has the agent%n", round, plan.rounds(), traced);
-    for (int id = 1; id <= BROKERS; id++) {
-      brokers.start(id, id == traced ? agent : optionsOfOthers);
+    var control = baseline.map(jar -> Cluster.agentOption(jar.toAbsolutePath(), baselinePort));
+    KafkaCluster cluster = brokers.cluster;
+    cluster.addSetting("min.insync.replicas", "2");
+    cluster.addSetting("offsets.topic.num.partitions", "" + BROKERS);
+    cluster.addSetting("offsets.topic.replication.factor", "" + BROKERS);
+    cluster.start(CONTROLLER, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m"));
+    cluster.awaitServing(CONTROLLER);
+    for (int id = 1; id < JmxExporter.BROKER; id++) {
+      brokers.start(id, id == traced ? agent : control.stream().toList());
     }
+    brokers.start(JmxExporter.BROKER, List.of(JmxExporter.option(exporterJar, cluster)));
     for (int id = 1; id <= BROKERS; id++) {
-      brokers.cluster.awaitServing(id);
+      cluster.awaitServing(id);
     }
-    return traced;
+    return TopicAdmin.connect(cluster.bootstrapServers(), REPLICAS);
   }
 
   /** A cluster of one, since brokers that start together compete, and wait for each other. */
   private void measureStarts(Report report) throws IOException, InterruptedException {
-    try (MeasuredCluster<KafkaCluster> brokers = createBrokers(1)) {
+    try (MeasuredCluster<KafkaCluster> brokers = createBrokers(1, 1)) {
       long spans = backend.spansReceived();
       var unused = startAndStop(brokers, agent); // fills the file cache and the metadata log
       if (backend.spansReceived() == spans) {
         throw brokers.cluster.failure(1, "sent no spans, so there is nothing to measure");
       }
-      for (int i = 0; i < schedule.starts(); i++) {
+      for (int i = 0; i < (plan.isQuick() ? 1 : 3); i++) {
         report.plainStarts().add(startAndStop(brokers, List.of()));
         report.tracedStarts().add(startAndStop(brokers, agent));
       }
@@ -206,62 +209,14 @@ public final class KafkaBench implements Callable<Integer> {
     return new Report.Start(wall, cpu);
   }
 
-  /** All brokers start anew, so that their compiled code is equally old. */
-  private void runRound(int round, Report report)
-      throws IOException, InterruptedException, ExecutionException {
-    try (MeasuredCluster<KafkaCluster> brokers = createBrokers(BROKERS)) {
-      int traced = startRound(brokers, round, List.of());
-      try (TopicAdmin topics = TopicAdmin.connect(brokers.cluster.bootstrapServers())) {
-        Flow heavy;
-        try (SteadyProducer producer =
-            produce(brokers, topics.growTo(TopicAdmin.ORDERS, FEW_PARTITIONS), rate)) {
-          long start = System.nanoTime();
-          sleepUntil(start, schedule.early().start());
-          report.early().add(measure(brokers, topics, producer, traced, schedule.early().length()));
-          sleepUntil(start, schedule.late().start());
-          Round late = measure(brokers, topics, producer, traced, schedule.late().length());
-          report.late().add(late);
-          heavy = late.flow();
-        }
-        if (round == plan.rounds()) {
-          countSpans(brokers, topics, heavy, report);
-        }
-      }
-    }
-  }
-
-  private Round measure(
-      MeasuredCluster<KafkaCluster> brokers,
-      TopicAdmin topics,
-      SteadyProducer producer,
-      int traced,
-      Duration window)
-      throws IOException, InterruptedException, ExecutionException {
-    List<Usage> before = brokers.usage();
-    long start = System.nanoTime();
-    Flow flow = flow(producer, window);
-    List<Usage> plain = new ArrayList<>(brokers.usageSince(before));
-    double seconds = secondsSince(start);
-    Usage withAgent = plain.remove(traced - 1);
-    return new Round(withAgent, plain, seconds, flow, topics.isBalanced());
-  }
-
-  private void countSpans(
-      MeasuredCluster<KafkaCluster> brokers, TopicAdmin topics, Flow heavy, Report report)
+  private void countSpans(MeasuredCluster<KafkaCluster> brokers, TopicAdmin topics, Report report)
       throws InterruptedException {
-    report
-        .volumes()
-        .add(
-            new Report.Volume(
-                FEW_PARTITIONS,
-                flow(brokers, topics.growTo(TopicAdmin.ORDERS, FEW_PARTITIONS), LIGHT_RATE),
-                heavy));
+    List<TopicPartition> few = topics.growTo(TopicAdmin.ORDERS, FEW_PARTITIONS);
+    Flow heavy = windows.get(windows.size() - 1).agent().flow();
+    report.volumes().add(new Report.Volume(few.size(), flow(brokers, few, LIGHT_RATE), heavy));
     List<TopicPartition> many = topics.growTo(TopicAdmin.ORDERS, MANY_PARTITIONS);
-    report
-        .volumes()
-        .add(
-            new Report.Volume(
-                many.size(), flow(brokers, many, LIGHT_RATE), flow(brokers, many, rate)));
+    Flow light = flow(brokers, many, LIGHT_RATE);
+    report.volumes().add(new Report.Volume(many.size(), light, flow(brokers, many, rate)));
   }
 
   private static SteadyProducer produce(
@@ -289,12 +244,12 @@ public final class KafkaBench implements Callable<Integer> {
           && secondsSince(start) < MAX_CREATION_SECONDS) {
         sleep(Duration.ofMillis(100));
       }
-      long end = System.nanoTime() + schedule.spans().start().toNanos();
+      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(plan.isQuick() ? 6 : 60);
       double reached;
       do {
         reached = flow(producer, STEP).operations() / recordsPerSecond;
       } while (Math.abs(reached - 1) > 0.05 && System.nanoTime() < end);
-      return flow(producer, schedule.spans().length());
+      return flow(producer, Duration.ofSeconds(plan.isQuick() ? 6 : 20));
     }
   }
 
@@ -302,20 +257,20 @@ public final class KafkaBench implements Callable<Integer> {
     return Flow.measure(backend, producer::acknowledged, window);
   }
 
-  private MeasuredCluster<KafkaCluster> createBrokers(int size) throws IOException {
+  private MeasuredCluster<KafkaCluster> createBrokers(int size, int controller) throws IOException {
     List<Integer> ids = IntStream.rangeClosed(1, size).boxed().toList();
     return new MeasuredCluster<>(
         JVM_OPTIONS,
         directory ->
-            new KafkaCluster(jars, new Cluster.Layout(directory, Ports.free(), false), ids, ids));
+            new KafkaCluster(
+                jars,
+                new Cluster.Layout(directory, Ports.free(), false),
+                List.of(controller),
+                ids));
   }
 
   private static double secondsSince(long nanoTime) {
     return (System.nanoTime() - nanoTime) / 1e9;
-  }
-
-  private static void sleepUntil(long nanoTime, Duration later) throws InterruptedException {
-    sleep(later.minusNanos(System.nanoTime() - nanoTime));
   }
 
   private static void sleep(Duration time) throws InterruptedException {
