@@ -2,11 +2,10 @@ package io.meshspan.agent.standalone;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.meshspan.sdk.export.Connector;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.exporter.internal.TlsConfigHelper;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
@@ -15,8 +14,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
 
 /**
  * Posts the {@code runtime.exit} of a process without an SDK, whose start may take longer than an
@@ -42,31 +39,13 @@ final class DirectSender implements Consumer<Attributes> {
     for (Map.Entry<String, String> header : settings.headers().entrySet()) {
       addHeader(header.getKey(), header.getValue());
     }
-    boolean isSecure = url.getScheme().equals("https");
-    int defaultPort = isSecure ? 443 : 80;
-    Socket plain = connect(url.getHost(), url.getPort() < 0 ? defaultPort : url.getPort());
-    socket = isSecure ? secure(plain, settings) : plain;
+    Socket plain = new Connector().connect(url, Proxy.NO_PROXY, TIMEOUT_MILLIS);
+    plain.setSoTimeout(TIMEOUT_MILLIS);
+    socket = url.getScheme().equals("https") ? secure(plain, settings) : plain;
   }
 
   private void addHeader(String name, String value) {
     head.append(String.join(": ", name, value).replaceAll("[\r\n]", " ")).append("\r\n");
-  }
-
-  private static Socket connect(String host, int port) throws IOException {
-    IOException failure = null;
-    for (InetAddress address : InetAddress.getAllByName(host)) {
-      Socket socket = new Socket(Proxy.NO_PROXY);
-      try {
-        socket.connect(new InetSocketAddress(address, port), TIMEOUT_MILLIS);
-        socket.setSoTimeout(TIMEOUT_MILLIS);
-        socket.setTcpNoDelay(true);
-        return socket;
-      } catch (IOException e) {
-        socket.close();
-        failure = e;
-      }
-    }
-    throw failure;
   }
 
   private static Socket secure(Socket plain, DirectSettings settings) throws IOException {
@@ -78,14 +57,7 @@ final class DirectSender implements Consumer<Attributes> {
       tls.setKeyManagerFromCerts(
           read(settings, "client.key"), read(settings, "client.certificate"));
     }
-    String host = settings.url().getHost();
-    var sockets = tls.getSslContext().getSocketFactory();
-    SSLSocket socket = (SSLSocket) sockets.createSocket(plain, host, plain.getPort(), true);
-    SSLParameters parameters = socket.getSSLParameters();
-    parameters.setEndpointIdentificationAlgorithm("HTTPS");
-    socket.setSSLParameters(parameters);
-    socket.startHandshake();
-    return socket;
+    return Connector.secure(plain, settings.url().getHost(), tls.getSslContext());
   }
 
   private static byte[] read(DirectSettings settings, String name) throws IOException {

@@ -2,6 +2,7 @@ package io.meshspan.sdk;
 
 import io.meshspan.sdk.engine.EngineChoice;
 import io.meshspan.sdk.export.BatchExport;
+import io.meshspan.sdk.export.LazyHttpSender;
 import io.meshspan.sdk.export.OtlpExporter;
 import io.meshspan.sdk.export.Target;
 import io.meshspan.sdk.export.TokenFile;
@@ -84,11 +85,11 @@ final class Pipeline {
   OpenTelemetrySdk build(EngineChoice engine) {
     filters = Optional.of(LogFilters.install());
     AutoConfiguredOpenTelemetrySdkBuilder builder = AutoConfiguredOpenTelemetrySdk.builder();
-    builder.setComponentLoader(
-        remoteSamplers.watch(
-            supportsConfigurationFile() // OTEL_CONFIG_FILE replaces everything below
-                ? new FileComponents(new Exporters.FileQueues(exporters))
-                : ComponentLoader.forClassLoader(builder.getClass().getClassLoader())));
+    ComponentLoader components =
+        supportsConfigurationFile() // OTEL_CONFIG_FILE replaces everything below
+            ? new FileComponents(new Exporters.FileQueues(exporters))
+            : ComponentLoader.forClassLoader(builder.getClass().getClassLoader());
+    builder.setComponentLoader(LazyHttpSender.within(remoteSamplers.watch(components)));
     engine.watch(builder).disableShutdownHook(); // Meshspan's hook has a time limit and is optional
     builder.addPropertiesSupplier(Catalogue::presets);
     addTo(builder, Catalogue.presets());

@@ -35,11 +35,17 @@ final class ServerIT {
   }
 
   @Test
-  void aServerReportsItsStatusUnderItsOwnId() throws Exception {
-    single.start(single.application().standalone(""));
+  void aServerReportsItsStatusUnderItsOwnId(@TempDir Path folder) throws Exception {
+    Path loaded = folder.resolve("classes.txt");
+    single.start(
+        single.application().standalone("").jvmOptions("-Xlog:class+load:file=\"" + loaded + "\""));
 
     assertThat(testBed.awaitSpan("raft.status").attributes())
         .containsEntry("mesh.node.id", "zookeeper-7");
+    assertThat(loaded)
+        .content()
+        .contains("Http1Connection")
+        .doesNotContain("okhttp3.", " okio.", " kotlin.");
   }
 
   @Test

@@ -22,7 +22,12 @@ final class DropCounters {
     byName.computeIfAbsent(key, each -> new LongAdder()).increment();
   }
 
-  Map<SpanPlace, Map<String, LongAdder>> counts() {
-    return counts;
+  interface Visitor {
+    void accept(String name, SpanPlace reason, long spans);
+  }
+
+  void forEach(Visitor visitor) {
+    counts.forEach(
+        (reason, all) -> all.forEach((name, spans) -> visitor.accept(name, reason, spans.sum())));
   }
 }

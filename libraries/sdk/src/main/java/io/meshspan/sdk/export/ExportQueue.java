@@ -99,7 +99,7 @@ final class ExportQueue {
         currentBegin = ring.head();
         current = drain();
       }
-      if (current.isEmpty() && ring.size() == 0) {
+      if (current.isEmpty() && ring.size() == 0 && !deferred.isEmpty()) {
         currentBegin = NONE;
         current = nextDeferred();
       }
@@ -272,27 +272,16 @@ final class ExportQueue {
     SpanAccounting.Balance balance = accounting.balance();
     SpanPlace place = isClosed ? SpanPlace.CLOSED : SpanPlace.WAITING;
     ring.forEach(span -> balance.add(accounting.name(span.getName()), place, 1));
-    drops
-        .counts()
-        .forEach(
-            (reason, counts) ->
-                counts.forEach(
-                    (name, spans) -> balance.add(accounting.name(name), reason, spans.sum())));
+    drops.forEach((name, reason, spans) -> balance.add(accounting.name(name), reason, spans));
     return balance;
   }
 
   /** Like {@link #balance}, but without names, so that it does not read the queue. */
   synchronized SpanCounts total() {
-    SpanAccounting.Balance balance = accounting.sum();
-    balance.add(SpanNames.OTHERS, isClosed ? SpanPlace.CLOSED : SpanPlace.WAITING, ring.size());
-    drops
-        .counts()
-        .forEach(
-            (reason, counts) ->
-                counts
-                    .values()
-                    .forEach(spans -> balance.add(SpanNames.OTHERS, reason, spans.sum())));
-    return balance.total();
+    SpanAccounting.Account total = accounting.total();
+    total.addEnded(isClosed ? SpanPlace.CLOSED : SpanPlace.WAITING, ring.size());
+    drops.forEach((name, reason, spans) -> total.addEnded(reason, spans));
+    return total.counts();
   }
 
   synchronized long spooledBytes() {

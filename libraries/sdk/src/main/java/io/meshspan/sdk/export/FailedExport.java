@@ -47,7 +47,7 @@ final class FailedExport {
       Pattern.compile("too large|larger than max|exceeds maximum", Pattern.CASE_INSENSITIVE);
 
   /** Messages of OkHttp and of the JDK for a certificate that lacks the host's name. */
-  private static final Pattern OTHER_HOST =
+  static final Pattern OTHER_HOST =
       Pattern.compile("Hostname .* not verified|No (subject alternative|name matching)");
 
   private FailedExport() {}

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** The backend or an intermediary responded with an error status. */
@@ -44,13 +43,6 @@ public final class HttpStatusException extends IOException {
   public static void throwUnlessOk(
       URI url, int status, String message, UnaryOperator<String> headers)
       throws HttpStatusException {
-    throwUnlessOk(() -> url, status, message, headers);
-  }
-
-  /** Gets the URL only for an error: converting it is a tenth of the cost of a small request. */
-  static void throwUnlessOk(
-      Supplier<URI> url, int status, String message, UnaryOperator<String> headers)
-      throws HttpStatusException {
     String type = Objects.requireNonNullElse(headers.apply("Content-Type"), "");
     boolean isPage = type.toLowerCase(Locale.ROOT).contains("html");
     if (status / 100 == 2 && !isPage) {
@@ -58,8 +50,8 @@ public final class HttpStatusException extends IOException {
     }
     String details =
         switch (status) {
-          case 301, 302, 303, 307, 308 -> " (a redirect to " + target(url.get(), headers) + ")";
-          case 404, 405 -> " (URL: " + withoutSecrets(url.get()) + ")";
+          case 301, 302, 303, 307, 308 -> " (a redirect to " + target(url, headers) + ")";
+          case 404, 405 -> " (URL: " + withoutSecrets(url) + ")";
           default -> isPage && status < 300 ? " (a web page)" : "";
         };
     Duration retryDelay =

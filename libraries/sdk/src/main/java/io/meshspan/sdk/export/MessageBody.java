@@ -73,7 +73,7 @@ final class MessageBody extends RequestBody {
   }
 
   /** Compressed in memory: the length must be known, and a retry writes the body again. */
-  private static final class Compressed implements MessageWriter {
+  static final class Compressed implements MessageWriter {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
     Compressed(MessageWriter message, Compressor compressor) throws IOException {

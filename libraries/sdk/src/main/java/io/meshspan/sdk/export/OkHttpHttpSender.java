@@ -37,7 +37,7 @@ final class OkHttpHttpSender implements HttpSender {
 
   private HttpResponse read(Response response) throws IOException {
     HttpStatusException.throwUnlessOk(
-        response.request().url()::uri,
+        response.request().url().uri(),
         response.code(),
         response.message(),
         name -> response.header(name.equals("Location") ? OkHttpTransport.REDIRECT_TARGET : name));

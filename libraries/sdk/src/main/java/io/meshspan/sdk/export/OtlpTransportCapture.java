@@ -4,6 +4,7 @@ import io.opentelemetry.common.ComponentLoader;
 import io.opentelemetry.sdk.common.export.GrpcSender;
 import io.opentelemetry.sdk.common.export.GrpcSenderProvider;
 import io.opentelemetry.sdk.common.export.HttpSender;
+import io.opentelemetry.sdk.common.export.HttpSenderConfig;
 import io.opentelemetry.sdk.common.export.HttpSenderProvider;
 import io.opentelemetry.sdk.common.export.RetryPolicy;
 import java.util.List;
@@ -43,7 +44,7 @@ final class OtlpTransportCapture implements ComponentLoader {
                 select(
                     http,
                     settings.getRetryPolicy(),
-                    () -> new OkHttpHttpSender(settings),
+                    () -> httpSender(settings),
                     () -> http.createSender(settings));
             if (settings.getContentType().equals(PROTOBUF)) {
               transport = Optional.of(OtlpTransport.over(sender));
@@ -67,6 +68,19 @@ final class OtlpTransportCapture implements ComponentLoader {
       return List.of(type.cast(capturing));
     }
     return found;
+  }
+
+  /** OkHttp handles what is rare, such as a host name that {@link java.net.URI} cannot parse. */
+  private static HttpSender httpSender(HttpSenderConfig settings) {
+    Object trust = settings.getTrustManager(); // only the JDK's is known to check the host name
+    if (settings.getEndpoint().getHost() == null
+        || settings.getProxyOptions() != null
+        || settings.getEnabledProtocols() != null
+        || (trust != null && trust.getClass().getClassLoader() != null)) {
+      return new OkHttpHttpSender(settings);
+    }
+    HttpSender okHttp = new LazyHttpSender(() -> new OkHttpHttpSender(settings));
+    return new SocketHttpSender(settings, settings::getSslContext, okHttp);
   }
 
   /**

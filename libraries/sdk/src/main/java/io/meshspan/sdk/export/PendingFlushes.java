@@ -44,6 +44,9 @@ final class PendingFlushes {
    * @param isUnavailable whether the backend is unavailable, so that all other flushes fail
    */
   void complete(boolean isUnavailable) {
+    if (flushes.isEmpty()) {
+      return;
+    }
     Map<Boolean, List<Flush>> bySettled =
         flushes.stream()
             .collect(Collectors.partitioningBy(flush -> queue.isSettled(flush.position())));

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 final class SpanAccounting {
   private final Map<String, String> names = new HashMap<>();
   private final Map<String, Account> accounts = new HashMap<>();
+  private final Account total = new Account();
 
   /** The name under which a span is counted. Idempotent. */
   String name(String spanName) {
@@ -33,9 +34,8 @@ final class SpanAccounting {
   void ended(Map<String, Integer> spans) {
     spans.forEach(
         (name, count) -> {
-          Account account = account(name);
-          account.ended += count;
-          account.add(SpanPlace.WAITING, count);
+          account(name).addEnded(SpanPlace.WAITING, count);
+          total.addEnded(SpanPlace.WAITING, count);
         });
   }
 
@@ -43,18 +43,20 @@ final class SpanAccounting {
   void found(Map<String, Integer> spans) {
     spans.forEach(
         (name, count) -> {
-          Account account = account(name);
-          account.found += count;
-          account.add(SpanPlace.SPOOLED, count);
+          account(name).found += count;
+          account(name).add(SpanPlace.SPOOLED, count);
+          total.found += count;
+          total.add(SpanPlace.SPOOLED, count);
         });
   }
 
   void move(Map<String, Integer> spans, SpanPlace from, SpanPlace to) {
     spans.forEach(
         (name, count) -> {
-          Account account = account(name);
-          account.add(from, -count);
-          account.add(to, count);
+          account(name).add(from, -count);
+          account(name).add(to, count);
+          total.add(from, -count);
+          total.add(to, count);
         });
   }
 
@@ -69,20 +71,25 @@ final class SpanAccounting {
     return balance;
   }
 
-  /** A copy in which all spans have one name. */
-  Balance sum() {
-    Balance balance = new Balance();
-    accounts.values().forEach(balance.account(SpanNames.OTHERS)::add);
-    return balance;
+  /** A copy of the sum over all names. */
+  Account total() {
+    Account copy = new Account();
+    copy.add(total);
+    return copy;
   }
 
-  private static final class Account {
+  static final class Account {
     private final Map<SpanPlace, Long> at = new EnumMap<>(SpanPlace.class);
     private long ended;
     private long found;
 
     void add(SpanPlace place, long spans) {
       at.merge(place, spans, Long::sum);
+    }
+
+    void addEnded(SpanPlace place, long spans) {
+      ended += spans;
+      add(place, spans);
     }
 
     void add(Account other) {
@@ -104,8 +111,7 @@ final class SpanAccounting {
     }
 
     void add(String name, SpanPlace place, long spans) {
-      account(name).ended += spans;
-      account(name).add(place, spans);
+      account(name).addEnded(place, spans);
     }
 
     Map<String, SpanCounts> byName() {

@@ -1,5 +1,6 @@
 package io.meshspan.sdk.tls;
 
+import io.meshspan.sdk.export.SocketHttpSender;
 import io.opentelemetry.common.ComponentLoader;
 import io.opentelemetry.sdk.common.export.HttpSender;
 import io.opentelemetry.sdk.common.export.HttpSenderConfig;
@@ -30,6 +31,6 @@ public final class RenewedTls implements HttpSenderProvider, ComponentLoader {
 
   @Override
   public HttpSender createSender(HttpSenderConfig settings) {
-    return new TlsSender(settings, context);
+    return new SocketHttpSender(settings, context, /* fallback= */ null);
   }
 }

@@ -188,13 +188,16 @@ final class BackendAnswersTest {
         exportingTo(
             server(
                 number ->
-                    number == 1
+                    requests.get(number - 1).path().equals("/v1/traces")
                         ? Reply.of(status, "Location", "/elsewhere")
                         : new Reply(200, headers -> {}, ByteString.EMPTY)));
 
     assertThat(flush(export)).isTrue();
-    assertThat(requests).extracting(Request::path).containsExactly("/v1/traces", "/elsewhere");
-    assertThat(requests.get(1).spans()).isEqualTo(1);
+    assertThat(requests)
+        .extracting(Request::path)
+        .as("OkHttp takes over, and repeats the first request")
+        .containsExactly("/v1/traces", "/v1/traces", "/elsewhere");
+    assertThat(requests.get(2).spans()).isEqualTo(1);
   }
 
   @ParameterizedTest
