@@ -53,13 +53,15 @@ final class GroupLoad implements AutoCloseable {
             "metric.reporters",
             "");
     for (int i = 0; i < groupCount; i++) {
+      // The names of a row have consecutive hash codes, so each broker coordinates one of them.
+      int row = i / KafkaBench.BROKERS;
       GroupSpec spec =
           new GroupSpec(
-              "group" + i,
+              "group" + row + "-" + i % KafkaBench.BROKERS,
               byTopic.get(i % byTopic.size()),
               Math.max(1, rate / byTopic.size()),
               1,
-              i % 2 == 0 ? GroupProtocol.CLASSIC : GroupProtocol.CONSUMER,
+              row % 2 == 0 ? GroupProtocol.CLASSIC : GroupProtocol.CONSUMER,
               CommitStyle.AUTO);
       groups.add(new ConsumerApplication(spec, settings, TracerProvider.noop().get("")));
     }

@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(name = "kafka")
 public final class KafkaBench implements Callable<Integer> {
-  private static final int BROKERS = 4;
+  static final int BROKERS = 4;
   private static final int REPLICAS = 3;
   private static final int CONTROLLER = BROKERS + 1;
   private static final int FEW_PARTITIONS = 2 * BROKERS;
