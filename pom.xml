@@ -439,7 +439,7 @@
 
   <profiles>
     <profile>
-      <!-- Adds Error Prone, the formatter, the architecture tests and the slow tests. CI builds with it. -->
+      <!-- Adds Error Prone, the formatter, the architecture tests and the slow tests. -->
       <id>full</id>
       <properties>
         <test.excludedGroups>soak,${test.parts}</test.excludedGroups>
@@ -486,8 +486,8 @@
       </build>
     </profile>
     <profile>
-      <!-- -Dtest=NAME also runs slow tests and architecture tests. -->
-      <id>named-tests</id>
+      <!-- Adds only the slow tests and the architecture tests. -Dtest=NAME does so too. -->
+      <id>slow</id>
       <activation><property><name>test</name></property></activation>
       <properties>
         <test.excludedGroups>soak,${test.parts}</test.excludedGroups>
