@@ -567,6 +567,9 @@
                 <configuration>
                   <doclint>all,-missing</doclint>
                   <failOnWarnings>true</failOnWarnings>
+                  <additionalJOptions>
+                    <option>-J-XX:TieredStopAtLevel=1</option>
+                  </additionalJOptions>
                 </configuration>
               </execution>
             </executions>
