@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TableTest {
@@ -49,6 +50,7 @@ class TableTest {
   }
 
   @Test
+  @Tag("slow")
   void hasBenchmarksForAllComparisons() {
     Map<String, Double> retained = SpanBenchmarks.retainedBytes(20_000);
     assertThat(retained.values()).allSatisfy(bytes -> assertThat(bytes).isPositive());

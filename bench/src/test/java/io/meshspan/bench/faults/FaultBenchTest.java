@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -39,6 +40,7 @@ final class FaultBenchTest {
   }
 
   @Test
+  @Tag("slow")
   void aHealthyClusterWithoutSpansFailsAndGetsNoScore() {
     StringWriter output = new StringWriter();
     PrintWriter writer = new PrintWriter(output);

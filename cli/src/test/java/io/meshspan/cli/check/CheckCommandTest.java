@@ -246,6 +246,7 @@ final class CheckCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void reportsTlsErrors() throws Exception {
     SelfSignedCertificate signed = new SelfSignedCertificate("localhost", "EC", 256);
     TlsKeyPair keys = TlsKeyPair.of(signed.key(), signed.cert());
@@ -261,6 +262,7 @@ final class CheckCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void rejectsCertificateForAnotherName() throws Exception {
     SelfSignedCertificate signed = new SelfSignedCertificate("other.example", "EC", 256);
     TlsKeyPair keys = TlsKeyPair.of(signed.key(), signed.cert());

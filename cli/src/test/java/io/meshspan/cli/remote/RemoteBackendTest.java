@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,6 +22,7 @@ final class RemoteBackendTest {
     "https, HTTPS, specify its certificate with --ca-cert FILE",
     "https, HTTP, use http:// if it has no TLS"
   })
+  @Tag("slow")
   void aMistakeAboutTlsGetsItsOwnRemedy(String scheme, SessionProtocol spoken, String remedy)
       throws Exception {
     InetSocketAddress loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);

@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
@@ -23,6 +24,7 @@ import picocli.CommandLine;
 final class ExporterStatusTest {
   @ParameterizedTest
   @ValueSource(strings = {"grpc", "http/protobuf"})
+  @Tag("slow")
   void theBackendKnowsWhatAnApplicationHasLost(String protocol) throws IOException {
     MessageLimit limit =
         CommandLine.populateCommand(new ReceiveOptions(1L << 30), "--max-message-size=1m").limit();

@@ -7,6 +7,7 @@ import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Ports;
 import io.meshspan.cli.CommandOutput;
 import io.meshspan.cli.MeshspanProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,7 @@ final class WatchCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void leadsFromATakenPortToTheRightEndpoint() {
     int offset = MeshspanProcess.freePortOffset();
     try (Backend backend = Backend.start(BackendConfig.on(Ports.withOffset(offset)))) {

@@ -7,6 +7,7 @@ import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.store.model.SpanKind;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -321,6 +322,7 @@ final class ConsumerFaultsTest {
     "session_timeout, 60, false, stops sending heartbeats",
     "rebalance_timeout, 60, false, does not complete"
   })
+  @Tag("slow")
   void aStormNamesItsMemberAndReasonAndExplainsTheLag(
       String change, int period, boolean keepsId, String reason) {
     group

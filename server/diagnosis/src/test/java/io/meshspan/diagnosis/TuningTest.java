@@ -14,6 +14,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -83,6 +84,7 @@ final class TuningTest {
     "zookeeper-faults, kill, for: 5s, for: 1h",
     "kafka-faults, cut, for: 5s, for: 1h"
   })
+  @Tag("slow")
   void aRecordedFaultIsReportedOnlyWithinItsLimits(
       String recording, String kind, String strict, String lax) throws IOException {
     assertThat(replay(recording, "{kind: " + kind + ", " + strict + "}"))

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,6 +58,7 @@ final class SettingsReloadTest {
   }
 
   @Test
+  @Tag("slow")
   void aNewRuleAppliesAndSurvivesALaterMistake(@TempDir Path folder) throws Exception {
     Path file = Files.writeString(folder.resolve("diagnosis.yaml"), "# nothing yet");
     SettingsSource settings =

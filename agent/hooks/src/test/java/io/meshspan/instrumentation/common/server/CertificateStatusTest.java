@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ final class CertificateStatusTest {
   }
 
   @Test
+  @Tag("slow")
   void theFirstToExpireIsReportedUnlessItsKeyStoreHasANewerOne() throws Exception {
     KeyStore old = withCertificate("old", 1);
     KeyStore renewed = withCertificate("new", 2);
