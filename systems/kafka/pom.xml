@@ -24,4 +24,14 @@
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-common</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-testing</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <!-- String concatenation by invokedynamic is slow in code that runs too rarely to be compiled. -->
+        <configuration><compilerArgs combine.children="append"><arg>-XDstringConcat=inline</arg></compilerArgs></configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

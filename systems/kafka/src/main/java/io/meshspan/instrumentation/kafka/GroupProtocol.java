@@ -15,6 +15,8 @@ enum GroupProtocol {
   STREAMS("streams", GroupAccessors.STREAMS_MEMBERS),
   OLD_CLASSIC("classic", GroupAccessors.OLD_MEMBERS);
 
+  private static final List<GroupProtocol> ALL = List.of(values());
+
   private final String text;
 
   @SuppressWarnings("ImmutableEnumChecker") // it only links its call site
@@ -30,7 +32,7 @@ enum GroupProtocol {
    * workers.
    */
   static Optional<GroupProtocol> of(Object group) {
-    for (GroupProtocol each : values()) {
+    for (GroupProtocol each : ALL) {
       if (each.members.appliesTo(group)) {
         return each.consumes(group) ? Optional.of(each) : Optional.empty();
       }

@@ -96,10 +96,13 @@ final class GroupSnapshot {
     List<String> partitions = new ArrayList<>();
     long[] committed = new long[part.size()];
     long[] owners = new long[part.size()];
+    long[] idleSeconds = new long[part.size()];
+    long nowMillis = spans.wallClock().toEpochMilli();
     for (int i = 0; i < part.size(); i++) {
       Position position = part.get(i).getValue();
       partitions.add(part.get(i).getKey().toString());
       committed[i] = position.committed;
+      idleSeconds[i] = Math.max(0, nowMillis - position.committedAtMillis) / 1_000;
       owners[i] =
           position.owner == null
               ? -1
@@ -120,19 +123,19 @@ final class GroupSnapshot {
         .partitions(partitions)
         .committedOffsets(committed);
     if (!listed.isEmpty()) {
-      span.owners(owners)
-          .memberNames(listed.stream().map(MemberName::client).toList())
-          .memberHosts(listed.stream().map(MemberName::host).toList());
+      List<String> clients = new ArrayList<>();
+      List<String> hosts = new ArrayList<>();
+      for (MemberName member : listed) {
+        clients.add(member.client());
+        hosts.add(member.host());
+      }
+      span.owners(owners).memberNames(clients).memberHosts(hosts);
     }
-    long nowMillis = spans.wallClock().toEpochMilli();
     if (committedAtMillis > 0) {
       span.idleTime(Math.max(0, nowMillis - committedAtMillis) / 1e3);
     }
     if (memberCount == 0) {
-      span.idleTimes(
-          part.stream()
-              .mapToLong(each -> Math.max(0, nowMillis - each.getValue().committedAtMillis) / 1_000)
-              .toArray());
+      span.idleTimes(idleSeconds);
     }
     spans.end(span, spans.now());
   }

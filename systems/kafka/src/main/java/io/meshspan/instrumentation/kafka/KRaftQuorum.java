@@ -149,8 +149,9 @@ final class KRaftQuorum {
 
   void readCommitIndex() {
     Optional<?> watermark = (Optional<?>) KafkaAccessors.QUORUM_WATERMARK.get(state);
-    watermark.ifPresent(
-        offset -> member.log().committed(KafkaAccessors.QUORUM_OFFSET.getLong(offset) - 1));
+    if (watermark.isPresent()) {
+      member.log().committed(KafkaAccessors.QUORUM_OFFSET.getLong(watermark.get()) - 1);
+    }
   }
 
   void flushed(long start) {

@@ -25,6 +25,9 @@ final class KafkaAccessors {
   private static final String[] REPLICA_STATE = {
     "kafka.cluster.ReplicaState", KAFKA + "server.replica.ReplicaState"
   };
+  private static final String[] PARTITION_STATE = {
+    "kafka.cluster.PartitionState", KAFKA + "server.partition.PartitionState"
+  };
   private static final String[] LOG_MANAGER = {"kafka.log.LogManager", LOG + "LogManager"};
   private static final String[] COLLECTION = {"scala.collection.Iterable", "java.util.Collection"};
   private static final String SSL_ENGINE_FACTORY = KAFKA + "common.security.auth.SslEngineFactory";
@@ -94,8 +97,9 @@ final class KafkaAccessors {
       Accessor.of("leaderEpochStartOffsetOpt", PARTITION).as("scala.Option");
   static final Accessor TOPIC_ID = Accessor.of("topicId", PARTITION).as("scala.Option");
   static final Accessor IS_BELOW_MINIMUM = Accessor.of("isUnderMinIsr", PARTITION).asBoolean();
-  static final Accessor IN_SYNC_IDS =
-      Accessor.of("inSyncReplicaIds", PARTITION).as("scala.collection.Iterable");
+  static final Accessor IN_SYNC_STATE =
+      Accessor.of("partitionState", PARTITION).as(PARTITION_STATE);
+  static final Accessor IN_SYNC_IDS = Accessor.of("isr", PARTITION_STATE).as(COLLECTION);
   static final Accessor FOLLOWERS =
       Accessor.of("remoteReplicas", PARTITION).as("scala.collection.Iterable");
   static final Accessor LOCAL_LOG = Accessor.of("log", PARTITION).as("scala.Option");

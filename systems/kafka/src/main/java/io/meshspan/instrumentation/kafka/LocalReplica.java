@@ -59,6 +59,10 @@ final class LocalReplica {
     return name;
   }
 
+  long appendedAt() {
+    return appendedAt;
+  }
+
   boolean isIdleSince(long time) {
     return appendedAt - time < 0 && !isWatching;
   }
@@ -81,10 +85,14 @@ final class LocalReplica {
       unwatchedInfo = appendInfo;
       unwatchedStart = start;
     }
-    if (!isInWaitingSet) {
+    if (!isInWaitingSet && mayBeUncommitted()) {
       isInWaitingSet = true;
       replicas.waiting().add(this);
     }
+  }
+
+  private boolean mayBeUncommitted() {
+    return isWatching || unwatchedInfo != null;
   }
 
   private void watch(WatchedBatch batch) {
@@ -174,7 +182,7 @@ final class LocalReplica {
     if (!isWatching && unwatchedInfo != null && now - unwatchedStart >= WATCH_INTERVAL) {
       watch(WatchedBatch.withoutSpans(name, partition, unwatchedInfo, unwatchedStart));
     }
-    if (!isWatching && unwatchedInfo == null) {
+    if (!mayBeUncommitted()) {
       isInWaitingSet = false;
       replicas.waiting().remove(this);
     }

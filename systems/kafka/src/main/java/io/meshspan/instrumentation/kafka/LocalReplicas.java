@@ -30,8 +30,12 @@ final class LocalReplicas {
   private volatile IdentityCache<LocalReplica> recent = new IdentityCache<>(CACHE_SIZE);
   private volatile long periodMillis = 1000;
 
+  /** Every replica has appended since then, so most rounds need not look for idle ones. */
+  private long oldestAppend;
+
   LocalReplicas(SpanReporter reporter) {
     this.reporter = reporter;
+    this.oldestAppend = reporter.nanoTime();
     reporter.everyRound(this::report);
   }
 
@@ -105,10 +109,21 @@ final class LocalReplicas {
     waiting.forEach(replica -> replica.checkOverdue(spans.now()));
     slowCommits.drain().forEach(commit -> commit.record(spans));
     if (evictionInterval.isDue(spans.now())) {
-      if (byPartition.values().removeIf(each -> each.isIdleSince(spans.now() - IDLE_TIMEOUT))) {
-        recent = new IdentityCache<>(CACHE_SIZE);
+      if (spans.now() - oldestAppend > IDLE_TIMEOUT) {
+        evictIdle(spans.now());
       }
       periodMillis = periodMillisFor(byPartition.size());
     }
+  }
+
+  private void evictIdle(long now) {
+    if (byPartition.values().removeIf(each -> each.isIdleSince(now - IDLE_TIMEOUT))) {
+      recent = new IdentityCache<>(CACHE_SIZE);
+    }
+    long longestIdle = 0;
+    for (LocalReplica each : byPartition.values()) {
+      longestIdle = Math.max(longestIdle, now - each.appendedAt());
+    }
+    oldestAppend = now - longestIdle;
   }
 }

@@ -9,11 +9,22 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 /** Reports {@code consumer_group.log_status} for the partitions that this broker leads. */
 final class LogOffsets {
   private static final Set<String> INTERNAL_TOPICS =
       Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
+
+  private record Reading(
+      String name,
+      long start,
+      long end,
+      long stable,
+      long readable,
+      long id,
+      long epoch,
+      long epochStart) {}
 
   private final Interval interval = new Interval(5 * SpanReporter.SECOND);
   private final TransactionTails tails = new TransactionTails();
@@ -53,56 +64,63 @@ final class LogOffsets {
     if (replicaManager == null || !interval.isDue(spans.now())) {
       return;
     }
-    List<PartitionName> names = new ArrayList<>();
-    List<Object> partitions = new ArrayList<>();
-    List<Object> logs = new ArrayList<>();
+    List<Reading> logs = new ArrayList<>();
     for (Object partition :
         KafkaAccessors.restOf(KafkaAccessors.LED_PARTITIONS.get(replicaManager))) {
-      String topic = (String) KafkaAccessors.TOPIC.get(partition);
-      Object log = KafkaAccessors.valueOf(KafkaAccessors.LOCAL_LOG.get(partition));
-      if (log != null && !INTERNAL_TOPICS.contains(topic)) {
-        names.add(new PartitionName(topic, (int) KafkaAccessors.PARTITION_ID.getLong(partition)));
-        partitions.add(partition);
-        logs.add(log);
-      }
+      read(partition, logs);
     }
     for (int from = 0; from < logs.size(); from += TypedSpan.MAX_LIST_SIZE) {
-      int to = Math.min(logs.size(), from + TypedSpan.MAX_LIST_SIZE);
-      record(spans, names.subList(from, to), partitions.subList(from, to), logs.subList(from, to));
+      record(spans, logs.subList(from, Math.min(logs.size(), from + TypedSpan.MAX_LIST_SIZE)));
     }
   }
 
-  private void record(
-      NodeSpans spans, List<PartitionName> names, List<Object> partitions, List<Object> logs) {
-    long[] start = new long[logs.size()];
-    long[] end = new long[logs.size()];
-    long[] stable = new long[logs.size()];
-    long[] readable = new long[logs.size()];
-    long[] ids = new long[logs.size()];
-    long[] epochs = new long[logs.size()];
-    long[] epochStart = new long[logs.size()];
-    for (int i = 0; i < logs.size(); i++) {
-      // In this order, a concurrent append does not look like an open transaction.
-      start[i] = KafkaAccessors.LOG_START.getLong(logs.get(i));
-      end[i] = KafkaAccessors.WATERMARK.getLong(logs.get(i));
-      stable[i] = Math.min(end[i], KafkaAccessors.LAST_STABLE.getLong(logs.get(i)));
-      readable[i] = tails.readableEnd(names.get(i), end[i]);
-      Object id = KafkaAccessors.valueOf(KafkaAccessors.TOPIC_ID.get(partitions.get(i)));
-      ids[i] = id == null ? -1 : Integer.toUnsignedLong(id.hashCode());
-      Object first = KafkaAccessors.valueOf(KafkaAccessors.EPOCH_START.get(partitions.get(i)));
-      epochStart[i] = first == null ? -1 : (Long) first;
-      // Last, so that the high watermark is never of a later epoch.
-      epochs[i] = KafkaAccessors.LEADER_EPOCH.getLong(partitions.get(i));
+  /**
+   * Called for each partition, so the JIT compiler inlines its accessors minutes before a loop's.
+   */
+  private void read(Object partition, List<Reading> into) {
+    String topic = (String) KafkaAccessors.TOPIC.get(partition);
+    Object log = KafkaAccessors.valueOf(KafkaAccessors.LOCAL_LOG.get(partition));
+    if (log == null || INTERNAL_TOPICS.contains(topic)) {
+      return;
     }
+    var name = new PartitionName(topic, (int) KafkaAccessors.PARTITION_ID.getLong(partition));
+    // In this order, a concurrent append does not look like an open transaction.
+    long start = KafkaAccessors.LOG_START.getLong(log);
+    long end = KafkaAccessors.WATERMARK.getLong(log);
+    long stable = Math.min(end, KafkaAccessors.LAST_STABLE.getLong(log));
+    long readable = tails.readableEnd(name, end);
+    Object topicId = KafkaAccessors.valueOf(KafkaAccessors.TOPIC_ID.get(partition));
+    long id = topicId == null ? -1 : Integer.toUnsignedLong(topicId.hashCode());
+    Object first = KafkaAccessors.valueOf(KafkaAccessors.EPOCH_START.get(partition));
+    long epochStart = first == null ? -1 : (Long) first;
+    // Last, so that the high watermark is never of a later epoch.
+    long epoch = KafkaAccessors.LEADER_EPOCH.getLong(partition);
+    into.add(new Reading(name.toString(), start, end, stable, readable, id, epoch, epochStart));
+  }
+
+  private static void record(NodeSpans spans, List<Reading> logs) {
+    long[] end = column(logs, Reading::end);
+    long[] stable = column(logs, Reading::stable);
+    long[] readable = column(logs, Reading::readable);
     LogStatusSpan span =
         spans
             .consumerGroup(spans.now())
-            .logStatus(names.stream().map(PartitionName::toString).toList(), end)
-            .startOffsets(start);
-    span.logIds(ids).leaderEpochs(epochs).epochStartOffsets(epochStart);
+            .logStatus(logs.stream().map(Reading::name).toList(), end)
+            .startOffsets(column(logs, Reading::start));
+    span.logIds(column(logs, Reading::id))
+        .leaderEpochs(column(logs, Reading::epoch))
+        .epochStartOffsets(column(logs, Reading::epochStart));
     if (!Arrays.equals(readable, end)) {
       span.readableOffsets(readable);
     }
     spans.end(Arrays.equals(stable, end) ? span : span.stableOffsets(stable), spans.now());
+  }
+
+  private static long[] column(List<Reading> logs, ToLongFunction<Reading> field) {
+    long[] values = new long[logs.size()];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = field.applyAsLong(logs.get(i));
+    }
+    return values;
   }
 }

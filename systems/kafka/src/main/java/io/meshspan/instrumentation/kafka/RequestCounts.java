@@ -28,7 +28,9 @@ record RequestCounts(ClientCounters counters) {
     Object commit = type.equals("OffsetCommit") ? RequestAccessors.DATA.get(body) : null;
     String group = commit == null ? "" : (String) RequestAccessors.GROUP.get(commit);
     var client = new CountedClient(id, group, (InetAddress) RequestAccessors.ADDRESS.get(context));
-    counters.add(TYPES.computeIfAbsent(type, RequestCounts::counterOf), client, 1);
+    ClientCounter known = TYPES.get(type); // computeIfAbsent may lock even if the key is present
+    counters.add(
+        known != null ? known : TYPES.computeIfAbsent(type, RequestCounts::counterOf), client, 1);
     if (type.equals("Produce")) {
       counters.add(ClientCounter.BYTES, client, RequestAccessors.SIZE.getLong(request));
     }

@@ -23,7 +23,7 @@ final class WatchedBatch {
   private final Trigger trigger;
   private final long start;
   private final long appendedAt;
-  private final Object inSyncAtStart;
+  private final Object inSyncAtStart; // immutable, so it is read only for a span
   private final List<Object> pending; // Kafka's replicas of the followers that lack the batch
   private final Map<Long, Long> fetchedAt = new HashMap<>(4);
   private long leaderEpoch;
@@ -47,7 +47,7 @@ final class WatchedBatch {
     this.trigger = trigger;
     this.start = start;
     this.leaderEpoch = KafkaAccessors.LEADER_EPOCH.getLong(partition);
-    this.inSyncAtStart = KafkaAccessors.IN_SYNC_IDS.get(partition);
+    this.inSyncAtStart = KafkaAccessors.IN_SYNC_STATE.get(partition);
     this.pending = KafkaAccessors.elementsOf(KafkaAccessors.FOLLOWERS.get(partition));
   }
 
@@ -86,7 +86,7 @@ final class WatchedBatch {
 
   /** The followers that lack the batch, and are in the in-sync set now. */
   List<Long> awaitedFollowers() {
-    return pendingAmong(idsOf(KafkaAccessors.IN_SYNC_IDS.get(partition)));
+    return pendingAmong(idsOf(KafkaAccessors.IN_SYNC_STATE.get(partition)));
   }
 
   /** Returns true at most once, and only for a probe or a slow commit. */
@@ -110,12 +110,19 @@ final class WatchedBatch {
   }
 
   private List<Long> pendingAmong(Set<Long> ids) {
-    return pending.stream().map(KafkaAccessors.FOLLOWER_ID::getLong).filter(ids::contains).toList();
+    List<Long> found = new ArrayList<>();
+    for (Object follower : pending) {
+      found.add(KafkaAccessors.FOLLOWER_ID.getLong(follower));
+    }
+    found.retainAll(ids);
+    return found;
   }
 
-  private static Set<Long> idsOf(Object scalaSet) {
+  private static Set<Long> idsOf(Object inSyncState) {
     Set<Long> ids = new HashSet<>();
-    KafkaAccessors.elementsOf(scalaSet).forEach(id -> ids.add(((Number) id).longValue()));
+    for (Object id : KafkaAccessors.elementsOf(KafkaAccessors.IN_SYNC_IDS.get(inSyncState))) {
+      ids.add(((Number) id).longValue());
+    }
     return ids;
   }
 }

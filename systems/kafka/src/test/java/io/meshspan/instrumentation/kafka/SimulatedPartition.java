@@ -57,7 +57,9 @@ final class SimulatedPartition {
             .with(KafkaAccessors.EPOCH_START, scalaOption(0L))
             .with(KafkaAccessors.TOPIC_ID, scalaOption(-2))
             .with(KafkaAccessors.IS_BELOW_MINIMUM, computed(() -> inSync.size() < MIN_IN_SYNC))
-            .with(KafkaAccessors.IN_SYNC_IDS, computed(() -> scalaIterable(inSync)))
+            .with(
+                KafkaAccessors.IN_SYNC_STATE,
+                computed(() -> KAFKA.with(KafkaAccessors.IN_SYNC_IDS, scalaIterable(inSync))))
             .with(KafkaAccessors.FOLLOWERS, scalaIterable(List.of(follower(2), follower(3))))
             .with(
                 KafkaAccessors.LOCAL_LOG,
