@@ -26,6 +26,11 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <!-- String concatenation by invokedynamic is slow in code that runs too rarely to be compiled. -->
+        <configuration><compilerArgs combine.children="append"><arg>-XDstringConcat=inline</arg></compilerArgs></configuration>
+      </plugin>
+      <plugin>
         <!-- SimulatedNode and StandIns, for the unit tests of each system's hooks -->
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

@@ -1,7 +1,6 @@
 package io.meshspan.api.core;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /** Validates the values of span and event attributes. Counts rejected values; never throws. */
@@ -63,9 +62,11 @@ final class Checks {
     if (numbers.length > TypedSpan.MAX_LIST_SIZE) {
       telemetry.reject(Rejection.TOO_LONG, where);
     }
-    return Arrays.stream(numbers, 0, Math.min(numbers.length, TypedSpan.MAX_LIST_SIZE))
-        .boxed()
-        .toList();
+    Long[] copy = new Long[Math.min(numbers.length, TypedSpan.MAX_LIST_SIZE)];
+    for (int i = 0; i < copy.length; i++) {
+      copy[i] = numbers[i];
+    }
+    return List.of(copy);
   }
 
   /** Bounded, since the caller's collection may change concurrently, or throw. */

@@ -2,6 +2,7 @@ package io.meshspan.sdk.pause;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayOutputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -81,7 +82,13 @@ public final class Cgroups {
   /** The text of a file; empty if it cannot be read. An interrupt does not end the read. */
   public static String read(Path file) {
     try (InputStream in = new FileInputStream(file.toFile())) {
-      return new String(in.readAllBytes(), UTF_8);
+      // readAllBytes makes four system calls to learn a size that the kernel's files do not have.
+      ByteArrayOutputStream text = new ByteArrayOutputStream();
+      byte[] buffer = new byte[1024];
+      for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+        text.write(buffer, 0, count);
+      }
+      return text.toString(UTF_8);
     } catch (IOException | SecurityException e) {
       return "";
     }

@@ -22,7 +22,17 @@ public final class ClientNames {
   }
 
   private static boolean isClean(String name) {
-    return name.length() <= MAX_LENGTH && name.codePoints().allMatch(ClientNames::isPrintable);
+    return name.length() <= MAX_LENGTH
+        && (isPrintableAscii(name) || name.codePoints().allMatch(ClientNames::isPrintable));
+  }
+
+  private static boolean isPrintableAscii(String name) {
+    for (int i = 0; i < name.length(); i++) {
+      if (name.charAt(i) < ' ' || name.charAt(i) > '~') {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static boolean isPrintable(int codePoint) {

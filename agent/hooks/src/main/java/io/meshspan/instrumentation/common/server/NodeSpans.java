@@ -16,6 +16,7 @@ import java.util.function.Function;
 /** Starts and ends one node's spans, at times given by {@link SpanReporter#nanoTime()}. */
 public final class NodeSpans {
   private final ServerIdentity identity;
+  private final String nodeName;
   private final Meshspan meshspan;
   private final long nowNanos;
   private final Instant now;
@@ -23,6 +24,7 @@ public final class NodeSpans {
   /** Converts all times with one pair of clock readings, so that spans keep their order. */
   public NodeSpans(ServerIdentity identity, Meshspan meshspan, long nowNanos, Instant now) {
     this.identity = identity;
+    this.nodeName = identity.name();
     this.meshspan = meshspan;
     this.nowNanos = nowNanos;
     this.now = now;
@@ -69,7 +71,7 @@ public final class NodeSpans {
 
   /** Sets this node's id on a span, and ends the span. */
   public void end(TypedSpan<?> span, long end) {
-    span.nodeId(identity.name()).closeAt(instantOf(end));
+    span.nodeId(nodeName).closeAt(instantOf(end));
   }
 
   /**

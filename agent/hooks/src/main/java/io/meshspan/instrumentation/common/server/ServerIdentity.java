@@ -1,5 +1,6 @@
 package io.meshspan.instrumentation.common.server;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -41,6 +42,11 @@ public record ServerIdentity(String system, String nodeId, String clusterId, Str
 
   /** The names of nodes of the same cluster, in the order of their ids. */
   public List<String> namesOf(Collection<?> ids) {
-    return ids.stream().map(Object::toString).sorted(ID_ORDER).map(this::nameOf).toList();
+    List<String> names = new ArrayList<>();
+    for (Object id : ids) {
+      names.add(nameOf(id));
+    }
+    names.sort(ID_ORDER); // all have the same prefix
+    return names;
   }
 }
