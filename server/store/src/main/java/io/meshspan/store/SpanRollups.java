@@ -73,7 +73,7 @@ public final class SpanRollups {
     SeriesKey series = spans.series();
     Key key = new Key(series.resource().service(), series.name(), series.kind(), series.status());
     Sum sum = sumOf(key, SpanRollup.minuteOf(spans.startEpochNanos()));
-    sum.durations[SpanRollup.bucket(spans.durationNanos())] += spans.count();
+    sum.count(SpanRollup.bucket(spans.durationNanos()), spans.count());
     sum.spans += spans.count();
     sum.nanos += (long) spans.totalNanos();
   }
@@ -109,7 +109,7 @@ public final class SpanRollups {
 
   /** The grouping key of a rollup, without its minute. */
   public record Key(String service, String name, SpanKind kind, Status.Code status) {
-    // Each span is looked up by this key three times, and the generated methods are slower.
+    // Each span is looked up by this key, and the generated methods are slower.
     @Override
     public boolean equals(Object other) {
       return other instanceof Key that
@@ -127,38 +127,52 @@ public final class SpanRollups {
   }
 
   private static final class Sum {
-    private final long[] durations = new long[65];
+    /** The buckets from {@link #first} on. Most operations use only a few of the 65. */
+    private long[] durations = {};
+
+    private int first;
     private long spans;
     private long nanos;
 
     void add(long durationNanos) {
-      durations[SpanRollup.bucket(durationNanos)]++;
+      count(SpanRollup.bucket(durationNanos), 1);
       spans++;
       nanos += durationNanos;
     }
 
     void add(SpanRollup other) {
       for (int i = 0; i < other.durations().size(); i++) {
-        durations[i] += other.durations().get(i);
+        count(i, other.durations().get(i));
       }
       spans += other.spans();
       nanos += other.durationNanos();
     }
 
+    void count(int bucket, long count) {
+      if (count == 0) {
+        return;
+      }
+      if (durations.length == 0) {
+        first = bucket;
+      }
+      if (bucket < first || bucket >= first + durations.length) {
+        int from = Math.min(first, bucket);
+        long[] wider = new long[Math.max(first + durations.length, bucket + 1) - from];
+        System.arraycopy(durations, 0, wider, first - from, durations.length);
+        durations = wider;
+        first = from;
+      }
+      durations[bucket - first] += count;
+    }
+
     SpanRollup toRollup(long minute, Key key) {
-      int length = durations.length;
-      while (length > 1 && durations[length - 1] == 0) {
-        length--;
+      Long[] buckets = new Long[Math.max(1, first + durations.length)];
+      Arrays.fill(buckets, 0L);
+      for (int i = 0; i < durations.length; i++) {
+        buckets[first + i] = durations[i];
       }
       return new SpanRollup(
-          minute,
-          key.service,
-          key.name,
-          key.kind,
-          key.status,
-          spans,
-          nanos,
-          Arrays.stream(durations, 0, length).boxed().toList());
+          minute, key.service, key.name, key.kind, key.status, spans, nanos, List.of(buckets));
     }
   }
 }

@@ -19,13 +19,17 @@ final class ArchitectureTest {
   static final ArchRule theCoreUsesOnlyTheJdkAndNoNetwork =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.meshspan.store.disk..", "io.meshspan.store.segment..")
+          .resideOutsideOfPackages(
+              "io.meshspan.store.disk..",
+              "io.meshspan.store.memtable..",
+              "io.meshspan.store.segment..")
           .should()
           .dependOnClassesThat()
           .resideOutsideOfPackages(
               "java.lang..",
               "java.math..",
               "java.nio",
+              "java.nio.charset",
               "java.util..",
               "io.meshspan.model.names",
               "io.meshspan.store",
@@ -49,7 +53,10 @@ final class ArchitectureTest {
   static final ArchRule theDiskStoreUsesFilesAndNoNetwork =
       noClasses()
           .that()
-          .resideInAnyPackage("io.meshspan.store.disk..", "io.meshspan.store.segment..")
+          .resideInAnyPackage(
+              "io.meshspan.store.disk..",
+              "io.meshspan.store.memtable..",
+              "io.meshspan.store.segment..")
           .should()
           .dependOnClassesThat()
           .resideOutsideOfPackages(

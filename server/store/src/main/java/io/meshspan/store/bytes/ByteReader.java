@@ -1,5 +1,7 @@
 package io.meshspan.store.bytes;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.nio.ByteBuffer;
 
 /** Reads the encodings of {@link ByteWriter}. Malformed input causes a runtime exception. */
@@ -67,6 +69,13 @@ public class ByteReader {
     byte[] read = new byte[bounded(length)];
     bytes.get(read);
     return read;
+  }
+
+  /** Reads one character from each byte. The buffer must have an array. */
+  protected final String latin1(long length) {
+    int from = bytes.position();
+    bytes.position(from + bounded(length));
+    return new String(bytes.array(), bytes.arrayOffset() + from, (int) length, ISO_8859_1);
   }
 
   /** Returns the next bytes without copying them. */

@@ -19,6 +19,10 @@ public class ByteWriter {
     return Arrays.copyOf(bytes, size);
   }
 
+  public final void copyTo(byte[] to, int offset) {
+    System.arraycopy(bytes, 0, to, offset, size);
+  }
+
   public final int size() {
     return size;
   }

@@ -13,19 +13,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Resolves the parents of a memtable's spans across all sources. Caches the last trace, because
  * lookups for one trace are consecutive.
  */
 final class CallerLookup {
-  private final List<TraceSource> sources;
+  private final Function<TraceId, List<TraceSource>> sources;
   private final ServiceCallObserver observer;
   private final BlockCache cache = new BlockCache();
   private Optional<TraceId> cachedTrace = Optional.empty();
-  private final Map<SpanId, Set<String>> callers = new HashMap<>();
+  private Map<SpanId, Set<String>> callers = new HashMap<>();
 
-  CallerLookup(List<TraceSource> sources, ServiceCallObserver observer) {
+  CallerLookup(Function<TraceId, List<TraceSource>> sources, ServiceCallObserver observer) {
     this.sources = sources;
     this.observer = observer;
   }
@@ -33,8 +34,9 @@ final class CallerLookup {
   /** Reports one call for each distinct caller that has a span with the id {@code parent}. */
   Next reportCalls(TraceId trace, SpanId parent, Resource callee) {
     if (!cachedTrace.equals(Optional.of(trace))) {
-      callers.clear();
-      for (TraceSource source : sources) {
+      callers = new HashMap<>(); // clearing takes as long as the largest trace
+
+      for (TraceSource source : sources.apply(trace)) {
         source.resourcesOf(trace, cache, this::add);
       }
       cachedTrace = Optional.of(trace);

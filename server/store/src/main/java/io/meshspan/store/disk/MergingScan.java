@@ -36,7 +36,6 @@ final class MergingScan {
   /** Marks a complete trace that was requeued. */
   private static final Iterator<TracePart> COMPLETE = List.<TracePart>of().iterator();
 
-  private final TraceSource active;
   private final TraceLocator locator;
   private final Queue<TraceSource> unopened;
   private final PriorityQueue<Cursor> cursors =
@@ -51,7 +50,7 @@ final class MergingScan {
 
   private MergingScan(Snapshot snapshot, SpanPredicate predicate) {
     this.relative = relativeOf(predicate);
-    this.active = snapshot.active();
+
     this.locator = new TraceLocator(snapshot);
     this.unopened =
         snapshot.sources().stream()
@@ -150,11 +149,7 @@ final class MergingScan {
   private List<Span> complete(Cursor cursor) {
     TraceId id = cursor.part.id();
     List<Span> here = cursor.part.spans().get();
-    // A late span with an earlier start moves a trace of the active memtable, so the scan may meet
-    // it again.
-    if (cursor.source == active) {
-      mayRepeat.add(id);
-    }
+
     List<TraceSource> sources = locator.sourcesOf(id, cursor.source);
     if (TraceParts.count(sources, id) <= 1) {
       return here;

@@ -29,13 +29,7 @@ record RollupScan(TimeRange range, Consumer<SpanRollup> precomputed, SpanRollups
       Snapshot now,
       Function<Segment, Optional<List<SpanRollup>>> stored,
       BooleanSupplier shouldContinue) {
-    for (MemTable memTable : now.memTables()) {
-      memTable
-          .rollups()
-          .ifPresentOrElse(
-              state -> add(memTable::rollUp, () -> Optional.of(state.sums()), state.starts()),
-              () -> memTable.rollUp(range, fromSpans));
-    }
+    now.memTables().forEach(memTable -> memTable.rollUp(range, fromSpans));
     for (Segment segment : now.segments()) {
       if (shouldContinue.getAsBoolean()) {
         segment

@@ -2,6 +2,7 @@ package io.meshspan.store.disk;
 
 import io.meshspan.log.FileOutput;
 import io.meshspan.store.disk.Recovery.Skipped;
+import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.DamagedSegmentException;
 import io.meshspan.store.segment.Segment;
 import io.meshspan.store.segment.SegmentLineage;
@@ -64,8 +65,8 @@ final class SegmentFiles {
     return write(
         files.hour(clock.instant()),
         writer -> {
-          for (MemTableTrace trace : memTable.oldestFirst()) {
-            writer.add(trace.id(), trace.spans());
+          for (TraceId trace : memTable.oldestFirst()) {
+            writer.add(trace, memTable.spansOf(trace));
           }
           return new SegmentLineage(memTable.newTraces(), 0, List.of(), memTable.revisedTraces());
         });

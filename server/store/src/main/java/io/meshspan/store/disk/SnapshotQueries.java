@@ -124,9 +124,10 @@ abstract class SnapshotQueries implements SpanStore {
   @Override
   public void calls(TimeRange range, ServiceCallObserver observer) {
     Snapshot now = snapshot();
+    TraceLocator locator = new TraceLocator(now);
     for (MemTable memTable : now.memTables()) {
-      CallerLookup callers = new CallerLookup(now.sources(), observer);
-      if (memTable.calls(range, observer, callers) == TraceVisitor.Next.STOP) {
+      CallerLookup callers = new CallerLookup(id -> locator.sourcesOf(id, memTable), observer);
+      if (memTable.calls(range, callers) == TraceVisitor.Next.STOP) {
         return;
       }
     }

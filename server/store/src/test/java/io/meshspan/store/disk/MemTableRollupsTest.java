@@ -21,7 +21,7 @@ final class MemTableRollupsTest {
   private static final long MINUTE = SpanRollup.MINUTE_NANOS;
 
   @ParameterizedTest
-  @ValueSource(ints = {3, 2 * MemTableRollups.MAX_ROLLUPS})
+  @ValueSource(ints = {3, 8_192})
   void sumsOfRecentSpansCountEachOnceInAnyRange(int names, @TempDir Path directory)
       throws IOException {
     Random random = new Random(names);

@@ -1,4 +1,4 @@
-package io.meshspan.store.disk;
+package io.meshspan.store.memtable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-final class MemTableIndexTest {
+final class RowPredicateTest {
   private static final TraceId TRACE = new TraceId(1, 2);
   private static final SpanId ID = new SpanId(3);
   private static final List<Attribute> CODE = List.of(Attribute.of("code", "500"));
@@ -29,10 +29,9 @@ final class MemTableIndexTest {
   }
 
   private static boolean mayMatch(SpanBuilder span, SpanPredicate test) {
-    MemTableIndex index = new MemTableIndex();
-    TraceBloomFilter signature = new TraceBloomFilter();
-    index.add(span.build(), signature);
-    return index.requiredBy(test).test(signature);
+    SpanRows rows = new SpanRows();
+    rows.add(span.build());
+    return new RowPredicate(test).mayMatch(rows.written().at(0));
   }
 
   @Test
@@ -59,11 +58,11 @@ final class MemTableIndexTest {
   }
 
   @Test
-  void skipsMostTracesOfThirtyOtherValues() {
+  void skipsMostSpansOfTenOtherValues() {
     SpanBuilder span =
         span()
             .attributes(
-                IntStream.range(0, 30).mapToObj(i -> Attribute.of("id", "m-" + i)).toList());
+                IntStream.range(0, 10).mapToObj(i -> Attribute.of("id", "m-" + i)).toList());
 
     assertThat(
             IntStream.range(30, 1_030)
@@ -72,7 +71,7 @@ final class MemTableIndexTest {
   }
 
   @Test
-  void skipsATraceWithoutTheServiceNameOrStatus() {
+  void skipsASpanWithoutTheServiceNameOrStatus() {
     SpanBuilder span = span().resource(Resource.ofService("shop"));
     Set<SpanPredicate.Place> onResource = Set.of(SpanPredicate.Place.RESOURCE);
 
@@ -90,23 +89,5 @@ final class MemTableIndexTest {
                 new SpanPredicate.OnName("PUT"::equals),
                 new SpanPredicate.OnStatus(Set.of(Status.Code.ERROR))))
         .noneMatch(test -> mayMatch(span, test));
-  }
-
-  @Test
-  void findsServicesAndNamesBeyondThoseThatItRemembers() {
-    MemTableIndex index = new MemTableIndex();
-    for (int i = 0; i < MemTableIndex.MAX_DISTINCT; i++) {
-      index.add(
-          Span.builder(TRACE, ID, "n" + i).resource(Resource.ofService("s" + i)).build(),
-          new TraceBloomFilter());
-    }
-    TraceBloomFilter last = new TraceBloomFilter();
-    index.add(span().resource(Resource.ofService("shop")).build(), last);
-
-    assertThat(
-            index.requiredBy(
-                new SpanPredicate.OnService("shop"::equals)
-                    .and(new SpanPredicate.OnName("GET"::equals))))
-        .accepts(last);
   }
 }
