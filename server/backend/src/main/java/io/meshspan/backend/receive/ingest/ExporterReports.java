@@ -20,6 +20,7 @@ public final class ExporterReports {
   static final int MAX_EXPORTERS = 1_000;
 
   private static final int MAX_HEADER_CHARS = 400;
+  private static final Pattern SEPARATOR = Pattern.compile(", ?");
   private static final Pattern ID = Pattern.compile("id=([0-9a-f]{1,32})");
   private static final Pattern COUNT = Pattern.compile("([a-z_]{1,32})=([0-9]{1,18})");
 
@@ -40,7 +41,7 @@ public final class ExporterReports {
 
   /** Records the header of a stored batch. Malformed headers and fields are ignored. */
   void add(String header, List<Span> batch) {
-    String[] fields = header.split(", ?", -1);
+    String[] fields = SEPARATOR.split(header, -1);
     Matcher id = ID.matcher(fields[0]);
     if (header.length() > MAX_HEADER_CHARS || batch.isEmpty() || !id.matches()) {
       return;

@@ -1,6 +1,7 @@
 package io.meshspan.backend.receive.ingest;
 
 import com.linecorp.armeria.common.AggregatedHttpRequest;
+import com.linecorp.armeria.common.ExchangeType;
 import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpMethod;
 import com.linecorp.armeria.common.HttpRequest;
@@ -9,6 +10,7 @@ import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.common.RequestHeaders;
 import com.linecorp.armeria.server.HttpService;
+import com.linecorp.armeria.server.RoutingContext;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.backend.receive.ingest.MessageBudget.Reservation;
@@ -36,6 +38,14 @@ public final class IngestService implements HttpService {
     this.ingest = ingest;
     this.budget = budget;
     this.codecs = codecs;
+  }
+
+  /** A response that is not streamed is cheaper. That of gRPC has trailers, and no length. */
+  @Override
+  public ExchangeType exchangeType(RoutingContext routing) {
+    return routing.contentType() != null && routing.contentType().subtype().startsWith("grpc")
+        ? ExchangeType.BIDI_STREAMING
+        : ExchangeType.REQUEST_STREAMING;
   }
 
   @Override
