@@ -26,12 +26,21 @@ public record GroupLag(
     @JsonIgnore List<PartitionLag> partitions) {
   /** Whether the lag of any partition is known. */
   public boolean isKnown() {
-    return partitions.stream().anyMatch(PartitionLag::isKnown);
+    for (PartitionLag each : partitions) {
+      if (each.isKnown()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The sum over the partitions. */
   public long records() {
-    return partitions.stream().mapToLong(PartitionLag::records).sum();
+    long sum = 0;
+    for (PartitionLag each : partitions) {
+      sum += each.records();
+    }
+    return sum;
   }
 
   /** The longest wait of any partition. */

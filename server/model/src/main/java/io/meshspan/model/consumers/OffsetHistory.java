@@ -37,7 +37,7 @@ final class OffsetHistory {
   private void dropOne(long now) {
     int best = 1;
     double least = Double.MAX_VALUE;
-    for (int i = 1; i < size - 1; i++) {
+    for (int i = 1; i < size - 1 && least > 0; i++) {
       double error =
           Math.abs(interpolate(i - 1, i + 1, ends[i]) - times[i]) / (double) (now - times[i]);
       if (error < least) {

@@ -76,8 +76,9 @@ public interface SpanFields {
   }
 
   default List<String> texts(String key) {
-    List<String> texts = new ArrayList<>();
-    for (AttributeValue each : elements(key)) {
+    List<AttributeValue> given = elements(key);
+    List<String> texts = new ArrayList<>(given.size());
+    for (AttributeValue each : given) {
       texts.add(textOf(each));
     }
     return texts;
@@ -94,9 +95,9 @@ public interface SpanFields {
   }
 
   private List<AttributeValue> elements(String key) {
-    return get(key) instanceof AttributeValue.ArrayValue array
-        ? array.values().subList(0, Math.min(array.values().size(), MAX_LIST))
-        : List.of();
+    List<AttributeValue> all =
+        get(key) instanceof AttributeValue.ArrayValue array ? array.values() : List.of();
+    return all.size() <= MAX_LIST ? all : all.subList(0, MAX_LIST);
   }
 
   private static String textOf(AttributeValue value) {

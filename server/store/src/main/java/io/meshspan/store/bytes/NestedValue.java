@@ -15,6 +15,8 @@ import java.util.List;
  * </pre>
  */
 public final class NestedValue {
+  private static final int SAFE_DIGITS = 18; // cannot overflow
+
   private final String from;
   private int position;
 
@@ -88,7 +90,7 @@ public final class NestedValue {
 
   private AttributeValue array(int depth) {
     long count = number();
-    List<AttributeValue> values = new ArrayList<>();
+    List<AttributeValue> values = new ArrayList<>((int) Math.max(0, Math.min(count, 128)));
     for (long i = 0; i < count; i++) {
       values.add(value(depth + 1));
     }
@@ -111,6 +113,18 @@ public final class NestedValue {
   }
 
   private long number() {
+    // Most numbers are short and positive, and the JDK's parser is several times slower.
+    long digits = 0;
+    for (int at = position; at < position + SAFE_DIGITS; at++) {
+      char next = from.charAt(at);
+      if (next == ';' && at > position) {
+        position = at + 1;
+        return digits;
+      } else if (next < '0' || next > '9') {
+        break;
+      }
+      digits = 10 * digits + (next - '0');
+    }
     int end = from.indexOf(';', position);
     long number = Long.parseLong(from, position, end, 10);
     position = end + 1;

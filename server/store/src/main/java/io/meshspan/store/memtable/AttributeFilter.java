@@ -45,16 +45,19 @@ final class AttributeFilter {
 
   /** Passes every row that has a matching attribute, and some others. */
   static Predicate<Row> requiredBy(SpanPredicate.OnAttribute test) {
-    long key = bits(test.key(), "");
+
     long[] values =
         test.bound() instanceof ValueBound.TextIn in
             ? Stream.concat(Stream.of(""), in.texts().stream())
                 .mapToLong(text -> bits(test.key(), text))
                 .toArray()
             : new long[] {0};
-    return row ->
-        (row.chunk.keyFilters[row.index] & key) == key
-            && hasAny(row.chunk.valueFilters[row.index], values);
+    return row -> mayHave(row, test.key()) && hasAny(row.chunk.valueFilters[row.index], values);
+  }
+
+  static boolean mayHave(Row row, String key) {
+    long bits = bits(key, "");
+    return (row.chunk.keyFilters[row.index] & bits) == bits;
   }
 
   private static boolean hasAny(long filter, long[] values) {

@@ -186,7 +186,9 @@ public final class Row implements SpanCursor {
 
   @Override
   public Optional<AttributeValue> attribute(int key) {
-    return SpanCursor.of(span(), keys).attribute(key);
+    return AttributeFilter.mayHave(this, keys.get(key))
+        ? SpanCursor.of(span(), keys).attribute(key)
+        : Optional.empty();
   }
 
   public Span span() {

@@ -5,13 +5,18 @@ import io.meshspan.store.model.AttributeValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /** Reads the values of one span attribute from a block, in ascending row order. */
 final class AttributeReader {
   private static final int NONE = -1;
+
+  /** Bounds the cache of lists, which takes up to ten bytes for each. */
+  private static final int MAX_PARSED_CHARACTERS = 1 << 18;
 
   private final SegmentTables tables;
   // A key has one column per value type. By layout, columnOf is the first of these columns that
@@ -22,9 +27,14 @@ final class AttributeReader {
 
   private final int[] next;
   private final List<List<Optional<AttributeValue>>> entries = new ArrayList<>();
+
+  /** Lists that recur in many blocks are parsed once. By {@link StringColumn#references}. */
+  private final Map<Long, AttributeValue> sharedLists = new HashMap<>();
+
   private Block block;
   private int[] layouts = {};
   private int row;
+  private long parsedCharacters;
 
   AttributeReader(String key, SegmentTables tables) {
     this.tables = tables;
@@ -134,8 +144,26 @@ final class AttributeReader {
       // Many rows share few distinct strings.
       entries.set(
           columnIndex,
-          texts.entries().stream().map(text -> Optional.of(column.value(text))).toList());
+          new LazyList<>(
+              texts.entries().size(), entry -> Optional.of(decode(column, texts, entry))));
     }
     return entries.get(columnIndex).get((int) texts.codes()[index]);
+  }
+
+  private AttributeValue decode(Column column, StringColumn texts, int entry) {
+    String text = texts.entries().get(entry);
+    long reference = texts.references()[entry];
+    if (reference == 0 || column.type() != Column.Type.NESTED) {
+      return column.value(text);
+    }
+    AttributeValue value = sharedLists.get(reference);
+    if (value == null) {
+      value = column.value(text);
+      if (parsedCharacters < MAX_PARSED_CHARACTERS) {
+        parsedCharacters += text.length();
+        sharedLists.put(reference, value);
+      }
+    }
+    return value;
   }
 }

@@ -190,7 +190,7 @@ final class Block {
   StringColumn texts(int section) {
     int index = find(section);
     if (index < 0) {
-      return new StringColumn(List.of(), NO_NUMBERS);
+      return new StringColumn(List.of(), NO_NUMBERS, NO_NUMBERS);
     }
     if (texts[index] == null) {
       texts[index] = StringColumn.read(section(index), counts[index], tables.strings(), codec);

@@ -10,9 +10,11 @@ import java.util.Map;
 /**
  * A dictionary-encoded string column: the distinct strings in order of first occurrence, and a code
  * for each value.
+ *
+ * @param references for each entry, its index in the shared strings plus one, or 0
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record StringColumn(List<String> entries, long[] codes) {
+record StringColumn(List<String> entries, long[] references, long[] codes) {
 
   static StringColumn write(
       List<String> values, SegmentTablesWriter tables, DeflateCodec codec, ByteWriter out) {
@@ -40,7 +42,7 @@ record StringColumn(List<String> entries, long[] codes) {
     entries.writeIntegers(codec, out);
     StringTable.write(inline, codec, out);
     IntegerColumn.write(codes, codes.length, codec, out);
-    return new StringColumn(distinct, codes);
+    return new StringColumn(distinct, entries.toArray(), codes);
   }
 
   /** Its entries are a {@link LazyList}. */
@@ -61,7 +63,7 @@ record StringColumn(List<String> entries, long[] codes) {
                 references[i] == 0
                     ? inline.get(inlineIndexes[i])
                     : shared.get((int) references[i] - 1));
-    return new StringColumn(entries, IntegerColumn.read(in, count, codec));
+    return new StringColumn(entries, references, IntegerColumn.read(in, count, codec));
   }
 
   String value(int index) {

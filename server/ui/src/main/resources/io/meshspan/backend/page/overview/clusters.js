@@ -16,7 +16,10 @@ import {clusterPanels} from './cluster-panel.js';
 /** Long enough for a broker that is fenced, which others repeat every ten seconds. */
 const SERVER_NANOS = 60_000_000_000n;
 
-/** Lags and the usual duration of sends need some history. */
+/** A group that was not reported for this long is not listed. Its lag also uses earlier reports of logs. */
+const GROUP_NANOS = 90_000_000_000n;
+
+/** The usual duration of sends needs some history. */
 const CLIENT_NANOS = 300_000_000_000n;
 
 const WRITER_SPANS = '{ name = "replication.oversized_batch" || name = "consumer_group.open_transaction" }';
@@ -48,7 +51,7 @@ export async function clustersOf({nodes, findings, registry, range}, time, signa
     api.within('replication', {}, recent(SERVER_NANOS), signal),
     api.within('rings', {}, recent(SERVER_NANOS), signal),
     api.within('topics', {}, recent(CLIENT_NANOS), signal).then(readTopics),
-    api.within('consumers', {}, recent(CLIENT_NANOS), signal),
+    api.within('consumers', {}, recent(GROUP_NANOS), signal),
     writersOf(open, recent(SERVER_NANOS), signal),
   ]);
   const clusters = readClusters(replication).filter(cluster => cluster.lastReportUnixNano);
