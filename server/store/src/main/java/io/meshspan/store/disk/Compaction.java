@@ -9,6 +9,7 @@ import io.meshspan.store.segment.SegmentWriter;
 import io.meshspan.store.segment.TracePart;
 import java.io.IOException;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,15 +22,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Merges small segments and drops expired ones. Thread-safe. */
 final class Compaction {
   /** The number of segments of one hour and level that are merged into one. */
   static final int MERGE_FACTOR = 16;
+
+  /** So long after its end, an hour gets no further segments, even if the clock is corrected. */
+  private static final Duration LEFTOVER_AGE = Duration.ofHours(1);
 
   // Limits of a merged segment; they bound the memory for writing it.
   private static final long MAX_BYTES = 512L << 20;
@@ -96,6 +102,10 @@ final class Compaction {
         replace(inputs, List.of(merge(inputs)));
         inputs = mergeable();
       }
+      inputs = leftovers(); // of one hour only, so that retention does not wait for all
+      if (!inputs.isEmpty() && !isStopped) {
+        replace(inputs, List.of(merge(inputs)));
+      }
       error = "";
     } catch (IOException | RuntimeException | Error e) {
       onFailure.accept(e);
@@ -151,6 +161,27 @@ final class Compaction {
       }
     }
     return List.of();
+  }
+
+  /**
+   * The unmerged segments of a past hour that has several. At low rates they would be most of a
+   * store's segments, and each new trace is looked up in all.
+   */
+  private List<Segment> leftovers() {
+    return snapshot.get().segments().stream()
+        .filter(each -> each.lineage().level() == 0 && isMergeable(each))
+        .collect(
+            Collectors.groupingBy(
+                each -> each.path().getParent(), TreeMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .filter(ofHour -> ofHour.size() > 1 && isOfPastHour(ofHour.get(0)))
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  private boolean isOfPastHour(Segment segment) {
+    return StoreFiles.endOfHour(segment.path()).plus(LEFTOVER_AGE).isBefore(clock.instant());
   }
 
   private boolean isMergeable(Segment segment) {
@@ -217,6 +248,9 @@ final class Compaction {
 
   /** Reaches 1 when enough segments for another merge have arrived after these inputs. */
   private double urgency(List<Segment> inputs) {
+    if (inputs.size() < MERGE_FACTOR && !isStopped) {
+      return 0; // leftovers
+    }
     long newest = inputs.get(inputs.size() - 1).number();
     long waiting =
         snapshot.get().segments().stream().filter(each -> each.number() > newest).count();

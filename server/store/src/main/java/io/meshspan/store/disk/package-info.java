@@ -9,7 +9,8 @@
  *   <li>It is added to the active memtable, where queries find it, and acknowledged.
  *   <li>A full memtable is frozen and written as a segment. Then its logs are deleted.
  *   <li>Sixteen segments of the same hour and level are merged into one of the next level. It names
- *       the segments that it replaces, so that recovery can delete them after a crash.
+ *       the segments that it replaces, so that recovery can delete them after a crash. Fewer are
+ *       merged once their hour is long past.
  *   <li>Retention deletes whole segments.
  * </ol>
  *

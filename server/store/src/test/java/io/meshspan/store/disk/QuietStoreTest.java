@@ -39,6 +39,32 @@ final class QuietStoreTest {
   }
 
   @Test
+  void mergesTheFewSegmentsOfAnHourOnceItIsPast() throws Exception {
+    ManualClock clock = new ManualClock();
+    try (DiskStore store =
+        TestStores.open(
+            directory, DiskStoreOptions.standard().memTableSpans(1), TestStores::unsynced, clock)) {
+      for (Span span : NumberedSpans.first(3)) {
+        store.append(List.of(span));
+        await().until(() -> store.segmentSpans() == span.spanId().bits());
+      }
+      store.maintain();
+      assertThat(store.snapshot().segments()).hasSize(3);
+
+      clock.advance(Duration.ofHours(2));
+
+      await()
+          .until(
+              () -> {
+                store.maintain();
+                return store.snapshot().segments().size() == 1;
+              });
+      assertThat(store.trace(NumberedSpans.trace(0)).orElseThrow().spans())
+          .isEqualTo(NumberedSpans.first(3));
+    }
+  }
+
+  @Test
   void aFullTraceThatContinuesDoesNotFillTheDisk() throws Exception {
     long memTableBytes = 100_000;
     DiskStoreOptions options =
