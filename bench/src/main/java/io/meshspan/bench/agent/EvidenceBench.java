@@ -143,7 +143,7 @@ public final class EvidenceBench implements Callable<Integer> {
     var node =
         new MeasuredCluster<>(
             List.of("-XX:+UseG1GC", "-Xmx1g", "-Dcassandra.test.flush_local_schema_changes=false"),
-            data -> new CassandraCluster(server, data));
+            data -> new CassandraCluster(server, data).withOneSeed());
     node.start(1, agent(isOn));
     node.cluster.awaitServing(1);
     return node;
