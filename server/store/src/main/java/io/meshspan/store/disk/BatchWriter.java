@@ -26,7 +26,7 @@ final class BatchWriter extends SpanDetailsWriter {
 
   /** Sizes the buffers for typical spans. */
   private BatchWriter(int spans) {
-    super(HEADER_BYTES + Math.min(spans, 8_192) * 128);
+    super(HEADER_BYTES + Math.min(spans, 8_192) * 320);
     this.strings = new HashMap<>(Math.min(spans, 8_192) * 4);
   }
 

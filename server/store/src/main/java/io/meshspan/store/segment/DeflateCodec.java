@@ -15,7 +15,9 @@ final class DeflateCodec implements AutoCloseable {
   /** Faster than the default of 6, for less than 1 % more bytes. */
   private static final int LEVEL = 4;
 
-  private final Queue<Inflater> idle = new ConcurrentLinkedQueue<>();
+  /** Shared, since each holds native memory, and a store may have thousands of segments. */
+  private static final Queue<Inflater> IDLE = new ConcurrentLinkedQueue<>();
+
   // One per strategy, because switching the strategy takes longer than deflating. Created lazily:
   // each takes 256 KiB, and readers need none.
   private final Map<Integer, Deflater> deflaters = new HashMap<>();
@@ -81,7 +83,7 @@ final class DeflateCodec implements AutoCloseable {
       throw new IllegalArgumentException(
           length + " bytes cannot be deflated to " + deflated.remaining());
     }
-    Inflater polled = idle.poll();
+    Inflater polled = IDLE.poll();
     Inflater inflater = polled == null ? new Inflater(true) : polled;
     try {
       inflater.setInput(deflated);
@@ -99,7 +101,7 @@ final class DeflateCodec implements AutoCloseable {
       throw new IllegalArgumentException("deflated data is damaged", e);
     } finally {
       inflater.reset();
-      idle.add(inflater);
+      IDLE.add(inflater);
     }
   }
 
@@ -107,8 +109,5 @@ final class DeflateCodec implements AutoCloseable {
   public void close() {
     deflaters.values().forEach(Deflater::end);
     deflaters.clear();
-    for (Inflater inflater = idle.poll(); inflater != null; inflater = idle.poll()) {
-      inflater.end();
-    }
   }
 }

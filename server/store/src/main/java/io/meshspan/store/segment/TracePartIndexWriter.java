@@ -2,6 +2,7 @@ package io.meshspan.store.segment;
 
 import io.meshspan.store.bytes.ByteWriter;
 import io.meshspan.store.model.TraceId;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** Numbers the trace parts of a new segment and encodes its {@link TracePartIndex}. */
@@ -68,9 +69,12 @@ final class TracePartIndexWriter {
   }
 
   byte[] ids() {
-    ByteWriter out = new ByteWriter();
-    ids.writeRaw(out);
-    return out.toBytes();
+    // Without copies: for a merge of small traces, this is the largest array on the heap.
+    ByteBuffer out = ByteBuffer.allocate(ids.size() * Long.BYTES);
+    for (int i = 0; i < ids.size(); i++) {
+      out.putLong(ids.get(i));
+    }
+    return out.array();
   }
 
   /**
