@@ -50,7 +50,6 @@ final class MergingScan {
 
   private MergingScan(Snapshot snapshot, SpanPredicate predicate) {
     this.relative = relativeOf(predicate);
-
     this.locator = new TraceLocator(snapshot);
     this.unopened =
         snapshot.sources().stream()
@@ -149,7 +148,6 @@ final class MergingScan {
   private List<Span> complete(Cursor cursor) {
     TraceId id = cursor.part.id();
     List<Span> here = cursor.part.spans().get();
-
     List<TraceSource> sources = locator.sourcesOf(id, cursor.source);
     if (TraceParts.count(sources, id) <= 1) {
       return here;

@@ -6,14 +6,12 @@ import io.meshspan.store.TimeRange;
 import io.meshspan.store.segment.Segment;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
- * Reads the rollups of a time range. Whole minutes come from a source's precomputed rollups. The
+ * Reads the rollups of a time range. Whole minutes come from a segment's precomputed rollups. The
  * partial minutes at both ends, and sources without rollups, are aggregated from spans.
  *
  * @param precomputed receives the precomputed rollups
@@ -32,17 +30,13 @@ record RollupScan(TimeRange range, Consumer<SpanRollup> precomputed, SpanRollups
     now.memTables().forEach(memTable -> memTable.rollUp(range, fromSpans));
     for (Segment segment : now.segments()) {
       if (shouldContinue.getAsBoolean()) {
-        segment
-            .starts()
-            .ifPresent(starts -> add(segment::rollUp, () -> stored.apply(segment), starts));
+        segment.starts().ifPresent(starts -> add(segment, stored, starts));
       }
     }
   }
 
   private void add(
-      BiConsumer<TimeRange, SpanRollups> rollUp,
-      Supplier<Optional<List<SpanRollup>>> stored,
-      TimeRange starts) {
+      Segment segment, Function<Segment, Optional<List<SpanRollup>>> stored, TimeRange starts) {
     if (starts.endEpochNanos() < range.startEpochNanos()
         || starts.startEpochNanos() > range.endEpochNanos()) {
       return;
@@ -54,9 +48,9 @@ record RollupScan(TimeRange range, Consumer<SpanRollup> precomputed, SpanRollups
     long firstMinute = coversStart ? SpanRollup.minuteOf(from) : SpanRollup.minuteOf(from - 1) + 1;
     long lastMinute = coversEnd ? SpanRollup.minuteOf(last) : SpanRollup.minuteOf(last + 1) - 1;
     Optional<List<SpanRollup>> minutes =
-        firstMinute <= lastMinute ? stored.get() : Optional.empty();
+        firstMinute <= lastMinute ? stored.apply(segment) : Optional.empty();
     if (minutes.isEmpty()) {
-      rollUp.accept(new TimeRange(from, last), fromSpans);
+      segment.rollUp(new TimeRange(from, last), fromSpans);
       return;
     }
     for (SpanRollup rollup : minutes.get()) {
@@ -66,11 +60,11 @@ record RollupScan(TimeRange range, Consumer<SpanRollup> precomputed, SpanRollups
     }
     long endBefore = firstMinute * SpanRollup.MINUTE_NANOS;
     if (!coversStart && endBefore >= from) {
-      rollUp.accept(new TimeRange(from, endBefore), fromSpans);
+      segment.rollUp(new TimeRange(from, endBefore), fromSpans);
     }
     long startAfter = (lastMinute + 1) * SpanRollup.MINUTE_NANOS + 1;
     if (!coversEnd && startAfter <= last) {
-      rollUp.accept(new TimeRange(startAfter, last), fromSpans);
+      segment.rollUp(new TimeRange(startAfter, last), fromSpans);
     }
   }
 }
