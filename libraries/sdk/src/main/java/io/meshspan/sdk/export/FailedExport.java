@@ -9,8 +9,6 @@ import io.opentelemetry.sdk.common.export.HttpResponse;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpTimeoutException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -113,8 +111,7 @@ final class FailedExport {
     if (failure instanceof GrpcStatusException status) {
       return ofGrpc(status);
     }
-    if (failure instanceof HttpTimeoutException
-        && !(failure instanceof HttpConnectTimeoutException)) {
+    if (NoAnswerException.describes(failure)) {
       return ExportResult.LATE;
     }
     return ExportResult.failed(

@@ -12,7 +12,6 @@ import java.io.OutputStream;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -69,7 +68,7 @@ final class Http1Connection {
         throw e;
       }
       // A backend that has not received the request is handled like a failed connection.
-      throw isWritten ? new HttpTimeoutException("no answer in time") : new IOException("timeout");
+      throw isWritten ? new NoAnswerException() : new IOException("timeout");
     } finally {
       isBusy = false;
       if (!keepsAlive) {

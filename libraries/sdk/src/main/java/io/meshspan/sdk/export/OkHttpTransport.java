@@ -5,7 +5,6 @@ import io.opentelemetry.sdk.common.export.GrpcSenderConfig;
 import io.opentelemetry.sdk.common.export.HttpSenderConfig;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.http.HttpTimeoutException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.time.Duration;
@@ -220,7 +219,7 @@ final class OkHttpTransport {
       if (!(failure instanceof InterruptedIOException) || !body.isWritten()) {
         throw failure; // a backend that has received nothing is handled like a failed connection
       }
-      HttpTimeoutException late = new HttpTimeoutException("no answer in time");
+      IOException late = new NoAnswerException();
       late.initCause(failure);
       throw late;
     } finally {
