@@ -39,7 +39,7 @@ record PageView(String name, List<List<String>> stages) {
                     "replication" + last(60, range),
                     "rings" + last(60, range),
                     "topics" + last(300, range),
-                    "consumers" + last(300, range)))),
+                    "consumers" + last(90, range)))),
         new PageView(
             "Consumers",
             List.of(
