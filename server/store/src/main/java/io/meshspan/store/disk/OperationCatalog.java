@@ -4,37 +4,52 @@ import io.meshspan.store.Operation;
 import io.meshspan.store.segment.Segment;
 import io.meshspan.store.segment.Segment.ServiceOperation;
 import java.lang.ref.SoftReference;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The operations of each service in a store. Most segments have the same operations, so their union
- * is cached behind a soft reference. New segments are added to the cache; a removed segment
- * invalidates it. Thread-safe.
+ * is cached. Each segment is read only once, unless the cache is large and the collector clears it.
+ * Thread-safe.
  */
 final class OperationCatalog {
   private static final Comparator<Operation> BY_NAME =
       Comparator.comparing(Operation::name).thenComparing(Operation::kind);
 
-  private SoftReference<Union> cached = new SoftReference<>(null);
+  private static final long MAX_PINNED_BYTES = 16L << 20;
+  private static final long BYTES_PER_OPERATION = 250;
 
-  /**
-   * The union of the operations of some segments.
-   *
-   * @param segments the numbers of those segments
-   */
-  private record Union(Set<Long> segments, Map<String, Set<Operation>> operations) {
-    Union() {
-      this(new HashSet<>(), new HashMap<>());
+  /** Returns null once the collector has cleared it. */
+  private Supplier<Union> cached = Union::new;
+
+  /** The operations of some segments. */
+  private static final class Union {
+    final Map<Long, List<ServiceOperation>> bySegment = new HashMap<>();
+    final Map<String, Set<Operation>> byService = new HashMap<>();
+    private final Map<ServiceOperation, ServiceOperation> interned = new HashMap<>();
+
+    void put(long segment, Collection<ServiceOperation> operations) {
+      List<ServiceOperation> shared =
+          operations.stream().map(each -> interned.computeIfAbsent(each, same -> same)).toList();
+      add(shared, byService);
+      bySegment.put(segment, shared);
+    }
+
+    long estimatedBytes() {
+      return BYTES_PER_OPERATION * interned.size()
+          + Integer.BYTES * bySegment.values().stream().mapToLong(List::size).sum();
     }
   }
 
@@ -65,26 +80,27 @@ final class OperationCatalog {
     Map<String, Set<Operation>> uncached = new HashMap<>();
     byHidden.get(true).forEach(segment -> add(segment.operations(), uncached));
     now.memTables().forEach(memTable -> add(memTable.operations(), uncached));
-    return Stream.of(update(byHidden.get(false)).operations, uncached);
+    return Stream.of(update(byHidden.get(false)).byService, uncached);
   }
 
   private Union update(List<Segment> segments) {
-    Union current = cached.get();
+    Union before = Objects.requireNonNullElseGet(cached.get(), Union::new);
     Set<Long> numbers = segments.stream().map(Segment::number).collect(Collectors.toSet());
-    if (current == null || !numbers.containsAll(current.segments)) {
-      current = new Union();
-      cached = new SoftReference<>(current);
-    }
+    Union current = numbers.containsAll(before.bySegment.keySet()) ? before : new Union();
+    cached = new SoftReference<>(current)::get;
     for (Segment segment : segments) {
-      if (!current.segments.contains(segment.number())) {
-        add(segment.operations(), current.operations);
-        current.segments.add(segment.number());
+      if (!current.bySegment.containsKey(segment.number())) {
+        List<ServiceOperation> known = before.bySegment.get(segment.number());
+        current.put(segment.number(), known != null ? known : segment.operations());
       }
+    }
+    if (current.estimatedBytes() <= MAX_PINNED_BYTES) {
+      cached = () -> current;
     }
     return current;
   }
 
-  private static void add(Set<ServiceOperation> operations, Map<String, Set<Operation>> to) {
+  private static void add(Collection<ServiceOperation> operations, Map<String, Set<Operation>> to) {
     for (ServiceOperation each : operations) {
       to.computeIfAbsent(each.service(), any -> new HashSet<>()).add(each.operation());
     }

@@ -206,13 +206,23 @@ public final class Segment implements TraceSource {
     synchronized (codec) {
       SegmentTables read = tables.get();
       if (read == null) {
-        read =
-            corruptionDetector.shared(
-                "tables",
-                () -> SegmentTables.read(sections[SegmentFormat.TABLES], tablesHeapBytes(), codec));
+        read = readTables();
         tables = new SoftReference<>(read);
       }
       return read;
+    }
+  }
+
+  private SegmentTables readTables() {
+    return corruptionDetector.shared(
+        "tables",
+        () -> SegmentTables.read(sections[SegmentFormat.TABLES], tablesHeapBytes(), codec));
+  }
+
+  /** Caches nothing: all segments are asked for these, and their tables would fill the heap. */
+  private List<SpanShape> allShapes() {
+    synchronized (codec) {
+      return Objects.requireNonNullElseGet(tables.get(), this::readTables).shapes();
     }
   }
 
@@ -402,7 +412,7 @@ public final class Segment implements TraceSource {
   public Set<ServiceOperation> operations() {
     Set<ServiceOperation> all = new HashSet<>();
     for (SpanShape shape :
-        hidden.count() == 0 ? tables().shapes() : corruptionDetector.get(this::visibleShapes)) {
+        hidden.count() == 0 ? allShapes() : corruptionDetector.get(this::visibleShapes)) {
       all.add(
           new ServiceOperation(
               shape.resource().service(), new Operation(shape.name(), shape.kind())));

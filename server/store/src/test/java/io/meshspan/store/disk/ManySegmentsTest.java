@@ -281,6 +281,22 @@ final class ManySegmentsTest {
   }
 
   @Test
+  void readsNoOperationsAgainAfterASegmentIsRemoved() throws IOException {
+    try (DiskStore store =
+        storeOf(List.of(List.of(span(1, 1, "old").build()), List.of(span(2, 1, "new").build())))) {
+      OperationCatalog catalog = new OperationCatalog();
+      Snapshot both = store.snapshot();
+      List<Segment> segments = both.segments();
+      assertThat(catalog.services(both)).containsExactly("new", "old");
+
+      // The other file under the same number would show a second reading.
+      Segment swapped = Segment.open(segments.get(0).path(), segments.get(1).number());
+
+      assertThat(catalog.services(both.replace(segments, List.of(swapped)))).containsExactly("new");
+    }
+  }
+
+  @Test
   void forgetsTheOperationsOfAnExpiredSegmentOnly() throws IOException {
     try (DiskStore store =
         storeOf(List.of(List.of(span(1, 1, "old").build()), List.of(span(2, 1, "new").build())))) {

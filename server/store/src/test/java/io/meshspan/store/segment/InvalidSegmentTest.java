@@ -15,6 +15,7 @@ import io.meshspan.store.model.Span;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +43,17 @@ final class InvalidSegmentTest {
   void tablesThatClaimBillionsOfStringsAreReported() {
     assertThatThrownBy(() -> with(SegmentFormat.TABLES, 0, Integer.MAX_VALUE).operations())
         .hasMessageStartingWith("segment file: its tables are invalid");
+  }
+
+  @Test
+  void listingOperationsDoesNotKeepTheTables() throws Exception {
+    byte[] file = SegmentParts.write(SeedSpans.everyField());
+    Segment segment = open(file);
+    assertThat(segment.operations()).isNotEmpty();
+
+    Arrays.fill(file, (byte) -1);
+
+    assertThatThrownBy(segment::tables).hasMessageContaining("its tables are invalid");
   }
 
   @Test
