@@ -66,6 +66,15 @@ class ModelTest {
     assertThat(person.model("time", "m.parseDuration('" + text + "')")).isEqualTo(nanos);
   }
 
+  @ParameterizedTest
+  @CsvSource({"{groups: 900}, 895 more groups", "{groups: 7}, 3 more groups", "{}, 3 more groups"})
+  void theRestOfAClusterIncludesWhatTheBackendDoesNotList(String totals, String rest) {
+    String boxes = "[...'abcdefgh'].map(name => ({key: name, name, part: 'groups'}))";
+    String script = "m.summarized(%s, {}, %s).boxes.at(-1).name".formatted(boxes, totals);
+
+    assertThat(person.model("cluster-summary", script)).isEqualTo(rest);
+  }
+
   @Test
   void aTimeKeepsItsMicrosecondsThoughNoDoubleHoldsIt() {
     assertThat((String) person.model("time", "m.absolute(1795000000123456789n)"))

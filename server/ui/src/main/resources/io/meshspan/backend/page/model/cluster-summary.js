@@ -31,9 +31,10 @@ const EXTRA_FOR_FAULTS = 3;
 /**
  * @param {Box[]} all
  * @param {Record<Part, string>} paths of the views that have the rest
+ * @param {Partial<Record<Part, number>>} totals of the parts that may have more than the backend lists
  * @returns {{boxes: Box[], lines: Line[]}}
  */
-export function summarized(all, paths) {
+export function summarized(all, paths, totals) {
   const besideFault = new Set(all.filter(box => box.mark).flatMap(box => box.failingTo ?? box.to ?? []));
   const urgency = (/** @type {Box} */ box) =>
     4 * strengthOf(box.mark) + 2 * Number(besideFault.has(box.key)) + Number(Boolean(box.fault));
@@ -53,7 +54,7 @@ export function summarized(all, paths) {
     if (rest.length === 0) return some;
     rest.forEach(box => shownAs.set(box.key, part));
     const faulty = rest.filter(box => box.fault).length;
-    const name = counted(rest.length, `more ${noun}`);
+    const name = counted(Math.max(rest.length, (totals[part] ?? 0) - some.length), `more ${noun}`);
     const fault = faulty > 0 ? `${part === 'topics' ? 'At least ' : ''}${figure(faulty)} with a problem` : '';
     return [...some, {key: part, part, name, href: paths[part], details: [], fault, isRest: true}];
   });

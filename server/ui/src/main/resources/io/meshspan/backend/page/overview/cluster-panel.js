@@ -45,13 +45,14 @@ const withoutProblems = ({cluster, open}) =>
 
 /** @param {Facts} facts */
 function picture(facts) {
-  const graph = summarized(boxesOf(facts), {
+  const paths = {
     producers: pathTo('/services', facts.range),
     topics: topicsView(facts),
     brokers: viewOf(facts, 'replication'),
     controllers: viewOf(facts, 'raft'),
     groups: viewOf(facts, 'consumer_group'),
     faults: pathTo('/diagnosis', facts.range),
-  });
-  return html`<cluster-map .graph=${graph}></cluster-map>`;
+  };
+  const totals = {groups: facts.consumers?.groupCount, topics: facts.consumers?.topicCount};
+  return html`<cluster-map .graph=${summarized(boxesOf(facts), paths, totals)}></cluster-map>`;
 }
