@@ -919,7 +919,8 @@ groups:
     explains:
       [kill, silent, no-leader, unstable-leader, lost-leader, stalled-log, expired-sessions,
        fenced-broker, out-of-sync, flapping-in-sync, stalled-partitions, offline-partitions,
-       saturated-handlers, dead-cleaner, lost-quorum, expiring-hints, slow-replica]
+       saturated-handlers, dead-cleaner, lost-quorum, expiring-hints, slow-replica,
+       filling-disk]
 
   - id: finding.filling-disk
     type: finding

@@ -988,7 +988,7 @@ groups:
       - {span: replication.status}
     for: 2s
     explains: [out-of-sync, fenced-broker]
-    lag: 5
+    lag: 15 # a quorum that returns first drops the restarted brokers from the in-sync sets
 
   - id: finding.offline-partitions
     type: finding

@@ -71,6 +71,30 @@ class CountersTest {
   }
 
   @Test
+  void burstsOfHarmJoinTheAlertDuringWhichTheyAreFound() {
+    jvms.stall("store-1", "deadlock", 180, 300);
+    int intervals = 2;
+    for (double at : new double[] {110, 135, 160, 185, 210}) {
+      reading("store-2", "latency", "write time", 2, at)
+          .with("runtime.counter.usual", 0.01)
+          .with("runtime.counter.age", at - 100)
+          .with("runtime.counter.intervals", intervals++)
+          .add();
+    }
+
+    assertThat(Scene.names(jvms.scene.findings())).contains("degraded-server store-2");
+    assertThat(jvms.causes()).containsExactly("deadlock store-1");
+  }
+
+  @Test
+  void aLaterAlertDoesNotExplainHarmThatWasFoundBeforeIt() {
+    unusual("store-2", "errors", "timeouts", "", 5, 0, 100, 300);
+    jvms.stall("store-1", "deadlock", 180, 300);
+
+    assertThat(jvms.causes()).containsExactly("degraded-server store-2", "deadlock store-1");
+  }
+
+  @Test
   void anOldAlertDoesNotHideNewHarm() {
     jvms.stall("store-1", "deadlock", 50, 500);
     unusual("store-2", "errors", "timeouts", "", 5, 0, 400, 500);

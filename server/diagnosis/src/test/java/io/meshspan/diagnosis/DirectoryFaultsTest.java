@@ -9,6 +9,8 @@ import io.meshspan.diagnosis.finding.Finding;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Data directories that fail or fill up, and healthy ones that look similar. */
 final class DirectoryFaultsTest {
@@ -81,6 +83,18 @@ final class DirectoryFaultsTest {
 
     assertThat(names(findings)).containsExactly("filling-disk k3");
     assertThat(seconds(findings.get(0).report().since())).isBetween(75.0, 76.0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"76, 1", "95, 2"})
+  void aWarningThatComesOnlyWithTheFailureJoinsItsIncident(int failsAt, int incidents) {
+    fails("/data", failsAt, 120);
+    works("/data", 0, failsAt, second -> Math.min(80, 80 - 2 * (second - 60)));
+
+    List<Finding> findings = servers.run(120).findings();
+
+    assertThat(names(findings)).containsExactly("filling-disk k3", "failed-disk k3");
+    assertThat(findings.stream().map(Finding::incident).distinct()).hasSize(incidents);
   }
 
   @Test

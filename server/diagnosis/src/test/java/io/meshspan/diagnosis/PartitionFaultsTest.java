@@ -193,6 +193,25 @@ final class PartitionFaultsTest {
         .allMatch("out-of-sync k3"::equals);
   }
 
+  @ParameterizedTest
+  @CsvSource({"10, 1", "30, 2"})
+  void writesThatFailJustAfterABrokersReturnBelongToItsAbsence(int secondsLater, int incidents) {
+    int from = 100 + secondsLater;
+    kafka.silent(60, 100, "k3");
+    kafka.outOfSync(from, from + 5, "k1", "starting", "k3");
+    kafka.during(
+        from,
+        from + 5,
+        "k1",
+        "replication.status",
+        (span, second) -> span.with("replication.partitions.below_minimum", 1));
+
+    List<Finding> findings = kafka.run(160).findings();
+
+    assertThat(names(findings)).hasSize(2).endsWith("stalled-partitions k3");
+    assertThat(findings.stream().map(Finding::incident).distinct()).hasSize(incidents);
+  }
+
   @Test
   void aPlannedStopThatMakesWritesFailIsReported() {
     kafka.stopped(60, 100, "k3");

@@ -123,7 +123,10 @@ public final class EvidenceFindings {
                     .filter(each -> each.incident() != harm.incident() && !each.report().isHint())
                     .filter(
                         each -> each.id() < harm.id() || !each.report().kind().equals(key.kind()))
-                    .filter(each -> new Ranking(each.report()).mayHarm(harm.report().since()))
+                    .filter(
+                        each ->
+                            new Ranking(each.report())
+                                .mayHarm(harm.report().since(), harm.foundAt()))
                     .findFirst())
         .ifPresent(cause -> reporter.explain(key, cause.report().findingKey()));
   }
