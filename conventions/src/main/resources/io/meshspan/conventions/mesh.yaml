@@ -773,6 +773,18 @@ groups:
        out-of-sync, flapping-in-sync, stalled-partitions, offline-partitions, lost-quorum,
        expiring-hints, flapping-node]
 
+  - id: finding.no-data
+    type: finding
+    stability: development
+    title: No data
+    brief: >-
+      A whole cluster or service has stopped sending spans, and has announced no shutdown. It may be
+      down, or the pipeline that delivers its spans may be at fault.
+    check: >-
+      Check that the processes run. If they do, check their exporters' logs, the Collector, and the
+      backend's Health view. If they were stopped for good, run "meshspan forget" with the
+      finding's subject.
+
   - id: finding.kill
     type: finding
     stability: development

@@ -204,6 +204,12 @@ public final class FindingText {
           Duration.between(instant(finding.path("since")), instant(finding.path("until")));
       state = "over after " + Math.round((double) length.toMillis() / 1e3) + " s";
     }
+    if (finding.has("noDataSince")) {
+      state =
+          (finding.hasNonNull("until") ? "closed" : state)
+              + ", no data since "
+              + time(finding.path("noDataSince"), clock);
+    }
     String title = finding.path("title").asText();
     String mesh = finding.path("mesh").asText();
     meshes.add(mesh); // a second mesh may start during --watch

@@ -13,10 +13,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code meshspan forget}: tells the diagnosis that a member was removed for good. */
+/** {@code meshspan forget}: tells the diagnosis that a node or a service was removed for good. */
 @Command(
     name = "forget",
-    header = "Stops expecting a node that was removed for good.",
+    header = "Stops expecting a node or a service that was removed for good.",
     description =
         "Its findings end, and its spans stay. If it sends spans again, it is watched again.",
     mixinStandardHelpOptions = true,
@@ -28,7 +28,10 @@ public final class ForgetCommand implements Runnable {
 
   @Mixin private QueryOptions query;
 
-  @Parameters(paramLabel = "NODE", description = "Its name, as in its finding.")
+  @Parameters(
+      paramLabel = "NODE",
+      description =
+          "Its name, as in its finding. After a finding about missing data, also a silent service, or \"mesh\" for all that the finding names.")
   private String node;
 
   @Option(

@@ -125,10 +125,11 @@ public final class Backend implements AutoCloseable {
         stores.clickHouse().isPresent()
             ? sharedDiagnosis(stores.clickHouse().get())
             : new LocalDiagnosis(
-                scheduler,
-                config.data().map(DataDirectory::path),
-                diagnosisSettings,
-                metrics::recordCalls);
+                    scheduler,
+                    config.data().map(DataDirectory::path),
+                    diagnosisSettings,
+                    metrics::recordCalls)
+                .withStoreError(stores::error);
     this.findings =
         new FindingsApi(
             diagnosis.source(),

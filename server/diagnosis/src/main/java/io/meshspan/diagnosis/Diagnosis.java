@@ -1,6 +1,7 @@
 package io.meshspan.diagnosis;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.diagnosis.coverage.BlindSpot;
@@ -9,6 +10,7 @@ import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.node.NodeState;
 import io.meshspan.diagnosis.node.Nodes;
@@ -20,12 +22,18 @@ import io.meshspan.model.consumers.GroupLag;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
+import io.meshspan.store.node.NodeKey;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -36,7 +44,8 @@ public final class Diagnosis {
   /** How often {@link #evaluate} must be called. */
   public static final Duration INTERVAL = Duration.ofMillis(500);
 
-  private final BlindSpots blindSpots = new BlindSpots();
+  private final BlindSpots blindSpots;
+  private final FindingKinds kinds;
   private final FindingLog log;
   private final Nodes nodes;
   private final Rules rules;
@@ -44,6 +53,12 @@ public final class Diagnosis {
   private DiagnosisSettings settings;
 
   public Diagnosis(FindingKinds kinds, SettingsSource source) {
+    this(kinds, source, new BlindSpots());
+  }
+
+  private Diagnosis(FindingKinds kinds, SettingsSource source, BlindSpots blindSpots) {
+    this.kinds = kinds;
+    this.blindSpots = blindSpots;
     this.source = source;
     settings = source.current();
     log = new FindingLog(kinds, blindSpots.counter(BlindSpot.Reason.TOO_MANY_FINDINGS));
@@ -77,6 +92,43 @@ public final class Diagnosis {
   void restoreBaselines(JsonNode baselines, long now) {
     BaselinesJson.read(baselines.required("services"), rules.services(), now);
     rules.rhythms().read(baselines.path("rhythms"), now);
+  }
+
+  /** Returns who is expected to send spans, for a {@link SendersFile}. */
+  public ObjectNode senders(long now) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.set("services", nodes.expected().toJson(now));
+    return json.set("watchers", rules.watchers().toJson(now));
+  }
+
+  /** Grows whenever a sender joins, leaves or goes missing. */
+  public long senderChanges() {
+    return nodes.expected().changes() + rules.watchers().changes();
+  }
+
+  void restoreSenders(JsonNode senders, long now) {
+    nodes.expected().restore(senders.required("services"), settings::ignoresService, now);
+    rules.watchers().restore(senders.required("watchers"), now);
+  }
+
+  /**
+   * Returns the diagnosis that continues this one after a step of the clock. The times that rules
+   * remember have become wrong, so it keeps only what survives a restart. The step itself counts
+   * neither as silence nor as a sign of life.
+   *
+   * @param before the time of the last evaluation
+   */
+  public Diagnosis afterClockStep(long before, long now) {
+    Diagnosis next = new Diagnosis(kinds, source, blindSpots);
+    next.restoreBaselines(new ObjectMapper().valueToTree(baselines()), now);
+    next.restoreSenders(senders(before), now);
+    next.restore(findings(), now, now);
+    return next;
+  }
+
+  /** Sets why the backend refuses spans; empty if it takes them. */
+  public void setIntakeError(Optional<String> error) {
+    rules.setIntakeError(error);
   }
 
   /** The number of rhythms, and of operations and calls that have a baseline. */
@@ -140,21 +192,28 @@ public final class Diagnosis {
     return log.flush(now);
   }
 
-  /** Stops tracking a node and ends its findings. Returns false if the node is unknown. */
+  /**
+   * Stops tracking a node, or the subject of a finding about missing data, and ends its findings.
+   * Returns false if the name is unknown.
+   */
   public boolean forget(MeshId mesh, String node) {
-    return nodes.forget(mesh, node);
+    boolean isWatcher = node.equals(Subject.Whole.MESH.text()) && rules.watchers().forget(mesh);
+    return nodes.forget(mesh, node) || isWatcher;
   }
 
   public boolean knows(MeshId mesh, String node) {
-    return nodes.contains(mesh, node);
+    return nodes.contains(mesh, node)
+        || nodeNames().getOrDefault(mesh, Collections.emptySortedSet()).contains(node);
   }
 
   /** Returns the node names of each mesh, as {@link #forget} expects them. */
   public SortedMap<MeshId, SortedSet<String>> nodeNames() {
     SortedMap<MeshId, SortedSet<String>> names = new TreeMap<>();
-    for (Node node : nodes.all()) {
-      names.computeIfAbsent(node.mesh(), any -> new TreeSet<>()).add(node.name());
-    }
+    BiConsumer<MeshId, String> add =
+        (mesh, name) -> names.computeIfAbsent(mesh, any -> new TreeSet<>()).add(name);
+    nodes.all().forEach(node -> add.accept(node.mesh(), node.name()));
+    nodes.expected().forEachName(add);
+    rules.watchers().meshes().forEach(mesh -> add.accept(mesh, Subject.Whole.MESH.text()));
     return names;
   }
 
@@ -173,8 +232,17 @@ public final class Diagnosis {
     SortedMap<MeshId, Integer> nodesByMesh = new TreeMap<>();
     int learning = 0;
     int withoutPeers = 0;
+    Set<NodeKey> silent = new HashSet<>();
+    nodes
+        .expected()
+        .overdue(now)
+        .forEach(
+            service -> {
+              nodesByMesh.putIfAbsent(service.mesh(), 0);
+              service.expectedSenders().forEach(each -> silent.add(each.key()));
+            });
     for (Node node : nodes.all()) {
-      if (node.state() != NodeState.LEFT) {
+      if (node.state() != NodeState.LEFT && !silent.contains(node.key())) {
         nodesByMesh.merge(node.mesh(), 1, Integer::sum);
         learning += node.isUp() && !node.activity().hasBaseline() ? 1 : 0;
         withoutPeers +=
@@ -186,6 +254,7 @@ public final class Diagnosis {
     blindSpots.set(BlindSpot.Reason.IGNORED_KINDS, settings.ignoredKinds().size());
     blindSpots.set(BlindSpot.Reason.INVALID_SETTINGS, source.isOutdated() ? 1 : 0);
     blindSpots.set(BlindSpot.Reason.INTERRUPTED, nodes.nodesInGracePeriod());
+    blindSpots.set(BlindSpot.Reason.NO_DATA, silent.size());
     blindSpots.set(BlindSpot.Reason.STILL_LEARNING, learning);
     blindSpots.set(BlindSpot.Reason.WITHOUT_PEERS, withoutPeers);
     return new Coverage(

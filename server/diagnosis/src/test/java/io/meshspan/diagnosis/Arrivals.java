@@ -50,6 +50,11 @@ final class Arrivals {
     return new Diagnosis(FindingKinds.ofBuild(), DiagnosisSettings.DEFAULTS);
   }
 
+  /** Whether a span arrives between two times. */
+  boolean hasSpans(double from, double to) {
+    return !byStep.subMap((int) (2 * from), (int) (2 * to) + 1).isEmpty();
+  }
+
   double end() {
     return byStep.lastKey() / 2.0;
   }

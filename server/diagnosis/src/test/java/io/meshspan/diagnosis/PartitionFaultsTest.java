@@ -129,7 +129,7 @@ final class PartitionFaultsTest {
   @Test
   void aBrokerThatNeverCatchesUpIsFoundWithoutItsRemoval() {
     kafka.stopped(60, 100, "k3");
-    kafka.outOfSync(60, 2100, "k1", "shutting_down", "k3");
+    kafka.outOfSync(60, 2000, "k1", "shutting_down", "k3");
     assertThat(names(kafka.run(2000).findings())).containsExactly("out-of-sync k3");
   }
 

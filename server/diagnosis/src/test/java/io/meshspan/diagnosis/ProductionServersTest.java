@@ -149,8 +149,8 @@ final class ProductionServersTest {
 
     List<Finding> findings = servers.run(400).findings();
 
-    assertThat(alerts(findings)).containsExactly("silent k2");
-    assertThat(seconds(findings.get(0).foundAt())).isLessThan(340);
+    assertThat(alerts(findings)).containsExactly("no-data server", "silent k2");
+    assertThat(seconds(findings.get(1).foundAt())).isLessThan(340);
   }
 
   @Test

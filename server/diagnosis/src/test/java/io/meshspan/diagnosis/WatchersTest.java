@@ -125,12 +125,12 @@ final class WatchersTest {
 
   @ParameterizedTest
   @ValueSource(ints = {200, 3700})
-  void aSilentWatcherIsAFindingUntilItIsReplacedOrForAnHour(int replacedAt) {
+  void aSilentWatcherIsAFindingUntilItIsReplaced(int replacedAt) {
     watcher.healthy(0, 1);
     other.healthy(replacedAt, replacedAt + 10);
     List<Finding> findings = liveUntil(replacedAt + 10).findings();
     assertThat(names(findings)).containsExactly("lost-cluster mesh");
-    double end = Math.min(replacedAt, 3600);
+    double end = replacedAt;
     assertThat(seconds(findings.get(0).until().orElseThrow())).isBetween(end - 1, end + 1);
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.backend.text.InertText;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingJson;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Note;
@@ -35,6 +36,7 @@ record AlertText(FindingKinds kinds, String page) {
             .put("kind", report.kind())
             .put("confidence", report.confidence().text())
             .put("incident", Long.toString(finding.incident()));
+    finding.noDataSince().ifPresent(time -> json.put("no_data_since", FindingJson.time(time)));
     report.traceIds().stream().limit(1).forEach(id -> json.put("trace", page + "/trace/" + id));
     String details = String.join(" ", details(finding));
     return details.isEmpty() ? json : json.put("details", InertText.plain(details));
@@ -66,12 +68,16 @@ record AlertText(FindingKinds kinds, String page) {
     String state =
         switch (notification.event()) {
           case BEGAN, CONTINUES -> "Firing";
-          case CHANGED -> "Update";
-          case ENDED -> "Resolved";
+          case CHANGED -> finding.noDataSince().isPresent() ? "No data" : "Update";
+          case ENDED -> finding.noDataSince().isPresent() ? "Closed without data" : "Resolved";
           case SILENCED -> "Silenced";
           case WITHDRAWN -> "Withdrawn";
           case MERGED -> "Part of incident " + finding.incident();
         };
+    String caveat =
+        notification.event().isFiring() && finding.noDataSince().isPresent()
+            ? " Its source has stopped sending, so the incident stays open."
+            : "";
     String mesh = report.mesh().equals(MeshId.DEFAULT) ? "" : ", in " + report.mesh().name();
     String text =
         "%s (%s%s): %s"
@@ -81,6 +87,6 @@ record AlertText(FindingKinds kinds, String page) {
                 mesh,
                 Stream.concat(Stream.of(report.sentence()), details(finding).stream())
                     .collect(Collectors.joining(" ")));
-    return "[" + state + "] " + InertText.chat(text) + "\n" + link(finding.incident());
+    return "[" + state + "] " + InertText.chat(text) + caveat + "\n" + link(finding.incident());
   }
 }

@@ -132,6 +132,7 @@ final class AlertTracker {
         headline.isOpen()
             && (!headline.report().kind().equals(before.report().kind())
                 || headline.report().confidence() != before.report().confidence()
+                || headline.noDataSince().isPresent() != before.noDataSince().isPresent()
                 || headline.evidenceNoteCount() > sent);
     List<Alert> alerts = isChanged ? withAlertsFor(group.alerts(), current) : group.alerts();
     return new Notification(

@@ -5,7 +5,7 @@ record Notification(Event event, AlertGroup group) {
   /** What has happened to the incident. */
   enum Event {
     BEGAN,
-    /** Its kind or confidence has changed, or it has more evidence. */
+    /** Its kind or confidence has changed, it has more evidence, or its data stops or returns. */
     CHANGED,
     CONTINUES,
     ENDED,

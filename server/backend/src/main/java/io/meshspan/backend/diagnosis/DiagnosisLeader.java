@@ -35,6 +35,16 @@ final class DiagnosisLeader {
   /** Larger documents take longer to write, so they are written less often. */
   static final long DELAY_PER_ITEM = 2 * MILLI;
 
+  /**
+   * How often the senders are saved if none has changed. It bounds the error of their last times.
+   */
+  private static final long SENDERS_INTERVAL = 30 * SECOND;
+
+  /**
+   * A write takes longer with more senders, so it waits this many times the last one's duration.
+   */
+  private static final int SENDERS_WRITE_RATIO = 100;
+
   private final RuleEvaluator evaluator;
   private final Storage storage;
   private final Scheduler scheduler;
@@ -46,6 +56,9 @@ final class DiagnosisLeader {
   private long publishedChanges = -1;
   private long publishedAt;
   private long baselinesDueAt;
+  private long savedSenderChanges;
+  private long sendersSavedAt;
+  private long sendersDelay;
 
   /** Where a leader keeps its state: in files, or in the documents of a shared store. */
   interface Storage {
@@ -65,6 +78,8 @@ final class DiagnosisLeader {
     /** Returns the nanoseconds until the next write is due. */
     long writeBaselines();
 
+    void writeSenders();
+
     Optional<StateStore> alertState();
   }
 
@@ -83,6 +98,7 @@ final class DiagnosisLeader {
     this.loop = new RepeatingTask(scheduler.monitor("diagnosis-leader"), this::tick);
     this.published = published;
     this.publishedAt = scheduler.nanoTime() - MINUTE;
+    this.sendersSavedAt = scheduler.nanoTime();
     this.baselinesDueAt = scheduler.nanoTime() + MINUTE;
     this.alerting =
         new Alerting(() -> this.published.findings(), silences, FindingKinds.ofBuild(), scheduler);
@@ -98,12 +114,25 @@ final class DiagnosisLeader {
       long now = scheduler.nanoTime();
       publishIfDue(now);
       storage.writeDue();
+      saveSendersIfDue(now);
       if (now - baselinesDueAt >= 0) {
         baselinesDueAt = now + MINUTE; // in case the write throws
         baselinesDueAt = now + storage.writeBaselines();
       }
     }
     return INTERVAL;
+  }
+
+  /** A shutdown must be saved soon, or a restart would take it for an outage. */
+  private void saveSendersIfDue(long now) {
+    long changes = evaluator.senderChanges();
+    long delay = sendersDelay + (changes == savedSenderChanges ? SENDERS_INTERVAL : 0);
+    if (changes > 0 && now - sendersSavedAt >= delay) {
+      storage.writeSenders();
+      savedSenderChanges = changes;
+      sendersSavedAt = scheduler.nanoTime();
+      sendersDelay = Math.min(SENDERS_INTERVAL, (sendersSavedAt - now) * SENDERS_WRITE_RATIO);
+    }
   }
 
   private void publishIfDue(long now) {
@@ -165,6 +194,9 @@ final class DiagnosisLeader {
       if (storage.hasLease()) {
         markPublished(snapshot);
         alerting.close();
+        if (evaluator.senderChanges() > 0) {
+          storage.writeSenders();
+        }
         var unused = storage.writeBaselines();
       }
     } finally {

@@ -28,6 +28,7 @@ final class LeaderTerm implements DiagnosisLeader.Storage {
   static final String FINDINGS = PREFIX + "findings";
   static final String ALERTS = PREFIX + "alerts";
   static final String BASELINES = PREFIX + "baselines";
+  static final String SENDERS = PREFIX + "senders";
   static final String NODES = PREFIX + "nodes";
   static final String PROCESSES = PREFIX + "processes";
   static final String NEW_PROCESSES = PREFIX + "new-processes";
@@ -128,6 +129,11 @@ final class LeaderTerm implements DiagnosisLeader.Storage {
     long interval = evaluator.writeBaselines(new BaselinesFile(state));
     texts.forEach(text -> write(BASELINES, text));
     return interval;
+  }
+
+  @Override
+  public void writeSenders() {
+    write(SENDERS, evaluator.senders());
   }
 
   @Override

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The diagnosis of a single backend. It has the evaluator and the leader of a {@link
@@ -42,6 +43,8 @@ public final class LocalDiagnosis implements BackendDiagnosis, FindingSource {
   private final SpanQueue queue = new SpanQueue();
   private final List<Consumer<List<Finding>>> listeners = new CopyOnWriteArrayList<>();
   private final RepeatingTask loop;
+  private final ClockSteps clock;
+  private Supplier<Optional<String>> storeError = Optional::empty;
   private long drains;
 
   /**
@@ -57,6 +60,7 @@ public final class LocalDiagnosis implements BackendDiagnosis, FindingSource {
       Consumer<List<Span>> allSpans) {
     this.scheduler = scheduler;
     this.loop = new RepeatingTask(scheduler.monitor("diagnosis"), this::poll);
+    this.clock = new ClockSteps(scheduler);
     this.allSpans = allSpans;
     this.silences =
         Silences.open(scheduler.clock(), directory.map(each -> each.resolve("silences.json")))
@@ -66,6 +70,14 @@ public final class LocalDiagnosis implements BackendDiagnosis, FindingSource {
     this.evaluator = files.evaluator();
     this.leader =
         new DiagnosisLeader(evaluator, files, evaluator.snapshot().findings(), silences, scheduler);
+  }
+
+  /**
+   * Lets the alert about missing spans say why the store refuses them. Call it before the start.
+   */
+  public LocalDiagnosis withStoreError(Supplier<Optional<String>> error) {
+    storeError = error;
+    return this;
   }
 
   @Override
@@ -84,7 +96,7 @@ public final class LocalDiagnosis implements BackendDiagnosis, FindingSource {
 
   private Duration poll() {
     try {
-      evaluator.drain(queue, scheduler.now());
+      drain();
     } finally {
       if (++drains % DRAINS_PER_EVALUATION == 0) {
         evaluate();
@@ -93,8 +105,24 @@ public final class LocalDiagnosis implements BackendDiagnosis, FindingSource {
     return Diagnosis.INTERVAL.dividedBy(DRAINS_PER_EVALUATION);
   }
 
+  private synchronized void drain() {
+    evaluator.drain(queue, now());
+  }
+
+  private long now() {
+    ClockSteps.Reading reading = clock.read();
+    if (reading.step() != 0) {
+      // The arrival times of queued batches may be from before the step.
+      evaluator.drain(queue, reading.now() - reading.step());
+      evaluator.onClockStep(reading.now());
+    }
+    return reading.now();
+  }
+
   private synchronized void evaluate() {
-    List<Finding> changed = evaluator.evaluate(scheduler.now());
+    long now = now();
+    evaluator.setIntakeError(storeError.get());
+    List<Finding> changed = evaluator.evaluate(now);
     if (!changed.isEmpty()) {
       listeners.forEach(listener -> listener.accept(changed));
     }
@@ -158,6 +186,7 @@ public final class LocalDiagnosis implements BackendDiagnosis, FindingSource {
   @Override
   public void close() {
     loop.close();
+    drain(); // it may have a node's announcement of its shutdown
     files.saveFindings();
     leader.handOver();
   }

@@ -8,6 +8,7 @@ import io.meshspan.backend.alerting.Alerting;
 import io.meshspan.diagnosis.BaselinesFile;
 import io.meshspan.diagnosis.Diagnosis;
 import io.meshspan.diagnosis.FindingsFile;
+import io.meshspan.diagnosis.SendersFile;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.state.StateStore;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ final class LocalFiles implements DiagnosisLeader.Storage {
   private final Optional<Path> directory;
   private final Optional<FindingsFile> findings;
   private final Optional<BaselinesFile> baselines;
+  private final Optional<SendersFile> senders;
   private final RuleEvaluator evaluator;
   private long savedChanges;
   private long savedAt;
@@ -34,7 +36,9 @@ final class LocalFiles implements DiagnosisLeader.Storage {
     this.directory = directory;
     this.findings = directory.map(each -> new FindingsFile(each.resolve("findings.json")));
     this.baselines = directory.map(each -> new BaselinesFile(each.resolve("baselines.json")));
+    this.senders = directory.map(each -> new SendersFile(each.resolve("senders.json")));
     baselines.ifPresent(each -> each.readInto(diagnosis, now));
+    senders.ifPresent(each -> each.readInto(diagnosis, now));
     findings
         .flatMap(FindingsFile::read)
         .ifPresent(stored -> diagnosis.restore(stored.findings(), stored.savedAt(), now));
@@ -76,6 +80,11 @@ final class LocalFiles implements DiagnosisLeader.Storage {
   @Override
   public long writeBaselines() {
     return baselines.map(evaluator::writeBaselines).orElse(MINUTE);
+  }
+
+  @Override
+  public void writeSenders() {
+    senders.ifPresent(to -> to.write(evaluator.senders()));
   }
 
   @Override

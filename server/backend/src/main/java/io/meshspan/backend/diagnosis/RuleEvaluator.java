@@ -2,11 +2,14 @@ package io.meshspan.backend.diagnosis;
 
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.diagnosis.BaselinesFile;
 import io.meshspan.diagnosis.Diagnosis;
+import io.meshspan.diagnosis.SendersFile;
 import io.meshspan.diagnosis.SpanQueue;
 import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.support.Times;
 import io.meshspan.model.consumers.GroupLag;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
@@ -14,10 +17,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Evaluates the rules, and keeps a snapshot of the result. With a shared store its clock is event
@@ -25,16 +31,19 @@ import java.util.SortedSet;
  * catch-up. Thread-safe.
  */
 final class RuleEvaluator {
+  private static final Logger LOG = LoggerFactory.getLogger(RuleEvaluator.class);
+
   private static final long STEP = Diagnosis.INTERVAL.toNanos();
 
   /** Withdrawn findings are no longer listed, but event streams must still report them. */
   private static final int MAX_WITHDRAWN = 100;
 
-  private final Diagnosis diagnosis;
   private final Interruptions interruptions;
   private final Queue<ForgetRequest> toForget =
       new PriorityQueue<>(Comparator.comparingLong(ForgetRequest::at));
   private final List<Finding> withdrawn = new ArrayList<>();
+  private Diagnosis diagnosis;
+  private long senderChangesBefore;
   private long clock;
   private long evaluatedAt;
   private long coverageAt = NEVER;
@@ -82,6 +91,35 @@ final class RuleEvaluator {
     diagnosis.interrupt(Math.min(evaluatedAt, time), time);
     clock = time;
     evaluatedAt = time;
+  }
+
+  /** Continues after a step of the clock; see {@link Diagnosis#afterClockStep}. */
+  synchronized void onClockStep(long time) {
+    LOG.warn(
+        "The clock was set by {} s. The diagnosis keeps its findings, and learns the nodes again.",
+        (time - evaluatedAt) / Times.SECOND);
+    senderChangesBefore += diagnosis.senderChanges();
+    diagnosis = diagnosis.afterClockStep(evaluatedAt, time);
+    clock = time;
+    evaluatedAt = time;
+  }
+
+  synchronized void setIntakeError(Optional<String> error) {
+    diagnosis.setIntakeError(error);
+  }
+
+  /** Grows whenever a sender joins, leaves or goes missing. */
+  synchronized long senderChanges() {
+    return senderChangesBefore + diagnosis.senderChanges();
+  }
+
+  synchronized ObjectNode senders() {
+    return diagnosis.senders(evaluatedAt);
+  }
+
+  /** Adds the senders that only the previous leader knew. */
+  synchronized void readSenders(SendersFile from) {
+    from.readInto(diagnosis, clock);
   }
 
   /** Observes the queued batches, without evaluating the rules. */

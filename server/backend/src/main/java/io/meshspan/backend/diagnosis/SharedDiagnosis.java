@@ -3,6 +3,7 @@ package io.meshspan.backend.diagnosis;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.backend.alerting.AlertingConfig;
 import io.meshspan.backend.alerting.DeliveryCounts;
 import io.meshspan.backend.diagnosis.Heartbeat.Role;
@@ -11,6 +12,7 @@ import io.meshspan.backend.task.Scheduler;
 import io.meshspan.diagnosis.BaselinesFile;
 import io.meshspan.diagnosis.Diagnosis;
 import io.meshspan.diagnosis.FindingSource;
+import io.meshspan.diagnosis.SendersFile;
 import io.meshspan.diagnosis.coverage.BlindSpot.Reason;
 import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.finding.FindingKinds;
@@ -269,6 +271,9 @@ public final class SharedDiagnosis implements BackendDiagnosis {
             .read(LeaderTerm.FINDINGS, PublishedFindings::read)
             .orElse(PublishedFindings.NONE)
             .confirmedAt(members.evaluatedAt());
+    Optional<JsonNode> senders = documents.read(LeaderTerm.SENDERS, Function.identity());
+    evaluator.readSenders(
+        new SendersFile(new BufferedState(LeaderTerm.SENDERS, senders, text -> {})));
     evaluator.adopt(published);
     processes.rewriteSoon();
     DiagnosisLeader next =

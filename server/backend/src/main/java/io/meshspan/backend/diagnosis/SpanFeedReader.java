@@ -68,7 +68,7 @@ final class SpanFeedReader {
   Duration poll() {
     long now = clock.getAsLong();
     if (now < evaluator.clock() - CAUGHT_UP) { // the machine's clock was set back
-      evaluator.jumpTo(now, 0);
+      evaluator.onClockStep(now);
       cursor = new FeedCursor(feed, now);
     }
     long target = Math.min(now, interruptions.watermark());

@@ -127,6 +127,23 @@ final class LeaderFailoverTest {
     assertThat(findings(second)).containsExactly("1 silent baku over");
   }
 
+  @Test
+  void nodesThatDieWhileNoBackendRunsAreReportedByTheNextLeader() {
+    List.of("oslo", "baku").forEach(node -> outcomes.put(node, "healthy"));
+    run(150);
+    running.forEach(SharedDiagnosis::close);
+    outcomes.clear();
+    run(200);
+
+    SharedDiagnosis next = start(Set.of());
+    run(200);
+
+    assertThat(findings(next)).containsExactly("1 no-data mesh open");
+    assertThat(next.source().forget(MeshId.DEFAULT, "mesh")).isTrue();
+    run(4);
+    assertThat(findings(next)).containsExactly("1 no-data mesh over");
+  }
+
   private SharedDiagnosis start(Set<String> unreachable) {
     SharedDiagnosis diagnosis =
         SharedDiagnosis.open(

@@ -20,16 +20,18 @@ final class SimulatedTime extends Scheduler {
   private final AtomicLong now;
   private final Map<RepeatingTask, Long> dueAt = new LinkedHashMap<>();
 
+  private final AtomicLong clockError;
+
   SimulatedTime() {
-    this(new AtomicLong(START));
+    this(new AtomicLong(START), new AtomicLong());
   }
 
-  private SimulatedTime(AtomicLong now) {
+  private SimulatedTime(AtomicLong now, AtomicLong clockError) {
     super(
         new Clock() {
           @Override
           public Instant instant() {
-            return Instant.EPOCH.plusNanos(now.get());
+            return Instant.EPOCH.plusNanos(now.get() + clockError.get());
           }
 
           @Override
@@ -43,6 +45,12 @@ final class SimulatedTime extends Scheduler {
           }
         });
     this.now = now;
+    this.clockError = clockError;
+  }
+
+  /** Sets the wall clock. {@link #nanoTime} remains the true time. */
+  void stepClock(Duration step) {
+    clockError.addAndGet(step.toNanos());
   }
 
   @Override

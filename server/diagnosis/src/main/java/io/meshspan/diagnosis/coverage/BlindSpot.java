@@ -13,6 +13,7 @@ public record BlindSpot(Reason reason, long count, String sentence) {
     INTERRUPTED(
         false,
         "A backend or a shard was unavailable, so new findings wait for the spans of nodes: %,d."),
+    NO_DATA(false, "Nodes that send no data, and have announced no shutdown: %,d."),
     WATCHER_GAPS(false, "Facts that a watcher cannot read: %,d."),
     WITHOUT_AGENT(
         false,

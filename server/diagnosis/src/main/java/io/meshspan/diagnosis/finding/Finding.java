@@ -13,6 +13,8 @@ import java.util.OptionalLong;
  * @param cause the id of the finding that explains this one
  * @param changes related changes shortly before it began
  * @param isWithdrawn whether late spans disproved it; it is then ended and removed
+ * @param noDataSince since when its source has been silent. If the finding has ended, nothing
+ *     showed a recovery.
  */
 public record Finding(
     long id,
@@ -22,9 +24,23 @@ public record Finding(
     long incident,
     OptionalLong cause,
     List<Change> changes,
-    boolean isWithdrawn) {
+    boolean isWithdrawn,
+    OptionalLong noDataSince) {
   public Finding {
     changes = List.copyOf(changes);
+  }
+
+  /** Creates a finding whose source sends data. */
+  public Finding(
+      long id,
+      FindingReport report,
+      long foundAt,
+      OptionalLong until,
+      long incident,
+      OptionalLong cause,
+      List<Change> changes,
+      boolean isWithdrawn) {
+    this(id, report, foundAt, until, incident, cause, changes, isWithdrawn, OptionalLong.empty());
   }
 
   public boolean isOpen() {
@@ -37,16 +53,22 @@ public record Finding(
   }
 
   Finding reportedAs(FindingReport newer) {
-    return new Finding(id, newer, foundAt, OptionalLong.empty(), incident, cause, changes, false);
+    OptionalLong none = OptionalLong.empty();
+    return new Finding(
+        id, newer, foundAt, none, incident, cause, changes, false, isOpen() ? noDataSince : none);
+  }
+
+  Finding withNoDataSince(OptionalLong time) {
+    return new Finding(id, report, foundAt, until, incident, cause, changes, false, time);
   }
 
   Finding after(List<Change> others) {
-    return new Finding(id, report, foundAt, until, incident, cause, others, false);
+    return new Finding(id, report, foundAt, until, incident, cause, others, false, noDataSince);
   }
 
   Finding endedAt(long time) {
     OptionalLong end = OptionalLong.of(Math.max(time, report.since()));
-    return new Finding(id, report, foundAt, end, incident, cause, changes, false);
+    return new Finding(id, report, foundAt, end, incident, cause, changes, false, noDataSince);
   }
 
   Finding withdrawn() {
@@ -55,6 +77,6 @@ public record Finding(
   }
 
   Finding inIncident(long other, OptionalLong newCause) {
-    return new Finding(id, report, foundAt, until, other, newCause, changes, false);
+    return new Finding(id, report, foundAt, until, other, newCause, changes, false, noDataSince);
   }
 }

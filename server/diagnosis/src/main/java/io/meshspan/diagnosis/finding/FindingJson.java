@@ -32,6 +32,7 @@ public final class FindingJson {
     report.subjectTexts().forEach(json.putArray("subjects")::add);
     json.put("since", time(report.since())).putNull("until");
     finding.until().ifPresent(until -> json.put("until", time(until)));
+    finding.noDataSince().ifPresent(time -> json.put("noDataSince", time(time)));
     json.put("foundAt", time(finding.foundAt()));
     json.put("confidence", report.confidence().text()).put("sentence", report.sentence());
     report.traceIds().forEach(json.putArray("traces")::add);
@@ -85,13 +86,18 @@ public final class FindingJson {
         json.required("id").asLong(),
         report(json),
         nanos(json.required("foundAt")),
-        json.hasNonNull("until") ? OptionalLong.of(nanos(json.get("until"))) : OptionalLong.empty(),
+        optionalTime(json, "until"),
         json.required("incident").asLong(),
         json.hasNonNull("cause")
             ? OptionalLong.of(json.get("cause").asLong())
             : OptionalLong.empty(),
         json.path("changes").valueStream().map(FindingJson::change).toList(),
-        json.path("withdrawn").asBoolean());
+        json.path("withdrawn").asBoolean(),
+        optionalTime(json, "noDataSince"));
+  }
+
+  private static OptionalLong optionalTime(JsonNode json, String field) {
+    return json.hasNonNull(field) ? OptionalLong.of(nanos(json.get(field))) : OptionalLong.empty();
   }
 
   /** Findings that older versions stored have no mesh, title or evidence. */

@@ -58,6 +58,7 @@ public final class FindingLog {
 
   private final CauseLinks links = new CauseLinks(all, this::put);
   private final Quotas quotas = new Quotas();
+  private final Recoveries recoveries = new Recoveries();
   private Function<FindingKey, Priority> priorities = any -> Priority.DEFAULT;
 
   /** No finding expires before this time. */
@@ -65,6 +66,7 @@ public final class FindingLog {
 
   private long lastId;
   private long suspendedAt = NEVER;
+  private long flushedAt = NEVER;
 
   private record Open(long id, long lastSeen, long expiresAt) {}
 
@@ -83,22 +85,24 @@ public final class FindingLog {
     incidents = new Incidents(kinds, this::endOf);
   }
 
+  /** From now on, an alert does not expire while its source is silent. */
+  public void setSources(Sources sources) {
+    recoveries.setSources(sources);
+  }
+
   /** Applies to each finding from its next report. */
   public void setPriorities(Function<FindingKey, Priority> priorities) {
     this.priorities = priorities;
   }
 
-  /**
-   * Adds the findings of an earlier run. Open ones expire unless a rule confirms them within a
-   * minute.
-   */
+  /** Adds the findings of an earlier run. Open ones expire unless a rule confirms them in time. */
   public void restore(List<Finding> stored, long savedAt, long now) {
     for (Finding each : stored) {
       all.put(each.id(), each);
       latestIds.put(keyOf(each), each.id());
       lastId = Math.max(lastId, each.id());
       if (each.isOpen()) {
-        putOpen(keyOf(each), new Open(each.id(), savedAt, now + MINUTE));
+        putOpen(keyOf(each), new Open(each.id(), savedAt, now + Recoveries.confirmationTime(each)));
       }
     }
   }
@@ -160,6 +164,7 @@ public final class FindingLog {
         known != null ? Optional.of(all.get(known.id())) : continued(report, lastSeen);
     long id = earlier.map(each -> update(each, report)).orElseGet(() -> add(report, now));
     putOpen(key, new Open(id, lastSeen, now + keepFor));
+    recoveries.onConfirmed(all.get(id), now);
     if (!report.isHint() && earlier.map(each -> each.report().isHint()).orElse(true)) {
       newAlerts.add(id);
     }
@@ -312,7 +317,7 @@ public final class FindingLog {
 
   /**
    * Ends a finding, if it is open, at the time at which its fault was last seen. While expiry is
-   * suspended, that happens later, unless it is reported again.
+   * suspended or its source is silent, that happens later, unless it is reported again.
    */
   public void expire(FindingKey findingKey) {
     Open known = open.get(findingKey.stable());
@@ -320,11 +325,20 @@ public final class FindingLog {
       return;
     }
     // An absence expires because spans arrive. Other findings expire because none do.
-    if (suspendedAt == NEVER || findingKey.isAbsence()) {
+    long dueAt = Math.min(known.expiresAt(), flushedAt);
+    if (findingKey.isAbsence()
+        || (suspendedAt == NEVER && recoveries.mayEnd(all.get(known.id()), dueAt, flushedAt))) {
       end(findingKey, known.lastSeen());
-    } else {
-      putOpen(findingKey.stable(), new Open(known.id(), known.lastSeen(), NEVER));
+    } else if (dueAt != known.expiresAt()) {
+      putOpen(findingKey.stable(), new Open(known.id(), known.lastSeen(), dueAt));
     }
+  }
+
+  /** Ends a finding about a sender that is no longer awaited, without claiming a recovery. */
+  public void abandon(FindingKey findingKey, long at) {
+    findOpen(findingKey)
+        .ifPresent(each -> put(each.withNoDataSince(OptionalLong.of(each.report().since()))));
+    end(findingKey, at);
   }
 
   /** Extends a finding's expiry, if it is open. */
@@ -435,6 +449,8 @@ public final class FindingLog {
    *     incident
    */
   public List<Finding> flush(long now) {
+    flushedAt = now;
+    recoveries.update(open.values().stream().map(each -> all.get(each.id())), this::put, now);
     if (suspendedAt != NEVER && Math.abs(now - suspendedAt) > EXPIRY) {
       suspendedAt = NEVER; // the rules have had time to report again
     }

@@ -102,7 +102,8 @@ final class FindingMerger {
             incidents.computeIfAbsent(own.incident(), first -> newIds.getOrDefault(first, id)),
             cause == null ? OptionalLong.empty() : OptionalLong.of(cause),
             own.changes(),
-            false));
+            false,
+            own.noDataSince()));
   }
 
   /** Oldest first. */

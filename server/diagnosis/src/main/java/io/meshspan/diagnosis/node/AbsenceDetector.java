@@ -28,7 +28,12 @@ final class AbsenceDetector {
 
   private static final long MUTUAL = 15 * SECOND;
 
+  private final Senders senders;
   private long skippedAt = NEVER;
+
+  AbsenceDetector(Senders senders) {
+    this.senders = senders;
+  }
 
   /** Records that spans were dropped. Silence is then counted from now. */
   void onSpansSkipped(long now) {
@@ -119,6 +124,9 @@ final class AbsenceDetector {
   boolean isMissing(Node node, long now) {
     long limit = node.activity().silenceLimit(false);
     if (!node.activity().hasBaseline() || silence(node, now) <= limit || isStarting(node, now)) {
+      return false;
+    }
+    if (senders.explainsSilenceOf(node, now)) {
       return false;
     }
     boolean hasPeriod = node.activity().hasPeriod();

@@ -14,7 +14,7 @@ record GracePeriod(long beganAt, long length) {
   private static final long MIN_GRACE = 10 * SECOND;
 
   /** The Collector's longest pause between retries, with its jitter. */
-  private static final long MAX_GRACE = 45 * SECOND;
+  static final long MAX_GRACE = 45 * SECOND;
 
   GracePeriod plus(long nanos) {
     return new GracePeriod(beganAt, length + nanos);

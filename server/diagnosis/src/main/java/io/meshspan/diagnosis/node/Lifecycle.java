@@ -34,12 +34,12 @@ final class Lifecycle {
    * A missing replica counts as scaled down after this time. Its work has moved, or an alert has
    * fired.
    */
-  private static final long REPLICA_TIMEOUT = 5 * MINUTE;
+  static final long REPLICA_TIMEOUT = 5 * MINUTE;
 
   /** How long a node without spans is remembered. Replicas come and go; members are kept longer. */
-  private static final long REPLICA_RETENTION = 15 * MINUTE;
+  static final long REPLICA_RETENTION = 15 * MINUTE;
 
-  private static final long MEMBER_RETENTION = 24 * 60 * MINUTE;
+  static final long MEMBER_RETENTION = 24 * 60 * MINUTE;
 
   private final Node node;
   private NodeState state = NodeState.STARTING;
@@ -142,15 +142,27 @@ final class Lifecycle {
       return NodeState.DOWN;
     }
     long lastSeenAt = node.activity().lastSeenAt();
-    boolean isGone =
-        !node.isMember()
-            && (now - lastSeenAt > REPLICA_TIMEOUT || node.service().joinedAt() > lastSeenAt);
-    return isGone ? NodeState.LEFT : state;
+    boolean isReplaced = node.service().joinedAt() > lastSeenAt;
+    boolean isScaledDown =
+        now - lastSeenAt > REPLICA_TIMEOUT && !isLongLived() && hasSendingPeer(now);
+    return !node.isMember() && (isReplaced || isScaledDown) ? NodeState.LEFT : state;
+  }
+
+  /** A server on a host of its own is not scaled down without announcing it. */
+  private boolean isLongLived() {
+    return node.isMember() || (node.hasHeartbeats() && !node.isPod());
+  }
+
+  /** Without one, nothing shows that the node's work has moved. */
+  private boolean hasSendingPeer(long now) {
+    return node.sampleOfPeers().stream()
+        .anyMatch(peer -> peer.isUp() && now - peer.activity().lastSeenAt() < REPLICA_TIMEOUT / 2);
   }
 
   /** Returns true if the node has been gone long enough to be removed. */
   boolean hasExpired(long now) {
-    boolean isExpected = node.isMember() && state != NodeState.LEFT;
-    return now - node.activity().lastSeenAt() > (isExpected ? MEMBER_RETENTION : REPLICA_RETENTION);
+    boolean isExpected = state.isMissing() || (node.isMember() && state != NodeState.LEFT);
+    return now - node.activity().lastSeenAt() > (isExpected ? MEMBER_RETENTION : REPLICA_RETENTION)
+        && !(state.isMissing() && node.hasSent() && !node.isJob() && !hasSendingPeer(now));
   }
 }

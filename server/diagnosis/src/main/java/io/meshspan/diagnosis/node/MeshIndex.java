@@ -2,6 +2,7 @@ package io.meshspan.diagnosis.node;
 
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -86,6 +87,10 @@ final class MeshIndex {
   Node find(String name) {
     Node node = byName.getOrDefault(name, byAlias.get(name));
     return node != null ? node : byName.get(name.substring(name.lastIndexOf('/') + 1));
+  }
+
+  Collection<ServiceNodes> services() {
+    return services.values();
   }
 
   Set<Node> members() {

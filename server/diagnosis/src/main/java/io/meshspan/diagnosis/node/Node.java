@@ -45,6 +45,8 @@ public final class Node {
   private Set<Node> cluster = Set.of();
 
   private boolean serves;
+  private boolean isServer;
+  private boolean reportsStatus;
 
   private boolean isMember;
   private boolean hasTypedSpans;
@@ -89,6 +91,7 @@ public final class Node {
       share.addRequest(now);
     }
     serves |= kind == SpanKind.SERVER || kind == SpanKind.CONSUMER;
+    isServer |= kind == SpanKind.SERVER;
     if (kind == SpanKind.CLIENT) {
       service.unanswered().add(span, this, now);
     }
@@ -263,11 +266,14 @@ public final class Node {
    * down.
    */
   boolean mayLeave(long now) {
-    return !isMember()
-        && !activity.hasPeriod()
-        && (workload() == Workload.JOB
-            || service.scales(now)
-            || (isPod() && (service.isInLargeCluster() || mayBeJob())));
+    boolean mayBeScaledDown =
+        !activity.hasPeriod()
+            && (service.scales(now) || (isPod() && (service.isInLargeCluster() || mayBeJob())));
+    return !isMember() && (isJob() || mayBeScaledDown);
+  }
+
+  boolean isJob() {
+    return workload() == Workload.JOB;
   }
 
   /**
@@ -409,6 +415,24 @@ public final class Node {
       cluster = Set.of();
       isMember = false;
     }
+  }
+
+  /** Returns false for a member that only others have named. */
+  boolean hasSent() {
+    return lastSpan != null;
+  }
+
+  void onStatus() {
+    reportsStatus = true;
+  }
+
+  /** Whether it sends spans at a known rate even when it has no work. */
+  boolean hasHeartbeats() {
+    return activity.sendsHeartbeats() || (reportsStatus && activity.hasBaseline());
+  }
+
+  boolean isServer() {
+    return isServer;
   }
 
   public Optional<SpanRef> lastSpan() {

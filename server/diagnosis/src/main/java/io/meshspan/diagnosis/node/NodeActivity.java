@@ -85,6 +85,10 @@ public final class NodeActivity {
     longestInWindow = Math.max(longestInWindow, period + SECOND);
   }
 
+  boolean sendsHeartbeats() {
+    return sendsHeartbeats;
+  }
+
   /** Whether it has promised heartbeats, and its stop cannot have been lost since the last one. */
   public boolean hasPeriod() {
     return hasPeriod && grace == null;

@@ -118,6 +118,10 @@ final class NodeIndex {
     return byKey.values();
   }
 
+  Stream<ServiceNodes> services() {
+    return meshes.values().stream().flatMap(mesh -> mesh.services().stream());
+  }
+
   Stream<MeshId> meshes() {
     return meshes.keySet().stream();
   }

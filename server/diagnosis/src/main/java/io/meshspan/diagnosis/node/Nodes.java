@@ -6,6 +6,7 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.BlindSpots;
+import io.meshspan.diagnosis.finding.Sources;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.model.consumers.SpanFields;
@@ -54,6 +55,9 @@ public final class Nodes {
    */
   private static final long MAX_GAP_TO_WAIT_FOR = 10 * SECOND;
 
+  /** The registry's spans with this ending report a state, whatever the node's load. */
+  private static final String STATUS = "status";
+
   private static final String START = SpanNames.MESH_NODE_START;
   private static final String STOP = SpanNames.MESH_NODE_STOP;
   private static final Set<String> HEARTBEATS =
@@ -63,8 +67,9 @@ public final class Nodes {
   private final BlindSpots blindSpots;
   private final NodeIndex directory;
   private final SendingProcesses senders;
+  private final Senders expected;
   private final WatchedNodes watched;
-  private final AbsenceDetector absences = new AbsenceDetector();
+  private final AbsenceDetector absences;
   private final Map<Node, Long> ageOffsets = new HashMap<>();
   private List<Restart> restarts = List.of();
   private List<Node> withAnomalies = List.of();
@@ -81,6 +86,8 @@ public final class Nodes {
     NodeIndex ofWatchers = new NodeIndex(() -> minSilence, onDropped);
     this.watched = new WatchedNodes(ofWatchers, directory, new ReportSources());
     this.senders = new SendingProcesses(settings, directory);
+    this.expected = new Senders(directory, blindSpots.counter(BlindSpot.Reason.TOO_MANY_SERVICES));
+    this.absences = new AbsenceDetector(expected);
   }
 
   /**
@@ -89,6 +96,7 @@ public final class Nodes {
   public void apply(DiagnosisSettings settings) {
     minSilence = settings.minSilence().toNanos();
     senders.apply(settings);
+    expected.forgetServices(settings::ignoresService);
     all().stream()
         .filter(node -> settings.ignoresService(node.service().name()))
         .toList()
@@ -196,6 +204,8 @@ public final class Nodes {
     Node node = run.node;
     if (HEARTBEATS.contains(span.name())) {
       node.activity().onHeartbeat();
+    } else if (span.name().endsWith(STATUS)) {
+      node.onStatus();
     }
     if (span.name().equals(START)) {
       senders.restartDetector().onAnnouncedStart(run, span, now);
@@ -219,6 +229,7 @@ public final class Nodes {
   /** Records that spans were dropped. Silence is then counted from now. */
   public void onSpansSkipped(long now) {
     absences.onSpansSkipped(now);
+    expected.onInterruption(now);
   }
 
   /**
@@ -230,6 +241,7 @@ public final class Nodes {
       node.dueAt(NEVER);
     }
     senders.restartDetector().onInterruption(from, until);
+    expected.onInterruption(until);
     nodesInGracePeriod = all().size();
   }
 
@@ -245,6 +257,7 @@ public final class Nodes {
   public void update(long now) {
     forgetWatched(node -> watched.sendsItself(node.key(), now));
     restarts = senders.restartDetector().update(now);
+    expected.updateIfDue(now);
     if (nodesInGracePeriod > 0) {
       nodesInGracePeriod = (int) all().stream().filter(node -> isInGracePeriod(node, now)).count();
     }
@@ -387,11 +400,24 @@ public final class Nodes {
     return Optional.of(node);
   }
 
-  /** Stops tracking a node until it sends another span. Returns false if the node is unknown. */
+  /**
+   * Stops tracking a node, or a silent service, until it sends another span. Returns false if the
+   * name is unknown.
+   */
   public boolean forget(MeshId mesh, String name) {
     Optional<Node> node = directory.named(mesh, name);
     node.ifPresent(directory::remove);
-    return node.isPresent();
+    return expected.forget(mesh, name) || node.isPresent();
+  }
+
+  /** Who is expected to send spans. */
+  public Senders expected() {
+    return expected;
+  }
+
+  /** The senders that each finding depends on. */
+  public Sources sources() {
+    return new FindingSources(directory, expected);
   }
 
   /** Whether a mesh has a node of this name. */

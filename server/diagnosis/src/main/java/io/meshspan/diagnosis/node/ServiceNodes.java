@@ -72,6 +72,10 @@ public final class ServiceNodes {
     return changedAt != NEVER && now - changedAt < CHANGE_RETENTION;
   }
 
+  boolean hasScaledDown(long now) {
+    return leftAt != NEVER && now - leftAt < CHANGE_RETENTION;
+  }
+
   /** Whether it began after the other services of its mesh. */
   boolean hasAppearedLater() {
     return firstSeenAt - mesh.firstSeenAt() > Lifecycle.STARTUP;

@@ -155,6 +155,11 @@ public final class Reporter {
     log.expire(findingKey);
   }
 
+  /** Ends a finding about a sender that is no longer awaited, without claiming a recovery. */
+  public void abandon(FindingKey findingKey, long at) {
+    log.abandon(findingKey, at);
+  }
+
   /** Extends a finding's expiry, if it is open. */
   public void keep(FindingKey findingKey, long now) {
     log.keep(findingKey, now);

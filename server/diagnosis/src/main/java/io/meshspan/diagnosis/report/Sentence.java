@@ -11,6 +11,16 @@ public enum Sentence {
   FROZEN(
       "{0} is frozen or unreachable: it sends no spans, and does not answer on open connections."
           + " {1} cannot reach it."),
+  NOT_RETURNED(
+      "{0} has sent no spans since an outage of the backend or the pipeline, and announced no shutdown."),
+  NO_DATA("No data from {0} ({1}) for {2}. {3}"),
+  ONE_NODE("1 node"),
+  NODES("{0} nodes"),
+  DOWN_OR_PIPELINE(
+      "No shutdown was announced: either the processes are down, or the pipeline does not deliver their spans."),
+  DOWN_IDLE_OR_PIPELINE(
+      "Either the processes are down or get no requests, or the pipeline does not deliver their spans."),
+  SPANS_REFUSED("The backend refuses spans, because it cannot store them: {0}"),
   WAS_SILENT("{0} sent no spans for {1}."),
   WAS_UNSAMPLED("{0} sent no spans for {1}; its sampler now keeps fewer traces."),
   WAS_CUT_OFF("{0} kept running, but neither its peers nor the backend heard it for {1}."),
@@ -238,7 +248,8 @@ public enum Sentence {
   NODE_LOCATION("{0} is {1}, in {2} of {3}."),
   RING_IMPACT("Counted since this was found: {0}."),
 
-  SILENT_ALONE("{0} has stopped reporting, and announced no stop."),
+  SILENT_ALONE(
+      "{0} has stopped reporting, and announced no shutdown: either it is down, or the pipeline does not deliver its spans."),
   ENDED_WITH_ERROR("{0} is down: its process ended with an error."),
   EXITED("{0} ended after {1}{2}."),
   START_FAILED("{0} ended {1} after starting{2}."),

@@ -122,7 +122,13 @@ final class AbsenceRule implements Rule {
       return !node.state().isMissing() && node.activity().gap().isEmpty();
     }
     if (absence.isReported && !absence.isConcluded) {
-      reporter.end(absence.findingKey, node.activity().spanTime(now));
+      long at = node.activity().spanTime(now);
+      // A placeholder is retired when its node comes back.
+      if (node.isRetired() && !nodes.contains(node.mesh(), node.name()) && node.process() != null) {
+        reporter.abandon(absence.findingKey, at);
+      } else {
+        reporter.end(absence.findingKey, at);
+      }
     }
     return true;
   }

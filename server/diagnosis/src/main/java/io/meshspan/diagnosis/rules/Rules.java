@@ -33,6 +33,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
@@ -53,6 +54,7 @@ public final class Rules {
   private final ConsumerRule consumers;
   private final RuntimeRule runtime;
   private final WatcherRule watchers;
+  private final NoDataRule noData;
   private final SpanReducer reducer = new SpanReducer();
   private final Set<String> events = new HashSet<>(PeerReports.EVENTS);
 
@@ -100,7 +102,11 @@ public final class Rules {
     rules.add("raft", new UnstableLeaderRule(groups, partitions, reporter));
 
     rules.add("controllers", new ReconcileRule(reporter));
-    watchers = rules.add("servers", new WatcherRule(nodes, reporter));
+    watchers =
+        rules.add(
+            "servers",
+            new WatcherRule(
+                nodes, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_SERVICES)));
     rules.add("servers", new ServerRule(nodes, reporter));
     rules.add("servers", rings);
     rules.add("servers", new DiskSpaceRule(reporter));
@@ -122,6 +128,8 @@ public final class Rules {
         }
       }
     }
+    noData = rules.add("absence", new NoDataRule(nodes.expected(), reporter));
+    log.setSources(watchers.withWatchers(nodes.sources()));
     runtime =
         rules.add(
             "runtime",
@@ -193,7 +201,7 @@ public final class Rules {
     Node node = nodes.add(span, isTyped, isTyped && !handlers.isEmpty(), now);
     if (node == null) {
       if (span.name().equals(SpanNames.MESH_WATCHER_STATUS) && nodes.isCurrent(span, now)) {
-        watchers.onStatus(span, now);
+        watchers().onStatus(span, now);
       }
       return;
     }
@@ -294,8 +302,17 @@ public final class Rules {
     blindSpots.set(BlindSpot.Reason.MISSING_PARENTS, (long) (100 * contacts.orphanShare()));
   }
 
+  /** Sets why the backend refuses spans; empty if it takes them. */
+  public void setIntakeError(Optional<String> error) {
+    noData.setIntakeError(error);
+  }
+
+  public WatcherStatuses watchers() {
+    return watchers.statuses();
+  }
+
   public Stream<BlindSpot> watcherGaps() {
-    return watchers.gaps().map(BlindSpot::ofWatcher);
+    return watchers().gaps().map(BlindSpot::ofWatcher);
   }
 
   public Rhythms rhythms() {

@@ -111,8 +111,10 @@ final class Quorum {
     boolean isLeaderless = !isForming && findNoLeader(current, now);
     for (Member member : members.values()) {
       Node node = member.status.node();
-      if (member.firstWithoutLeader == null || !node.isUp()) {
+      if (member.firstWithoutLeader == null) {
         reporter.end(node.findingKey(KindNames.LOST_LEADER), member.status.span().endEpochNanos());
+      } else if (!node.isUp()) {
+        reporter.expire(node.findingKey(KindNames.LOST_LEADER));
       } else if (!isLeaderless && !isForming && current.contains(member)) {
         findLostLeader(member, now);
       }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.diagnosis.BaselinesFile;
 import io.meshspan.diagnosis.Diagnosis;
+import io.meshspan.diagnosis.SendersFile;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
@@ -86,7 +87,10 @@ final class Installation {
     baselines.write(diagnosis);
     List<Finding> stored = diagnosis.findings();
     long now = Spans.nanos(second + 0.5);
+    SendersFile senders = new SendersFile(directory.resolve("senders.json"));
+    senders.write(diagnosis.senders(now));
     diagnosis = newDiagnosis();
+    senders.readInto(diagnosis, now);
     diagnosis.restore(stored, now, now);
     baselines.readInto(diagnosis, now);
   }

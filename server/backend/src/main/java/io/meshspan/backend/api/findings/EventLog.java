@@ -95,6 +95,7 @@ final class EventLog {
     Finding before = old.finding();
     return !before.until().equals(now.until())
         || before.isWithdrawn() != now.isWithdrawn()
+        || !before.noDataSince().equals(now.noDataSince())
         || !before.report().kind().equals(now.report().kind())
         || before.report().confidence() != now.report().confidence()
         || before.evidenceNoteCount() < now.evidenceNoteCount()

@@ -135,13 +135,16 @@ record FindingsText(TimeRange range, Optional<MeshId> mesh, ToolResult answer) {
     FindingReport report = finding.report();
     boolean isCause = finding.cause().isEmpty();
     answer.line(
-        "%s%s: %s %s (%s%s), from %s %s: %s",
+        "%s%s: %s %s (%s%s%s), from %s %s: %s",
         isCause ? "- " : "  consequence: ",
         report.title(),
         report.kind(),
         String.join(",", report.subjectTexts()),
         report.confidence().text(),
         isSilenced ? "; silenced by an operator" : "",
+        finding.noDataSince().isPresent()
+            ? "; no data since " + ToolResult.time(finding.noDataSince().getAsLong())
+            : "",
         ToolResult.time(report.since()),
         finding.isOpen()
             ? "and still open"

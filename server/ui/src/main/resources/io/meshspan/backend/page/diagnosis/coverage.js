@@ -27,6 +27,9 @@ export function isOutOfDate({notWatched: spots}) {
   return spots.some(spot => OUT_OF_DATE.includes(spot.reason));
 }
 
+/** Whether a service or cluster has stopped sending, even if no alert has fired yet. @param {Coverage} coverage */
+export const lacksData = ({notWatched: spots}) => spots.some(spot => spot.reason === 'no_data');
+
 /** @param {Coverage} coverage */
 export function notWatched({notWatched: spots}) {
   return spots.length === 0

@@ -66,8 +66,7 @@ function details({cause, earlier, consequences, isOpen}, {registry, silences, si
       <span class="muted">${period(finding, now)}${finding.silencedBy ? ', silenced' : ''}</span>
       ${finding.evidence.slice(0, 1).map(evidenceLink)} ${serviceLinks(finding)}`;
   const silencing = silences.filter(each => each.id === cause.silencedBy);
-  const isMissing = cause.until === null && GONE.includes(cause.kind);
-  const missing = isMissing ? cause.about.filter(({type}) => type === 'node').flatMap(({names}) => names) : [];
+  const missing = cause.until === null ? namesToForget(cause) : [];
   const loud = [cause, ...consequences].find(each => !each.silencedBy && (each.until === null || !isOpen));
   const pictured = withAffectedGroup(cause, consequences);
   return html`<incident-chart .finding=${pictured}></incident-chart>
@@ -92,6 +91,12 @@ function details({cause, earlier, consequences, isOpen}, {registry, silences, si
       )}
       <a href=${pictureOf(pictured, registry)} aria-label="Full picture of ${cause.kind}">Full picture</a>
     </p>`;
+}
+
+/** The absent nodes of a finding, or its silent service or mesh. @param {Finding} finding */
+function namesToForget({kind, about}) {
+  const isSilence = kind === 'no-data' || kind === 'lost-cluster';
+  return about.filter(({type}) => isSilence || (type === 'node' && GONE.includes(kind))).flatMap(({names}) => names);
 }
 
 /** @param {Finding} finding @param {string} type */

@@ -46,6 +46,7 @@ export async function picturesOf(finding, registry, isOfBrokers) {
   const activity = comparison('Spans a second', [], (cells, frame, title) =>
     curves(title, perSecond(cells, subjects, frame), frame),
   );
+  if (kind === 'no-data') return [activity];
   if (isOfRing(finding)) return [await panelOf('replication', finding, registry), activity];
   if (GONE.includes(kind)) return [activity];
   const operation = finding.evidence.find(each => each.span)?.span ?? '';

@@ -13,6 +13,7 @@ import {clock, day} from './time.js';
  * @property {Array<{type: string, names: string[]}>} about the subjects with their types
  * @property {string} since in RFC 3339
  * @property {string | null} until
+ * @property {string} [noDataSince] since when its source has sent nothing
  * @property {string} confidence
  * @property {string} sentence
  * @property {Array<{type: string, sentence: string, node?: string}>} [notes]
@@ -31,6 +32,7 @@ import {clock, day} from './time.js';
  * @property {Finding[]} consequences
  * @property {boolean} isOpen
  * @property {boolean} isSilenced whether it is open and none of its open findings sends alerts
+ * @property {boolean} hasNoData whether its cause's source is silent, so that nothing shows whether it is over
  */
 
 /** Open incidents first, then silenced ones, each newest first. @param {Finding[]} findings oldest first @returns {Incident[]} */
@@ -49,6 +51,7 @@ export function incidents(findings) {
         consequences: group.filter(each => each.cause !== null && each !== cause),
         isOpen: open.length > 0,
         isSilenced: open.length > 0 && open.every(each => each.silencedBy),
+        hasNoData: cause.noDataSince !== undefined,
       };
     })
     .sort(
@@ -62,8 +65,12 @@ export function incidents(findings) {
 /** Without the subject "mesh", which names nothing. @param {Finding} finding */
 export const namedSubjects = ({subjects, about}) => subjects.filter((_, index) => about[index].type !== 'mesh');
 
-/** @param {Pick<Incident, 'isOpen' | 'isSilenced'>} incident */
-export const stateOf = ({isOpen, isSilenced}) => (isSilenced ? 'Silenced' : isOpen ? 'Open' : 'Over');
+/** @param {Pick<Incident, 'isOpen' | 'isSilenced' | 'hasNoData'>} incident */
+export function stateOf({isOpen, isSilenced, hasNoData}) {
+  if (isSilenced) return 'Silenced';
+  if (hasNoData) return isOpen ? 'No data' : 'Closed without data';
+  return isOpen ? 'Open' : 'Over';
+}
 
 /** @param {number} millis */
 const nanos = millis => BigInt(millis) * 1000000n;
@@ -75,8 +82,9 @@ export function timeOf(time, nowMillis) {
 }
 
 /** For example "Since 19:26:13" or "19:26:13, for 35 s". @param {Finding} finding @param {number} nowMillis */
-export function period({since, until}, nowMillis) {
-  if (until === null) return `Since ${timeOf(since, nowMillis)}`;
+export function period({since, until, noDataSince}, nowMillis) {
+  const silence = noDataSince ? `; no data since ${timeOf(noDataSince, nowMillis)}` : '';
+  if (until === null) return `Since ${timeOf(since, nowMillis)}${silence}`;
   const seconds = Math.round((Date.parse(until) - Date.parse(since)) / 1000);
   if (seconds === 0) return `At ${timeOf(since, nowMillis)}`;
   return `${timeOf(since, nowMillis)}, for ${seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`}`;

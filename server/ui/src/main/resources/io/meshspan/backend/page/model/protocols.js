@@ -63,6 +63,7 @@ export function concerns(finding, family, {findings}) {
     LINKS[family]?.claims?.(finding) ||
     GONE.includes(kind) ||
     kind === 'partition' ||
+    kind === 'no-data' ||
     [kind, ...(findings.get(kind)?.explains ?? [])].some(each => findings.get(each)?.family === family)
   );
 }
@@ -84,6 +85,7 @@ export const familyOf = ({kind, evidence}, {findings}) =>
  */
 export function pictureOf(finding, registry) {
   const {kind, traces} = finding;
+  if (kind === 'no-data') return '/health'; // it shows what the backend receives and refuses
   const claimant = Object.keys(LINKS).find(each => LINKS[each].claims?.(finding));
   const family = claimant ?? familyOf(finding, registry);
   const [service] = servicesOf(finding);

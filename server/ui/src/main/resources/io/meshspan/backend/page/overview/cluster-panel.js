@@ -40,8 +40,10 @@ export const clusterPanels = clusters =>
     });
 
 /** Brokers notice a missing peer some seconds after the diagnosis. @param {Facts} facts */
-const withoutProblems = ({cluster, open}) =>
-  open.some(({kind}) => GONE.includes(kind)) ? 'no problem is reported so far.' : calm(cluster);
+function withoutProblems({cluster, open, isStale}) {
+  if (isStale) return 'no data, so their state is unknown.';
+  return open.some(({kind}) => GONE.includes(kind)) ? 'no problem is reported so far.' : calm(cluster);
+}
 
 /** @param {Facts} facts */
 function picture(facts) {

@@ -1,7 +1,7 @@
 // @ts-check
 // The newest incidents, one line each.
 import {html} from 'lit';
-import {isOutOfDate, notWatched} from '../diagnosis/coverage.js';
+import {isOutOfDate, lacksData, notWatched} from '../diagnosis/coverage.js';
 import {incidents, period, stateOf} from '../model/incidents.js';
 import {sentenceOf} from '../model/meshes.js';
 import {pictureOf} from '../model/protocols.js';
@@ -14,11 +14,8 @@ const MOST_INCIDENTS = 4;
 export function incidentPanel(diagnosis, registry) {
   const {findings, forming, nodes} = diagnosis;
   const all = incidents(findings);
-  const calm = forming
-    ? 'The mesh is forming'
-    : nodes === 0
-      ? 'No diagnosis: it reads only spans that have just ended'
-      : 'Nothing unusual in this time range';
+  const watching = nodes === 0 ? 'No diagnosis: it reads only spans that have just ended' : 'Nothing unusual in this time range';
+  const calm = forming ? 'The mesh is forming' : lacksData(diagnosis) ? 'Some nodes send no data' : watching;
   const isStale = isOutOfDate(diagnosis);
   const none = isStale ? 'The diagnosis is not up to date' : calm;
   return html`<section class="panel incidents ${all[0]?.isOpen && !all[0].isSilenced ? 'open' : ''}">
@@ -31,10 +28,10 @@ export function incidentPanel(diagnosis, registry) {
       ? ''
       : html`<ul>
             ${all.slice(0, MOST_INCIDENTS).map(
-              ({cause, isOpen, isSilenced, consequences}) =>
+              ({cause, isOpen, isSilenced, hasNoData, consequences}) =>
                 html` <li>
                   <span class="state ${isOpen && !isSilenced ? 'error' : 'muted'}"
-                    >${stateOf({isOpen, isSilenced})}</span
+                    >${stateOf({isOpen, isSilenced, hasNoData})}</span
                   ><a href=${pictureOf(cause, registry)}>${sentence(sentenceOf(cause))}</a>
                   <span class="muted"
                     >${period(cause, Date.now())}${consequences.length > 0
