@@ -22,7 +22,7 @@ jobs:
         with: { distribution: temurin, java-version: 17, cache: maven }
       - run: .ci/run verify
 
-  # The other parts of .ci/run, each on a machine of its own.
+  # The other parts of .ci/run, each on a machine of its own. nightly.yml runs the remaining tests.
   part:
     needs: verify
     strategy:
@@ -40,7 +40,7 @@ jobs:
         with:
           micromamba-binary-path: ${{ runner.temp }}/bin/micromamba
           init-shell: none
-      - run: PATH="$PATH:$RUNNER_TEMP/bin" .ci/run ${{ matrix.part }}
+      - run: PATH="$PATH:$RUNNER_TEMP/bin" .ci/run default ${{ matrix.part }}
 
   # The README's two commands on the other platforms, with the slow tests.
   commands:
