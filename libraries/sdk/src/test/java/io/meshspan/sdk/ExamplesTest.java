@@ -1,12 +1,14 @@
 package io.meshspan.sdk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.examples.FirstSpans;
 import io.meshspan.examples.TypedElection;
 import io.opentelemetry.api.GlobalOpenTelemetry;
+import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,12 +42,24 @@ final class ExamplesTest {
   }
 
   @Test
-  void theTypedSpanOfTheConceptsIsAnElection() throws Exception {
-    properties.set("otel.service.name", "concepts");
-
+  void theReadmesExampleIsAnElectionOfANamedService() throws Exception {
     TypedElection.main(new String[0]);
 
-    assertThat(received.services()).containsExactly("concepts");
-    assertThat(received.spanNamesOf("concepts")).containsExactly("raft.leader_election");
+    assertThat(received.services()).containsExactly("ledger");
+    assertThat(received.spanNamesOf("ledger")).containsExactly("raft.leader_election");
+  }
+
+  @Test
+  void theReadmesExampleRecordsAnExceptionAndRethrowsIt() throws Exception {
+    IOException failure = new IOException("no route to node-2");
+    TypedElection.Peers unreachable =
+        () -> {
+          throw failure;
+        };
+
+    assertThatThrownBy(() -> TypedElection.elect(unreachable)).isSameAs(failure);
+
+    assertThat(received.spansOf("ledger").get(0).findValuesAsText("value"))
+        .contains("ERROR", "java.io.IOException", "no route to node-2");
   }
 }
