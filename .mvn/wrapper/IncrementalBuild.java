@@ -49,7 +49,9 @@ final class IncrementalBuild {
             && Collections.indexOfSubList(command, List.of("demo", "kafka")) < 0;
     boolean needsAgent =
         !Collections.disjoint(command, List.of("attach", "detach"))
-            || command.containsAll(List.of("demo", "kafka"));
+            || command.containsAll(List.of("demo", "kafka"))
+            || (command.contains("check")
+                && command.stream().anyMatch(word -> word.matches("--profile(=.*)?")));
     List<Jar> stale = new ArrayList<>();
     for (Jar jar : List.of(COMMAND, MESH, AGENT)) {
       boolean isNeeded = jar == MESH ? needsMesh : jar != AGENT || needsAgent;

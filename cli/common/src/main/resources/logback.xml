@@ -3,7 +3,7 @@
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
-    <encoder><pattern>meshspan: %msg%nopex%n</pattern></encoder>
+    <encoder><pattern>meshspan: %msg%nopex%n</pattern><charset>${meshspan.log.charset:-${file.encoding}}</charset></encoder>
   </appender>
   <!-- Quotes what a client sent in clear text to a port that speaks TLS: its token too. -->
   <logger name="com.linecorp.armeria.server.HttpServerPipelineConfigurator" level="ERROR"/>

@@ -1,5 +1,7 @@
 package io.meshspan.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.meshspan.api.catalog.NearestName;
 import io.meshspan.cli.attach.AttachCommand;
 import io.meshspan.cli.attach.DetachCommand;
@@ -21,6 +23,8 @@ import io.meshspan.demo.launcher.FaultCommand;
 import io.meshspan.demo.launcher.IdentityCommand;
 import io.meshspan.demo.launcher.NodeCommand;
 import io.meshspan.demo.load.LoadCommand;
+import io.meshspan.log.text.AsciiLocale;
+import java.io.PrintWriter;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -87,12 +91,20 @@ public final class MeshspanCli implements Runnable {
   }
 
   static int run(String... arguments) {
+    boolean printsUtf8 = AsciiLocale.printUtf8();
+    if (printsUtf8) {
+      System.setProperty("meshspan.log.charset", UTF_8.name()); // for logback.xml
+    }
     CommandLine commands =
         switch (arguments.length > 0 ? arguments[0] : "") {
           case "up" -> new CommandLine(new OnlyUp());
           case "watch" -> new CommandLine(new OnlyWatch());
           default -> new CommandLine(new MeshspanCli());
         };
+    if (printsUtf8) {
+      commands.setOut(new PrintWriter(System.out, true, UTF_8));
+      commands.setErr(new PrintWriter(System.err, true, UTF_8));
+    }
     commands.setParameterExceptionHandler(MeshspanCli::reportInvalid);
     commands.setExecutionExceptionHandler(MeshspanCli::reportFailure);
     commands.setUsageHelpAutoWidth(false);

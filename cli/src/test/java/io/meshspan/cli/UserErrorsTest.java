@@ -102,6 +102,7 @@ final class UserErrorsTest {
         arguments("identities for nobody", List.of("identity", "--data", "d"), "--nodes"),
         arguments("load for nobody", List.of("load"), "--endpoint"),
         arguments("a check of nothing", List.of("check"), "ENDPOINT"),
+        arguments("two checks", List.of("check", "http://a:1", "--profile", "a"), "--profile"),
         arguments("no protocol", List.of("check", "http://a:1", "--protocol", "x"), "zipkin"),
         arguments("a URL without a scheme", load("localhost:4317"), "http://localhost:4317"),
         arguments("a URL that is none", load("http://a b"), "http://a b"),

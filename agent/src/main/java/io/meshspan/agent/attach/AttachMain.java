@@ -2,6 +2,7 @@ package io.meshspan.agent.attach;
 
 import io.meshspan.agent.boot.AgentLoader;
 import io.meshspan.agent.boot.MeshspanAgent;
+import io.meshspan.log.text.AsciiLocale;
 import java.net.URISyntaxException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -12,17 +13,22 @@ public final class AttachMain {
       """
       Usage: java -jar meshspan-agent.jar PID [endpoint=URL] [token-file=PATH] [SETTING=VALUE ...]
              java -jar meshspan-agent.jar PID detach
-      Adds Meshspan's agent to a running server, or removes it.
+             java -jar meshspan-agent.jar check-profile FILE...
+      Adds Meshspan's agent to a running server, removes it, or checks profiles for mistakes.
       To start a program with it: java -javaagent:meshspan-agent.jar=endpoint=URL ...""";
 
   private AttachMain() {}
 
   public static void main(String[] arguments) throws URISyntaxException {
+    AsciiLocale.printUtf8();
     if (arguments.length == 1 && List.of("-h", "--help").contains(arguments[0])) {
       System.out.println(USAGE);
       return;
     }
     List<String> rest = List.of(arguments).subList(Math.min(1, arguments.length), arguments.length);
+    if (!rest.isEmpty() && arguments[0].equals("check-profile")) {
+      System.exit(ProfileCheck.run(rest) ? 0 : 1);
+    }
     boolean isDetach = rest.equals(List.of(MeshspanAgent.DETACH));
     if (arguments.length == 0
         || !arguments[0].matches("[1-9]\\d{0,9}")

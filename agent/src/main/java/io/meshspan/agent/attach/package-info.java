@@ -1,5 +1,5 @@
 /**
- * Adds the agent to another JVM, or takes it out. Runs in a process of its own, for {@code java
- * -jar meshspan-agent.jar} and for {@code meshspan attach}.
+ * Adds the agent to another JVM, takes it out, or checks a profile. Runs in a process of its own,
+ * for {@code java -jar meshspan-agent.jar} and for the {@code meshspan} command.
  */
 package io.meshspan.agent.attach;

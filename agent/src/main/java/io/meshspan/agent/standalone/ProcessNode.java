@@ -19,6 +19,8 @@ import java.lang.instrument.Instrumentation;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** Decides when the process becomes a node, so that its evidence has an SDK. Thread-safe. */
@@ -35,6 +37,7 @@ final class ProcessNode implements EvidenceHost {
   private final LibraryIndex index;
   private final Instrumentation instrumentation;
   private final InstanceSlot slot = new InstanceSlot(Path.of(System.getProperty("java.io.tmpdir")));
+  private final Set<String> profileMistakes = ConcurrentHashMap.newKeySet();
   private Program program; // null until it is needed
   private volatile ListeningPorts ports; // the same
   private volatile boolean hasExtension;
@@ -72,7 +75,7 @@ final class ProcessNode implements EvidenceHost {
     }
     if (!hasReadProfiles && !hasFailed && !program().isServer()) {
       hasReadProfiles = true;
-      var profiles = Profiles.load(setting(Profiles.SETTING), mistake -> {}); // the counters warn
+      var profiles = Profiles.load(setting(Profiles.SETTING), this::warnOfProfile);
       profiled = program().namedBy(profiles, JvmLaunch.current().program());
     }
     Optional<String> system = host.awaited().system(program());
@@ -235,6 +238,14 @@ final class ProcessNode implements EvidenceHost {
 
   @Override
   public void warn(String message, Throwable failure) {
-    host.warn(message, failure);
+    if (!profileMistakes.contains(message)) { // the counters read the profiles again
+      host.warn(message, failure);
+    }
+  }
+
+  /** Does not wait for the counters: with a mistake, the process may never become a node. */
+  private void warnOfProfile(String mistake) {
+    warn(mistake, null);
+    profileMistakes.add(mistake);
   }
 }

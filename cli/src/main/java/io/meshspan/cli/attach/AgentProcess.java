@@ -9,8 +9,8 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
-/** Runs {@code java -jar meshspan-agent.jar PID ...}, which prints the result or the error. */
-final class AgentProcess {
+/** Runs {@code java -jar meshspan-agent.jar ...}, which prints the result or the error. */
+public final class AgentProcess {
   private AgentProcess() {}
 
   /** Returns the exit code. */
@@ -18,9 +18,18 @@ final class AgentProcess {
     if (pid <= 0) {
       throw new ParameterException(command, "PID must be positive, got " + pid);
     }
+    return run(String.valueOf(pid), arguments);
+  }
+
+  /** Prints the mistakes in these profiles. Returns the exit code. */
+  public static int checkProfiles(List<String> files) throws InterruptedException {
+    return run("check-profile", files);
+  }
+
+  private static int run(String first, List<String> arguments) throws InterruptedException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String jar = BundledJar.AGENT.find().toString();
-    List<String> line = new ArrayList<>(List.of(java, "-jar", jar, String.valueOf(pid)));
+    List<String> line = new ArrayList<>(List.of(java, "-jar", jar, first));
     line.addAll(arguments);
     try {
       return new ProcessBuilder(line).inheritIO().start().waitFor();

@@ -3,15 +3,18 @@ package io.meshspan.cli.check;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.meshspan.cli.attach.AgentProcess;
 import io.meshspan.cli.common.DurationConverter;
 import io.meshspan.cli.common.VersionProvider;
 import io.meshspan.cli.remote.RemoteOptions;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,10 +24,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code meshspan check}: whether a backend is reachable and accepts spans. */
+/** {@code meshspan check}: whether a backend accepts spans, or a profile is valid. */
 @Command(
     name = "check",
-    header = "Checks whether a backend accepts spans.",
+    header = "Checks whether a backend accepts spans, or a profile is valid.",
     description = {
       "Tests host name, connection, TLS, protocol and token, and sends one span of the service"
           + " \"meshspan-check\". With --query, it reads the span back. If a step fails, it says"
@@ -37,13 +40,15 @@ import picocli.CommandLine.Spec;
       "  meshspan check http://localhost:4317",
       "  meshspan check http://localhost:4318 --query http://localhost:16686",
       "  meshspan check https://backend:4317 --token-file token --ca-cert ca.pem",
-      "  meshspan check udp://localhost:6831 --query http://localhost:16686"
+      "  meshspan check udp://localhost:6831 --query http://localhost:16686",
+      "  meshspan check --profile shop.yaml"
     })
 public final class CheckCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
   @Parameters(
       paramLabel = "ENDPOINT",
+      arity = "0..1",
       description = {
         "Address to send spans to:",
         "http://HOST:PORT, https://HOST:PORT, udp://HOST:PORT"
@@ -79,12 +84,26 @@ public final class CheckCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Prints JSON.")
   private boolean isJson;
 
+  @Option(
+      names = "--profile",
+      paramLabel = "FILE",
+      description =
+          "Checks a profile for the agent instead of a backend. Prints each mistake with its line;"
+              + " the exit code is then 1. Can be repeated.")
+  private List<String> profiles = new ArrayList<>();
+
   @Mixin private RemoteOptions remote;
 
   CheckCommand() {}
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
+    if (!profiles.isEmpty()) {
+      return checkProfiles();
+    }
+    if (endpoint == null) {
+      throw invalid("specify an ENDPOINT such as http://localhost:4317, or --profile FILE");
+    }
     CheckTarget target = target();
     if (query != null) {
       checkAddress("--query", query, List.of("http", "https"));
@@ -101,6 +120,13 @@ public final class CheckCommand implements Callable<Integer> {
     }
     out.flush();
     return isOk ? 0 : 1;
+  }
+
+  private int checkProfiles() throws InterruptedException {
+    if (Set.copyOf(spec.commandLine().getParseResult().matchedArgs()).size() > 1) {
+      throw invalid("--profile takes no ENDPOINT and no other option; repeat it for each file");
+    }
+    return AgentProcess.checkProfiles(profiles);
   }
 
   private CheckTarget target() {

@@ -48,8 +48,11 @@ record ProfileReader(String file, Consumer<String> warnings) {
     List<String> mains = agent.get("main_classes").list(YamlValue::text);
     if (name.isPresent() && mains.isEmpty()) {
       warn(name.line(), "service needs main_classes. It is ignored.");
+    } else if (!name.isPresent() && !mains.isEmpty()) {
+      warn(agent.get("main_classes").line(), "main_classes needs service. It is ignored.");
     }
-    String service = mains.isEmpty() ? "" : name.read(YamlValue::text).orElse("");
+    String service =
+        mains.isEmpty() || !name.isPresent() ? "" : name.read(YamlValue::text).orElse("");
     return new Profile(
         service,
         service.isEmpty() ? List.of() : mains,

@@ -2,12 +2,15 @@ package io.meshspan.agent.evidence.profile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.meshspan.log.text.NotTextException;
+import io.meshspan.log.text.TextFile;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Loads the profiles. This parses YAML, so only the agent's own threads may call it. */
@@ -21,16 +24,7 @@ public final class Profiles {
   public static List<Profile> load(String files, Consumer<String> warnings) {
     List<Profile> profiles = new ArrayList<>();
     for (String name : files.isBlank() ? new String[0] : files.split(",", 0)) {
-      File file = new File(name.strip());
-      try {
-        if (!file.isFile() || file.length() > MAX_BYTES) { // a pipe would block
-          throw new IOException(file.getAbsolutePath() + " is no file of at most 1 MB");
-        }
-        String text = new String(Files.readAllBytes(file.toPath()), UTF_8);
-        new ProfileReader(file.getPath(), warnings).read(text, false).ifPresent(profiles::add);
-      } catch (IOException | SecurityException e) {
-        warnings.accept("Cannot read the profile %s (%s). Check %s.".formatted(file, e, SETTING));
-      }
+      read(name.strip(), warnings).ifPresent(profiles::add);
     }
     try {
       for (String name : resource("index").lines().toList()) {
@@ -40,6 +34,23 @@ public final class Profiles {
       warnings.accept("Cannot read the built-in profiles (" + e + "). Check the agent's jar.");
     }
     return profiles;
+  }
+
+  /** The profile in a user's file, without the entries that have a mistake. */
+  public static Optional<Profile> read(String name, Consumer<String> warnings) {
+    File file = new File(name);
+    try {
+      if (!file.isFile() || file.length() > MAX_BYTES) { // a pipe would block
+        throw new IOException(file.getAbsolutePath() + " is not a file of at most 1 MB");
+      }
+      return new ProfileReader(name, warnings).read(TextFile.readSettings(file.toPath()), false);
+    } catch (NotTextException e) {
+      warnings.accept("%s: %s. The profile is ignored.".formatted(name, e.getMessage()));
+    } catch (IOException | SecurityException | InvalidPathException e) {
+      warnings.accept(
+          "Cannot read the profile %s (%s). Check its path (%s).".formatted(name, e, SETTING));
+    }
+    return Optional.empty();
   }
 
   private static String resource(String name) throws IOException {

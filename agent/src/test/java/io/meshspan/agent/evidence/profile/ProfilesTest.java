@@ -1,10 +1,12 @@
 package io.meshspan.agent.evidence.profile;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.agent.evidence.profile.CounterSpec.Per;
 import io.meshspan.api.runtime.CounterUnit;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,6 +66,38 @@ final class ProfilesTest {
     assertThat(warnings).singleElement().asString().contains("absent.yaml", Profiles.SETTING);
   }
 
+  @ParameterizedTest
+  @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "UTF-16LE, false"})
+  void readsWhatWindowsEditorsSave(String charset, boolean hasMark, @TempDir Path folder)
+      throws IOException {
+    String text = (hasMark ? "\uFEFF" : "") + SHOP.replace("till", "café").replace("\n", "\r\n");
+    Path file = Files.writeString(folder.resolve("shop.yaml"), text, Charset.forName(charset));
+
+    Profile profile = Profiles.load(file.toString(), warnings::add).get(0);
+
+    assertThat(warnings).isEmpty();
+    assertThat(profile.counters()).map(CounterSpec::name).contains("café {id}");
+  }
+
+  @Test
+  void readsTextPastedFromAWebPage(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("shop.yaml"), SHOP.replace(' ', '\u00A0'));
+
+    assertThat(Profiles.load(file.toString(), warnings::add).get(0).service()).isEqualTo("shop");
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void aLegacyEncodingIsRefusedInsteadOfMisread(@TempDir Path folder) throws IOException {
+    String text = SHOP.replace("jammed", "bloqué");
+    Path file = Files.writeString(folder.resolve("shop.yaml"), text, ISO_8859_1);
+
+    assertThat(Profiles.load(file.toString(), warnings::add))
+        .map(Profile::service)
+        .doesNotContain("shop");
+    assertThat(warnings).singleElement().asString().contains("line 8", "save the file as UTF-8");
+  }
+
   @Test
   void durationsAreScaledToSecondsAndARoleHasADefaultUnit() {
     List<CounterSpec> counters = read(SHOP).orElseThrow().counters();
@@ -99,7 +133,7 @@ final class ProfilesTest {
           e=f/N | e=f | 2 | 7: per is "b=d,e=f"; it must be ATTRIBUTE or
           [jammed] | [] | 2 | 8: failed is invalid; it must be a list
           "till {id}" | {id} | 2 | 8: name is invalid; it must be a text, in quotes
-          service: shop | '' | 3 | 3: service is missing
+          service: shop | '' | 3 | 3: main_classes needs service
           [shop.Main] | [] | 3 | 2: service needs main_classes
           "shop.*" | [] | 3 | 4: an item of mbeans is invalid
           service: shop | service: a: b | 0 | 2: invalid YAML

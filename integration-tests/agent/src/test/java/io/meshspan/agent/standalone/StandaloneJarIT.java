@@ -1,6 +1,7 @@
 package io.meshspan.agent.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.meshspan.agent.fixture.Agents;
 import io.meshspan.agent.fixture.Application;
@@ -9,7 +10,9 @@ import io.meshspan.agent.fixture.TestBed;
 import io.meshspan.examples.Idle;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -111,6 +114,21 @@ final class StandaloneJarIT {
         .isEqualTo(
             "[meshspan] WARN Meshspan's agent is off: endpont in its argument is not a setting;"
                 + " write endpoint.");
+  }
+
+  @Test
+  @Tag("process")
+  void aMistakeInAProfileIsOneLineAlthoughTheProcessIsNoNode(@TempDir Path folder)
+      throws Exception {
+    String text = "agent:\n  main_classes: [" + Idle.class.getName() + "]";
+    Path profile = Files.writeString(folder.resolve("idle.yaml"), text);
+    ApplicationProcess process =
+        idle().environment("OTEL_SERVICE_NAME", "").standalone("profile=" + profile).start();
+
+    await().atMost(Duration.ofSeconds(30)).until(() -> process.log().contains("idle.yaml:2: "));
+    process.finish();
+
+    assertThat(process.log()).hasLineCount(1).contains("main_classes needs service");
   }
 
   @Test

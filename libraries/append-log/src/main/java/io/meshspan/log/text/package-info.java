@@ -1,2 +1,2 @@
-/** Text files as editors, shells and exporters save them. Knows no format above characters. */
+/** Encodings of users' text files and terminals. Knows no format above characters. */
 package io.meshspan.log.text;
