@@ -217,6 +217,19 @@ final class NoDataTest {
   }
 
   @Test
+  void aJobThatEndsJustAfterARestartOfTheBackendIsStillKnownAsAJob() {
+    serve("web", 0, 900, 1);
+    for (String pod : List.of("export aaaaa", "export bbbbb")) {
+      scene.describe(pod, "k8s.pod.name", pod.replace(' ', '-'));
+      for (int at = 100; at < (pod.endsWith("a") ? 330 : 500); at++) {
+        scene.span(pod, "copy", at).add();
+      }
+    }
+
+    assertThat(backend().runUntil(200).restartAt(205, data).runUntil(890).states()).isEmpty();
+  }
+
+  @Test
   void theOnlyServerOfAServiceStaysMissingUntilItIsBack() {
     runServer("cache", 0, 100);
     scene.restart("cache");

@@ -44,7 +44,13 @@ public final class Sender {
   Node node; // null after a restart of the backend, or once the node has expired
   String name;
   boolean isMember;
+
+  /** Whether it may have been scaled down while no backend took its stop span. */
   boolean mayScaleDown;
+
+  /** Whether it may end at any time without a stop span, like a job. */
+  boolean mayLeave;
+
   Expectation expectation;
   State state;
   long lastSeenAt;
@@ -64,6 +70,7 @@ public final class Sender {
     name = from.name();
     isMember = from.isMember();
     mayScaleDown = !isMember && (from.isPod() || from.service().hasScaledDown(now));
+    mayLeave = from.mayLeave(now);
     expectation = expectationOf(from);
     state = from.isUp() ? State.UP : from.state().isMissing() ? State.MISSING : State.LEFT;
     lastSeenAt = activity.lastSeenAt();
@@ -140,6 +147,7 @@ public final class Sender {
         .put("name", name)
         .put("member", isMember)
         .put("mayScaleDown", mayScaleDown)
+        .put("mayLeave", mayLeave)
         .put("expectation", expectation.name())
         .put("state", state.name())
         .put("silentFor", Math.max(0, now - lastSeenAt))
@@ -158,6 +166,7 @@ public final class Sender {
     sender.name = json.required("name").asText();
     sender.isMember = json.required("member").asBoolean();
     sender.mayScaleDown = json.required("mayScaleDown").asBoolean();
+    sender.mayLeave = json.required("mayLeave").asBoolean();
     sender.expectation = Expectation.valueOf(json.required("expectation").asText());
     sender.state = State.valueOf(json.required("state").asText());
     sender.lastSeenAt = now - json.required("silentFor").asLong();

@@ -79,6 +79,9 @@ public final class SendingService {
           joinedAt = now;
         }
         Sender sender = senders.get(node.key());
+        if (sender.node == null && sender.mayLeave) {
+          service.onReplicaLeft(now); // an earlier run has learned that its replicas come and go
+        }
         Sender.State state = sender.state;
         Sender.Expectation expectation = sender.expectation;
         sender.update(node, now);
