@@ -77,7 +77,8 @@ final class AlertTracker {
         (incident, current) -> {
           AlertGroup group =
               new AlertGroup(incident, withAlertsFor(List.of(), current), current.get(0));
-          notifications.add(new Notification(Event.BEGAN, group));
+          notifications.add(
+              new Notification(Event.BEGAN, group, truncated(group.alerts(), current)));
           if (group.headline().isOpen()) {
             firing.put(incident, group);
           } else {
@@ -137,7 +138,14 @@ final class AlertTracker {
     List<Alert> alerts = isChanged ? withAlertsFor(group.alerts(), current) : group.alerts();
     return new Notification(
         isChanged ? Event.CHANGED : Event.CONTINUES,
-        new AlertGroup(group.incident(), alerts, headline));
+        new AlertGroup(group.incident(), alerts, headline),
+        isChanged ? truncated(alerts, current) : 0);
+  }
+
+  private static long truncated(List<Alert> alerts, List<Finding> findings) {
+    return findings.stream()
+        .filter(each -> alerts.stream().noneMatch(it -> it.isAbout(each)))
+        .count();
   }
 
   private static List<Alert> withAlertsFor(List<Alert> alerts, List<Finding> findings) {

@@ -1,7 +1,15 @@
 package io.meshspan.backend.alerting;
 
-/** The state of an incident after an evaluation. */
-record Notification(Event event, AlertGroup group) {
+/**
+ * The state of an incident after an evaluation.
+ *
+ * @param truncated how many of its open findings have no alert in the group, which is full
+ */
+record Notification(Event event, AlertGroup group, long truncated) {
+  Notification(Event event, AlertGroup group) {
+    this(event, group, 0);
+  }
+
   /** What has happened to the incident. */
   enum Event {
     BEGAN,

@@ -106,7 +106,9 @@ final class WebhookOutbox implements Outbox {
     AlertGroup group = notification.group();
     boolean isFiring = notification.event().isFiring();
     ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("version", "4").put("groupKey", group.key()).put("truncatedAlerts", 0);
+    json.put("version", "4")
+        .put("groupKey", group.key())
+        .put("truncatedAlerts", notification.truncated());
     json.put("status", status(isFiring)).put("receiver", "meshspan");
     json.put("externalURL", text.page()).put("text", text.message(notification));
     json.putObject("groupLabels")

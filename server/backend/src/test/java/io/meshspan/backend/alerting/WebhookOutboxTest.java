@@ -58,6 +58,19 @@ final class WebhookOutboxTest {
   }
 
   @Test
+  void consequencesBeyondTheLimitOfAPostAreCounted() {
+    List<Finding> all = new ArrayList<>(List.of(oslo));
+    for (int id = 2; id <= 25; id++) {
+      all.add(Findings.causedBy(silent(id, "node-" + id), oslo));
+    }
+    evaluate(all.toArray(Finding[]::new));
+
+    JsonNode post = posts().get(0);
+    assertThat(post.path("alerts")).hasSize(20);
+    assertThat(post.path("truncatedAlerts").asInt()).isEqualTo(5);
+  }
+
+  @Test
   void aChangeBeforeTheFaultDoesNotReadLikeARecovery() {
     Change start = new Change(0, "oslo", "oslo started.", new TraceId(1, 1));
     evaluate(

@@ -14,7 +14,8 @@ const MOST_INCIDENTS = 4;
 export function incidentPanel(diagnosis, registry) {
   const {findings, forming, nodes} = diagnosis;
   const all = incidents(findings);
-  const watching = nodes === 0 ? 'No diagnosis: it reads only spans that have just ended' : 'Nothing unusual in this time range';
+  const watching =
+    nodes === 0 ? 'No diagnosis: it reads only spans that have just ended' : 'Nothing unusual in this time range';
   const calm = forming ? 'The mesh is forming' : lacksData(diagnosis) ? 'Some nodes send no data' : watching;
   const isStale = isOutOfDate(diagnosis);
   const none = isStale ? 'The diagnosis is not up to date' : calm;
