@@ -175,6 +175,32 @@ final class SilentSourcesTest {
   }
 
   @Test
+  void anIncidentIsResolvedOnceItsServiceIsBackAfterARestart() {
+    Shop shop = new Shop();
+    shop.fail("payments", draft -> draft.failing("declined"), Shop.between(150, 300));
+    shop.run(0, 240, 4);
+    shop.run(HOUR, HOUR + 400, 4);
+    LiveBackend backend = new LiveBackend(shop.scene.spans()).runUntil(600).restartAt(700, data);
+
+    assertThat(backend.runUntil(HOUR + 20).states()).contains("failing-requests payments open");
+    assertThat(backend.runUntil(HOUR + 390).states()).allMatch(each -> each.endsWith(" ended"));
+  }
+
+  @Test
+  void anIncidentHasDataAgainOnceItsWatcherIsBack() {
+    Scene scene = new Scene();
+    SimulatedWatcher watcher = new SimulatedWatcher(scene, "w", 5);
+    watcher.healthy(0, 60);
+    watcher.misses(60, 200, "k6", "missing");
+    watcher.misses(600, 900, "k6", "missing");
+    LiveBackend backend = new LiveBackend(scene.spans());
+
+    assertThat(backend.runUntil(590).states()).contains("fenced-broker k6 open, no data");
+    assertThat(backend.runUntil(890).states())
+        .containsOnlyOnce("fenced-broker k6 open", "lost-cluster mesh ended");
+  }
+
+  @Test
   void aClusterWhoseWatcherDiesStaysLostAcrossARestartUntilItIsForgotten() {
     Scene scene = new Scene();
     SimulatedWatcher watcher = new SimulatedWatcher(scene, "w", 5);

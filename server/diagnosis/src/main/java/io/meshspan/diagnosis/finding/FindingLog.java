@@ -102,7 +102,9 @@ public final class FindingLog {
       latestIds.put(keyOf(each), each.id());
       lastId = Math.max(lastId, each.id());
       if (each.isOpen()) {
-        putOpen(keyOf(each), new Open(each.id(), savedAt, now + Recoveries.confirmationTime(each)));
+        // A finding without data gets its time once its source is back.
+        long wait = each.noDataSince().isPresent() ? 0 : Recoveries.confirmationTime(each);
+        putOpen(keyOf(each), new Open(each.id(), savedAt, now + wait));
       }
     }
   }

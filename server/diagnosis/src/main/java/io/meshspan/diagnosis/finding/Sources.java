@@ -10,8 +10,11 @@ public interface Sources {
    * @param lastSeenAt when their latest span arrived
    * @param isSilent whether that is unusually long ago
    */
-  record Source(long lastSeenAt, boolean isSilent) {}
+  record Source(long lastSeenAt, boolean isSilent) {
+    /** A source that is there, but whose next span cannot be waited for. */
+    public static final Source PRESENT = new Source(Long.MAX_VALUE, false);
+  }
 
-  /** Empty if no more spans are expected, for example after a graceful shutdown. */
+  /** Empty if the source has shut down, or is unknown. */
   Optional<Source> of(FindingReport report, long now);
 }

@@ -46,13 +46,19 @@ record FindingSources(NodeIndex directory, Senders senders) implements Sources {
     if (sender.isStillASource()) {
       return Optional.of(new Source(sender.heardAt(), sender.isOverdue(now)));
     }
+    if (sender.state == Sender.State.UP) {
+      return Optional.of(Source.PRESENT);
+    }
     // A shutdown does not end a later fault, such as a start that fails.
     return report.since() > sender.lastEnd ? ofService(service, now) : Optional.empty();
   }
 
   private static Optional<Source> ofService(SendingService service, long now) {
-    if (service.lastSenders().noneMatch(Sender::isStillASource) || service.hasShutDown()) {
+    if (service.senders.isEmpty() || service.hasShutDown()) {
       return Optional.empty();
+    }
+    if (service.lastSenders().noneMatch(Sender::isStillASource)) {
+      return service.outage().isPresent() ? Optional.empty() : Optional.of(Source.PRESENT);
     }
     long heardAt = service.lastSenders().mapToLong(Sender::heardAt).max().orElseThrow();
     return Optional.of(new Source(heardAt, service.isOverdue(now)));

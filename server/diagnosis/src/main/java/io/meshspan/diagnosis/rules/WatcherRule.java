@@ -47,7 +47,7 @@ final class WatcherRule implements Rule {
         return agents.of(report, now);
       }
       if (status.get().isReading(now)) {
-        return Optional.empty();
+        return Optional.of(Sources.Source.PRESENT);
       }
       long readAt = status.get().readAt();
       return agents
