@@ -199,7 +199,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: The diagnosis drops findings, since too many are open
-              description: A fault may have no alert. meshspan findings shows which kind is so frequent.
+              summary: The diagnosis folds alerts into one, since too many are open
+              description: A fault may have no alert of its own. meshspan findings shows which kind is so frequent.
       - {eval_time: 20m, alertname: StoreInTrouble, exp_alerts: []}
       - {eval_time: 20m, alertname: FindingsDropped, exp_alerts: []}

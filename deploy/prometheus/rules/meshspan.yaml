@@ -97,8 +97,8 @@ groups:
         expr: sum(increase(meshspan_diagnosis_skipped_total{reason="too_many_findings"}[10m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: The diagnosis drops findings, since too many are open
-          description: A fault may have no alert. meshspan findings shows which kind is so frequent.
+          summary: The diagnosis folds alerts into one, since too many are open
+          description: A fault may have no alert of its own. meshspan findings shows which kind is so frequent.
       - alert: DiagnosisRuleFails
         expr: meshspan_diagnosis_rule_healthy == 0
         for: 5m

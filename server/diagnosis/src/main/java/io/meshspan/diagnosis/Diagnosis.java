@@ -61,7 +61,11 @@ public final class Diagnosis {
     this.blindSpots = blindSpots;
     this.source = source;
     settings = source.current();
-    log = new FindingLog(kinds, blindSpots.counter(BlindSpot.Reason.TOO_MANY_FINDINGS));
+    log =
+        new FindingLog(
+            kinds,
+            blindSpots.counter(BlindSpot.Reason.TOO_MANY_FINDINGS),
+            blindSpots.counter(BlindSpot.Reason.OTHER_LIMITS));
     nodes = new Nodes(settings, blindSpots);
     rules = new Rules(kinds, settings, nodes, log, blindSpots);
     rules.apply(settings);

@@ -159,7 +159,7 @@ final class ClientFaultsTest {
     IntStream.range(0, 600).forEach(i -> throttle("app-" + i, 30, 110, 4));
     backlog("k2", 90, 110);
 
-    assertThat(names(servers.run(115).findings())).hasSize(51).contains("saturated-handlers k2");
+    assertThat(names(servers.run(115).findings())).hasSize(52).contains("saturated-handlers k2");
   }
 
   @Test

@@ -173,4 +173,22 @@ final class ControllerFaultsTest {
         .hasSize(2)
         .allMatch(each -> each.isOpen() && each.cause().isEmpty());
   }
+
+  @Test
+  void aLaterFailureAlertsAlthoughTheControllerHasItsTenFindings() {
+    for (int second = 0; second < 300; second += 5) {
+      for (int i = 0; i < 10; i++) {
+        backlog("Site " + i, "exhausted", second, second).add();
+      }
+      if (second >= 200) {
+        backlog("Site late", "exhausted", second - 200, second).add();
+      }
+    }
+
+    assertThat(scene.findings())
+        .filteredOn(each -> each.cause().isEmpty())
+        .hasSize(2)
+        .last()
+        .matches(each -> each.report().sentence().contains("Site late"));
+  }
 }

@@ -130,9 +130,22 @@ final class OwnRulesTest {
     IntStream.range(0, 600).forEach(i -> polls("outbox-" + i, 5000, 0, 130));
     Replay replay = scene.replay(settings(OUTBOX));
 
-    assertThat(replay.run()).hasSize(50);
+    assertThat(replay.run())
+        .hasSize(51)
+        .last()
+        .matches(each -> each.report().sentence().startsWith("550 more findings of this kind"));
     assertThat(replay.coverage().blindSpots())
-        .contains(new BlindSpot(BlindSpot.Reason.TOO_MANY_SUBJECTS, 550));
+        .anyMatch(each -> each.reason() == BlindSpot.Reason.TOO_MANY_FINDINGS);
+  }
+
+  @Test
+  void moreSubjectsThanARuleRemembersStillAlert() {
+    IntStream.range(0, 2_500).forEach(i -> polls("outbox-" + i, 5000, 0, 130));
+    Replay replay = scene.replay(settings(OUTBOX));
+
+    assertThat(replay.run()).hasSize(51);
+    assertThat(replay.coverage().blindSpots())
+        .anyMatch(each -> each.reason() == BlindSpot.Reason.TOO_MANY_SUBJECTS);
   }
 
   @Test

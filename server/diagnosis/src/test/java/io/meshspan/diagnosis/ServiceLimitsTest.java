@@ -133,4 +133,18 @@ final class ServiceLimitsTest {
     assertThat(replay.coverage().blindSpots())
         .contains(new BlindSpot(BlindSpot.Reason.SERVICES_LEARNING, 1));
   }
+
+  @Test
+  @Tag("slow")
+  void faultsBeyondTheLimitAreFoldedIntoOneAlert() {
+    for (int at = 0; at < 90; at++) {
+      for (int i = 0; i < 230; i++) {
+        serve("service" + i, "GET /", at, at < 70 ? 0.003 : 0.9);
+      }
+    }
+
+    assertThat(scene.findings())
+        .hasSize(201)
+        .anyMatch(each -> each.report().sentence().startsWith("30 more findings of this kind"));
+  }
 }

@@ -42,7 +42,7 @@ final class BlockingTransactions {
   void add(OpenTransaction transaction, SpanRef ref) {
     byId.values().removeIf(each -> transaction.at() - each.transaction().at() > CURRENT);
     if (!transaction.id().isEmpty()
-        && (byId.size() < MAX_KEPT || byId.containsKey(transaction.id()))) {
+        && (byId.containsKey(transaction.id()) || reporter.admits(byId.size(), MAX_KEPT))) {
       // The first span stays the evidence.
       byId.merge(
           transaction.id(),

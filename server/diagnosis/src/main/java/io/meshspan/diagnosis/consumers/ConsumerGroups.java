@@ -33,7 +33,9 @@ public final class ConsumerGroups {
     final MeshId mesh;
     final ConsumerCluster lags = new ConsumerCluster(onDropped);
     final BoundedMap<String, WatchedGroup> groups =
-        new BoundedMap<>(2 * ConsumerCluster.MAX_GROUPS, WatchedGroup::seenAt, onDropped);
+        new BoundedMap<String, WatchedGroup>(
+                2 * ConsumerCluster.MAX_GROUPS, WatchedGroup::seenAt, onDropped)
+            .sparing(WatchedGroup::hasFinding);
     final BlockingTransactions transactions;
     final PartitionLosses logs;
     long watchedSince = Times.NEVER;

@@ -45,12 +45,14 @@ final class PartitionLosses {
 
   private final MeshId mesh;
   private final Reporter reporter;
-  private final BoundedMap<String, Log> logs = new BoundedMap<>(50_000, each -> each.at, () -> {});
-  private final BoundedMap<String, Loss> byTopic = new BoundedMap<>(1_000, Loss::since, () -> {});
+  private final BoundedMap<String, Log> logs;
+  private final BoundedMap<String, Loss> byTopic;
 
   PartitionLosses(MeshId mesh, Reporter reporter) {
     this.mesh = mesh;
     this.reporter = reporter;
+    byTopic = new BoundedMap<>(1_000, Loss::since, reporter::countDropped);
+    logs = new BoundedMap<>(50_000, each -> each.at, reporter::countDropped);
   }
 
   /** When offsets of a partition were last given to other records. */

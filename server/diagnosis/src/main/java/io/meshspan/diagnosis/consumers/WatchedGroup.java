@@ -79,6 +79,15 @@ final class WatchedGroup {
     this.seenAt = now;
   }
 
+  boolean hasFinding() {
+    return Stream.of(
+            KindNames.STUCK_CONSUMER,
+            KindNames.LAGGING_GROUP,
+            KindNames.EMPTY_GROUP,
+            KindNames.REBALANCE_STORM)
+        .anyMatch(findings::isOpen);
+  }
+
   long seenAt() {
     return seenAt;
   }

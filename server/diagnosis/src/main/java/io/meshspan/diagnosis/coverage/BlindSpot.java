@@ -69,9 +69,12 @@ public record BlindSpot(Reason reason, long count, String sentence) {
         true, "Active operations that were dropped at the limit of their number: %,d."),
     TOO_MANY_LINKS(true, "Active links that were dropped at the limit of 50,000: %,d."),
     TOO_MANY_FINDINGS(
-        true, "Reports of alerts that were dropped because too many findings were open: %,d."),
+        true,
+        "Reports of alerts that were folded into one because too many findings were open: %,d."),
     TOO_MANY_SUBJECTS(
         true, "Reports that were dropped because one kind of finding had too many subjects: %,d."),
+    OTHER_LIMITS(
+        true, "Hints, JVM diagnostics and other details that were dropped at a limit: %,d."),
     FAILURE(
         true, "Errors in the diagnosis itself: %,d. The backend's log has the first of each rule.");
 

@@ -31,7 +31,7 @@ public final class DeclaredFindings {
   private final boolean isOwn;
   private final Nodes nodes;
   private final Reporter reporter;
-  private final Runnable onDropped;
+
   private final BoundedMap<FindingKey, WatchedSubject> subjects;
   private final Set<WatchedSubject> updated = new LinkedHashSet<>();
   private final Set<FindingKey> reported = new HashSet<>();
@@ -42,8 +42,11 @@ public final class DeclaredFindings {
     this.isOwn = reporter.settings().rules().ownKinds().contains(kind);
     this.nodes = nodes;
     this.reporter = reporter;
-    this.onDropped = onDropped;
-    subjects = new BoundedMap<>(MAX_SUBJECTS, each -> each.updatedAt, onDropped, updated::remove);
+
+    subjects =
+        new BoundedMap<FindingKey, WatchedSubject>(
+                MAX_SUBJECTS, each -> each.updatedAt, onDropped, updated::remove)
+            .rankedBy(WatchedSubject::importance);
   }
 
   /** Takes a span with the name that the evidence gives. */
@@ -78,8 +81,10 @@ public final class DeclaredFindings {
     if (!report.evidence().test(report::get, limits)) {
       return;
     }
+    boolean isEarly = subjects.size() < MAX_SUBJECTS / 2;
     WatchedSubject subject =
-        subjects.getOrAdd(key, any -> new WatchedSubject(kind, key, reporter), report.at());
+        subjects.getOrAdd(
+            key, any -> new WatchedSubject(kind, key, reporter, isEarly), report.at());
     subject.add(report, limits);
     updated.add(subject);
   }
@@ -129,11 +134,7 @@ public final class DeclaredFindings {
   }
 
   private boolean hasRoom() {
-    boolean isFull = (isOwn || kind.aboutType().equals("client")) && reported.size() >= MAX_OPEN;
-    if (isFull) {
-      onDropped.run();
-    }
-    return !isFull;
+    return !(isOwn || kind.aboutType().equals("client")) || reported.size() < MAX_OPEN;
   }
 
   /** The open findings whose fault this node reports, if the kind is followed for each node. */

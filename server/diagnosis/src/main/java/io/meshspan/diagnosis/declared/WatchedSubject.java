@@ -39,6 +39,10 @@ final class WatchedSubject {
   private final Set<String> senders = new HashSet<>();
 
   private final Map<String, SustainedRate> rates = new HashMap<>();
+
+  /** Whether it came while there was much room. */
+  private final boolean isEarly;
+
   private long alertedAt = NEVER;
 
   /** The last report that was too rare for an alert. The next finding begins no earlier. */
@@ -47,7 +51,8 @@ final class WatchedSubject {
   private boolean isUpdated;
   private boolean wasReported;
 
-  WatchedSubject(FindingKind kind, FindingKey key, Reporter reporter) {
+  WatchedSubject(FindingKind kind, FindingKey key, Reporter reporter, boolean isEarly) {
+    this.isEarly = isEarly;
     this.kind = kind;
     this.key = key;
 
@@ -127,6 +132,19 @@ final class WatchedSubject {
     return episodes.isEmpty();
   }
 
+  /**
+   * Its rank at the limit of subjects. Without the early ones, too many subjects that report in
+   * turns would evict each other before any has lasted.
+   */
+  int importance() {
+    if (reporter.isOpen(key)) {
+      return 2;
+    }
+    return isEarly || episodes.values().stream().anyMatch(it -> !it.first().equals(it.latest()))
+        ? 1
+        : 0;
+  }
+
   boolean hasEpisodeOn(Node node) {
     return episodes.containsKey(node.name());
   }
@@ -140,10 +158,11 @@ final class WatchedSubject {
         episodes.values().stream()
             .filter(each -> each.hasLasted(limits) || (isOpen && !kind.isPerNode()))
             .toList();
-    if (lasting.isEmpty() || !(isOpen || hasRoom.getAsBoolean())) {
+    if (lasting.isEmpty()) {
       return;
     }
-    wasReported = true;
+
+    wasReported |= isOpen;
     Episode<SpanReport> worst =
         Collections.max(lasting, Comparator.comparingDouble(each -> each.latest().severity()));
     boolean isHint = lasting.stream().allMatch(each -> isHint(each, limits));
@@ -161,15 +180,19 @@ final class WatchedSubject {
             : senders;
     // Periodic summaries are alike, so the first is enough.
     SpanReport example = limits.has(Limit.SPACING) ? worst.first() : worst.latest();
-    reporter.report(
+    Detection detection =
         new Detection(
             key,
             isHint ? Confidence.POSSIBLE : kind.confidence(),
             Math.max(worst.since(), quietAt),
             lasting.stream().mapToLong(Episode::until).max().orElseThrow(),
             new DeclaredSentence(kind, key.subjects().get(0), nodes, worst).statement(),
-            List.of(SpanRef.of(example.span(), example.node().name()))),
-        worst.keepFor(limits),
-        now);
+            List.of(SpanRef.of(example.span(), example.node().name())));
+    if (isOpen || hasRoom.getAsBoolean()) {
+      reporter.report(detection, worst.keepFor(limits), now);
+      wasReported |= reporter.isOpen(key);
+    } else {
+      reporter.fold(detection, worst.keepFor(limits), now);
+    }
   }
 }

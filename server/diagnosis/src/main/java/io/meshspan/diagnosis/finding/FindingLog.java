@@ -38,8 +38,10 @@ public final class FindingLog {
   private static final long CRASH_LOOP = 5 * MINUTE;
 
   private Incidents incidents;
+  private final Runnable onFolded;
   private final Runnable onDropped;
-  private final RecentChanges changes = new RecentChanges();
+  private final RecentChanges changes;
+  private final Overflow overflow = new Overflow();
   private final Map<Long, Finding> all = new LinkedHashMap<>();
   private final Map<FindingKey, Open> open = new HashMap<>();
   private final Map<FindingKey, Long> latestIds = new HashMap<>();
@@ -70,13 +72,21 @@ public final class FindingLog {
 
   private record Open(long id, long lastSeen, long expiresAt) {}
 
+  /** Creates an empty log that counts only folded alerts. */
+  public FindingLog(FindingKinds kinds, Runnable onFolded) {
+    this(kinds, onFolded, () -> {});
+  }
+
   /**
    * Creates an empty log.
    *
-   * @param onDropped runs for each report of an alert that the {@link Quotas} drop or displace
+   * @param onFolded runs for each report of an alert that goes to the {@link Overflow}
+   * @param onDropped runs for each hint, muted finding or change that a limit drops
    */
-  public FindingLog(FindingKinds kinds, Runnable onDropped) {
+  public FindingLog(FindingKinds kinds, Runnable onFolded, Runnable onDropped) {
     this.incidents = new Incidents(kinds, this::endOf);
+    this.changes = new RecentChanges(onDropped);
+    this.onFolded = onFolded;
     this.onDropped = onDropped;
   }
 
@@ -159,9 +169,10 @@ public final class FindingLog {
     FindingKey key = report.findingKey().stable();
     Open known = open.get(key);
     if (known == null && !makeRoomFor(report)) {
-      noteDropped(report, lastSeen);
+      fold(report, lastSeen, now + keepFor);
       return;
     }
+    overflow.remove(key);
     Optional<Finding> earlier =
         known != null ? Optional.of(all.get(known.id())) : continued(report, lastSeen);
     long id = earlier.map(each -> update(each, report)).orElseGet(() -> add(report, now));
@@ -197,15 +208,19 @@ public final class FindingLog {
     Optional<Finding> displaced = quotas.displacedBy(claim).flatMap(this::findOpen);
     displaced.ifPresent(
         each -> {
-          noteDropped(each.report(), endOf(each));
+          fold(each.report(), endOf(each), open.get(keyOf(each)).expiresAt());
           withdraw(each);
         });
     return displaced.isPresent();
   }
 
-  private void noteDropped(FindingReport report, long lastSeen) {
+  /** Has a summary alert for a finding that a limit keeps from opening. Drops a hint. */
+  public void fold(FindingReport report, long lastSeen, long expiresAt) {
     rememberAlert(report, Math.max(lastSeen, report.since() + 1));
     if (!report.isHint() && priorities.apply(report.findingKey()) != Priority.MUTED) {
+      overflow.add(report, lastSeen, expiresAt);
+      onFolded.run();
+    } else {
       onDropped.run();
     }
   }
@@ -310,6 +325,7 @@ public final class FindingLog {
 
   /** Ends a finding, if it is open. */
   public void end(FindingKey findingKey, long at) {
+    overflow.remove(findingKey);
     Open ended = open.get(findingKey.stable());
     if (ended != null) {
       removeOpen(findingKey.stable());
@@ -322,6 +338,7 @@ public final class FindingLog {
    * suspended or its source is silent, that happens later, unless it is reported again.
    */
   public void expire(FindingKey findingKey) {
+    overflow.remove(findingKey);
     Open known = open.get(findingKey.stable());
     if (known == null) {
       return;
@@ -354,6 +371,7 @@ public final class FindingLog {
    * own.
    */
   public void withdraw(FindingKey findingKey, long since) {
+    overflow.remove(findingKey);
     latest(findingKey).filter(each -> beganAt(each, since)).ifPresent(this::withdraw);
   }
 
@@ -453,6 +471,7 @@ public final class FindingLog {
   public List<Finding> flush(long now) {
     flushedAt = now;
     recoveries.update(open.values().stream().map(each -> all.get(each.id())), this::put, now);
+    overflow.summaries(now).forEach(it -> report(it.report(), it.lastSeen(), 5 * SECOND, now));
     if (suspendedAt != NEVER && Math.abs(now - suspendedAt) > EXPIRY) {
       suspendedAt = NEVER; // the rules have had time to report again
     }

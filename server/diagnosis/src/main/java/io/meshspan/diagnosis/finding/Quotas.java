@@ -56,7 +56,7 @@ final class Quotas {
 
   /** Adds or updates an open finding. */
   void put(Claim claim) {
-    if (!claim.equals(claims.get(claim.key()))) {
+    if (!Overflow.isSummary(claim.key()) && !claim.equals(claims.get(claim.key()))) {
       remove(claim.key());
       claims.put(claim.key(), claim);
       pools
@@ -77,6 +77,9 @@ final class Quotas {
   }
 
   boolean hasRoomFor(Claim claim) {
+    if (Overflow.isSummary(claim.key())) {
+      return true; // summaries have a limit of their own
+    }
     boolean isCrowded = claims.size() >= MAX_OPEN - RESERVE;
     return claim.pool().isOfHints()
         ? !isCrowded && poolSize(claim) < MAX_HINTS_IN_POOL

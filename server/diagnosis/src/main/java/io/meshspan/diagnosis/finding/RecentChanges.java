@@ -13,6 +13,7 @@ final class RecentChanges {
   private static final int MAX_CHANGES = 1_000;
 
   private final Deque<Entry> entries = new ArrayDeque<>();
+  private final Runnable onDropped;
 
   /** A change for findings that begin between two times. A finding shows each ID once. */
   record Entry(Object id, long from, long to, Change change, ToIntFunction<FindingReport> rank) {
@@ -21,10 +22,14 @@ final class RecentChanges {
     }
   }
 
+  RecentChanges(Runnable onDropped) {
+    this.onDropped = onDropped;
+  }
+
   void add(Entry entry) {
     entries.addLast(entry);
-    if (entries.size() > MAX_CHANGES) {
-      entries.removeFirst();
+    if (entries.size() > MAX_CHANGES && entries.removeFirst().to() > entry.change().at()) {
+      onDropped.run();
     }
   }
 

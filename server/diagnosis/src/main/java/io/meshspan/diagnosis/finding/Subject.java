@@ -28,6 +28,7 @@ public sealed interface Subject {
       case "topic" -> new OfTopic(name);
       case "transaction" -> new OfTransaction(name);
       case "mesh" -> Whole.MESH;
+      case "others" -> Rest.OTHERS;
       default -> throw new IllegalArgumentException(type + " is not a type of subject");
     };
   }
@@ -111,6 +112,16 @@ public sealed interface Subject {
 
   /** The nodes of one data centre. */
   record OfDatacenter(String text) implements Subject {}
+
+  /** The subjects whose alerts are folded into one, because too many findings are open. */
+  enum Rest implements Subject {
+    OTHERS;
+
+    @Override
+    public String text() {
+      return "others";
+    }
+  }
 
   /** The mesh as a whole. */
   enum Whole implements Subject {

@@ -20,6 +20,7 @@ final class SubjectJson {
           Map.entry(Subject.OfAccount.class, "account"),
           Map.entry(Subject.OfResource.class, "resource"),
           Map.entry(Subject.Whole.class, "mesh"),
+          Map.entry(Subject.Rest.class, "others"),
           Map.entry(Subject.OfConsumerGroup.class, "consumer-group"),
           Map.entry(Subject.OfClient.class, "client"),
           Map.entry(Subject.OfTable.class, "table"),

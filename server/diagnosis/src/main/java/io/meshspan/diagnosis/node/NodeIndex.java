@@ -13,7 +13,9 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** All nodes, by key and by name. When it is full it evicts the least recently seen. */
+/**
+ * All nodes, by key and by name. When it is full it evicts replicas first, and missing nodes last.
+ */
 final class NodeIndex {
   private final Map<MeshId, MeshIndex> meshes = new HashMap<>();
   private final BoundedMap<NodeKey, Node> byKey;
@@ -23,8 +25,13 @@ final class NodeIndex {
   NodeIndex(LongSupplier minSilence, Runnable onActiveDropped) {
     this.minSilence = minSilence;
     this.byKey =
-        new BoundedMap<>(
-            Nodes.MAX_NODES, node -> node.activity().lastSeenAt(), onActiveDropped, this::unlist);
+        new BoundedMap<NodeKey, Node>(
+                Nodes.MAX_NODES,
+                node -> node.activity().lastSeenAt(),
+                onActiveDropped,
+                this::unlist)
+            .rankedBy(
+                node -> node.state().isMissing() ? 2 : node.isMember() && node.isUp() ? 1 : 0);
   }
 
   /** Returns null if there is none. */

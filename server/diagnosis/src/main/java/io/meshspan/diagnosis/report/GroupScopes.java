@@ -19,8 +19,11 @@ public final class GroupScopes {
     long usedAt;
   }
 
-  private final BoundedMap<String, Group> byName =
-      new BoundedMap<>(MAX_GROUPS, each -> each.usedAt, () -> {});
+  private final BoundedMap<String, Group> byName;
+
+  GroupScopes(Runnable onDropped) {
+    byName = new BoundedMap<>(MAX_GROUPS, each -> each.usedAt, onDropped);
+  }
 
   public void put(String name, Scope scope, long now) {
     Group group = byName.getOrAdd(name, any -> new Group(), now);

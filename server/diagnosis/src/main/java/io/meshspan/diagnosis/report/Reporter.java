@@ -37,7 +37,8 @@ public final class Reporter {
 
   private final FindingLog log;
   private final Rhythms rhythms;
-  private final GroupScopes groupScopes = new GroupScopes();
+  private final GroupScopes groupScopes = new GroupScopes(this::countDropped);
+  private final Runnable onDropped;
   private final FindingKinds builtIn;
   private final BooleanSupplier hasSeveralMeshes;
 
@@ -45,7 +46,8 @@ public final class Reporter {
    * Faults that have not yet lasted as long as the settings ask. A report is its time of expiry.
    */
   private final BoundedMap<FindingKey, Episode<Long>> waiting =
-      new BoundedMap<>(MAX_WAITING, Episode::worst, () -> {});
+      new BoundedMap<FindingKey, Episode<Long>>(MAX_WAITING, Episode::worst, this::countDropped)
+          .sparing(each -> each.first() < each.latest());
 
   private FindingKinds kinds;
   private DiagnosisSettings settings;
@@ -54,9 +56,11 @@ public final class Reporter {
       FindingLog log,
       FindingKinds builtIn,
       DiagnosisSettings settings,
-      BooleanSupplier hasSeveralMeshes) {
+      BooleanSupplier hasSeveralMeshes,
+      Runnable onDropped) {
     this.log = log;
-    this.rhythms = new Rhythms(log);
+    this.onDropped = onDropped;
+    this.rhythms = new Rhythms(log, onDropped);
     this.builtIn = builtIn;
     this.hasSeveralMeshes = hasSeveralMeshes;
     apply(settings);
@@ -96,16 +100,45 @@ public final class Reporter {
 
   /** Opens or confirms a finding, and keeps it open for this long without another report. */
   public void report(Detection detection, long keepFor, long now) {
+    reportOf(detection, keepFor, now)
+        .ifPresent(report -> log.report(report, detection.lastSeen(), keepFor, now));
+  }
+
+  /**
+   * Reports a finding beyond a rule's own limit. An alert is folded into the summary of its kind,
+   * and a hint is dropped and counted.
+   */
+  public void fold(Detection detection, long keepFor, long now) {
+    reportOf(detection, keepFor, now)
+        .ifPresent(report -> log.fold(report, detection.lastSeen(), now + keepFor));
+  }
+
+  /** Counts something that a limit has dropped, and that has no blind spot of its own. */
+  public void countDropped() {
+    onDropped.run();
+  }
+
+  /** Whether a collection of this size takes another entry. If not, the entry counts as dropped. */
+  public boolean admits(int size, int limit) {
+    if (size >= limit) {
+      countDropped();
+    }
+    return size < limit;
+  }
+
+  /** Empty if the settings ignore the finding, or let it wait. */
+  private Optional<FindingReport> reportOf(Detection detection, long keepFor, long now) {
     FindingKey findingKey = detection.findingKey();
     if (settings.ignoredKinds().contains(findingKey.kind())) {
       log.withdraw(findingKey, detection.since()); // it may have been open with another kind
-      return;
+      return Optional.empty();
     }
     if (mustWait(detection, keepFor, now)) {
-      return;
+      return Optional.empty();
     }
+
     boolean isRaised = detection.confidence() == Confidence.POSSIBLE && alertsOnHints(findingKey);
-    FindingReport report =
+    return Optional.of(
         new FindingReport(
             findingKey,
             hasSeveralMeshes.getAsBoolean(),
@@ -113,8 +146,7 @@ public final class Reporter {
             detection.since(),
             isRaised ? Confidence.LIKELY : detection.confidence(),
             detection.statement().text(),
-            detection.evidence());
-    log.report(report, detection.lastSeen(), keepFor, now);
+            detection.evidence()));
   }
 
   /** Whether the operator wants an alert also if this finding is only a hint. */

@@ -31,12 +31,16 @@ public final class Rhythms {
   }
 
   private final FindingLog log;
-  private final BoundedMap<Key, Learnt> byKey =
-      new BoundedMap<>(MAX_RHYTHMS, Learnt::expiresAt, () -> {});
+  private final BoundedMap<Key, Learnt> byKey;
   private long cleanedAt;
 
   public Rhythms(FindingLog log) {
+    this(log, () -> {});
+  }
+
+  public Rhythms(FindingLog log, Runnable onDropped) {
     this.log = log;
+    byKey = new BoundedMap<>(MAX_RHYTHMS, Learnt::expiresAt, onDropped);
   }
 
   /**

@@ -35,7 +35,9 @@ final class ExpiringHints {
   }
 
   void add(PeerReport report) {
-    if (report.status().areHintsExpiring() && expiring.size() < Ring.MAX_PAIRS) {
+    if (report.status().areHintsExpiring()
+        && (expiring.containsKey(report.pair())
+            || reporter.admits(expiring.size(), Ring.MAX_PAIRS))) {
       expiring.put(report.pair(), report);
     }
   }

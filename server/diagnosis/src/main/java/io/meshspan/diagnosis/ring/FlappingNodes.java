@@ -53,7 +53,8 @@ final class FlappingNodes {
       String peer = Attributes.text(event.attributes(), MESH_PEER_ID);
       if (event.name().equals(EventNames.MESH_NODE_LOST)
           && ring.find(peer).isPresent()
-          && losses.size() < Ring.MAX_PAIRS) {
+          && (losses.containsKey(new ObserverAndPeer(span.node().name(), peer))
+              || reporter.admits(losses.size(), Ring.MAX_PAIRS))) {
         Deque<ReceivedSpan> series =
             losses.computeIfAbsent(
                 new ObserverAndPeer(span.node().name(), peer), any -> new ArrayDeque<>());

@@ -46,7 +46,7 @@ final class PeerClocks {
 
   void add(PeerReport report) {
     if (report.status().clockLead() > reporter.settings().clockTolerance().toNanos()
-        && leads.size() < Ring.MAX_PAIRS) {
+        && (leads.containsKey(report.pair()) || reporter.admits(leads.size(), Ring.MAX_PAIRS))) {
       leads.merge(
           report.pair(),
           new Lead(report.span().at(), report),

@@ -78,7 +78,7 @@ final class SlowPeers {
         && isComparable(observer.name(), now)
         && isComparable(report.peer(), now)) {
       history.add(report);
-      if (report.status().isSlowFor(observer.status()) && pairs < Ring.MAX_PAIRS) {
+      if (report.status().isSlowFor(observer.status()) && reporter.admits(pairs, Ring.MAX_PAIRS)) {
         pairs +=
             byPeer.computeIfAbsent(report.peer(), any -> new LateAnswers()).add(report) ? 1 : 0;
         updated.put(report.peer(), observer.status().datacenter());

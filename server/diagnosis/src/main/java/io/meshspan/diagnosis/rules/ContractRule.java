@@ -40,8 +40,7 @@ final class ContractRule implements Rule {
   private final BoundedMap<Key, History> functions;
 
   /** Estimates also count for each contract, so that a healthy token does not hide a paused one. */
-  private final BoundedMap<Key, History> contracts =
-      new BoundedMap<>(MAX_CONTRACTS, history -> history.usedAt, () -> {});
+  private final BoundedMap<Key, History> contracts;
 
   /** An empty contract stands for all. */
   private record Key(MeshId mesh, String contract, String function) {}
@@ -67,7 +66,11 @@ final class ContractRule implements Rule {
 
   ContractRule(Reporter reporter, Runnable onActiveDropped) {
     this.reporter = reporter;
-    this.functions = new BoundedMap<>(MAX_FUNCTIONS, history -> history.usedAt, onActiveDropped);
+    contracts = new BoundedMap<>(MAX_CONTRACTS, history -> history.usedAt, reporter::countDropped);
+    this.functions =
+        new BoundedMap<Key, History>(MAX_FUNCTIONS, history -> history.usedAt, onActiveDropped)
+            .sparing(
+                history -> history.senders.values().stream().anyMatch(it -> it.reverts.size() > 1));
   }
 
   @Override
@@ -99,8 +102,12 @@ final class ContractRule implements Rule {
 
   private void add(ContractCalls.Call call, Subject sender, History history, long now) {
     history.usedAt = now;
-    if (history.senders.size() >= MAX_SENDERS) {
-      history.senders.clear();
+    if (!history.senders.containsKey(sender)
+        && !reporter.admits(history.senders.size(), MAX_SENDERS)) {
+      history.senders.values().removeIf(each -> each.reverts.isEmpty());
+      if (history.senders.size() >= MAX_SENDERS / 2) { // so many revert that new streaks will alert
+        history.senders.clear();
+      }
     }
     Streak streak = history.senders.computeIfAbsent(sender, any -> new Streak());
     boolean isStale = now - streak.lastAt > 2 * WINDOW;

@@ -66,7 +66,9 @@ final class ElectionTracker implements Rule {
     this.nodes = nodes;
     this.reporter = reporter;
     this.groups =
-        new BoundedMap<>(MAX_GROUPS, group -> group.usedAt, onActiveDropped, this::onEvicted);
+        new BoundedMap<Key, GroupElections>(
+                MAX_GROUPS, group -> group.usedAt, onActiveDropped, this::onEvicted)
+            .sparing(group -> group.isReported || group.failing != null);
   }
 
   private void onEvicted(GroupElections group) {

@@ -130,7 +130,9 @@ final class MessageRule implements Rule {
   }
 
   private void onMessage(Span span, Node node, long now) {
-    if (span.kind() != SpanKind.PRODUCER || span.failed() || pending.size() >= MAX_PENDING) {
+    if (span.kind() != SpanKind.PRODUCER
+        || span.failed()
+        || !reporter.admits(pending.size(), MAX_PENDING)) {
       return;
     }
     Node next =

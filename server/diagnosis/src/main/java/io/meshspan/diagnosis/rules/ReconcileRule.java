@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Finds the resources that a controller does not bring to their desired state. The controller does
@@ -70,7 +71,10 @@ final class ReconcileRule implements Rule {
 
   ReconcileRule(Reporter reporter) {
     this.reporter = reporter;
-    this.groups = new BoundedMap<>(MAX_CONTROLLERS, group -> group.usedAt, () -> {});
+    this.groups =
+        new BoundedMap<GroupKey, Group>(
+                MAX_CONTROLLERS, group -> group.usedAt, reporter::countDropped)
+            .sparing(group -> !group.open.isEmpty());
   }
 
   @Override
@@ -205,15 +209,23 @@ final class ReconcileRule implements Rule {
     Group group = groupOf(key, span, now);
     group.open.keySet().removeIf(each -> !reporter.isOpen(each));
     boolean isNew = !group.open.containsKey(key);
+    Optional<FindingKey> first =
+        group.open.entrySet().stream()
+            .filter(each -> Math.abs(detection.since() - each.getValue()) < MINUTE)
+            .map(Map.Entry::getKey)
+            .findFirst();
     if (isNew && group.open.size() >= MAX_FINDINGS_OF_KIND) {
+      if (first.flatMap(reporter::find).filter(each -> !each.isHint()).isPresent()) {
+        reporter.countDropped(); // its incident has an alert
+      } else {
+        reporter.fold(detection, Math.max(FindingLog.EXPIRY, keepFor), now);
+      }
       return;
     }
+
     reporter.report(detection, Math.max(FindingLog.EXPIRY, keepFor), now);
     if (isNew) {
-      group.open.entrySet().stream()
-          .filter(each -> Math.abs(detection.since() - each.getValue()) < MINUTE)
-          .findFirst()
-          .ifPresent(first -> reporter.explain(key, first.getKey()));
+      first.ifPresent(cause -> reporter.explain(key, cause));
       group.open.put(key, detection.since());
     }
   }

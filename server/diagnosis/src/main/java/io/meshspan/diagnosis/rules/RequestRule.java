@@ -47,9 +47,7 @@ final class RequestRule implements Rule {
         new Signals(
             signal -> minErrorShare(reporter.settings(), signal),
             blindSpots.counter(BlindSpot.Reason.TOO_MANY_OPERATIONS));
-    faults =
-        new FaultReporter(
-            signals, clusters, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_FINDINGS));
+    faults = new FaultReporter(signals, clusters, reporter);
     graph = new RequestGraph(blindSpots, deployment -> Deployments.note(reporter, deployment));
     requests =
         new RequestAssembler(

@@ -73,7 +73,13 @@ public final class Rules {
             span -> rules.handlersOf(span.name()) != null,
             blindSpots.counter(BlindSpot.Reason.WITHOUT_KIND));
     contacts = new ContactFinder(recent, rules::onContact, rules::onServerSpan);
-    reporter = new Reporter(log, kinds, settings, nodes::hasSeveralMeshes);
+    reporter =
+        new Reporter(
+            log,
+            kinds,
+            settings,
+            nodes::hasSeveralMeshes,
+            blindSpots.counter(BlindSpot.Reason.OTHER_LIMITS));
     Runnable onLinkDropped = blindSpots.counter(BlindSpot.Reason.TOO_MANY_LINKS);
     Runnable onOperationDropped = blindSpots.counter(BlindSpot.Reason.TOO_MANY_OPERATIONS);
 

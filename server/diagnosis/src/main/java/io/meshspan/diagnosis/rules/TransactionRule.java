@@ -53,8 +53,7 @@ final class TransactionRule implements Rule {
 
   private final Reporter reporter;
   private final BoundedMap<Key, History> clients;
-  private final BoundedMap<AccountKey, LatestCommit> commits =
-      new BoundedMap<>(MAX_ACCOUNTS, commit -> commit.at, () -> {});
+  private final BoundedMap<AccountKey, LatestCommit> commits;
 
   private record AccountKey(MeshId mesh, String chain, String sender) {
     static AccountKey of(Span span, Node node) {
@@ -116,7 +115,10 @@ final class TransactionRule implements Rule {
 
   TransactionRule(Reporter reporter, Runnable onActiveDropped) {
     this.reporter = reporter;
-    this.clients = new BoundedMap<>(MAX_CLIENTS, history -> history.usedAt, onActiveDropped);
+    commits = new BoundedMap<>(MAX_ACCOUNTS, commit -> commit.at, reporter::countDropped);
+    this.clients =
+        new BoundedMap<Key, History>(MAX_CLIENTS, history -> history.usedAt, onActiveDropped)
+            .sparing(history -> !history.reported.isEmpty() || history.feeRejections > 0);
   }
 
   @Override

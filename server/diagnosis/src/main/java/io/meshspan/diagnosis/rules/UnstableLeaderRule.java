@@ -54,7 +54,9 @@ final class UnstableLeaderRule implements Rule, ElectionTracker.Listener {
   @Override
   public void onElected(GroupElections group, Node deposed, Node leader, Span span, long now) {
     // An election that ends a leaderless period belongs to that period's finding.
-    if (!group.isForming(now) && !group.isReported && undecided.size() < MAX_ELECTIONS) {
+    if (!group.isForming(now)
+        && !group.isReported
+        && reporter.admits(undecided.size(), MAX_ELECTIONS)) {
       undecided.addLast(
           new Election(
               group, deposed, leader, now, span.endEpochNanos(), SpanRef.of(span, leader.name())));

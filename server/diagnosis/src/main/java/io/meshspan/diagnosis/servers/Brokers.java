@@ -92,7 +92,8 @@ final class Brokers {
         fenced.remove(name);
         reporter.end(findingKey(KindNames.FENCED_BROKER, name), span.endEpochNanos());
       }
-    } else if (!name.isEmpty() && fenced.size() < MAX_BROKERS) {
+    } else if (!name.isEmpty()
+        && (fenced.containsKey(name) || reporter.admits(fenced.size(), MAX_BROKERS))) {
       fenced.merge(
           name, new Fencing(report, report), (old, one) -> new Fencing(old.first(), report));
     }

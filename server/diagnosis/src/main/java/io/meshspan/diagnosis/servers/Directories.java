@@ -42,7 +42,9 @@ public final class Directories {
   public void onStatus(Span span, Node node, long now) {
     Map<String, Directory> own = byNode.computeIfAbsent(node, any -> new TreeMap<>());
     String path = Brokers.nameIn(span, MESH_DISK_DIRECTORY);
-    if (own.size() >= MAX_PER_NODE && !own.containsKey(path)) {
+    // Healthy directories leave room for failed ones.
+    int limit = Attributes.text(span, MESH_DISK_ERROR).isEmpty() ? MAX_PER_NODE : 2 * MAX_PER_NODE;
+    if (!own.containsKey(path) && !reporter.admits(own.size(), limit)) {
       return;
     }
     Directory directory = own.computeIfAbsent(path, any -> new Directory());

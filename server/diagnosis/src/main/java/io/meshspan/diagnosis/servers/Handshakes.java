@@ -85,7 +85,7 @@ public final class Handshakes {
             ? new Rejection(node.mesh(), peer, node.name(), problem)
             : new Rejection(node.mesh(), node.name(), peer, problem);
     ReceivedSpan failure = new ReceivedSpan(node, span, now);
-    if (rejections.size() < MAX_REJECTIONS || rejections.containsKey(rejection)) {
+    if (rejections.containsKey(rejection) || reporter.admits(rejections.size(), MAX_REJECTIONS)) {
       rejections
           .computeIfAbsent(rejection, any -> new Episode<>(failure.end()))
           .add(failure, failure.end(), 0, Limits.DEFAULTS);

@@ -2,19 +2,22 @@ package io.meshspan.diagnosis.support;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 
 /**
- * A map of bounded size that evicts the least recently used entries.
+ * A map of bounded size that evicts the least important entries, and among them the least recently
+ * used.
  *
  * @param <K> the key
  * @param <V> the value, which holds the time of its last use
@@ -28,6 +31,9 @@ public final class BoundedMap<K, V> {
   private final ToLongFunction<V> usedAt;
   private final Runnable onActiveEvicted;
   private final Consumer<V> onEvicted;
+  private ToIntFunction<V> importance = any -> 0;
+
+  private record Candidate<K, V>(K key, V value, int importance, long usedAt) {}
 
   /** Creates a map whose values need no cleanup. */
   public BoundedMap(int limit, ToLongFunction<V> usedAt, Runnable onActiveEvicted) {
@@ -37,7 +43,7 @@ public final class BoundedMap<K, V> {
   /**
    * Creates a map.
    *
-   * @param onActiveEvicted runs for each evicted entry that was not idle
+   * @param onActiveEvicted runs for each evicted entry that was important or not idle
    * @param onEvicted receives each evicted value
    */
   public BoundedMap(
@@ -46,6 +52,17 @@ public final class BoundedMap<K, V> {
     this.usedAt = usedAt;
     this.onActiveEvicted = onActiveEvicted;
     this.onEvicted = onEvicted;
+  }
+
+  /** Keeps noise from evicting the values that carry an alert, or soon may. Returns this map. */
+  public BoundedMap<K, V> sparing(Predicate<V> mayAlert) {
+    return rankedBy(value -> mayAlert.test(value) ? 1 : 0);
+  }
+
+  /** Evicts values of higher importance only after all of lower importance. Returns this map. */
+  public BoundedMap<K, V> rankedBy(ToIntFunction<V> importanceOfValue) {
+    importance = importanceOfValue;
+    return this;
   }
 
   /** Returns null if there is none. */
@@ -72,35 +89,33 @@ public final class BoundedMap<K, V> {
 
   /** Evicts 2 % at a time, because finding the oldest entries takes a full scan. */
   private void evict(long now) {
+    Comparator<Candidate<K, V>> order =
+        Comparator.<Candidate<K, V>>comparingInt(Candidate::importance)
+            .thenComparingLong(Candidate::usedAt);
     int count = 1 + limit / 50;
-    long[] times = entries.values().stream().mapToLong(usedAt).toArray();
-    long[] sorted = times.clone();
-    Arrays.sort(sorted);
-    List<Map.Entry<K, V>> candidates = new ArrayList<>();
-    int index = 0;
-    int tied = 0;
-    for (Map.Entry<K, V> each : entries.entrySet()) {
-      long time = times[index++];
-      if (time < sorted[count - 1] || (time == sorted[count - 1] && tied++ < count)) {
-        candidates.add(each);
-      }
-    }
-    List<Map.Entry<K, V>> oldest =
-        candidates.stream()
-            .sorted(Comparator.comparingLong(each -> usedAt.applyAsLong(each.getValue())))
-            .limit(count)
-            .map(each -> Map.entry(each.getKey(), each.getValue()))
-            .toList();
-    for (Map.Entry<K, V> each : oldest) {
-      if (now - usedAt.applyAsLong(each.getValue()) < ACTIVE) {
-        if (entries.size() < limit
-            && now - usedAt.applyAsLong(oldest.get(0).getValue()) >= ACTIVE) {
+    Queue<Candidate<K, V>> least = new PriorityQueue<>(order.reversed());
+    entries.forEach(
+        (key, value) -> {
+          var each =
+              new Candidate<>(key, value, importance.applyAsInt(value), usedAt.applyAsLong(value));
+          if (least.size() < count) {
+            least.add(each);
+          } else if (order.compare(each, least.element()) < 0) {
+            least.remove();
+            least.add(each);
+          }
+        });
+    List<Candidate<K, V>> oldest = least.stream().sorted(order).toList();
+
+    for (Candidate<K, V> each : oldest) {
+      if (now - each.usedAt() < ACTIVE || each.importance() > 0) {
+        if (entries.size() < limit && now - oldest.get(0).usedAt() >= ACTIVE) {
           return; // the idle ones have made room
         }
         onActiveEvicted.run();
       }
-      entries.remove(each.getKey());
-      onEvicted.accept(each.getValue());
+      entries.remove(each.key());
+      onEvicted.accept(each.value());
     }
   }
 

@@ -136,4 +136,39 @@ final class FindingFloodsTest {
 
     assertThat(log.findings()).extracting(Finding::incident).containsExactly(2L, 2L);
   }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1", "7, 7", "600, 101"})
+  void everyAlertOfAFloodIsListedOrCountedByASummary(int meshes, int mostSummaries) {
+    flood(meshes, Confidence.LIKELY);
+
+    List<FindingReport> summaries =
+        log.flush(now).stream()
+            .map(Finding::report)
+            .filter(each -> each.subjectTexts().equals(List.of("others")))
+            .toList();
+
+    assertThat(summaries).hasSizeBetween(1, mostSummaries).noneMatch(FindingReport::isHint);
+    int folded =
+        summaries.stream().mapToInt(it -> Integer.parseInt(it.sentence().split(" ", 2)[0])).sum();
+    assertThat(log.open().count() - summaries.size() + folded).isEqualTo(600);
+  }
+
+  @Test
+  void aSummarySurvivesARestoreAndEndsAfterItsLastAlert() {
+    flood(1, Confidence.LIKELY);
+    var unused = log.flush(now);
+    List<Finding> stored =
+        log.findings().stream().map(each -> FindingJson.read(FindingJson.write(each))).toList();
+    log = newLog();
+    log.restore(stored, now, now);
+    List<FindingKey> keys = flood(1, Confidence.LIKELY);
+    unused = log.flush(now);
+    assertThat(log.findings()).hasSize(451);
+
+    keys.forEach(key -> log.end(key, now));
+    unused = log.flush(now + 10 * SECOND);
+
+    assertThat(log.open()).isEmpty();
+  }
 }

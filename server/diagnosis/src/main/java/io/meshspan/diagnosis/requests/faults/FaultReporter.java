@@ -2,6 +2,7 @@ package io.meshspan.diagnosis.requests.faults;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.SpanRef;
@@ -39,7 +40,6 @@ public final class FaultReporter {
   private final ReplicaFindings replicas;
   private final GroupFindings groups;
   private final ServerFindings servers;
-  private final Runnable onDropped;
 
   /** The findings of this evaluation, and of the one before. */
   private Map<FindingKey, Reported> reported = new LinkedHashMap<>();
@@ -54,14 +54,12 @@ public final class FaultReporter {
    */
   private record Reported(Detection detection, List<Signal> signals, FindingKey fault) {}
 
-  public FaultReporter(
-      Signals signals, ClusterDirectory clusters, Reporter reporter, Runnable onDropped) {
+  public FaultReporter(Signals signals, ClusterDirectory clusters, Reporter reporter) {
     this.signals = signals;
     this.reporter = reporter;
     this.replicas = new ReplicaFindings(reporter);
     this.groups = new GroupFindings(reporter, clusters);
     this.servers = new ServerFindings(reporter, clusters);
-    this.onDropped = onDropped;
   }
 
   public boolean hasFaults() {
@@ -136,17 +134,17 @@ public final class FaultReporter {
   private void report(
       Map<Degradation.Symptom, List<Degradation>> degradations, double orphanShare, long now) {
     Map<ServiceFault, Impact> impacts = new LinkedHashMap<>();
-    for (ServiceFault fault : faults.size() > MAX_FAULTS ? inTurns() : faults) {
-      if (impacts.size() >= MAX_FAULTS) {
-        if (fault.kind != ServiceFaultKind.INCOMPLETE_REQUESTS) {
-          onDropped.run();
-        }
-        continue;
-      }
+    List<ServiceFault> ordered = faults.size() > MAX_FAULTS ? inTurns() : faults;
+    int listed = Math.min(ordered.size(), MAX_FAULTS);
+    for (ServiceFault fault : ordered.subList(0, listed)) {
       reporter.find(fault.findingKey()).ifPresent(open -> fault.since = open.since());
       impacts.put(fault, new Impact(fault, degradations));
     }
     FaultCauses causes = new FaultCauses(impacts, orphanShare);
+    for (ServiceFault fault : ordered.subList(listed, ordered.size())) {
+      Confidence confidence = FaultConfidence.of(fault, new Impact(fault, degradations), causes);
+      reporter.fold(detectionOf(fault, confidence), FindingLog.EXPIRY, now);
+    }
     Map<ServiceFault, FindingKey> findingKeys = new LinkedHashMap<>();
     impacts.forEach(
         (fault, impact) -> {
@@ -184,7 +182,11 @@ public final class FaultReporter {
   private List<ServiceFault> inTurns() {
     Map<List<Object>, Integer> counts = new HashMap<>();
     Map<ServiceFault, Integer> turns = new HashMap<>();
-    for (ServiceFault each : faults) {
+    List<ServiceFault> openFirst =
+        faults.stream()
+            .sorted(Comparator.comparing(each -> !reporter.isOpen(each.findingKey())))
+            .toList();
+    for (ServiceFault each : openFirst) {
       turns.put(each, counts.merge(List.of(each.faulty.mesh(), each.kind), 1, Integer::sum));
     }
     return faults.stream()
@@ -202,22 +204,22 @@ public final class FaultReporter {
     }
   }
 
+  private static Detection detectionOf(ServiceFault fault, Confidence confidence) {
+    return new Detection(
+        fault.keyWithSubjects(),
+        confidence,
+        fault.since,
+        fault.lastSeen(),
+        FaultText.of(fault),
+        evidence(fault.main().examples()));
+  }
+
   /** Reports a fault, and returns the key of its finding. */
   private FindingKey report(ServiceFault fault, Impact impact, Confidence confidence, long now) {
     Optional<FindingKey> ofReplica = replicas.sameAs(fault);
     FindingKey findingKey = ofReplica.orElse(fault.findingKey());
     if (ofReplica.isEmpty()) {
-      report(
-          new Detection(
-              fault.keyWithSubjects(),
-              confidence,
-              fault.since,
-              fault.lastSeen(),
-              FaultText.of(fault),
-              evidence(fault.main().examples())),
-          fault.signals,
-          findingKey,
-          now);
+      report(detectionOf(fault, confidence), fault.signals, findingKey, now);
     }
     if (fault.main().detector.isOngoing() && hasNewEvidence(findingKey, fault.lastSeen())) {
       reporter.annotate(findingKey, Notes.of(fault, impact, now));

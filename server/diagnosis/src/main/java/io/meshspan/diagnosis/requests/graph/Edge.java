@@ -14,4 +14,8 @@ public final class Edge {
     this.slow = new Signal(Measure.CALL_TIME, caller, this, "");
     this.failures = new Signal(Measure.CALL_FAILURE, caller, this, "");
   }
+
+  boolean isFaulty() {
+    return slow.isFaulty() || failures.isFaulty();
+  }
 }

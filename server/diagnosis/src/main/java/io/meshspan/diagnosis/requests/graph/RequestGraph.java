@@ -67,26 +67,41 @@ public final class RequestGraph {
     this.onDeployment = onDeployment;
     Runnable onService = blindSpots.counter(BlindSpot.Reason.TOO_MANY_SERVICES);
     Runnable onOperation = blindSpots.counter(BlindSpot.Reason.TOO_MANY_OPERATIONS);
-    services = new BoundedMap<>(MAX_COMPONENTS, each -> each.usedAt, onService, this::drop);
-    dependencies = new BoundedMap<>(MAX_COMPONENTS, each -> each.usedAt, onService, this::drop);
+    services =
+        new BoundedMap<Name, TracedService>(
+                MAX_COMPONENTS, each -> each.usedAt, onService, this::drop)
+            .sparing(
+                each ->
+                    each.failures.isFaulty() || each.incoming().stream().anyMatch(Edge::isFaulty));
+    dependencies =
+        new BoundedMap<Name, UntracedDependency>(
+                MAX_COMPONENTS, each -> each.usedAt, onService, this::drop)
+            .sparing(each -> each.incoming().stream().anyMatch(Edge::isFaulty));
     processes =
         new BoundedMap<>(
             MAX_PROCESSES,
             each -> each.usedAt,
-            () -> {},
+            blindSpots.counter(BlindSpot.Reason.OTHER_LIMITS),
             each -> each.service.processes.remove(each));
-    edges = new BoundedMap<>(MAX_EDGES, each -> each.usedAt, onOperation, RequestGraph::unlink);
+    edges =
+        new BoundedMap<EdgeKey, Edge>(
+                MAX_EDGES, each -> each.usedAt, onOperation, RequestGraph::unlink)
+            .sparing(Edge::isFaulty);
     operations =
-        new BoundedMap<>(
-            MAX_OPERATIONS,
-            each -> each.usedAt + (each.totalTime.isKnown() ? EVICTION_BONUS : 0),
-            onOperation,
-            each -> each.service.operations--);
+        new BoundedMap<OperationKey, OperationStats>(
+                MAX_OPERATIONS,
+                each -> each.usedAt + (each.totalTime.isKnown() ? EVICTION_BONUS : 0),
+                onOperation,
+                each -> each.service.operations--)
+            .sparing(each -> each.slow.isFaulty() || each.failures.isFaulty());
     calls =
-        new BoundedMap<>(
-            MAX_CALLS,
-            each -> each.usedAt + (each.time.isKnown() ? EVICTION_BONUS : 0),
-            onOperation);
+        new BoundedMap<CallKey, CallStats>(
+                MAX_CALLS,
+                each -> each.usedAt + (each.time.isKnown() ? EVICTION_BONUS : 0),
+                onOperation)
+            .sparing(
+                each ->
+                    each.slow.isFaulty() || (each.failures != null && each.failures.isFaulty()));
   }
 
   private void drop(GraphComponent component) {

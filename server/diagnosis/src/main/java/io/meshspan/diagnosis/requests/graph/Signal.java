@@ -75,6 +75,11 @@ public final class Signal {
     usualBatch = (float) (usualBatch == 0 ? messages : 0.95 * usualBatch + 0.05 * messages);
   }
 
+  /** Whether it has at least weak evidence of a fault. */
+  boolean isFaulty() {
+    return isActive() && detector.isSuspicious();
+  }
+
   boolean isActive() {
     return examples != null;
   }

@@ -98,7 +98,8 @@ public final class Signals {
     }
     signal.lastTrace = trace;
     if (observation.isBad() && !signal.isActive()) {
-      if (active.size() >= MAX_ACTIVE) {
+      // Pooled signals show the fault of any busy operation, and a flood of names adds none.
+      if (active.size() >= (signal.isPooled() ? 2 * MAX_ACTIVE : MAX_ACTIVE)) {
         onDropped.run();
         return;
       }
