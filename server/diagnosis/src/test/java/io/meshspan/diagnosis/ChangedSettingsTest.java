@@ -102,4 +102,16 @@ final class ChangedSettingsTest {
     assertThat(hint.changes().get(0).sentence())
         .isEqualTo("io.threads of store-2 changed from 8 to 1 at a restart.");
   }
+
+  @Test
+  void aChangedMBeanNamesItsNodeAndStaysWithinItsService() {
+    jvms.scene.describe(
+        "cache-1", "service.name", "cache", "service.namespace", "store-eu", "mesh.node.id", "c1");
+    change("cache-1", 100, "MBean Cache");
+    change("store-1", 101, "MBean Pool");
+    jvms.stall("store-2", "deadlock", 200, 600);
+
+    assertThat(changesOf("deadlock store-2"))
+        .containsExactly("io.threads of MBean Pool on store-1 changed from 8 to 1.");
+  }
 }

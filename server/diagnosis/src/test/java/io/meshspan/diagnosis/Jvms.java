@@ -16,6 +16,14 @@ final class Jvms {
 
   final Scene scene = new Scene();
   private final Map<String, Double> startedAt = new HashMap<>();
+  private String idAttribute = "mesh.node.id";
+
+  /** Its nodes are replicas that may come and go, instead of members. */
+  static Jvms ofReplicas() {
+    Jvms jvms = new Jvms();
+    jvms.idAttribute = "service.instance.id";
+    return jvms;
+  }
 
   /** The given nodes run from an hour before the scene until its second 600. */
   static Jvms running(List<String> nodes) {
@@ -29,7 +37,7 @@ final class Jvms {
     startedAt.put(node, from);
     scene.restart(node);
     scene.describe(
-        node, "service.name", "store", "service.namespace", "store-eu", "mesh.node.id", node);
+        node, "service.name", "store", "service.namespace", "store-eu", idAttribute, node);
     scene.span(node, "mesh.node_start", Math.max(0, from + 1)).add();
     for (double at = Math.max(0, from + 1); at < to; at += 5) {
       span(node, "status", at).with("runtime.status.period", 5).add();
@@ -87,6 +95,20 @@ final class Jvms {
         .with("runtime.message.series.age", at - from)
         .with("runtime.message.series.count", events)
         .with("runtime.message.series.intervals", Math.min(events, 1 + (int) (at - from) / 5));
+  }
+
+  /** Reports a warning that the process has logged in earlier series, first at {@code firstAt}. */
+  void laterSeries(String node, String text, int firstAt, int earlierEvents, int from, int at) {
+    span(node, "message", at)
+        .with("runtime.message.id", text.hashCode())
+        .with("runtime.message.level", "warn")
+        .with("runtime.message.text", text)
+        .with("runtime.message.total", earlierEvents + 1 + at - from)
+        .with("runtime.message.age", at - firstAt)
+        .with("runtime.message.series.age", at - from)
+        .with("runtime.message.series.count", 1 + at - from)
+        .with("runtime.message.series.intervals", 1 + (at - from) / 5)
+        .add();
   }
 
   void stall(String node, String activity, double from, double to) {

@@ -47,6 +47,11 @@ record Clue(
     ALERT
   }
 
+  /** Whether it alerts, or is about to. An exhausted resource needs no further report for that. */
+  boolean mayAlert() {
+    return severity == Severity.ALERT || mayCause || kind.equals(KindNames.EXHAUSTED_RESOURCE);
+  }
+
   /** Whether another clue of its node adds nothing to this one. */
   boolean covers(Clue other) {
     return gist.equals(other.gist)

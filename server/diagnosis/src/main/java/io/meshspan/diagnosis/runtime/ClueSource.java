@@ -10,7 +10,7 @@ interface ClueSource {
   /** Receives spans of the family, and ignores those of other kinds. */
   void add(Span span, SpanRef ref, long at, Reporter reporter);
 
-  /** Forgets what is old, and returns the rest. Called twice a second. */
+  /** Forgets what is old, and returns the rest. */
   List<Clue> clues(Reporter reporter, long time);
 
   /** Whether it has had the evidence with this ID since a time. */

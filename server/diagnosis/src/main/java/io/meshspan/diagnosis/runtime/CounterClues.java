@@ -24,20 +24,23 @@ final class CounterClues implements ClueSource {
   private static final double MIN_BYTES = 2e8;
 
   private final NodeEvidence node;
-  private final BoundedMap<String, WatchedCounter> unusual = newMap();
+  private final BoundedMap<String, WatchedCounter> unusual;
 
   /** By name: the largest subject may be another one on each node. */
-  private final BoundedMap<String, WatchedCounter> latest = newMap();
+  private final BoundedMap<String, WatchedCounter> latest;
 
   /** By name, the latest reading that did not stand out. It outlives the process. */
-  private final BoundedMap<String, WatchedCounter> routine = newMap();
+  private final BoundedMap<String, WatchedCounter> routine;
 
   CounterClues(NodeEvidence node) {
     this.node = node;
+    unusual = newMap(node);
+    latest = newMap(node);
+    routine = newMap(node);
   }
 
-  private static BoundedMap<String, WatchedCounter> newMap() {
-    return new BoundedMap<>(MAX_COUNTERS, each -> each.report().lastAt(), () -> {});
+  private static BoundedMap<String, WatchedCounter> newMap(NodeEvidence node) {
+    return node.newMap(MAX_COUNTERS, each -> each.report().lastAt(), WatchedCounter::importance);
   }
 
   @Override

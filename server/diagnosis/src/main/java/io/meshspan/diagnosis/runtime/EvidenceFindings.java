@@ -11,6 +11,7 @@ import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.model.names.KindNames;
+import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,15 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Turns ranked evidence into causes, alerts, hints, and notes of other findings. */
 public final class EvidenceFindings {
   private static final int MAX_NOTES = 3;
-
-  /** The clues of a service that are compared with each of its findings. */
-  private static final int MAX_RANKED = 500;
 
   /** The notes of an older finding stay, since the evidence of its beginning is forgotten. */
   private static final long NOTES_CHANGE_FOR = 10 * MINUTE;
@@ -55,24 +54,31 @@ public final class EvidenceFindings {
   private final Reporter reporter;
   private final ServiceEvidence service;
   private final List<Clue> clues;
+  private final Predicate<FindingReport> concerns;
   private final long now;
 
   /** The ID of the clue in the sentence of each finding that this evaluation has reported. */
   private final Map<FindingKey, String> reported = new LinkedHashMap<>();
 
-  private EvidenceFindings(Reporter reporter, ServiceEvidence service, List<Clue> clues, long now) {
+  private EvidenceFindings(Reporter reporter, ServiceEvidence service, long now) {
     this.reporter = reporter;
     this.service = service;
-    this.clues = clues.subList(0, Math.min(clues.size(), MAX_RANKED));
+    this.clues = service.clues();
+    this.concerns = service.concerns();
     this.now = now;
   }
 
   /** Call it after the other rules have reported. */
   public static void evaluate(EvidenceIndex index, Reporter reporter, long now) {
+    Map<MeshId, List<FindingReport>> alerts = new HashMap<>();
     for (ServiceEvidence service : index.services(now)) {
-      List<Clue> clues = service.clues(reporter, now);
-      if (!clues.isEmpty()) {
-        EvidenceFindings findings = new EvidenceFindings(reporter, service, clues, now);
+      List<FindingReport> ofMesh =
+          alerts.computeIfAbsent(
+              service.mesh(),
+              mesh -> reporter.openIn(mesh).stream().filter(each -> !each.isHint()).toList());
+      boolean hasIncident = !ofMesh.isEmpty() && ofMesh.stream().anyMatch(service.concerns());
+      if (service.update(reporter, hasIncident, now) && service.hasClues()) {
+        EvidenceFindings findings = new EvidenceFindings(reporter, service, now);
         findings.reportFaults();
         findings.annotate();
         findings.reportHints();
@@ -82,7 +88,7 @@ public final class EvidenceFindings {
 
   private List<Finding> open() {
     return reporter.openIn(service.mesh()).stream()
-        .filter(service.concerns())
+        .filter(concerns)
         .flatMap(each -> reporter.latest(each.findingKey()).stream())
         .toList();
   }
@@ -171,6 +177,7 @@ public final class EvidenceFindings {
   /** A counter often stands out before a rule is sure. Its hint then joins the incident. */
   private void onExplained(Clue clue, FindingKey alert) {
     clue.node().onExplained(clue, now);
+    service.onAlertWith(clue);
     if (clue.kind().equals(KindNames.UNUSUAL_COUNTER)) {
       FindingKey hint = keyOf(List.of(clue));
       if (leads(clue, hint)
@@ -248,8 +255,12 @@ public final class EvidenceFindings {
   private FindingKey keyOf(List<Clue> same) {
     Clue first = same.get(0);
     FindingKey shared = service.findingKey(first.kind());
+    // One node's alert names that node, also if its peers have had the same as a hint.
+    boolean outgrowsHint =
+        first.severity() == Clue.Severity.ALERT
+            && reporter.find(shared).filter(FindingReport::isHint).isPresent();
     boolean wasShared =
-        leads(first, shared)
+        (leads(first, shared) && !outgrowsHint)
             || (first.kind().equals(KindNames.DEGRADED_SERVER) && reporter.isOpen(shared));
     return same.size() > 1 || wasShared ? shared : first.node().findingKey(first.kind());
   }
@@ -262,6 +273,9 @@ public final class EvidenceFindings {
     Clue first = same.get(0);
     if (reported.putIfAbsent(key, first.id()) != null) {
       return;
+    }
+    if (confidence != Confidence.POSSIBLE) {
+      same.forEach(service::onAlertWith);
     }
     long since = Clue.earliest(same).since();
     if (!leads(first, key)

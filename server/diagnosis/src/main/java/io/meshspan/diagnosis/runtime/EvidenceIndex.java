@@ -39,11 +39,12 @@ public final class EvidenceIndex {
   public EvidenceIndex(Reporter reporter, Runnable onNodeDropped) {
     this.reporter = reporter;
     nodes =
-        new BoundedMap<>(
-            Nodes.MAX_NODES,
-            NodeEvidence::lastSeenAt,
-            onNodeDropped,
-            each -> each.service().nodes().remove(each));
+        new BoundedMap<NodeKey, NodeEvidence>(
+                Nodes.MAX_NODES,
+                NodeEvidence::lastSeenAt,
+                onNodeDropped,
+                each -> each.service().nodes().remove(each))
+            .sparing(NodeEvidence::mayAlert);
   }
 
   public void add(Span span, Node node, long now) {
@@ -136,7 +137,7 @@ public final class EvidenceIndex {
     ServiceEvidence service =
         services.computeIfAbsent(
             new NodeKey(key.mesh(), serviceName, "", false),
-            any -> new ServiceEvidence(key.mesh(), serviceName));
+            any -> new ServiceEvidence(key.mesh(), serviceName, reporter::countDropped));
     NodeEvidence evidence = nodes.getOrAdd(key, any -> new NodeEvidence(service, subject), now);
     evidence.service().nodes().add(evidence);
     return evidence;

@@ -39,7 +39,7 @@ record MessageTraits(
   private static final Pattern OF_CONNECTION =
       Pattern.compile("^(javax?|sun)\\.(net|security)\\.|UnresolvedAddress");
 
-  static MessageTraits of(MessageReport report) {
+  static MessageTraits of(MessageReport report, String exhausted) {
     MessageText message = report.text();
     String type = message.exceptionType();
     boolean textIsUnreached = UNREACHED.matcher(message.text()).find();
@@ -58,24 +58,6 @@ record MessageTraits(
         isSymptom,
         isOfConnection && !isSymptom,
         TracedSystem.isRoutine(report.function()) || TracedSystem.isRoutine(type),
-        exhaustedBy(message));
-  }
-
-  /** Other exceptions than the JDK's, and plain text, may only quote what a peer has said. */
-  private static String exhaustedBy(MessageText message) {
-    String type = message.exceptionType();
-    String text = message.exceptionMessage();
-    if (type.matches(".*OutOf(Direct)?MemoryError")) {
-      return text.contains("native thread") ? "threads" : "memory";
-    }
-    if (!type.startsWith("java.") && !type.endsWith("NativeIoException")) {
-      return "";
-    }
-    if (text.contains("Too many open files")) {
-      return "file descriptors";
-    }
-    return text.contains("No space left on device") || text.contains("Disk quota exceeded")
-        ? "disk space"
-        : "";
+        exhausted);
   }
 }

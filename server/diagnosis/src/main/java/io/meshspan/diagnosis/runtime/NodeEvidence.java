@@ -9,6 +9,7 @@ import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.node.Node;
 import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.support.Times;
 import io.meshspan.model.consumers.SpanFields;
@@ -25,6 +26,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
 
 /** The recent evidence of one node. It outlives the node's processes. Times are the node's. */
 final class NodeEvidence {
@@ -32,11 +35,20 @@ final class NodeEvidence {
   private static final int MAX_STALLS = 20;
   static final long RETENTION = 15 * MINUTE;
 
+  /**
+   * How often evidence that cannot alert is ranked, unless it has changed. It is less than the time
+   * for which a finding about evidence stays open without a report.
+   */
+  static final long REFRESH = 4 * SECOND;
+
+  /** Evidence that is older than this changes its rank only slowly, or with a report. */
+  private static final long YOUNG = 30 * SECOND;
+
   private final ServiceEvidence service;
   private final BoundedMap<String, WatchedMessage> messages =
-      new BoundedMap<>(MAX_MESSAGES, each -> each.report().lastAt(), () -> {});
+      newMap(MAX_MESSAGES, each -> each.report().lastAt(), WatchedMessage::importance);
   private final BoundedMap<String, WatchedStall> stalls =
-      new BoundedMap<>(MAX_STALLS, each -> each.report().lastAt(), () -> {});
+      newMap(MAX_STALLS, each -> each.report().lastAt(), WatchedStall::importance);
 
   /** Until when an incident accounted for a clue, by the clue's ID. */
   private final Map<String, Long> explainedUntil = new HashMap<>();
@@ -56,10 +68,21 @@ final class NodeEvidence {
   private long firstReportAt = NEVER; // of the latest process, once it was not pending
   private long lastAt;
   private long lastSeenAt;
+  private List<Clue> latestClues = List.of();
+  private boolean mayAlert;
+  private long refreshAfter;
+  private long cluesAt = NEVER; // NEVER after a new report
 
   NodeEvidence(ServiceEvidence service, Subject.OfNode expected) {
     this.service = service;
     this.expected = expected;
+  }
+
+  /** Creates a map for one kind of its evidence, which counts what it evicts. */
+  <V> BoundedMap<String, V> newMap(
+      int limit, ToLongFunction<V> lastAt, ToIntFunction<V> importance) {
+    return new BoundedMap<String, V>(limit, lastAt, () -> {}, any -> service().countDropped())
+        .rankedBy(importance);
   }
 
   /** Records a span of the family. The sender is null if it is pending. */
@@ -77,16 +100,27 @@ final class NodeEvidence {
         sender == null && node != null && endedAt < startedAt && node.isSending(now);
     long uptime = fields.nanos(AttributeNames.RUNTIME_UPTIME);
     if (!isBesideRunning && uptime >= 0 && at - uptime > startedAt + 2 * SECOND) {
+      boolean isRestart = startedAt != NEVER;
       startedAt = at - uptime;
       firstReportAt = at;
-      service.onStart(startedAt);
+      service.onStart(startedAt, isRestart);
     } else if (isWatched()) {
-      service.onStart(node.startedAt());
+      service.onStart(node.startedAt(), true);
     }
     firstReportAt = sender == null && !isBesideRunning ? at : firstReportAt;
+    if (span.name().equals(SpanNames.RUNTIME_STATUS)) {
+      return;
+    }
+
+    cluesAt = span.name().equals(SpanNames.RUNTIME_RESOURCES) ? cluesAt : NEVER;
     SpanRef ref = SpanRef.of(span, name());
     switch (span.name()) {
-      case SpanNames.RUNTIME_MESSAGE -> onMessage(MessageReport.read(at, fields), ref, reporter);
+      case SpanNames.RUNTIME_MESSAGE ->
+          onMessage(
+              MessageReport.read(at, fields),
+              Attributes.text(span, AttributeNames.EXCEPTION_STACKTRACE),
+              ref,
+              reporter);
       case SpanNames.RUNTIME_THREAD_STALL -> {
         StallReport stall = StallReport.read(at, fields);
         stalls.put(stall.place(), new WatchedStall(this, stall, ref), now);
@@ -101,13 +135,22 @@ final class NodeEvidence {
     }
   }
 
-  private void onMessage(MessageReport report, SpanRef span, Reporter reporter) {
+  private void onMessage(MessageReport report, String stacktrace, SpanRef span, Reporter reporter) {
     WatchedMessage earlier = messages.get(report.id());
     if (earlier != null && report.series().since() > earlier.since() + 5 * SECOND) {
       earlier.learn(reporter);
     }
-    messages.put(
-        report.id(), new WatchedMessage(this, report, MessageTraits.of(report), span), lastAt);
+    // Only some reports of a message have its stack.
+    boolean isRepeated =
+        earlier != null
+            && stacktrace.isEmpty()
+            && earlier.report().text().equals(report.text())
+            && earlier.report().level().equals(report.level());
+    MessageTraits traits =
+        isRepeated
+            ? earlier.traits()
+            : MessageTraits.of(report, Exhaustion.of(report.text(), stacktrace));
+    messages.put(report.id(), new WatchedMessage(this, report, traits, span), lastAt);
   }
 
   private void onExit(ExitReport exit, SpanRef span) {
@@ -127,8 +170,40 @@ final class NodeEvidence {
     service.onStop(at);
   }
 
-  /** Forgets what is old, and returns the rest. */
-  List<Clue> clues(Reporter reporter, long now) {
+  /**
+   * Forgets what is old, and turns the rest into clues. Returns true if it has a new hint.
+   *
+   * @param hasIncident whether its service has an alert, whose notes should be current
+   */
+  boolean update(Reporter reporter, boolean hasIncident, long now) {
+    if (!mayAlert
+        && Math.abs(now - cluesAt)
+            < (hasIncident || settings.isOutdated() ? REFRESH : refreshAfter)) {
+      return false;
+    }
+    long hints = countHints();
+    latestClues = freshClues(reporter, now);
+    mayAlert = latestClues.stream().anyMatch(Clue::mayAlert);
+    boolean isYoung = latestClues.stream().anyMatch(each -> time(now) - each.since() < YOUNG);
+    refreshAfter = isYoung || settings.hasDifferences() || failedExit.isPresent() ? REFRESH : YOUNG;
+    cluesAt = now;
+    return countHints() > hints;
+  }
+
+  private long countHints() {
+    return latestClues.stream().filter(each -> each.severity() == Clue.Severity.HINT).count();
+  }
+
+  List<Clue> clues() {
+    return latestClues;
+  }
+
+  /** Whether one of its latest clues alerts, or is about to. */
+  boolean mayAlert() {
+    return mayAlert;
+  }
+
+  private List<Clue> freshClues(Reporter reporter, long now) {
     long time = time(now);
     List<Clue> clues = new ArrayList<>();
     for (WatchedMessage each : List.copyOf(messages.values())) {
@@ -198,6 +273,11 @@ final class NodeEvidence {
   boolean isAway() {
     return endedAt > startedAt
         || (node != null && node.state().isMissing() && (!isPending() || failedExit.isPresent()));
+  }
+
+  /** When it stopped or fell silent, if it is away. */
+  long awaySince() {
+    return endedAt > startedAt ? endedAt : lastAt;
   }
 
   /** Whether it has been gone for long. */

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +24,8 @@ import java.util.stream.Stream;
 final class Ranking {
   /** A repeating warning reaches this, or one error; one warning does not. */
   private static final double STANDS_OUT = 2;
+
+  private static final int MAX_OF_OTHER_NODES = 500;
 
   private static final Pattern ADDRESS = Pattern.compile("[\\w\\]]:\\d{2,5}\\b");
 
@@ -39,7 +42,7 @@ final class Ranking {
     record Scored(Clue clue, double score) {}
     Comparator<Scored> bestFirst = Comparator.comparingDouble(Scored::score).reversed();
     List<Scored> sorted =
-        clues.stream()
+        candidates(clues)
             .map(each -> new Scored(each, score(each)))
             .filter(each -> each.score() >= STANDS_OUT)
             .sorted(bestFirst)
@@ -54,6 +57,13 @@ final class Ranking {
     return varied.stream().sorted(bestFirst).map(Scored::clue);
   }
 
+  /** The clues of its own nodes, and the heaviest of the others, which count far less. */
+  private Stream<Clue> candidates(List<Clue> heaviestFirst) {
+    return IntStream.range(0, heaviestFirst.size())
+        .filter(rank -> rank < MAX_OF_OTHER_NODES || isOn(heaviestFirst.get(rank).node()))
+        .mapToObj(heaviestFirst::get);
+  }
+
   private double score(Clue clue) {
     if (clue.kind().equals(KindNames.FILLING_DISK) && isAboutSpace()) {
       return isOn(clue.node()) && clue.lastAt() > finding.since() - MINUTE ? 3 * clue.weight() : 0;
@@ -65,7 +75,8 @@ final class Ranking {
       return Math.max(STANDS_OUT, clue.weight()) * ofTime(clue);
     }
     double score = clue.weight() * ofTime(clue);
-    return score < STANDS_OUT / 2 ? 0 : score * ofPlace(clue) * ofPeers(clue);
+    score = score < STANDS_OUT / 2 ? 0 : score * ofPlace(clue);
+    return score < STANDS_OUT ? 0 : score * ofPeers(clue);
   }
 
   /** "Cannot connect" is usually a mere symptom. Of a link, it says which address was tried. */
@@ -121,6 +132,9 @@ final class Ranking {
   }
 
   private double ofPeers(Clue clue) {
+    if (subjects.isEmpty()) {
+      return 1; // all nodes are affected, so there is no healthy peer
+    }
     return 1
         - 0.6
             * clue.node()

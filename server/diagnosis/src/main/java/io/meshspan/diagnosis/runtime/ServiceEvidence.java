@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,6 +29,12 @@ final class ServiceEvidence {
   /** A start keeps the peers busy for longer. */
   private static final long JOINING = MINUTE;
 
+  /** A member that is away for longer is not restarting, and its peers should have adapted. */
+  private static final long MAX_ABSENCE = 5 * MINUTE;
+
+  /** Peers may notice a stop this long before the process has ended. */
+  private static final long LEAD = 10 * SECOND;
+
   private static final int MAX_TIMES = 256;
   private static final int MAX_COMPARED = 32;
 
@@ -38,25 +45,78 @@ final class ServiceEvidence {
   private final NavigableSet<Long> stops = new TreeSet<>();
   private final Map<FindingKey, String> leadingClues = new HashMap<>();
 
-  private boolean hasNodeAway;
+  private final Runnable onDropped;
 
-  ServiceEvidence(MeshId mesh, String name) {
+  /** When evidence last belonged to an alert, by its ID and the nodes' time. */
+  private final Map<String, Long> alertedAt = new HashMap<>();
+
+  /** When the members that are away left. */
+  private final NavigableSet<Long> absences = new TreeSet<>();
+
+  private long restartedAt = NEVER;
+  private long cleanedAt;
+  private long rankedAt;
+
+  ServiceEvidence(MeshId mesh, String name, Runnable onDropped) {
     this.mesh = mesh;
     this.name = name;
+    this.onDropped = onDropped;
+  }
+
+  /**
+   * Updates the clues of all nodes, and returns whether they are due to be ranked.
+   *
+   * @param hasIncident whether an alert concerns this service
+   */
+  boolean update(Reporter reporter, boolean hasIncident, long now) {
+    leadingClues.keySet().removeIf(key -> !reporter.isOpen(key));
+    absences.clear();
+    for (NodeEvidence each : nodes) {
+      if (each.isMember() && each.isAway()) {
+        absences.add(each.awaySince());
+      }
+    }
+    boolean isDue = hasIncident || Math.abs(now - rankedAt) >= NodeEvidence.REFRESH;
+    for (NodeEvidence each : nodes) {
+      isDue |= each.update(reporter, hasIncident, now) || each.mayAlert();
+    }
+    if (Math.abs(now - cleanedAt) > MINUTE) {
+      cleanedAt = now;
+      alertedAt.keySet().removeIf(id -> nodes.stream().noneMatch(each -> each.has(id, NEVER)));
+    }
+    rankedAt = isDue ? now : rankedAt;
+    return isDue;
+  }
+
+  boolean hasClues() {
+    return nodes.stream().anyMatch(each -> !each.clues().isEmpty());
   }
 
   /** The clues of all nodes, the heaviest first. */
-  List<Clue> clues(Reporter reporter, long now) {
-    leadingClues.keySet().removeIf(key -> !reporter.isOpen(key));
-    hasNodeAway = nodes.stream().anyMatch(NodeEvidence::isAway);
+  List<Clue> clues() {
     return nodes.stream()
-        .flatMap(each -> each.clues(reporter, now).stream())
+        .flatMap(each -> each.clues().stream())
         .sorted(Clue.HEAVIEST_FIRST)
         .toList();
   }
 
-  void onStart(long at) {
+  /** Records that a clue is part of an alert, so that no node learns it as a habit. */
+  void onAlertWith(Clue clue) {
+    alertedAt.merge(clue.id(), clue.lastAt(), Math::max);
+  }
+
+  boolean hadAlertWith(String id, long since) {
+    return alertedAt.getOrDefault(id, NEVER) >= since;
+  }
+
+  void countDropped() {
+    onDropped.run();
+  }
+
+  /** Records a start. It is a restart if the node has run before, unlike a new replica. */
+  void onStart(long at, boolean isRestart) {
     add(starts, at);
+    restartedAt = isRestart ? Math.max(restartedAt, at) : restartedAt;
   }
 
   void onStop(long at) {
@@ -78,11 +138,37 @@ final class ServiceEvidence {
     return !stops.subSet(at - 6 * SECOND, at + 3 * SECOND).isEmpty();
   }
 
-  /** Since when no node is away or joining; this time or a later one if one is. */
-  long calmSince(long time) {
-    return hasNodeAway
-        ? time
-        : starts.isEmpty() ? NEVER : starts.last() + (nodes.size() > 1 ? JOINING : Launch.STARTING);
+  /**
+   * From when no start or stop accounts for evidence that began at {@code since}; {@code time} or
+   * later while one does. Only a rolling restart prolongs the wait, since a service that scales all
+   * day would never be calm.
+   */
+  long calmSince(long since, long time) {
+    long until = since + LEAD;
+    long calm =
+        Math.max(
+            since, Math.max(latest(starts, until) + joining(), latest(stops, until) + JOINING));
+    boolean isRolling = restartedAt + joining() > since;
+    long awayAt = latest(absences, isRolling ? Long.MAX_VALUE : until);
+    if (awayAt + JOINING > since) {
+      calm = Math.max(calm, Math.min(time, awayAt + MAX_ABSENCE));
+    }
+    return Math.max(calm, restartedAt + joining());
+  }
+
+  /** Since when no node is joining, and no member has just left; {@code time} or later if not. */
+  long settledSince(long time) {
+    return Math.max(
+        latest(starts, Long.MAX_VALUE) + joining(),
+        Math.min(time, latest(absences, Long.MAX_VALUE) + MAX_ABSENCE));
+  }
+
+  private long joining() {
+    return nodes.size() > 1 ? JOINING : Launch.STARTING;
+  }
+
+  private static long latest(NavigableSet<Long> times, long until) {
+    return Objects.requireNonNullElse(times.floor(until), NEVER);
   }
 
   /** Whether the node has peers, and fewer than half of them have had this evidence lately. */
@@ -112,6 +198,10 @@ final class ServiceEvidence {
 
   FindingKey findingKey(String kind) {
     return FindingKey.of(mesh, kind, new Subject.OfService(name));
+  }
+
+  boolean hasMemberAway() {
+    return !absences.isEmpty();
   }
 
   boolean hasServerAway() {

@@ -21,8 +21,7 @@ import java.util.stream.Stream;
 /** The resources that a node lacks, and what each shortage amounts to. */
 final class Shortages implements ClueSource {
   private final NodeEvidence node;
-  private final BoundedMap<String, Entry> entries =
-      new BoundedMap<>(40, each -> each.report().lastAt(), () -> {});
+  private final BoundedMap<String, Entry> entries;
   boolean hasUnwatched;
 
   /** A report, and the last time when its shortage was mild or absent. */
@@ -30,6 +29,11 @@ final class Shortages implements ClueSource {
 
   Shortages(NodeEvidence node) {
     this.node = node;
+    entries =
+        node.newMap(
+            40,
+            it -> it.report().lastAt(),
+            it -> severityOf(it.report()) == Severity.ALERT ? 1 : 0);
   }
 
   @Override

@@ -116,7 +116,9 @@ record WatchedCounter(
   private boolean isHint(Reporter reporter, long time) {
     boolean isLoad = is(EnumValues.RUNTIME_COUNTER_ROLE_LOAD);
     long from =
-        mayFollowRestart() ? Math.max(aboveSince, node.service().calmSince(time)) : aboveSince;
+        mayFollowRestart()
+            ? Math.max(aboveSince, node.service().calmSince(since, time))
+            : aboveSince;
     return node.isServer()
         && isSteady()
         && report.value() >= (isLoad ? LOAD_FACTOR : FACTOR) * report.usual()
@@ -130,7 +132,7 @@ record WatchedCounter(
     return (service.isAtStart(since)
             || service.isAtStop(since)
             || service.isAtStop(since + 5 * SECOND)
-            || service.hasServerAway())
+            || service.hasMemberAway())
         && !(is(EnumValues.RUNTIME_COUNTER_ROLE_LOAD) && report.usual() > 0);
   }
 
@@ -138,7 +140,8 @@ record WatchedCounter(
   private boolean isSteady() {
     boolean isDense = report.intervals() * 8 * SECOND >= report.lastAt() - report.since();
     return (report.intervals() >= 4 && isDense)
-        || (report.intervals() >= 6 && report.lastAt() > node.service().calmSince(report.lastAt()))
+        || (report.intervals() >= 6
+            && report.lastAt() > node.service().calmSince(since, report.lastAt()))
         || aboveSince < report.since() - 15 * SECOND;
   }
 
@@ -173,9 +176,7 @@ record WatchedCounter(
         !is(EnumValues.RUNTIME_COUNTER_ROLE_LOAD)
             && time - aboveSince < HOUR
             && hasLasted(
-                reporter,
-                KindNames.UNUSUAL_COUNTER,
-                Math.max(aboveSince, node.service().calmSince(time)));
+                reporter, KindNames.UNUSUAL_COUNTER, node.service().calmSince(aboveSince, time));
     return clue(
         KindNames.UNUSUAL_COUNTER,
         4,
@@ -221,7 +222,7 @@ record WatchedCounter(
 
   /** Remembers it for all nodes of the service. Call it when it has ended. */
   void learn(Reporter reporter) {
-    if (aboveSince < report.lastAt()) {
+    if (aboveSince < report.lastAt() && !node.service().hadAlertWith(idOf(report), since)) {
       rhythm(reporter).add(since, report.lastAt(), Rhythm.MAX_MEMORY);
     }
   }
@@ -230,6 +231,15 @@ record WatchedCounter(
     return reporter
         .rhythms()
         .of(node.service().findingKey(KindNames.UNUSUAL_COUNTER), idOf(report));
+  }
+
+  /** Its rank at the limit of a node's counters. */
+  int importance() {
+    boolean mayAlert =
+        is(EnumValues.RUNTIME_COUNTER_ROLE_ERRORS) || is(EnumValues.RUNTIME_COUNTER_ROLE_LATENCY);
+    return is(EnumValues.RUNTIME_COUNTER_ROLE_STATE) || (mayAlert && isAbove(report))
+        ? 2
+        : mayAlert ? 1 : 0;
   }
 
   boolean is(String role) {

@@ -32,6 +32,9 @@ record WatchedMessage(NodeEvidence node, MessageReport report, MessageTraits tra
   /** What all nodes have logged for this long is how they work. */
   private static final long CHRONIC = HOUR;
 
+  /** Marks the rhythm of the series that came with an alert. They are no habit. */
+  private static final String WITH_ALERT = " with an alert";
+
   private static final int MIN_INTERVALS = 3;
   private static final double FLOOD_PER_SECOND = 2;
 
@@ -49,7 +52,10 @@ record WatchedMessage(NodeEvidence node, MessageReport report, MessageTraits tra
           lasts,
           names -> Sentence.EXHAUSTED.with(names, traits.exhausted(), report.quoted()));
     }
-    boolean standsOut = isNew() && !traits.isRoutine() && !isHabit(reporter, time);
+    boolean standsOut =
+        (isNew() || recursWithAlerts(reporter, time))
+            && !traits.isRoutine()
+            && !isHabit(reporter, time);
     boolean isSingleDue =
         standsOut
             && time - since() > SINGLE_DELAY
@@ -166,7 +172,7 @@ record WatchedMessage(NodeEvidence node, MessageReport report, MessageTraits tra
         || traits.isAboutConnection()
         || !traits.isComplaint()
         || service.isAtStop(since())) {
-      from = Math.max(from, service.calmSince(time));
+      from = Math.max(from, service.calmSince(since(), time));
     }
     long needed = reporter.limits(node.findingKey(KindNames.NEW_MESSAGE)).nanos(Limit.FOR);
     return report.lastAt() - from >= needed
@@ -202,10 +208,21 @@ record WatchedMessage(NodeEvidence node, MessageReport report, MessageTraits tra
   /** Whether this series has a good part of all events, or far more than a steady rate before. */
   private boolean isNew() {
     long earlier = report.total() - report.series().count();
-    double usual = perSecond(earlier, since() - report.firstAt());
     return 4 * report.series().count() >= earlier
-        || ((usual >= 0.1 || length() > 5 * MINUTE)
-            && perSecond(report.series().count(), length()) >= 8 * usual);
+        || ((usualRate() >= 0.1 || length() > 5 * MINUTE) && isAboveUsualRate());
+  }
+
+  private double usualRate() {
+    return perSecond(report.total() - report.series().count(), since() - report.firstAt());
+  }
+
+  private boolean isAboveUsualRate() {
+    return perSecond(report.series().count(), length()) >= 8 * usualRate();
+  }
+
+  /** The events of earlier faults do not make the next series usual. */
+  private boolean recursWithAlerts(Reporter reporter, long time) {
+    return repeats() && isAboveUsualRate() && rhythm(reporter, WITH_ALERT).longest(time) > 0;
   }
 
   private static double perSecond(long count, long nanos) {
@@ -217,7 +234,7 @@ record WatchedMessage(NodeEvidence node, MessageReport report, MessageTraits tra
     if (!isNotable()) {
       return false;
     }
-    Rhythm rhythm = rhythm(reporter);
+    Rhythm rhythm = rhythm(reporter, "");
     boolean hasUsualLength = length() < rhythm.usual(time) * 3 / 2;
     boolean isChronic = length() >= CHRONIC || (isAtRestart() && rhythm.longest(time) >= CHRONIC);
     return (hasUsualLength && (isAtRestart() || rhythm.countAtTimeOf(since()) >= 2))
@@ -227,7 +244,8 @@ record WatchedMessage(NodeEvidence node, MessageReport report, MessageTraits tra
   /** Remembers the series for all nodes of the service. Call it when the series has ended. */
   void learn(Reporter reporter) {
     if (isNotable()) {
-      rhythm(reporter).add(since(), report.lastAt() + 5 * SECOND, Rhythm.MAX_MEMORY);
+      rhythm(reporter, node.service().hadAlertWith(report.id(), since()) ? WITH_ALERT : "")
+          .add(since(), report.lastAt() + 5 * SECOND, Rhythm.MAX_MEMORY);
     }
   }
 
@@ -236,8 +254,15 @@ record WatchedMessage(NodeEvidence node, MessageReport report, MessageTraits tra
     return traits.isComplaint() || isFlood();
   }
 
-  private Rhythm rhythm(Reporter reporter) {
-    return reporter.rhythms().of(node.service().findingKey(KindNames.NEW_MESSAGE), report.id());
+  /** Its rank at the limit of a node's messages. */
+  int importance() {
+    return !traits.exhausted().isEmpty() ? 2 : traits.isConnectionCause() ? 1 : 0;
+  }
+
+  private Rhythm rhythm(Reporter reporter, String suffix) {
+    return reporter
+        .rhythms()
+        .of(node.service().findingKey(KindNames.NEW_MESSAGE), report.id() + suffix);
   }
 
   long since() {

@@ -37,8 +37,7 @@ final class WatchedSettings implements ClueSource {
 
   private final NodeEvidence node;
   private NodeSettings settings = new NodeSettings();
-  private final BoundedMap<String, SettingChange> changes =
-      new BoundedMap<>(256, SettingChange::at, () -> {});
+  private final BoundedMap<String, SettingChange> changes;
   private final Map<String, Long> differsSince = new HashMap<>();
   private final Set<String> hints = new HashSet<>();
   private List<SettingDifference> differences = List.of();
@@ -48,6 +47,7 @@ final class WatchedSettings implements ClueSource {
 
   WatchedSettings(NodeEvidence node) {
     this.node = node;
+    changes = node.newMap(256, SettingChange::at, any -> 0);
   }
 
   private Stream<WatchedSettings> all() {
@@ -70,6 +70,7 @@ final class WatchedSettings implements ClueSource {
       found.forEach(each -> changes.put(each.name(), each, at));
       all().forEach(each -> each.comparedNodes = 0);
     }
+    found.stream().filter(SettingChange::isOfMBean).forEach(it -> changes.put(keyOf(it), it, at));
     boolean isForming = at < node.startedAt() + 2 * MINUTE;
     found.removeIf(each -> isForming && each.name().matches("(member|partition) count"));
     if (!found.isEmpty()) {
@@ -88,7 +89,8 @@ final class WatchedSettings implements ClueSource {
             + (found.size() > 3 ? " " + (found.size() - 3) + " more changed." : "");
     long at = first.isAtRestart() ? Math.max(node.startedAt(), first.at() - ROLLOUT) : first.at();
     Change change = new Change(at, first.isOfNode() ? node.name() : "mesh", sentence, span.trace());
-    reporter.changed(first.scope() + " " + first.name(), change, finding -> rank(first, finding));
+    String owner = first.isOfNode() ? node.service().name() + " " + first.scope() : first.scope();
+    reporter.changed(owner + " " + first.name(), change, finding -> rank(first, finding));
   }
 
   private int rank(SettingChange change, FindingReport finding) {
@@ -101,14 +103,25 @@ final class WatchedSettings implements ClueSource {
     } else if (about.text().equals(owner) || finding.findingKey().nodes().anyMatch(owner::equals)) {
       return 3;
     }
+    boolean isOfOtherService =
+        (about instanceof Subject.OfService
+                || about instanceof Subject.OfDependency
+                || !about.nodes().isEmpty())
+            && change.isOfNode()
+            && !node.service().concerns().test(finding);
     boolean isOfAnother =
-        (about instanceof Subject.OfTopic && change.scope().startsWith("topic "))
+        isOfOtherService
+            || (about instanceof Subject.OfTopic && change.scope().startsWith("topic "))
             || (about instanceof Subject.OfTable && change.scope().startsWith("table "));
     return !isOfAnother && (node.isMember() || about.text().equals(node.service().name())) ? 2 : 0;
   }
 
+  private static String keyOf(SettingChange change) {
+    return change.isOfMBean() ? change.scope() + " " + change.name() : change.name();
+  }
+
   private boolean hasMade(SettingChange change) {
-    SettingChange own = changes.get(change.name());
+    SettingChange own = changes.get(keyOf(change));
     return own != null && own.value().equals(change.value()) && own.at() > change.at() - ROLLOUT;
   }
 
@@ -129,11 +142,21 @@ final class WatchedSettings implements ClueSource {
     return differences.stream().map(each -> clue(each, reporter, time)).toList();
   }
 
+  boolean hasDifferences() {
+    return !differences.isEmpty();
+  }
+
+  /** Whether a peer's settings have changed since its own were compared with them. */
+  boolean isOutdated() {
+    return span != null && comparedNodes == 0;
+  }
+
   private Clue clue(SettingDifference difference, Reporter reporter, long time) {
     String name = difference.name();
     long since = differsSince.computeIfAbsent(name, any -> time);
     boolean isSetByHand = changes.get(name) != null && !changes.get(name).isAtRestart();
-    boolean isCalm = time > node.service().calmSince(time) + (mayBeRollout(name) ? ROLLOUT : CALM);
+    boolean isCalm =
+        time > node.service().settledSince(time) + (mayBeRollout(name) ? ROLLOUT : CALM);
     boolean hasLasted = time > since + CALM && (isCalm || (isSetByHand && !mayBeRollout(name)));
     boolean isOld = isFromWatcher && isCalm && all().allMatch(it -> it.changes.get(name) == null);
     if (node.isServer() && !difference.isExpected() && (hasLasted || isOld)) {

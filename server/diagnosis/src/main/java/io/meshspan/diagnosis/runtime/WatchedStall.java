@@ -53,9 +53,18 @@ record WatchedStall(NodeEvidence node, StallReport report, SpanRef span) {
             reporter,
             isUsual ? 1 : report.isWholePool() ? 4 : 3,
             goesOn && !isUsual,
-            Math.max(report.since(), node.service().calmSince(time)),
+            node.service().calmSince(report.since(), time),
             false);
       }
+    };
+  }
+
+  /** Its rank at the limit of a node's stalls. */
+  int importance() {
+    return switch (report.activity()) {
+      case EnumValues.RUNTIME_STALL_ACTIVITY_DEADLOCK -> 2;
+      case EnumValues.RUNTIME_STALL_ACTIVITY_FILE, EnumValues.RUNTIME_STALL_ACTIVITY_CONSOLE -> 1;
+      default -> 0;
     };
   }
 
