@@ -15,8 +15,8 @@ final class HealthyWeekTest {
 
   @Test
   @Tag("soak")
-  void aWeekOfALargeInstallationFiresAlertsOnlyForItsTenFaults(@TempDir Path data) {
-    Installation installation = new Installation(0, LargeInstallation.parts());
+  void aWeekOfALargeInstallationFiresAlertsOnlyForItsFaults(@TempDir Path data) {
+    Installation installation = new Installation(0, LargeInstallation.partsOfWeek());
     long[] heap = new long[8];
 
     for (int day = 1; day <= 7; day++) {
@@ -46,7 +46,7 @@ final class HealthyWeekTest {
                     installation.delayOf(each).map(seconds -> seconds + " s").orElse("missed")));
     assertThat(installation.falseAlerts()).isEmpty();
     assertThat(installation.faults())
-        .hasSize(10)
+        .hasSize(14)
         .allMatch(each -> installation.delayOf(each).isPresent());
     assertThat(Math.max(heap[RESTART_DAY], heap[7])).isLessThan(heap[3] + heap[3] / 20);
   }

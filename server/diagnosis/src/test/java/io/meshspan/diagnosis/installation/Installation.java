@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.meshspan.diagnosis.BaselinesFile;
 import io.meshspan.diagnosis.Diagnosis;
 import io.meshspan.diagnosis.SendersFile;
-import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
@@ -72,7 +71,8 @@ final class Installation {
   }
 
   private void record(Finding finding) {
-    if (finding.report().confidence() != Confidence.POSSIBLE) {
+    if (!finding.report().isHint()
+        || faults().anyMatch(each -> each.isHint() && new Alert(finding, second).names(each))) {
       alerts.putIfAbsent(finding.id() + finding.report().kind(), new Alert(finding, second));
       incidents.put(finding.id(), finding.incident());
     } else if (finding.id() > lastId) {

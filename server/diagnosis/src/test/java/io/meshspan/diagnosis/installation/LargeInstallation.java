@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /** The spans of 30 brokers with 2,000 groups, 48 Cassandra nodes and 80 services, at any date. */
 public final class LargeInstallation {
@@ -20,7 +21,12 @@ public final class LargeInstallation {
     shiftNanos = epochNanos - Spans.nanos(second);
   }
 
-  static Part[] parts() {
+  /** With the JVM diagnostics of further services, which the benchmarks of the store leave out. */
+  static Part[] partsOfWeek() {
+    return Stream.concat(Stream.of(parts()), Stream.of(new JvmServices())).toArray(Part[]::new);
+  }
+
+  private static Part[] parts() {
     KafkaBrokers brokers = new KafkaBrokers(30);
     return new Part[] {
       brokers, new KafkaGroups(2_000, brokers), new CassandraRing(48), new ServiceCluster(80)

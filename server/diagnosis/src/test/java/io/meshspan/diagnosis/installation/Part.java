@@ -9,8 +9,16 @@ interface Part {
   int HOUR = 3_600;
   int DAY = 24 * HOUR;
 
-  /** A fault that must get an alert of this kind, with this subject, before it ends. */
-  record Fault(String kind, String subject, int from, int until) {
+  /**
+   * A fault that must get an alert of this kind, with this subject, before it ends.
+   *
+   * @param isHint whether its kind gives only a hint
+   */
+  record Fault(String kind, String subject, int from, int until, boolean isHint) {
+    Fault(String kind, String subject, int from, int until) {
+      this(kind, subject, from, until, false);
+    }
+
     boolean isActive(int second) {
       return second >= from && second < until;
     }
