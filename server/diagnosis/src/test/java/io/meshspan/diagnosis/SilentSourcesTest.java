@@ -118,6 +118,7 @@ final class SilentSourcesTest {
       assertThat(backend.runUntil(second).states().get(0)).startsWith("deadlock store-1 open");
     }
     assertThat(backend.states()).containsExactly("deadlock store-1 open", "no-data store ended");
+    assertThat(backend.alerts().get(1).report().notes()).isEmpty();
   }
 
   @ParameterizedTest

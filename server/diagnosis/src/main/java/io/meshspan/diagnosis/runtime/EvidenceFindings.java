@@ -86,8 +86,10 @@ public final class EvidenceFindings {
     }
   }
 
+  /** What one JVM has reported does not explain why all are silent. */
   private List<Finding> open() {
     return reporter.openIn(service.mesh()).stream()
+        .filter(each -> !each.kind().equals(KindNames.NO_DATA))
         .filter(concerns)
         .flatMap(each -> reporter.latest(each.findingKey()).stream())
         .toList();
