@@ -56,8 +56,11 @@ public final class ConsumerSpans {
     long usedAt;
   }
 
-  private final BoundedMap<Key, Examples> examples =
-      new BoundedMap<>(MAX_PARTITIONS, each -> each.usedAt, () -> {});
+  private final BoundedMap<Key, Examples> examples;
+
+  public ConsumerSpans(Runnable onDropped) {
+    examples = new BoundedMap<>(MAX_PARTITIONS, each -> each.usedAt, onDropped);
+  }
 
   public void onSpan(Span span, Node node, long now) {
     if (span.kind() != SpanKind.CONSUMER) {

@@ -43,8 +43,7 @@ public final class KindInference {
   private final Predicate<Span> isTyped;
   private final Runnable onUnknown;
   private final Map<Long, Relatives> spans = new LinkedHashMap<>();
-  private final BoundedMap<Shape, Role> roles =
-      new BoundedMap<>(MAX_SHAPES, each -> each.usedAt, () -> {});
+  private final BoundedMap<Shape, Role> roles;
   private final Set<String> servicesWithKinds = new HashSet<>();
   private long neededAt = NEVER;
 
@@ -85,7 +84,8 @@ public final class KindInference {
    * @param onUnknown runs for each span whose kind stays unknown, since no similar span had a
    *     parent
    */
-  public KindInference(Predicate<Span> isTyped, Runnable onUnknown) {
+  public KindInference(Predicate<Span> isTyped, Runnable onUnknown, Runnable onDropped) {
+    this.roles = new BoundedMap<>(MAX_SHAPES, each -> each.usedAt, onDropped);
     this.isTyped = isTyped;
     this.onUnknown = onUnknown;
   }

@@ -85,7 +85,9 @@ public final class Nodes {
     this.directory = new NodeIndex(() -> minSilence, onDropped);
     NodeIndex ofWatchers = new NodeIndex(() -> minSilence, onDropped);
     this.watched = new WatchedNodes(ofWatchers, directory, new ReportSources());
-    this.senders = new SendingProcesses(settings, directory);
+    this.senders =
+        new SendingProcesses(
+            settings, directory, blindSpots.counter(BlindSpot.Reason.OTHER_LIMITS));
     this.expected = new Senders(directory, blindSpots.counter(BlindSpot.Reason.TOO_MANY_SERVICES));
     this.absences = new AbsenceDetector(expected);
   }

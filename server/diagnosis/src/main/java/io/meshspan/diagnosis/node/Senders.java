@@ -44,10 +44,8 @@ public final class Senders {
   Senders(NodeIndex directory, Runnable onDropped) {
     this.directory = directory;
     this.services =
-        new BoundedMap<>(
-            Nodes.MAX_NODES,
-            each -> each.outage().isPresent() ? Long.MAX_VALUE : each.lastSeenAt(),
-            onDropped);
+        new BoundedMap<Key, SendingService>(Nodes.MAX_NODES, SendingService::lastSeenAt, onDropped)
+            .sparing(each -> !each.expectedSenders().isEmpty());
   }
 
   /** Records that the backend may not have accepted spans until now. */

@@ -19,8 +19,7 @@ final class SendingProcesses {
   private DiagnosisSettings settings;
   private final NodeIndex directory;
   private final RestartDetector restartDetector;
-  private final BoundedMap<ProcessIdentity, SendingProcess> byIdentity =
-      new BoundedMap<>(MAX_PROCESSES, sender -> sender.lastSeenAt, () -> {});
+  private final BoundedMap<ProcessIdentity, SendingProcess> byIdentity;
 
   /** A cache: computing an identity costs as much as diagnosing dozens of spans. */
   private final Map<Resource, ProcessIdentity> identities = new HashMap<>();
@@ -31,7 +30,8 @@ final class SendingProcesses {
 
   private long cleanedAt;
 
-  SendingProcesses(DiagnosisSettings settings, NodeIndex directory) {
+  SendingProcesses(DiagnosisSettings settings, NodeIndex directory, Runnable onDropped) {
+    this.byIdentity = new BoundedMap<>(MAX_PROCESSES, sender -> sender.lastSeenAt, onDropped);
     this.settings = settings;
     this.directory = directory;
     this.restartDetector = new RestartDetector(this::onOverlap);

@@ -9,10 +9,11 @@ import io.meshspan.model.names.SpanNames;
 
 /** Finds the faults of consumer groups, from what their brokers report. */
 final class ConsumerRule implements Rule {
-  private final ConsumerSpans consumers = new ConsumerSpans();
+  private final ConsumerSpans consumers;
   private final ConsumerGroups groups;
 
   ConsumerRule(Nodes nodes, Reporter reporter, Runnable onDropped) {
+    consumers = new ConsumerSpans(reporter::countDropped);
     groups = new ConsumerGroups(nodes, reporter, consumers, onDropped);
   }
 

@@ -6,6 +6,7 @@ import io.meshspan.diagnosis.contact.RecentSpans;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.node.Node;
+import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.SpanKeys;
 import io.meshspan.diagnosis.support.Texts;
@@ -38,6 +39,7 @@ final class ContractCalls implements Rule {
   private static final long ROOT_TIMEOUT = 15 * SECOND;
 
   private final ContractRule rule;
+  private final Reporter reporter;
   private final RecentSpans recent;
   private int evaluations;
   private final List<Call> pending = new ArrayList<>();
@@ -82,7 +84,8 @@ final class ContractCalls implements Rule {
     }
   }
 
-  ContractCalls(RecentSpans recent, ContractRule rule) {
+  ContractCalls(RecentSpans recent, ContractRule rule, Reporter reporter) {
+    this.reporter = reporter;
     this.recent = recent;
     this.rule = rule;
   }
@@ -132,7 +135,7 @@ final class ContractCalls implements Rule {
       if (isExecution(mode, Attributes.text(span, AttributeNames.CONTRACT_CALL_OUTCOME))) {
         rule.add(callOf(span, node, function, mode, now), node.subject(), now);
       }
-    } else if (pending.size() < MAX_PENDING
+    } else if (reporter.admits(pending.size(), MAX_PENDING)
         && isFirst(RecentSpans.rootOf(span.traceId()), function)) {
       pending.add(callOf(span, node, function, mode, now));
     }

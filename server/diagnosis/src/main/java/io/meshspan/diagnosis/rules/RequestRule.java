@@ -36,13 +36,14 @@ final class RequestRule implements Rule {
   private final FaultReporter faults;
   private final RequestGraph graph;
   private final Profiles profiles = new Profiles();
-  private final ClusterDirectory clusters = new ClusterDirectory();
+  private final ClusterDirectory clusters;
   private final RequestAssembler requests;
   private long evaluatedAt = NEVER;
 
   RequestRule(Reporter reporter, BlindSpots blindSpots, DoubleSupplier orphanShare) {
     this.orphanShare = orphanShare;
     this.blindSpots = blindSpots;
+    clusters = new ClusterDirectory(reporter::countDropped);
     signals =
         new Signals(
             signal -> minErrorShare(reporter.settings(), signal),

@@ -71,7 +71,8 @@ public final class Rules {
     spanKinds =
         new KindInference(
             span -> rules.handlersOf(span.name()) != null,
-            blindSpots.counter(BlindSpot.Reason.WITHOUT_KIND));
+            blindSpots.counter(BlindSpot.Reason.WITHOUT_KIND),
+            blindSpots.counter(BlindSpot.Reason.OTHER_LIMITS));
     contacts = new ContactFinder(recent, rules::onContact, rules::onServerSpan);
     reporter =
         new Reporter(
@@ -125,7 +126,7 @@ public final class Rules {
             new ConsumerRule(
                 nodes, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_CONSUMERS)));
     ContractRule contracts = rules.add("contracts", new ContractRule(reporter, onOperationDropped));
-    rules.add("contracts", new ContractCalls(recent, contracts));
+    rules.add("contracts", new ContractCalls(recent, contracts, reporter));
     rules.add("contracts", new TransactionRule(reporter, onOperationDropped));
     for (FindingKind kind : kinds.byName().values()) {
       for (Evidence each : kind.evidence()) {

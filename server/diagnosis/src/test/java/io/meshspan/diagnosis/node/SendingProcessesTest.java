@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class SendingProcessesTest {
   private final NodeIndex nodes = new NodeIndex(() -> SECOND, () -> {});
   private final SendingProcesses processes =
-      new SendingProcesses(DiagnosisSettings.DEFAULTS, nodes);
+      new SendingProcesses(DiagnosisSettings.DEFAULTS, nodes, () -> {});
 
   private static Resource resource(String service) {
     return new Resource(List.of(Attribute.of("service.name", service)));

@@ -41,10 +41,13 @@ public final class ClusterDirectory {
     long usedAt;
   }
 
-  private final BoundedMap<Name, Holders> byName =
-      new BoundedMap<>(MAX_NAMES, each -> each.usedAt, () -> {});
+  private final BoundedMap<Name, Holders> byName;
   private final Map<Node, Long> readAt = new HashMap<>();
   private long roundStart;
+
+  public ClusterDirectory(Runnable onDropped) {
+    byName = new BoundedMap<>(MAX_NAMES, each -> each.usedAt, onDropped);
+  }
 
   /** Reads the topics that a broker leads. */
   public void onLogStatus(Span span, Node node, long now) {
