@@ -33,6 +33,7 @@ groups:
         stability: development
       - id: tide.sensors
         type: string[]
+        strict: hash
         brief: The sensors that took part.
         examples:
           - [radar, float]

@@ -34,6 +34,7 @@ groups:
         stability: development
       - id: consumer_group.protocol
         type: string
+        strict: code
         brief: The protocol that assigns partitions, as the system names it.
         examples: [classic, consumer]
         java: protocol
@@ -64,6 +65,7 @@ groups:
         stability: development
       - id: consumer_group.partitions
         type: "string[]"
+        strict: partition
         brief: Partitions, each as topic, hyphen and ID.
         examples: [[orders-0, orders-1]]
         java: partitions
@@ -158,30 +160,35 @@ groups:
         stability: development
       - id: consumer_group.members.names
         type: "string[]"
+        strict: hash
         brief: For each member, its client ID.
         examples: [[billing-7f9c, billing-c21d]]
         java: memberNames
         stability: development
       - id: consumer_group.members.hosts
         type: "string[]"
+        strict: hash
         brief: For each member, its address.
         examples: [["10.2.0.14", "10.2.0.15"]]
         java: memberHosts
         stability: development
       - id: consumer_group.member.name
         type: string
+        strict: hash
         brief: Client ID of the member. Several members may share one.
         examples: [billing-7f9c]
         java: memberName
         stability: development
       - id: consumer_group.member.host
         type: string
+        strict: hash
         brief: Address of the member.
         examples: ["10.2.0.14"]
         java: memberHost
         stability: development
       - id: consumer_group.member.id
         type: string
+        strict: hash
         brief: ID that is unique in the group, and changes when the consumer restarts.
         examples: [kXq0bWm2TQe]
         java: memberId
@@ -232,6 +239,7 @@ groups:
         stability: development
       - id: consumer_group.transaction.id
         type: string
+        strict: hash
         brief: ID that the producer has chosen for its transactions.
         examples: [transfer-job]
         java: transactionId

@@ -10,12 +10,14 @@ groups:
     attributes:
       - id: contract.address
         type: string
+        strict: hash
         brief: >-
           Address of the contract: 20 bytes in hexadecimal, with the EIP-55 checksum if known.
         examples: ["0x5FbDB2315678afecb367f032d93F642f64180aa3"]
         stability: development
       - id: contract.function
         type: string
+        strict: code
         brief: Signature of the called function, or its selector in hexadecimal if that is unknown.
         note: >-
           The selector is the first four bytes of its Keccak-256 hash (contract ABI specification).
@@ -23,6 +25,7 @@ groups:
         stability: development
       - id: contract.name
         type: string
+        strict: code
         brief: Name of the contract in its source code.
         examples: [MeshGovernor]
         stability: development
@@ -42,6 +45,7 @@ groups:
         stability: development
       - id: contract.value
         type: string
+        strict: drop
         brief: Ether sent with the call, in wei, as a decimal text of up to 256 bits.
         examples: ["0", "1000000000000000000"]
         stability: development
@@ -102,6 +106,7 @@ groups:
         stability: development
       - id: contract.error
         type: string
+        strict: hash
         brief: >-
           The error that the call reverted with, without arguments: the name or selector of a custom
           error, or a reason.

@@ -9,16 +9,19 @@ groups:
     attributes:
       - id: crdt.type
         type: string
+        strict: code
         brief: Data type, by its common name.
         examples: [g_counter, pn_counter, or_set, lww_map]
         stability: development
       - id: crdt.replica.id
         type: string
+        strict: keep
         brief: ID of the replica that merges the received state.
         examples: [node-3]
         stability: development
       - id: crdt.key
         type: string
+        strict: hash
         brief: Key of the replicated object, if a replica holds several.
         examples: [link-table, presence]
         stability: development

@@ -13,6 +13,7 @@ groups:
     attributes:
       - id: dao.proposal.id
         type: string
+        strict: code
         brief: >-
           ID of the proposal. For a Governor, the hash of its calls as a decimal number of up to 256
           bits.
@@ -20,22 +21,26 @@ groups:
         stability: development
       - id: dao.proposal.type
         type: string
+        strict: code
         brief: Kind of decision, as the community names it; unknown if the source does not say.
         examples: [setting_change, treasury_transfer, membership]
         stability: development
       - id: dao.proposal.change
         type: string
+        strict: drop
         brief: What the proposal changes, such as its calls with their arguments.
         examples: ["setRttLimitMicros(60000)"]
         stability: development
       - id: dao.proposer
         type: string
+        strict: hash
         brief: Account that created the proposal.
         examples: ["0x70997970C51812dc3A010C7d01b50e0d17dc79C8"]
         sensitive: true
         stability: development
       - id: dao.voter
         type: string
+        strict: hash
         brief: Account that votes.
         examples: ["0x3C44CdDdB6a900fa2b585dd299e03d12FA4293BC"]
         sensitive: true

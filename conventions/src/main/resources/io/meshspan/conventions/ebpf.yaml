@@ -11,11 +11,13 @@ groups:
     attributes:
       - id: ebpf.program.name
         type: string
+        strict: code
         brief: Name of the program; the kernel keeps its first 15 characters.
         examples: [count_syscalls]
         stability: development
       - id: ebpf.program.type
         type: string
+        strict: code
         brief: >-
           Program type. It determines where the program can be attached and which helpers it can
           call.
@@ -53,6 +55,7 @@ groups:
         stability: development
       - id: ebpf.kernel.version
         type: string
+        strict: code
         brief: Release of the kernel that the program is compiled and verified for.
         examples: ["6.1.0-35-amd64"]
         stability: development
@@ -94,11 +97,13 @@ groups:
         stability: development
       - id: ebpf.probe.name
         type: string
+        strict: hash
         brief: Location of the probe, in the notation of its mechanism.
         examples: ["raw_syscalls:sys_enter", tcp_sendmsg]
         stability: development
       - id: ebpf.probe.function
         type: string
+        strict: code
         brief: Function of the BPF program that runs when the probe is hit.
         examples: [on_sys_enter]
         stability: development
@@ -133,6 +138,7 @@ groups:
         stability: development
       - id: ebpf.buffer.name
         type: string
+        strict: code
         brief: Name of the buffer's map.
         examples: [events]
         stability: development
@@ -161,6 +167,7 @@ groups:
         stability: development
       - id: ebpf.syscall.name
         type: string
+        strict: code
         brief: Name of the system call.
         examples: [openat, futex]
         stability: development

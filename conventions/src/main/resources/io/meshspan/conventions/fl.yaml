@@ -12,6 +12,7 @@ groups:
     attributes:
       - id: fl.client.id
         type: string
+        strict: keep
         brief: ID of the client in the round.
         examples: [node-3]
         stability: development
@@ -137,11 +138,13 @@ groups:
         stability: development
       - id: fl.model.hash
         type: string
+        strict: code
         brief: Hash of the transferred bytes, to compare both ends.
         examples: ["sha256:1b4f0e9851971998e732078544c96b36"]
         stability: development
       - id: fl.missing.ids
         type: "string[]"
+        strict: keep
         brief: IDs of the invited clients whose update did not arrive in time.
         examples: [[node-2]]
         stability: development

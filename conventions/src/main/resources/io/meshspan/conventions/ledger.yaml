@@ -8,11 +8,13 @@ groups:
     attributes:
       - id: ledger.transaction.id
         type: string
+        strict: hash
         brief: ID of the transaction, usually the hash of its content.
         examples: ["0x5c504ed432cb51138bcf09aa5e8a410dd4a1e204ef84bfed1be16dfba1b22060"]
         stability: development
       - id: ledger.transaction.type
         type: string
+        strict: code
         brief: Type of the transaction, as the ledger names it.
         examples: [transfer, contract_call, setting_change]
         stability: development
@@ -25,6 +27,7 @@ groups:
         stability: development
       - id: ledger.transaction.sender
         type: string
+        strict: hash
         brief: Account that signed the transaction.
         examples: ["0x70997970C51812dc3A010C7d01b50e0d17dc79C8"]
         sensitive: true
@@ -123,6 +126,7 @@ groups:
         stability: development
       - id: ledger.chain.id
         type: string
+        strict: code
         brief: ID of the chain. For Ethereum, the decimal number of EIP-155.
         examples: ["1"]
         stability: development
@@ -151,6 +155,7 @@ groups:
         stability: development
       - id: ledger.blocker.id
         type: string
+        strict: hash
         brief: ID of the transaction with that nonce. Absent if the client has sent none.
         examples: ["0x2f1c5c2b44f771e942a8506148e256f94f1a464babc938ae0690c6e34cd79190"]
         stability: development
@@ -162,6 +167,7 @@ groups:
         stability: development
       - id: ledger.blocker.rejection
         type: string
+        strict: code
         brief: The ledger.transaction.rejection of that transaction, if the node rejected it.
         examples: [gas_too_low]
         stability: development
@@ -188,11 +194,13 @@ groups:
         stability: development
       - id: ledger.block.hash
         type: string
+        strict: code
         brief: Hash of the block header, in hexadecimal.
         examples: ["0x9b83c12c69edb74f6c8dd5d052765c1adf940e320bd1291696e6fa07829eee71"]
         stability: development
       - id: ledger.merkle.leaf
         type: string
+        strict: hash
         brief: Hash of the leaf that the proof is for, in hexadecimal.
         examples: ["0x3a6eb0790f39ac87c94f3856b2dd2c5d110e6811602261a9a923d3bb23adc8b7"]
         stability: development
@@ -234,6 +242,7 @@ groups:
         stability: development
       - id: ledger.sync.peer
         type: string
+        strict: keep
         brief: ID of the node on the other side of the transfer.
         examples: [node-2]
         stability: development

@@ -95,11 +95,13 @@ groups:
         stability: development
       - id: mape_k.anomaly.kind
         type: string
+        strict: code
         brief: Kind of the anomaly.
         examples: [peer_lost, commit_lag, link_rtt]
         stability: development
       - id: mape_k.anomaly.subject
         type: string
+        strict: keep
         brief: Component, peer or link that deviates.
         examples: [node-4, "node-1->node-2"]
         stability: development
@@ -113,11 +115,13 @@ groups:
         stability: development
       - id: mape_k.action.kind
         type: string
+        strict: code
         brief: Kind of the action.
         examples: [re_route, re_join, restart]
         stability: development
       - id: mape_k.action.target
         type: string
+        strict: keep
         brief: Component, peer or link that the action applies to.
         examples: [node-4]
         stability: development
@@ -141,11 +145,13 @@ groups:
         stability: development
       - id: mape_k.controller
         type: string
+        strict: code
         brief: Name of the controller.
         examples: [sitereconciler]
         stability: development
       - id: mape_k.resource.name
         type: string
+        strict: hash
         brief: >-
           The resource that is reconciled: its kind, its namespace if it has one, and its name.
         examples: [Site default/shop]
@@ -191,6 +197,7 @@ groups:
         stability: development
       - id: mape_k.trigger.resource
         type: string
+        strict: hash
         brief: The resource that has changed.
         examples: [ConfigMap default/shop]
         java: changedResource
@@ -251,12 +258,14 @@ groups:
         stability: development
       - id: mape_k.repeat.resource
         type: string
+        strict: hash
         brief: The resource that the series keeps writing.
         examples: [ConfigMap default/shop]
         java: repeatResource
         stability: development
       - id: mape_k.repeat.rival
         type: string
+        strict: hash
         brief: The other writer of that resource; in Kubernetes, a field manager.
         examples: [helm]
         java: rival
@@ -310,6 +319,7 @@ groups:
         stability: development
       - id: mape_k.backlog.failure
         type: string
+        strict: code
         brief: Why the last attempt failed, without any content of a resource.
         examples: [java.net.ConnectException]
         java: failure

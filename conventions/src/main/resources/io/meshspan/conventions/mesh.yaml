@@ -11,6 +11,7 @@ groups:
     attributes:
       - id: mesh.source.id
         type: string
+        strict: keep
         brief: >-
           ID of the node where the operation starts: the discovering node, the start of the route,
           or the first sender of the message.
@@ -18,6 +19,7 @@ groups:
         stability: development
       - id: mesh.source.address
         type: string
+        strict: keep
         brief: >-
           Address of the discovering node. Peers that do not know its ID use this as
           `mesh.peer.id`.
@@ -25,6 +27,7 @@ groups:
         stability: development
       - id: mesh.destination.id
         type: string
+        strict: keep
         brief: ID of the node at the end of the route, or that the message is addressed to.
         examples: [node-5]
         stability: development
@@ -94,6 +97,7 @@ groups:
         stability: development
       - id: mesh.route.path
         type: "string[]"
+        strict: keep
         brief: IDs of the nodes on the route, in order, including source and destination.
         examples:
           - [node-1, node-3, node-5]
@@ -109,21 +113,25 @@ groups:
         stability: development
       - id: mesh.message.type
         type: string
+        strict: code
         brief: Type of the message, as the protocol names it.
         examples: [chat, sensor_reading, route_update]
         stability: development
       - id: mesh.next_hop.id
         type: string
+        strict: keep
         brief: ID of the neighbour that a PRODUCER span sends the message to.
         examples: [node-3]
         stability: development
       - id: mesh.previous_hop.id
         type: string
+        strict: keep
         brief: ID of the neighbour that a CONSUMER span received the message from.
         examples: [node-1]
         stability: development
       - id: mesh.peer.id
         type: string
+        strict: keep
         brief: ID of the other node, such as the far end of a link.
         examples: [node-2]
         stability: development
@@ -214,6 +222,7 @@ groups:
         stability: development
       - id: mesh.disk.directory
         type: string
+        strict: hash
         brief: Absolute path of a directory in which the node stores its data.
         examples: [/var/lib/orders/data]
         stability: development
@@ -233,11 +242,13 @@ groups:
         stability: development
       - id: mesh.disk.error
         type: string
+        strict: text
         brief: The error because of which the node has stopped using the directory.
         examples: [No space left on device]
         stability: development
       - id: mesh.watcher.id
         type: string
+        strict: keep
         brief: ID of a process that reads a cluster from outside. It changes with each start.
         note: >-
           The watcher's resource has it too. Its other spans are about the node in their
@@ -275,12 +286,14 @@ groups:
         stability: development
       - id: mesh.watcher.error
         type: string
+        strict: text
         brief: Why the watcher could not read the cluster.
         examples: [no broker answers]
         java: reason
         stability: development
       - id: mesh.watcher.gaps
         type: "string[]"
+        strict: text
         brief: One sentence for each fact that the watcher cannot read, with the reason.
         examples:
           - ["Disks are not watched: the right Describe on the cluster is missing."]
@@ -288,6 +301,7 @@ groups:
         stability: development
       - id: mesh.watcher.unreachable
         type: "string[]"
+        strict: keep
         brief: The nodes that the cluster lists, and that do not answer the watcher.
         examples:
           - [kafka-2]
@@ -295,6 +309,7 @@ groups:
         stability: development
       - id: mesh.certificate.subject
         type: string
+        strict: hash
         brief: Distinguished name of the certificate's subject.
         examples: [CN=node-1]
         stability: development
@@ -313,6 +328,7 @@ groups:
         stability: development
       - id: mesh.handshake.rejected.id
         type: string
+        strict: keep
         brief: ID of the node whose login or certificate was rejected. It is this node or its peer.
         examples: [node-2]
         stability: development
@@ -361,12 +377,14 @@ groups:
         stability: development
       - id: mesh.login.listener
         type: string
+        strict: code
         brief: Name of the endpoint that the client connected to.
         examples: [EXTERNAL]
         java: listener
         stability: development
       - id: mesh.login.mechanism
         type: string
+        strict: code
         brief: The authentication mechanism, by its name in SASL.
         examples: [SCRAM-SHA-256]
         java: mechanism

@@ -8,11 +8,13 @@ groups:
     attributes:
       - id: ml.model.name
         type: string
+        strict: hash
         brief: Name of the model in the application.
         examples: [link-quality]
         stability: development
       - id: ml.model.version
         type: string
+        strict: code
         brief: >-
           Version of the model: a release, a round, or a hash of its weights.
         examples: ["12", "sha256:9f2c41d0"]
@@ -40,6 +42,7 @@ groups:
         stability: development
       - id: ml.engine.name
         type: string
+        strict: code
         brief: Name of the runtime that executes the model.
         examples: [OnnxRuntime, PyTorch]
         stability: development

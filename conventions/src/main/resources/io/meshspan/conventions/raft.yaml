@@ -23,6 +23,7 @@ groups:
         stability: development
       - id: raft.candidate.id
         type: string
+        strict: keep
         brief: ID of the server that stands for election.
         examples: [node-2]
         stability: development
@@ -81,6 +82,7 @@ groups:
         stability: development
       - id: raft.follower.id
         type: string
+        strict: keep
         brief: ID of the server that receives the entries.
         examples: [node-4]
         stability: development
@@ -161,12 +163,14 @@ groups:
         stability: development
       - id: raft.group.id
         type: string
+        strict: keep
         brief: ID of the Raft group. A server can be a member of several.
         note: For Apache Ratis, the group's UUID.
         examples: [ledger, 02511d47-d67c-49a3-9011-abb3109a44c1]
         stability: development
       - id: raft.vote.peer
         type: string
+        strict: keep
         brief: ID of the server that answered the vote request.
         examples: [node-3]
         stability: development
@@ -195,11 +199,13 @@ groups:
         stability: development
       - id: raft.leader.id
         type: string
+        strict: keep
         brief: ID of the leader that this server follows, or its own if it leads.
         examples: [kafka-1]
         stability: development
       - id: raft.voters
         type: "string[]"
+        strict: keep
         brief: IDs of the servers that vote. More than half of them are a majority.
         examples:
           - [kafka-1, kafka-2, kafka-3]

@@ -89,6 +89,7 @@ groups:
         stability: development
       - id: replication.follower.id
         type: string
+        strict: keep
         brief: ID of the broker that follows.
         examples: [kafka-2]
         stability: development
@@ -99,11 +100,13 @@ groups:
         stability: development
       - id: replication.leader.id
         type: string
+        strict: keep
         brief: ID of the broker that leads.
         examples: [kafka-1]
         stability: development
       - id: replication.previous_leader.id
         type: string
+        strict: keep
         brief: ID of the broker that led before.
         note: Absent if the partitions are new or had no leader.
         examples: [kafka-3]
@@ -129,6 +132,7 @@ groups:
         stability: development
       - id: replication.broker.id
         type: string
+        strict: keep
         brief: ID of a broker.
         examples: [kafka-2]
         stability: development
@@ -180,6 +184,7 @@ groups:
         stability: development
       - id: replication.partitions.names
         type: "string[]"
+        strict: partition
         brief: Up to 16 of the partitions, each as topic, hyphen and ID.
         examples:
           - [orders-0, orders-3]
@@ -241,6 +246,7 @@ groups:
         stability: development
       - id: replication.under_replicated.names
         type: "string[]"
+        strict: partition
         brief: Up to 16 of the under-replicated partitions.
         examples:
           - [orders-0]
@@ -248,6 +254,7 @@ groups:
         stability: development
       - id: replication.stalled.names
         type: "string[]"
+        strict: partition
         brief: Up to 16 of the stalled partitions.
         examples:
           - [orders-0]
@@ -255,6 +262,7 @@ groups:
         stability: development
       - id: replication.offline.names
         type: "string[]"
+        strict: partition
         brief: Up to 16 of the offline partitions.
         examples:
           - [orders-0]
@@ -262,6 +270,7 @@ groups:
         stability: development
       - id: replication.out_of_sync.brokers
         type: "string[]"
+        strict: keep
         brief: IDs of the brokers that the in-sync sets of this leader lack.
         examples:
           - [kafka-2]
@@ -269,6 +278,7 @@ groups:
         stability: development
       - id: replication.stalled.brokers
         type: "string[]"
+        strict: keep
         brief: IDs of the in-sync followers that the stalled partitions wait for.
         examples:
           - [kafka-2]
@@ -342,6 +352,7 @@ groups:
         stability: development
       - id: replication.uncleanable.names
         type: string[]
+        strict: partition
         brief: The first few of the partitions that the log cleaner has given up.
         examples: [[accounts-0, accounts-3]]
         java: uncleanableNames
@@ -376,24 +387,28 @@ groups:
         stability: development
       - id: replication.node.address
         type: string
+        strict: keep
         brief: Address at which peers reach this node. It may change while the node's ID stays.
         examples: ["10.0.3.17:7000"]
         java: address
         stability: development
       - id: replication.datacenter
         type: string
+        strict: keep
         brief: Name of this node's data centre.
         examples: [eu-west]
         java: datacenter
         stability: development
       - id: replication.rack
         type: string
+        strict: keep
         brief: Name of this node's rack within its data centre.
         examples: [rack1]
         java: rack
         stability: development
       - id: replication.schema.version
         type: string
+        strict: code
         brief: Version of this node's schema. Nodes with equal schemas have equal versions.
         examples: [5e0c7a1b]
         java: schemaVersion
@@ -408,18 +423,21 @@ groups:
         stability: development
       - id: replication.peers.down
         type: "string[]"
+        strict: keep
         brief: IDs of the peers that this node's failure detector has marked down.
         examples: [[cassandra-3f9a12bc]]
         java: downPeers
         stability: development
       - id: replication.peers.stopped
         type: "string[]"
+        strict: keep
         brief: IDs of the peers that have announced a stop.
         examples: [[cassandra-3f9a12bc]]
         java: stoppedPeers
         stability: development
       - id: replication.peers.silent
         type: "string[]"
+        strict: keep
         brief: IDs of the peers that are marked up, but do not answer this node.
         examples: [[cassandra-3f9a12bc]]
         java: silentPeers
@@ -436,6 +454,7 @@ groups:
         stability: development
       - id: replication.unavailable.keyspaces
         type: "string[]"
+        strict: hash
         brief: Up to 16 keyspaces with data for which this node cannot reach a quorum of replicas.
         note: If a keyspace has replicas for each data centre, only those in this node's count.
         examples: [[shop]]
@@ -443,6 +462,7 @@ groups:
         stability: development
       - id: replication.compactions.directories
         type: "string[]"
+        strict: hash
         brief: The node's directories, as in `mesh.disk.directory`. Reported every few seconds.
         examples: [[/var/lib/store/data]]
         java: compactionDirectories
@@ -489,6 +509,7 @@ groups:
         stability: development
       - id: replication.peer.id
         type: string
+        strict: keep
         brief: ID of another node of the ring.
         examples: [cassandra-3f9a12bc]
         java: peerId
@@ -555,6 +576,7 @@ groups:
         stability: development
       - id: replication.table.name
         type: string
+        strict: hash
         brief: Name of a table, as keyspace, dot and table.
         examples: [shop.orders]
         java: table
@@ -585,6 +607,7 @@ groups:
         stability: development
       - id: replication.hot.token
         type: string
+        strict: hash
         brief: Token of the table's busiest partition. A token is the hash of a key.
         examples: ["-4069959284402364209"]
         java: hotToken
@@ -617,6 +640,7 @@ groups:
         stability: development
       - id: replication.large.token
         type: string
+        strict: hash
         brief: Token of the table's largest partition, if it is known.
         examples: ["7297452126230313552"]
         java: largeToken

@@ -16,6 +16,7 @@ groups:
         stability: development
       - id: runtime.launch.id
         type: string
+        strict: code
         brief: >-
           Identifies how and where the process was started. It stays the same after a restart.
         note: It joins a process that fails before it knows its node's ID to that node.
@@ -47,6 +48,7 @@ groups:
         stability: development
       - id: runtime.node.expected
         type: string
+        strict: keep
         brief: ID of the node that a pending process is configured to become.
         examples: [kafka-3]
         java: expectedNode
@@ -63,12 +65,14 @@ groups:
         stability: development
       - id: runtime.log.libraries
         type: "string[]"
+        strict: code
         brief: The logging libraries that are observed in the process.
         examples: [[log4j2, jul]]
         java: logLibraries
         stability: development
       - id: runtime.message.id
         type: string
+        strict: code
         brief: Identifies a message by its call site and its root exception's type, on every node.
         examples: [5be07a1c33d2]
         java: messageId
@@ -111,6 +115,7 @@ groups:
         stability: development
       - id: runtime.message.text
         type: string
+        strict: text
         brief: Text of the message. An ellipsis replaces whatever may be users' data.
         examples: [Rolled new log segment at offset …]
         java: text
@@ -235,24 +240,28 @@ groups:
         stability: development
       - id: runtime.lock.class
         type: string
+        strict: code
         brief: Class of the lock that the threads wait for.
         examples: [java.lang.Object]
         java: lockClass
         stability: development
       - id: runtime.lock.owner.name
         type: string
+        strict: hash
         brief: Name of the thread that holds the lock; of a chain of locks, the last one.
         examples: [flusher-1]
         java: ownerName
         stability: development
       - id: runtime.lock.owner.function
         type: string
+        strict: code
         brief: The program's innermost method in the owner's stack. Absent if the owner has ended.
         examples: [com.example.Journal.flush]
         java: ownerFunction
         stability: development
       - id: runtime.lock.owner.stacktrace
         type: string
+        strict: stack
         brief: The owner's stack, with one frame on each line.
         examples: ["at com.example.Journal.flush(Journal.java:88)"]
         java: ownerStacktrace
@@ -287,12 +296,14 @@ groups:
         stability: development
       - id: runtime.counter.name
         type: string
+        strict: hash
         brief: What is counted, in the words of the system's profile or of its MBean.
         examples: [OffsetCommit requests]
         java: counterName
         stability: development
       - id: runtime.counter.subject
         type: string
+        strict: label
         brief: What it is counted for. Absent for the whole node.
         examples: [topic orders]
         java: subject
@@ -417,14 +428,22 @@ groups:
         examples: [50000000]
         java: size
         stability: development
+      - id: runtime.counter.declared
+        type: boolean
+        brief: Whether a profile or hooks have named the counter, rather than its MBean.
+        examples: [true]
+        java: declared
+        stability: development
       - id: runtime.counter.state
         type: string
+        strict: keep
         brief: The state of a failed part, as the system's profile spells it.
         examples: [failed]
         java: state
         stability: development
       - id: runtime.resources.names
         type: "string[]"
+        strict: label
         brief: The resources that are measured. A volume has its mount point after a space.
         examples: [[heap, descriptors, volume /var/log]]
         java: names
@@ -444,12 +463,14 @@ groups:
         stability: development
       - id: runtime.resources.unwatched
         type: "string[]"
+        strict: label
         brief: The resources that this platform does not show.
         examples: [[network]]
         java: unwatched
         stability: development
       - id: runtime.shortage.resource
         type: string
+        strict: label
         brief: What is short, named as in the list of resources.
         examples: [heap]
         java: resource
@@ -536,6 +557,7 @@ groups:
         stability: development
       - id: runtime.settings.scope
         type: string
+        strict: label
         brief: >-
           What the settings belong to: jvm, server, cluster, or a type and a name.
         examples: [server, topic orders]
@@ -543,12 +565,14 @@ groups:
         stability: development
       - id: runtime.settings.names
         type: "string[]"
+        strict: hash
         brief: The names of the settings.
         examples: [[num.io.threads]]
         java: names
         stability: development
       - id: runtime.settings.values
         type: "string[]"
+        strict: setting
         brief: Their values; empty if not set. One that may be a secret begins with "hidden".
         examples: [["8"]]
         java: values
@@ -563,6 +587,7 @@ groups:
         stability: development
       - id: runtime.settings.previous
         type: "string[]"
+        strict: setting
         brief: Their earlier values. Present only if they have just changed.
         examples: [["4"]]
         java: previous
@@ -776,6 +801,8 @@ groups:
       - ref: runtime.counter.share
         requirement_level: opt_in
       - ref: runtime.counter.size
+        requirement_level: opt_in
+      - ref: runtime.counter.declared
         requirement_level: opt_in
       - ref: runtime.counter.state
         requirement_level: opt_in

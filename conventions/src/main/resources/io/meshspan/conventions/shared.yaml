@@ -8,6 +8,7 @@ groups:
     attributes:
       - id: mesh.node.id
         type: string
+        strict: keep
         brief: ID of the node on which the operation ran, as used in the mesh.
         note: Any span may have it. If absent, the resource's value applies.
         examples: [node-3, relay-berlin-2]
@@ -15,12 +16,14 @@ groups:
         stability: development
       - id: mesh.client.id
         type: string
+        strict: hash
         brief: The name that a client of a node gives itself.
         examples: [log-shipper]
         java: clientId
         stability: development
       - id: mesh.client.user
         type: string
+        strict: hash
         brief: The client's user.
         note: >-
           Set it only for a user that the node knows. Any other name may be a password in the wrong
@@ -30,12 +33,14 @@ groups:
         stability: development
       - id: mesh.client.address
         type: string
+        strict: hash
         brief: IP address of the client; one of them if it has several.
         examples: [10.2.0.14]
         java: address
         stability: development
       - id: code.function.name
         type: string
+        strict: code
         brief: A method, with its class and package.
         note: Defined by OpenTelemetry.
         examples: [com.example.Journal.append]
@@ -50,6 +55,7 @@ groups:
         stability: development
       - id: code.stacktrace
         type: string
+        strict: stack
         brief: A stack, with one frame on each line.
         note: Defined by OpenTelemetry.
         examples: ["at com.example.Journal.append(Journal.java:42)"]
@@ -57,6 +63,7 @@ groups:
         stability: development
       - id: exception.message
         type: string
+        strict: text
         brief: The exception's message.
         note: Defined by OpenTelemetry.
         examples: [No space left on device]
@@ -64,6 +71,7 @@ groups:
         stability: development
       - id: exception.stacktrace
         type: string
+        strict: stack
         brief: The exception's stack.
         note: Defined by OpenTelemetry.
         examples: ["at com.example.Journal.append(Journal.java:42)"]
@@ -71,6 +79,7 @@ groups:
         stability: development
       - id: exception.type
         type: string
+        strict: code
         brief: The exception's class.
         note: Defined by OpenTelemetry.
         examples: [java.io.IOException]
@@ -78,6 +87,7 @@ groups:
         stability: development
       - id: jvm.gc.cause
         type: string
+        strict: keep
         brief: Why the garbage collector ran.
         note: Defined by OpenTelemetry.
         examples: [Allocation Failure]
@@ -85,6 +95,7 @@ groups:
         stability: development
       - id: jvm.gc.name
         type: string
+        strict: keep
         brief: Name of the garbage collector.
         note: Defined by OpenTelemetry.
         examples: [G1 Old Generation]
@@ -92,6 +103,7 @@ groups:
         stability: development
       - id: messaging.consumer.group.name
         type: string
+        strict: hash
         brief: Name of the consumer group.
         note: Defined by OpenTelemetry.
         examples: [billing]
@@ -99,6 +111,7 @@ groups:
         stability: development
       - id: messaging.destination.name
         type: string
+        strict: hash
         brief: Name of the topic.
         note: Defined by OpenTelemetry.
         examples: [orders]
@@ -106,6 +119,7 @@ groups:
         stability: development
       - id: messaging.destination.partition.id
         type: string
+        strict: code
         brief: ID of the partition within its topic.
         note: Defined by OpenTelemetry.
         examples: ["3"]
@@ -113,6 +127,7 @@ groups:
         stability: development
       - id: messaging.message.id
         type: string
+        strict: hash
         brief: ID of the message, the same on every hop.
         note: Defined by OpenTelemetry.
         examples: ["01JD8Z6T3Q", m-48213]
@@ -145,6 +160,7 @@ groups:
         deprecated: {reason: renamed, renamed_to: ebpf.thread.id}
       - id: thread.name
         type: string
+        strict: hash
         brief: Name of a thread.
         note: Defined by OpenTelemetry.
         examples: [request-handler-3]
@@ -152,12 +168,14 @@ groups:
         stability: development
       - id: tls.cipher
         type: string
+        strict: code
         brief: Negotiated cipher suite, by its IANA name.
         note: Defined by OpenTelemetry.
         examples: [TLS_AES_256_GCM_SHA384]
         stability: development
       - id: tls.protocol.version
         type: string
+        strict: code
         brief: Negotiated TLS version.
         note: Defined by OpenTelemetry.
         examples: ["1.3", "1.2"]

@@ -10,6 +10,7 @@ groups:
     attributes:
       - id: spiffe.id
         type: string
+        strict: keep
         brief: >-
           SPIFFE ID of the workload: a URI with scheme spiffe and the trust domain as authority.
         examples: ["spiffe://mesh.example/node/node-3"]
@@ -17,6 +18,7 @@ groups:
         stability: development
       - id: spiffe.trust_domain
         type: string
+        strict: keep
         brief: >-
           Trust domain that issued the identity: the authority of the SPIFFE ID.
         examples: [mesh.example]
@@ -46,12 +48,14 @@ groups:
         stability: development
       - id: spiffe.svid.serial
         type: string
+        strict: code
         brief: Serial number of the certificate in hexadecimal, unique per issuer.
         note: A positive number of at most 20 octets (RFC 5280 §4.1.2.2).
         examples: ["4f1a03b2c9d7e655"]
         stability: development
       - id: spiffe.client.id
         type: string
+        strict: keep
         brief: SPIFFE ID of the side that opened the connection.
         note: >-
           Taken from its certificate, accepted or not; "unknown" if the handshake ended before the
@@ -60,6 +64,7 @@ groups:
         stability: development
       - id: spiffe.server.id
         type: string
+        strict: keep
         brief: SPIFFE ID of the side that accepted the connection.
         note: Taken from its certificate, accepted or not; the expected ID if none arrived.
         examples: ["spiffe://mesh.example/node/node-3"]
@@ -99,6 +104,7 @@ groups:
         stability: development
       - id: spiffe.refused.id
         type: string
+        strict: hash
         brief: SPIFFE ID in the certificate that was rejected, by either side.
         examples: ["spiffe://mesh.example/node/node-3"]
         stability: development

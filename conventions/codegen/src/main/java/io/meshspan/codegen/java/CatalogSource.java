@@ -105,6 +105,7 @@ final class CatalogSource {
   private static GeneratedFile all(Registry registry) {
     JavaFile file =
         new JavaFile(PACKAGE, "SpanCatalog", FamiliesSource.folder(registry))
+            .use("java.util.HashMap")
             .use("java.util.List")
             .use("java.util.Map")
             .use("java.util.Optional")
@@ -121,6 +122,7 @@ final class CatalogSource {
     file.line("  public static Optional<SpanDescription> find(String name) {");
     file.line("    return Optional.ofNullable(name).map(Loaded.BY_NAME::get);").line("  }").blank();
     sensitive(file, registry);
+    strict(file, registry);
     renamed(file, registry);
     evidence(file, registry);
     file.line("  private static final class Loaded {");
@@ -140,9 +142,7 @@ final class CatalogSource {
   /** Constants, so that calling the method does not load the descriptions. */
   private static void sensitive(JavaFile file, Registry registry) {
     Stream<String> names =
-        Stream.concat(
-                registry.families().stream().flatMap(family -> family.attributes().stream()),
-                registry.shared().stream())
+        registry.attributes().stream()
             .filter(AttributeDefinition::isSensitive)
             .map(AttributeDefinition::name);
     Stream<String> earlierNames =
@@ -153,6 +153,20 @@ final class CatalogSource {
     file.javadoc("  ", new Javadoc().text("Names of attributes that can identify a person."));
     file.line("  public static Set<String> sensitiveAttributes() {");
     file.call("    ", "return Set.of", all, ";").line("  }").blank();
+  }
+
+  private static void strict(JavaFile file, Registry registry) {
+    file.javadoc(
+        "  ", new Javadoc().text("Rules of strict privacy, by the name of a string attribute."));
+    file.line("  public static Map<String, String> strictRules() {");
+    file.line("    Map<String, String> rules = new HashMap<>();");
+    for (AttributeDefinition each : registry.attributes()) {
+      if (!each.strict().isEmpty()) {
+        List<String> entry = List.of(JavaFile.quote(each.name()), JavaFile.quote(each.strict()));
+        file.call("    ", "rules.put", entry, ";");
+      }
+    }
+    file.line("    return rules;").line("  }").blank();
   }
 
   /** Slow spans are left out: tail sampling has its own rule for them. */

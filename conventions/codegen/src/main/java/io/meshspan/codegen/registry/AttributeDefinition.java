@@ -15,6 +15,7 @@ import java.util.List;
  * @param examples of its type: String, Long, Double, Boolean or a list of String; never empty
  * @param isOutcome whether it tells how the operation ended
  * @param isSensitive whether its value is hashed or dropped on export
+ * @param strict the rule of strict privacy for a string; empty if it has none
  * @param at location of its definition
  */
 public record AttributeDefinition(
@@ -28,6 +29,7 @@ public record AttributeDefinition(
     List<Object> examples,
     boolean isOutcome,
     boolean isSensitive,
+    String strict,
     Location at) {
   public AttributeDefinition {
     examples = List.copyOf(examples);

@@ -15,7 +15,10 @@ import org.snakeyaml.engine.v2.nodes.Node;
 final class AttributeReader {
   private static final List<String> KEYS =
       YamlMap.keys(
-          "id type brief note unit min max examples java java_enum sensitive outcome stability");
+          "id type brief note unit min max examples java java_enum sensitive strict outcome"
+              + " stability");
+  private static final List<String> STRICT_RULES =
+      YamlMap.keys("keep code hash partition label text stack setting drop");
   private static final List<String> MEMBER_KEYS = YamlMap.keys("id value brief note stability");
 
   private final Problems problems;
@@ -63,7 +66,19 @@ final class AttributeReader {
         examples(map, name, type, range),
         isOutcome(map, type),
         map.flag("sensitive"),
+        strict(map, type),
         map.at());
+  }
+
+  private static String strict(YamlMap map, AttributeType type) {
+    String rule = map.text("strict");
+    if (!rule.isEmpty() && !(type instanceof Plain && type.word().startsWith("string"))) {
+      map.problem("strict", "only strings have a rule for strict privacy", "remove it");
+    } else if (!rule.isEmpty() && !STRICT_RULES.contains(rule)) {
+      map.problem(
+          "strict", "unknown rule \"" + rule + "\"", "use " + String.join(", ", STRICT_RULES));
+    }
+    return rule;
   }
 
   private static boolean isOutcome(YamlMap map, AttributeType type) {

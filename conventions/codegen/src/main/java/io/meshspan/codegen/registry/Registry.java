@@ -123,6 +123,13 @@ public record Registry(
     return renamed.stream().filter(each -> each.family().equals(family)).toList();
   }
 
+  /** Returns the attributes of all families, then the shared ones. */
+  public List<AttributeDefinition> attributes() {
+    return Stream.concat(
+            families.stream().flatMap(family -> family.attributes().stream()), shared.stream())
+        .toList();
+  }
+
   /** Returns the spans of all families. */
   public List<SpanDefinition> spans() {
     return families.stream().flatMap(family -> family.spans().stream()).toList();

@@ -66,6 +66,16 @@ class RegistryOfMeshspanTest {
   }
 
   @Test
+  void everyStringHasARuleForStrictPrivacy() {
+    assertThat(registry.attributes())
+        .filteredOn(each -> each.type() instanceof AttributeType.Plain)
+        .filteredOn(each -> each.type().word().startsWith("string") && each.strict().isEmpty())
+        .map(AttributeDefinition::name)
+        .as("add \"strict: RULE\" to these; docs/operate/privacy.md has the rules")
+        .isEmpty();
+  }
+
+  @Test
   void everySpanCitesItsSource() {
     assertThat(registry.spans()).allSatisfy(span -> assertThat(span.text().source()).isNotEmpty());
   }

@@ -91,6 +91,7 @@ class RegistryProblemsTest {
         arguments("two feeds", "value_type: int", "counts: tide.measure", "exactly one of"),
         arguments("metric id", "metric_name: tide.stations", "metric_name: tide.s", "differs"),
         arguments("min above max", "max: 20", "max: -30", "max is less than min"),
+        arguments("strict rule", "sensitive: true", "strict: blur", "unknown rule \"blur\""),
         arguments("unit of a text", "sensitive: true", "unit: m", "only numbers have a unit"),
         arguments("group type", "type: event", "type: happening", "group type \"happening\""),
         arguments("first group", "id: registry.tide", "id: registry.ebb", "must be registry.tide"),

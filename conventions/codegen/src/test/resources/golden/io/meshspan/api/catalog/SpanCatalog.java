@@ -2,6 +2,7 @@
 // Change that file, not this one.
 package io.meshspan.api.catalog;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,13 @@ public final class SpanCatalog {
   /** Names of attributes that can identify a person. */
   public static Set<String> sensitiveAttributes() {
     return Set.of("tide.station.id", "tide.gauge");
+  }
+
+  /** Rules of strict privacy, by the name of a string attribute. */
+  public static Map<String, String> strictRules() {
+    Map<String, String> rules = new HashMap<>();
+    rules.put("tide.sensors", "hash");
+    return rules;
   }
 
   /** Current names of renamed attributes, by former name. */

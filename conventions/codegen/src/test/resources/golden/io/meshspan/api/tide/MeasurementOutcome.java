@@ -1,4 +1,4 @@
-// Generated from registry/tide.yaml:45.
+// Generated from registry/tide.yaml:46.
 // Change that file, not this one.
 package io.meshspan.api.tide;
 

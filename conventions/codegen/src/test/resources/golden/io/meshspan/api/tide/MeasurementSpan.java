@@ -1,4 +1,4 @@
-// Generated from registry/tide.yaml:66.
+// Generated from registry/tide.yaml:67.
 // Change that file, not this one.
 package io.meshspan.api.tide;
 
