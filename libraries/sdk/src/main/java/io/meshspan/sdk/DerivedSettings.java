@@ -46,6 +46,7 @@ final class DerivedSettings {
         .addPropertiesCustomizer(settings -> SpecificationDefaults.of(settings, fallbacks))
         .addPropertiesCustomizer(settings -> ComponentNames.corrected(settings, fallbacks))
         .addPropertiesCustomizer(settings -> report.replacements())
+        .addPropertiesCustomizer(settings -> PrivacySettings.onlySpans(settings, report))
         .addPropertiesCustomizer(this::deprecatedSettings)
         .addPropertiesCustomizer(this::serviceName)
         .addPropertiesCustomizer(this::protocolFromPort)

@@ -167,6 +167,7 @@ final class Pipeline {
                 + Settings.REDACTED);
       }
     }
+    PrivacySettings.checkSpelling(settings, code);
     warnOfUnusedTls(OtlpConnection.ofTraces(settings));
     return Redaction.of(settings);
   }

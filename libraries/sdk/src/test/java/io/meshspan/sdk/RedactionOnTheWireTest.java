@@ -122,6 +122,11 @@ final class RedactionOnTheWireTest {
   @ParameterizedTest
   @CsvSource({
     "meshspan.redaction, blur",
+    "meshspan.privacy, strcit",
+    "meshspan.privacy, true",
+    "meshspan.privcy, strict",
+    "meshspan.privacy.mode, strict",
+    "otel.privacy, strict",
     "meshspan.redaction.key, short",
     "meshspan.redaction.key.file, /there/is/none",
     "meshspan.redact, *.name"

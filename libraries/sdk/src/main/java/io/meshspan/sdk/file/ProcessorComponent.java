@@ -47,6 +47,7 @@ public final class ProcessorComponent implements ComponentProvider {
                   Settings.TAIL_SHARE,
                   Settings.TAIL_WAIT,
                   Settings.TAIL_SPANS,
+                  Settings.PRIVACY,
                   Settings.REDACTION,
                   Settings.REDACTED,
                   Settings.REDACTION_KEY,

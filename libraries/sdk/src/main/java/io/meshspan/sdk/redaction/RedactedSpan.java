@@ -3,6 +3,7 @@ package io.meshspan.sdk.redaction;
 import io.meshspan.sdk.otlp.DelegatingSpan;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.sdk.trace.ReadableSpan;
 import io.opentelemetry.sdk.trace.data.SpanData;
 
@@ -27,6 +28,11 @@ final class RedactedSpan extends DelegatingSpan {
       data = redacted;
     }
     return redacted;
+  }
+
+  @Override
+  public SpanContext getSpanContext() {
+    return redactor.redacted(super.getSpanContext());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.meshspan.sdk.redaction;
 
+import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
@@ -11,8 +12,9 @@ import io.opentelemetry.sdk.trace.SpanProcessor;
 import java.util.Optional;
 
 /**
- * Redacts sensitive attributes as configured; see {@code docs/applications/redaction.md}. Use one
- * instance per process, so that equal values have equal hashes. Immutable and thread-safe.
+ * Redacts sensitive attributes, and enforces strict privacy, as configured; see {@code
+ * docs/applications/redaction.md} and {@code docs/operate/privacy.md}. Use one instance per
+ * process, so that equal values have equal hashes. Immutable and thread-safe.
  */
 public final class Redaction {
   private final Optional<Redactor> redactor;
@@ -28,6 +30,19 @@ public final class Redaction {
    */
   public static Redaction of(ConfigProperties settings) {
     return new Redaction(RedactionSettings.redactor(settings));
+  }
+
+  /**
+   * Enforces strict privacy on the attributes of a resource or of a span that passes no SDK. It
+   * loads no cryptography, so each name that would be hashed becomes {@code redacted}.
+   */
+  public static Attributes strictWithoutKey(Attributes attributes) {
+    return WithoutKey.FILTER.applyAsToResource(attributes);
+  }
+
+  /** Loads the registry on first use. */
+  private static final class WithoutKey {
+    static final StrictFilter FILTER = new StrictFilter(RedactedValue.NOTHING);
   }
 
   /** Redacts the attributes of a resource. */

@@ -18,12 +18,27 @@ final class RedactionSettings {
 
   /** Empty if redaction is turned off. */
   static Optional<Redactor> redactor(ConfigProperties settings) {
+    if (Settings.PRIVACY.of(settings).equals("strict")) {
+      return Optional.of(strict(settings));
+    }
     return switch (Settings.REDACTION.of(settings)) {
       case "drop" ->
           Optional.of(new Redactor(keys(settings), maxLength(settings), RedactedValue.NOTHING));
       case "keep" -> none(settings);
       default -> Optional.of(new Redactor(keys(settings), maxLength(settings), hash(settings)));
     };
+  }
+
+  private static Redactor strict(ConfigProperties settings) {
+    if (!Settings.REDACTION.of(settings).equals("hash")) {
+      throw new ConfigurationException(
+          String.format(
+              "%s=strict hashes names, which %s=%s forbids; remove one of them",
+              Settings.PRIVACY, Settings.REDACTION, Settings.REDACTION.of(settings)));
+    }
+    KeyedHash hash = hash(settings);
+    return new Redactor(
+        keys(settings), maxLength(settings), hash, Optional.of(new StrictFilter(hash)));
   }
 
   /** The typed API truncates values, too. */

@@ -5,6 +5,7 @@ import io.opentelemetry.api.common.AttributeType;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.common.AttributesBuilder;
 import io.opentelemetry.api.common.Value;
+import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.data.EventData;
 import io.opentelemetry.sdk.trace.data.LinkData;
@@ -12,6 +13,7 @@ import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.data.StatusData;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** Removes sensitive values from spans and resources. Immutable. */
@@ -19,16 +21,36 @@ final class Redactor {
   private final SensitiveKeys keys;
   private final int maxLength;
   private final RedactedValue replacement;
+  private final Optional<StrictFilter> strict;
 
   /** The maximum length of attribute values is in characters. */
   Redactor(SensitiveKeys keys, int maxLength, RedactedValue replacement) {
+    this(keys, maxLength, replacement, Optional.empty());
+  }
+
+  Redactor(
+      SensitiveKeys keys, int maxLength, RedactedValue replacement, Optional<StrictFilter> strict) {
+    this.strict = strict;
     this.keys = keys;
     this.maxLength = maxLength;
     this.replacement = replacement;
   }
 
-  /** Returns the same object if nothing is sensitive. Never throws. */
+  /** Returns the same object if nothing is sensitive, and privacy is not strict. Never throws. */
   SpanData redacted(SpanData span) {
+    SpanData redacted = withoutSensitive(span);
+    try {
+      return strict.isEmpty() ? redacted : strict.get().apply(redacted);
+    } catch (RuntimeException e) { // a value that does not have its key's type
+      return strict.orElseThrow().apply(RedactedSpanData.withoutAttributes(span));
+    }
+  }
+
+  SpanContext redacted(SpanContext context) {
+    return strict.isEmpty() ? context : StrictSpanData.withoutVendorState(context);
+  }
+
+  private SpanData withoutSensitive(SpanData span) {
     try {
       Finder finder = new Finder(keys);
       span.getAttributes().forEach(finder);
@@ -74,6 +96,11 @@ final class Redactor {
 
   /** Redacts a resource, which all spans and metrics share. */
   Resource redacted(Resource resource) {
+    Resource redacted = withoutSensitive(resource);
+    return strict.isEmpty() ? redacted : strict.get().apply(redacted);
+  }
+
+  private Resource withoutSensitive(Resource resource) {
     Finder finder = new Finder(keys);
     resource.getAttributes().forEach(finder);
     return finder.values.isEmpty()

@@ -78,6 +78,7 @@ public final class Catalogue {
           new Topic(
               "Redaction",
               List.of(
+                  Settings.PRIVACY,
                   Settings.REDACTION,
                   Settings.REDACTED,
                   Settings.REDACTION_KEY,

@@ -153,6 +153,18 @@ public final class Environment {
         .findFirst();
   }
 
+  /** An unknown name that was probably meant as {@link Settings#PRIVACY}. */
+  public Optional<String> misspeltPrivacy() {
+    String privacy = Settings.PRIVACY.variable();
+    return unknownNames()
+        .filter(
+            each ->
+                each.getKey().matches("(otel|meshspan)\\.(.*\\.)?(privacy|strict)(\\..*)?")
+                    || nearest(each.getKey(), MAX_TYPOS).filter(privacy::equals).isPresent())
+        .map(each -> each.getValue().name())
+        .findFirst();
+  }
+
   private static boolean resemblesRedactionList(String property) {
     String list = Settings.REDACTED.variable();
     return property.startsWith(Settings.REDACTED.property())

@@ -287,6 +287,12 @@ public final class Settings {
               Settings::isRemote));
 
   // Redaction
+  public static final Setting<String> PRIVACY =
+      Setting.of("meshspan.privacy", SettingFormat.oneOf("standard", "strict"))
+          .describedAs(
+              "`strict` sends no free text and no end user's address"
+                  + " ([privacy](../operate/privacy.md))")
+          .withDefault("standard");
   public static final Setting<String> REDACTION =
       Setting.of("meshspan.redaction", SettingFormat.oneOf("hash", "drop", "keep"))
           .describedAs(

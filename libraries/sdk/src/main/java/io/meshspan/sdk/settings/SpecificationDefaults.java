@@ -28,6 +28,7 @@ public final class SpecificationDefaults {
           OpenTelemetrySettings.CERTIFICATE,
           OpenTelemetrySettings.CLIENT_KEY,
           OpenTelemetrySettings.CLIENT_CERTIFICATE,
+          Settings.PRIVACY,
           Settings.REDACTION,
           Settings.REDACTED,
           Settings.REDACTION_KEY,

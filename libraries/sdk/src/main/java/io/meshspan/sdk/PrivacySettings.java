@@ -1,0 +1,71 @@
+package io.meshspan.sdk;
+
+import io.meshspan.sdk.settings.Environment;
+import io.meshspan.sdk.settings.Settings;
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Closes the ways around strict privacy's filter, which sees only spans. */
+final class PrivacySettings {
+  private static final List<String> OTHER_SIGNALS =
+      List.of("otel.logs.exporter", "otel.metrics.exporter");
+
+  private PrivacySettings() {}
+
+  /** Turns off log records, which are free text, and metrics, whose labels may be. Never throws. */
+  static Map<String, String> onlySpans(ConfigProperties settings, SettingsReport report) {
+    Map<String, String> off = new HashMap<>();
+    if (settings.getString(Settings.PRIVACY.property(), "").equals("strict")) {
+      warnOfMissingKey(settings, report);
+      for (String property : OTHER_SIGNALS) {
+        off.put(property, "none");
+        if (!settings.getString(property, "none").equals("none")) {
+          report.warn(
+              String.format(
+                  "%s is ignored: %s=strict sends only spans.",
+                  property.toUpperCase(Locale.ROOT).replace('.', '_'), Settings.PRIVACY));
+        }
+      }
+    }
+    return report.derived(Settings.PRIVACY.variable(), off);
+  }
+
+  private static void warnOfMissingKey(ConfigProperties settings, SettingsReport report) {
+    if (!Settings.REDACTION_KEY.isGiven(settings)
+        && !Settings.REDACTION_KEY_FILE.isGiven(settings)) {
+      report.warn(
+          String.format(
+              "%s=strict has no key, so each process hashes a topic, group or table differently,"
+                  + " and alerts about them can be wrong or missing. Set %s to the same secret on"
+                  + " all nodes.",
+              Settings.PRIVACY, Settings.REDACTION_KEY_FILE));
+    }
+  }
+
+  /**
+   * Checks that no typo in the setting's name leaves strict privacy off.
+   *
+   * @throws ConfigurationException if one does
+   */
+  static void checkSpelling(ConfigProperties settings, CodeSettings code) {
+    if (Settings.PRIVACY.isGiven(settings)) {
+      return;
+    }
+    Optional<String> misspelt =
+        Environment.ofThisProcess()
+            .misspeltPrivacy()
+            .or(Environment.ofCode(code.settings())::misspeltPrivacy);
+    if (misspelt.isPresent()) {
+      throw new ConfigurationException(
+          misspelt.get()
+              + " is not a setting, and ignoring it could send users' data. Write "
+              + Settings.PRIVACY
+              + "=strict");
+    }
+  }
+}
