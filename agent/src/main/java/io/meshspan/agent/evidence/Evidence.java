@@ -63,7 +63,7 @@ public final class Evidence {
     filter =
         host.setting(TEXT).equalsIgnoreCase("whole") ? new WholeText() : new PhraseFilter(names);
     logs = new LogSource(filter, host::currentSpan);
-    settings = new JvmSettings(this::wantsSettings);
+    settings = new JvmSettings(this::wantsSettings, host::isStrict);
     threads = new ThreadSource(filter);
     if (isOn(host, LOGS)) {
       sources.add(logs);

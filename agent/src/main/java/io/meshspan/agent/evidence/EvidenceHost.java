@@ -21,6 +21,13 @@ public interface EvidenceHost extends ExitHost {
   /** The value of a setting, by its property's name; "" if it is not set. */
   String setting(String property);
 
+  /**
+   * Whether privacy is strict. The SDK enforces it; this only avoids reports that it would spoil.
+   */
+  default boolean isStrict() {
+    return setting("meshspan.privacy").equalsIgnoreCase("strict");
+  }
+
   /** The span that is current on the calling thread of the application; invalid if none is. */
   SpanContext currentSpan();
 

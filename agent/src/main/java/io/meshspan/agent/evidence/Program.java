@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +24,14 @@ import java.util.stream.Stream;
  * @param mayEmbedServer whether its class path has the server of a known system
  */
 public record Program(String name, boolean isServer, boolean isTool, boolean mayEmbedServer) {
+  /** As in {@code solr-9.7.0/server/start.jar}. */
+  static final int MAX_FOLDERS = 2;
+
+  private static final Pattern HOME = Pattern.compile("(?i).*/(homes?|users)/[^/]+|.*@[^/]*");
+
+  /** The home of a service's account is named after the service. */
+  private static final Pattern OF_SERVICES = Pattern.compile("/(opt|srv|usr|var)/.*");
+
   private static final Set<String> VAGUE_WORDS =
       Set.of(
           ("all apache app application bin boot bootstrap build cli com core daemon dist fat io jar"
@@ -32,6 +41,17 @@ public record Program(String name, boolean isServer, boolean isTool, boolean may
 
   /** {@code main} is {@link JvmLaunch#program()}. */
   public static Program of(String main, List<LibraryHooks> systems) {
+    return of(main, systems, MAX_FOLDERS);
+  }
+
+  /**
+   * Like {@link #of(String, List)}, but no folder names the service, since it is part of a path.
+   */
+  public static Program withoutFolders(String main, List<LibraryHooks> systems) {
+    return of(main, systems, 0);
+  }
+
+  private static Program of(String main, List<LibraryHooks> systems, int folders) {
     for (LibraryHooks system : systems) {
       boolean isServer = system.isServer() && system.mainClasses().contains(main);
       if (isServer || system.toolPrefixes().stream().anyMatch(main::startsWith)) {
@@ -44,7 +64,7 @@ public record Program(String name, boolean isServer, boolean isTool, boolean may
             .filter(each -> !each.isServer() && find(each.markerClass()).isPresent())
             .map(LibraryHooks::system)
             .findFirst()
-            .orElseGet(() -> nameOf(main, find(main).orElse("")));
+            .orElseGet(() -> nameOf(main, find(main).orElse(""), folders));
     boolean mayEmbedServer =
         systems.stream().anyMatch(each -> each.isServer() && find(each.markerClass()).isPresent());
     return new Program(name, false, main.startsWith("jdk."), mayEmbedServer);
@@ -73,13 +93,14 @@ public record Program(String name, boolean isServer, boolean isTool, boolean may
   }
 
   /** The first telling name of the jar and its folders, or of the class and its packages. */
-  static String nameOf(String main, String classFile) {
+  static String nameOf(String main, String classFile, int folders) {
     List<String> names = new ArrayList<>();
     if (main.matches(".*\\.(jar|war|java)")) {
       File file = new File(main).getAbsoluteFile();
-      for (; file != null && names.size() < 3; file = file.getParentFile()) {
+      do {
         names.add(file.getName());
-      }
+        file = file.getParentFile();
+      } while (file != null && names.size() <= folders && !isHome(file));
     } else {
       for (String part : main.replaceFirst(".*/", "").split("[.$]", -1)) {
         names.add(0, part.replaceAll("([a-z])([A-Z])", "$1-$2"));
@@ -93,6 +114,14 @@ public record Program(String name, boolean isServer, boolean isTool, boolean may
         .filter(n -> !n.isEmpty())
         .findFirst()
         .orElse("java");
+  }
+
+  /** A home folder is named after a person. */
+  private static boolean isHome(File folder) {
+    String path = folder.toPath().normalize().toString().replace('\\', '/');
+    return HOME.matcher(path).matches()
+        || (path.equals(System.getProperty("user.home", "").replace('\\', '/'))
+            && !OF_SERVICES.matcher(path).matches());
   }
 
   private static String essence(String name) {

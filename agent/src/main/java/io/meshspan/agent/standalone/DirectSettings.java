@@ -32,6 +32,9 @@ final class DirectSettings {
           | [^=]*\\.(service\\.(host|port)|port\\.\\d|port=tcp:).*
           """);
 
+  private static final List<String> OF_STRICT_PRIVACY =
+      List.of("meshspan.privacy", "meshspan.redaction.key", "meshspan.redaction.key.file");
+
   private final Map<String, String> values = new HashMap<>();
 
   /** A later source overrides an earlier one. An empty value unsets a setting. */
@@ -47,6 +50,7 @@ final class DirectSettings {
   boolean isSupported() {
     for (Map.Entry<String, String> each : values.entrySet()) {
       if (!each.getValue().isEmpty()
+          && !(isStrict() && OF_STRICT_PRIVACY.contains(each.getKey()))
           && OF_SDK.matcher(each.getKey()).matches()
           && !SUPPORTED.matcher(String.join("=", each.getKey(), each.getValue())).matches()) {
         return false;
@@ -71,6 +75,10 @@ final class DirectSettings {
         && (proxies == null || proxies.select(url).equals(List.of(Proxy.NO_PROXY)))
         && (resource.isEmpty()
             || Collections.disjoint(resource, SpanCatalog.sensitiveAttributes()));
+  }
+
+  boolean isStrict() {
+    return get("meshspan.privacy").equalsIgnoreCase("strict");
   }
 
   URI url() {

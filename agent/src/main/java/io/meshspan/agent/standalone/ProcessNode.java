@@ -10,6 +10,7 @@ import io.meshspan.agent.evidence.profile.Profiles;
 import io.meshspan.api.runtime.ProcessKind;
 import io.meshspan.api.runtime.RuntimeAttributes;
 import io.meshspan.sdk.Configuration;
+import io.meshspan.sdk.redaction.Redaction;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.common.AttributesBuilder;
 import io.opentelemetry.api.trace.SpanContext;
@@ -17,7 +18,9 @@ import io.opentelemetry.sdk.trace.data.SpanData;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -131,7 +134,11 @@ final class ProcessNode implements EvidenceHost {
 
   private Program program() {
     if (program == null) {
-      program = Program.of(JvmLaunch.current().program(), index.libraries());
+      String main = JvmLaunch.current().program();
+      program =
+          isStrict()
+              ? Program.withoutFolders(main, index.libraries())
+              : Program.of(main, index.libraries());
     }
     return profiled.orElse(program);
   }
@@ -201,10 +208,24 @@ final class ProcessNode implements EvidenceHost {
     }
     String service = system.orElse(program().name());
     try {
-      return Optional.of(new DirectSender(settings, settings.resource(service), describe(process)));
+      return Optional.of(
+          settings.isStrict()
+              ? strictSender(settings, service, describe(process))
+              : new DirectSender(settings, settings.resource(service), describe(process)));
     } catch (IOException e) {
       return Optional.of(exit -> {}); // an SDK could not connect either
     }
+  }
+
+  private static Consumer<Attributes> strictSender(
+      DirectSettings settings, String service, Attributes process) throws IOException {
+    AttributesBuilder given = Attributes.builder();
+    settings.resource(service).forEach(given::put);
+    Map<String, String> resource = new HashMap<>();
+    Redaction.strictWithoutKey(given.build())
+        .forEach((key, value) -> resource.put(key.getKey(), value.toString()));
+    DirectSender sender = new DirectSender(settings, resource, Redaction.strictWithoutKey(process));
+    return exit -> sender.accept(Redaction.strictWithoutKey(exit));
   }
 
   @Override

@@ -23,6 +23,10 @@ final class ProgramTest {
     "/opt/solr-9.7.0/server/start.jar, '', solr",
     "/srv/order-service-1.2.0-SNAPSHOT.jar, '', order-service",
     "/app/app.jar, '', java",
+    "/home/user-a/app.jar, '', java",
+    "/Users/user-a/lib/server.jar, '', java",
+    "/srv/user-a@example.com/app.jar, '', java",
+    "/home/user-a/orders/app.jar, '', orders",
     "com.hazelcast.HazelcastMemberStarter, file:/lib/hazelcast-5.5.0.jar!/a.class, hazelcast",
     "org.apache.hadoop.hbase.master.HMaster, file:/lib/hbase-server-2.6.1.jar!/a.class, hbase",
     "org.apache.catalina.startup.Bootstrap, file:/bin/bootstrap.jar!/a.class, catalina",
@@ -30,7 +34,13 @@ final class ProgramTest {
     "com.example.PriceListApplication, /classes/a.class, price-list"
   })
   void isNamedByItsJarOrClass(String main, String classFile, String name) {
-    assertThat(Program.nameOf(main, classFile)).isEqualTo(name);
+    assertThat(Program.nameOf(main, classFile, Program.MAX_FOLDERS)).isEqualTo(name);
+  }
+
+  @Test
+  void withStrictPrivacyNoFolderNamesIt() {
+    assertThat(Program.withoutFolders("/tenants/acme/app.jar", List.of()).name()).isEqualTo("java");
+    assertThat(Program.withoutFolders("/acme/shop-2.jar", List.of()).name()).isEqualTo("shop");
   }
 
   @ParameterizedTest

@@ -23,8 +23,12 @@ record CounterLabels(List<Profile> profiles, KnownNames names, TextFilter filter
       Pattern.compile("(?:[a-z]{2,12})?(?:[A-Z]{1,3}[a-z]{1,14}){1,6}");
   private static final Pattern PLAIN = Pattern.compile("[\\w./ -]{1,80}");
 
+  /** A topic, table or client as servers allow it, without a number as long as an account's. */
+  private static final Pattern SUBJECT =
+      Pattern.compile("(?!.*(?:\\d{13}|(?:\\d{4}[._-]){3}\\d))[\\w.-]{1,249}");
+
   String name(CounterFamily family, MBeanName mbean) {
-    return family.isDeclared ? mbean.fill(family.spec.name()) : name(mbean, family.spec.name());
+    return family.isDeclared ? fill(family.spec.name(), mbean) : name(mbean, family.spec.name());
   }
 
   /** The MBean's type and name, and an attribute or "". */
@@ -40,7 +44,7 @@ record CounterLabels(List<Profile> profiles, KnownNames names, TextFilter filter
   String subject(CounterFamily family, MBeanName mbean) {
     if (family.isDeclared) {
       String template = family.spec.subject();
-      return names.hidesAny() ? template.replaceAll("\\{.*}", HIDDEN) : mbean.fill(template);
+      return names.hidesAny() ? template.replaceAll("\\{.*}", HIDDEN) : fill(template, mbean);
     }
     return mbean.keys().keySet().stream()
         .filter(key -> !NAME_KEYS.contains(key) && !names.hidesAny() && isLabel(mbean, key))
@@ -48,11 +52,22 @@ record CounterLabels(List<Profile> profiles, KnownNames names, TextFilter filter
         .collect(Collectors.joining(", "));
   }
 
+  private static String fill(String template, MBeanName mbean) {
+    return mbean.fill(
+        template,
+        key -> SUBJECT_KEYS.contains(key) && !isPlain(mbean, key) ? HIDDEN : mbean.get(key));
+  }
+
+  private static boolean isPlain(MBeanName mbean, String key) {
+    String value = mbean.get(key);
+    return value.isEmpty()
+        || (SUBJECT_KEYS.contains(key) ? SUBJECT : PLAIN).matcher(value).matches();
+  }
+
   private String value(MBeanName mbean, String key) {
     String value = mbean.get(key);
     boolean isKept =
-        (isLabel(mbean, key) && PLAIN.matcher(value).matches())
-            || (key.equals("type") && isIdentifier(value));
+        (isLabel(mbean, key) && isPlain(mbean, key)) || (key.equals("type") && isIdentifier(value));
     return isKept || value.isEmpty() ? value : filtered(value);
   }
 

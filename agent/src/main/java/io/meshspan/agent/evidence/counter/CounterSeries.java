@@ -183,9 +183,11 @@ final class CounterSeries {
     double threshold = threshold();
     double share = isRate() && !spec.subject().isEmpty() ? family.shareOf(this) : 0;
     long size = (long) total;
+    boolean isDeclared = family.isDeclared;
     CounterUnit measured = unit;
     return spans -> {
       CounterSpan span = past.apply(spans.counter(name, value).unit(measured));
+      span = isDeclared ? span.declared(true) : span;
       span = subject.isEmpty() ? span : span.subject(subject);
       span = spec.role() == null ? span : span.role(spec.role());
       span = Double.isInfinite(threshold) ? span : span.threshold(threshold);

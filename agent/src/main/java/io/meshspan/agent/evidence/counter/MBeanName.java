@@ -3,6 +3,7 @@ package io.meshspan.agent.evidence.counter;
 import io.meshspan.agent.evidence.profile.MBeanPattern;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.management.JMException;
@@ -33,9 +34,13 @@ record MBeanName(String domain, Map<String, String> keys) {
 
   /** Replaces each key in braces with its value. */
   String fill(String template) {
+    return fill(template, this::get);
+  }
+
+  String fill(String template, UnaryOperator<String> values) {
     return PLACEHOLDER
         .matcher(template)
-        .replaceAll(each -> Matcher.quoteReplacement(get(each.group(1))))
+        .replaceAll(each -> Matcher.quoteReplacement(values.apply(each.group(1))))
         .strip();
   }
 

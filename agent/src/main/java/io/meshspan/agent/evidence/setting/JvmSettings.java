@@ -22,9 +22,11 @@ public final class JvmSettings implements EvidenceSource {
   private final Interval interval = new Interval(15_000_000_000L);
   private final Map<String, String> settings = new HashMap<>();
   private final BooleanSupplier isWanted;
+  private final BooleanSupplier isStrict;
   private boolean hasLimits = true;
 
-  public JvmSettings(BooleanSupplier isWanted) {
+  public JvmSettings(BooleanSupplier isWanted, BooleanSupplier isStrict) {
+    this.isStrict = isStrict;
     this.isWanted = isWanted;
   }
 
@@ -39,6 +41,9 @@ public final class JvmSettings implements EvidenceSource {
       return;
     } else if (settings.isEmpty()) {
       settings.putAll(parse(JvmLaunch.current().flags()));
+      if (isStrict.getAsBoolean()) { // hashed names would differ between nodes without a shared key
+        settings.keySet().removeIf(name -> name.contains("."));
+      }
       settings.put("Java version", find("([\\d.]+)", Runtime.version().toString()));
       String main = JvmLaunch.current().program();
       Object file = ClassLoader.getSystemResource(main.replace('.', '/') + ".class");

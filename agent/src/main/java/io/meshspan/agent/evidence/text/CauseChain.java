@@ -55,7 +55,7 @@ final class CauseChain {
       lines.add((i == 0 ? "" : "Caused by: ") + type + (text.isEmpty() ? "" : ": " + text));
       cause.frames().stream()
           .limit(isRoot ? 12 : 2)
-          .forEach(it -> lines.add("\tat " + Excerpt.oneLine(it.toString(), 200)));
+          .forEach(it -> lines.add("\tat " + Frames.print(it)));
     }
     return new FilteredException(type, message, String.join("\n", lines));
   }

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * The texts in a class file (JVMS, chapter 4).
  *
  * @param strings its string constants, in the order of their first use
- * @param symbols the names of its settings and enum constants
+ * @param symbols the names of its settings and enum constants, and of the exceptions that it uses
  * @param secrets the values of constant fields whose names suggest users' data
  * @param usesThreads whether it may name threads
  */
@@ -25,7 +25,7 @@ record ClassConstants(
     List<String> symbols,
     List<String> secrets,
     boolean usesThreads) {
-  static final Pattern SETTING = Pattern.compile("[a-z]++(?:[._][a-z][a-zA-Z-]*+){1,12}");
+  private static final Pattern SETTING = Pattern.compile("[a-z]++(?:[._][a-z][a-zA-Z-]*+){1,12}");
   private static final int ACC_ENUM = 0x4000;
   private static final Pattern SECRET_FIELD =
       Pattern.compile(
@@ -37,10 +37,12 @@ record ClassConstants(
     String[] texts = new String[in.readUnsignedShort()];
     int[] targets = new int[texts.length];
     BitSet literals = new BitSet();
+    BitSet classes = new BitSet();
     boolean usesThreads = false;
     for (int i = 1; i < texts.length; i++) {
       int tag = in.readUnsignedByte();
       literals.set(i, tag == 8);
+      classes.set(i, tag == 7);
       switch (tag) {
         case 1 -> {
           texts[i] = in.readUTF();
@@ -89,6 +91,13 @@ record ClassConstants(
             .filter(it -> it.length() < 1000 && !secrets.contains(it))
             .toList();
     strings.stream().filter(SETTING.asMatchPredicate()).forEach(symbols::add);
+    for (int i = classes.nextSetBit(0); i >= 0; i = classes.nextSetBit(i + 1)) {
+      String type = texts[targets[i]];
+      if (type.endsWith("Exception") || type.endsWith("Error")) {
+        symbols.add(type.substring(type.lastIndexOf('/') + 1));
+        symbols.add(type.substring(Math.max(type.lastIndexOf('/'), type.lastIndexOf('$')) + 1));
+      }
+    }
     return new ClassConstants(name, superName, strings, symbols, secrets, usesThreads);
   }
 }

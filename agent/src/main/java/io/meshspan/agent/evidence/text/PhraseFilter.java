@@ -4,6 +4,7 @@ import io.meshspan.agent.evidence.FilteredException;
 import io.meshspan.agent.evidence.TextFilter;
 import io.meshspan.agent.evidence.text.CauseChain.Cause;
 import io.meshspan.agent.evidence.text.ClassFormats.Pool;
+import io.meshspan.sdk.redaction.PlatformErrors;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -21,7 +22,8 @@ public final class PhraseFilter implements TextFilter {
   private static final Pattern CONTEXT = Pattern.compile("(?:\\[[^\\]]*+]\\S*+ ++){1,5}(?=\\S)");
   private static final Pattern PROSE_OR_SYMBOL =
       Pattern.compile(
-          "[a-z] [a-z]++ [a-z]|[A-Z][a-z]++ [a-z]{3}|[A-Z]_[A-Z]|(?<![^\\s'\"])[a-z]++[._][a-z]");
+          "[a-z] [a-z]++ [a-z]|[A-Z][a-z]++ [a-z]{3}|[A-Z]_[A-Z]|(?<![^\\s'\"])[a-z]++[._][a-z]"
+              + "|[a-z]E(?:xception|rror)\\b");
   private static final Pattern WORD = Pattern.compile("[a-zA-Z]{3}");
 
   private final ProgramIndex index = new ProgramIndex();
@@ -37,7 +39,7 @@ public final class PhraseFilter implements TextFilter {
     this.names = names;
     jars = new JarScanner(index, nanoClock);
     classes = new ClassFormats(index, jars);
-    PlatformTexts.PHRASES.forEach(it -> index.add(ProgramIndex.Kind.PHRASE, it));
+    PlatformErrors.PHRASES.forEach(it -> index.add(ProgramIndex.Kind.PHRASE, it));
   }
 
   @Override
@@ -108,15 +110,11 @@ public final class PhraseFilter implements TextFilter {
         .forEach(it -> text.kept.set(it.start(), it.end()));
     text.kept.clear(from, body);
     if (!names.hidesAddresses()) {
-      PlatformTexts.ADDRESS
-          .matcher(text.source)
-          .results()
-          .filter(it -> !text.followsSecretLabel(it.start()))
-          .forEach(it -> text.kept.set(it.start(), it.end()));
+      new AddressRules(names).apply(text);
     }
     do {
       keepPhrases(text, body);
-      new NameRules(names, index).apply(text);
+      new NameRules(names, index, this::isOnClassPath).apply(text);
     } while (text.removes(PROSE_OR_SYMBOL, body) && jars.scan());
     removeSecrets(text, pools);
     String subject =
@@ -160,12 +158,17 @@ public final class PhraseFilter implements TextFilter {
     return isExplained;
   }
 
+  /** A class that was not found has no superclass. */
+  private boolean isOnClassPath(String className) {
+    return classes.of(Stream.of(className), null).get(0).superName() != null;
+  }
+
   private void keepPhrases(Excerpt text, int from) {
     for (int start = from; start < text.source.length(); start++) {
       int end = index.match(ProgramIndex.Kind.PHRASE, text, start);
       if (end > start
           && (!text.followsSecretLabel(start)
-              || PlatformTexts.PHRASES.contains(text.source.substring(start, end)))) {
+              || PlatformErrors.PHRASES.contains(text.source.substring(start, end)))) {
         text.kept.set(start, end);
       }
     }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 record ThreadNameRules(ProgramIndex index) {
   private static final Pattern GENERIC =
       Pattern.compile(
-          "(?:^[A-Z][A-Za-z]+|common)?(?i:main|pool|thread|worker|timer|exec(?:utor)?|scheduler"
+          "(?:^ForkJoin|common)?(?i:main|pool|thread|worker|timer|exec(?:utor)?|scheduler"
               + "|(?:event-)?handler)(?![A-Za-z])");
   private static final Pattern NUMBER =
       Pattern.compile("\\d{1,3}(?:-\\d{1,3})?(?![\\p{Alnum}]|[ .-]\\d)");

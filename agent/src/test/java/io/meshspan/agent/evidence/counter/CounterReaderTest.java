@@ -158,6 +158,22 @@ public class CounterReaderTest {
   }
 
   @Test
+  void aSubjectThatIsNoPlainNameIsLeftOut() throws JMException {
+    List<AtomicLong> counts =
+        List.of(
+            mbeans.meter("shop:type=Deliveries,topic=users/user 4711/4111 1111 1111 1111"),
+            mbeans.meter("shop:type=Returns,clientId=card-4111-1111-1111-1111"),
+            mbeans.gauge("kafka.log:type=Log,name=Size,topic=user 4711"));
+    mbeans.run(20, () -> {});
+
+    mbeans.run(40, () -> counts.forEach(each -> each.addAndGet(1_000_000)));
+
+    assertThat(mbeans.unusual())
+        .hasSize(3)
+        .allSatisfy(each -> assertThat(each.get("subject")).asString().endsWith(" …"));
+  }
+
+  @Test
   void redactedNamesAreLeftOut() throws JMException {
     mbeans.redacted = "messaging.destination.name";
     AtomicLong size = mbeans.gauge("kafka.log:type=Log,name=Size,topic=patients");

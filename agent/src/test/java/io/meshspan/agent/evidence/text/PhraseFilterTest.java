@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.meshspan.agent.evidence.FilteredException;
+import io.meshspan.agent.evidence.TextFilter;
 import io.opentelemetry.sdk.trace.ReadableSpan;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
@@ -11,6 +12,7 @@ import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
+import java.net.ConnectException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.net.UnknownHostException;
@@ -24,6 +26,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PhraseFilterTest {
   private static final List<String> WORDS =
@@ -164,6 +169,75 @@ class PhraseFilterTest {
     assertThat(threadName("3")).isEqualTo("shop-checkout-3");
     assertThat(threadName("3 for alice")).isEqualTo("shop-checkout-3 …");
     assertThat(filter.threadName("pool-1-thread-12")).isEqualTo("pool-1-thread-12");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"anna.berg", "purple.monkey.dishwasher", "user_berg", "cart.anna"})
+  void keepsASettingsNameOnlyIfTheProgramHasIt(String word) {
+    assertThat(Shop.aboutSetting(word).stream().map(this::message))
+        .containsExactly("Cannot load configuration …", "Unknown option …");
+    assertThat(message(Shop.aboutSetting("cart.min.items").get(0))).endsWith(" cart.min.items");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"TrialAndError", "anna.berg.NoException", "java.io.AnnaBergError"})
+  void keepsAnExceptionsNameOnlyIfTheProgramHasIt(String word) {
+    assertThat(stored(word)).isEqualTo("Cannot store … in … ms");
+    for (String known : List.of("java.util.zip.ZipException", "SSLException", "OutOfStockError")) {
+      assertThat(stored(known)).contains(known.replaceFirst(".*\\.", ""));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Mortimer, …",
+    "AcmeClinicWorker-1, …",
+    "BergThread, …",
+    "Germain, …",
+    "Timer-0, Timer-0",
+    "ForkJoinPool.commonPool-worker-3, ForkJoinPool.commonPool-worker-3"
+  })
+  void keepsNoUnknownPrefixOfAGenericThreadName(String name, String sent) {
+    assertThat(filter.threadName(name, Shop.SITE, loader)).isEqualTo(sent);
+  }
+
+  @Test
+  void framesNameOnlyCode() {
+    Throwable thrown = new IOException();
+    thrown.setStackTrace(
+        new StackTraceElement[] {
+          new StackTraceElement(
+              "tenant anna@example.com", "anna", "1", "Job", "run", "Job.java", 7),
+          new StackTraceElement("Job", "run", "/home/anna/job.groovy", 8),
+          new StackTraceElement("checkpoint for anna", "GET /users/anna", null, -1)
+        });
+    for (TextFilter each : List.of(filter, new WholeText())) {
+      assertThat(each.exception(thrown, loader).stacktrace())
+          .contains("\tat Job.run(Job.java:7)")
+          .doesNotContain("anna");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/203.0.113.77:51234, …",
+    "anna.example.com/203.0.113.77:443, …",
+    "/[2001:db8::7]:51234, …",
+    "annas-laptop/10.0.0.7:51234, …/10.0.0.7:51234",
+    "localhost/127.0.0.1:51234, localhost/127.0.0.1:51234",
+    "/[fd00::7]:9092, /[fd00::7]:9092"
+  })
+  void removesAddressesThatMayBeAnEndUsers(String address, String sent) {
+    assertThat(stored(address)).isEqualTo("Cannot store " + sent + " in … ms");
+  }
+
+  @Test
+  void keepsAPublicAddressOfANodeOrOfAFailedConnect() {
+    assertThat(message("Broken pipe from /203.0.113.77")).doesNotContain("203");
+    assertThat(describe(new ConnectException("Connection refused: db/203.0.113.7:5432")).message())
+        .endsWith("db/203.0.113.7:5432");
+    record("replication.node.address", "203.0.113.8:7000");
+    assertThat(stored("/203.0.113.8:7000")).contains("203.0.113.8:7000");
   }
 
   @Test

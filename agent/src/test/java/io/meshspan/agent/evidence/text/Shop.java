@@ -56,6 +56,18 @@ final class Shop {
     return new IllegalStateException("No shelf is free for " + value, cause);
   }
 
+  static List<String> aboutSetting(String name) {
+    return List.of("Cannot load configuration " + name, "Unknown option '" + name + "'");
+  }
+
+  static int minItems() {
+    return Integer.getInteger("cart.min.items", 1);
+  }
+
+  static final class OutOfStockError extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
   static String nameOfThread(String suffix) {
     return "shop-checkout-" + suffix;
   }
@@ -72,7 +84,8 @@ final class Shop {
   static URLClassLoader load(Path directory) throws IOException {
     Path jar = directory.resolve("shop.jar");
     try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
-      for (Class<?> type : List.of(Shop.class, Code.class, WholeText.class)) {
+      for (Class<?> type :
+          List.of(Shop.class, Code.class, OutOfStockError.class, WholeText.class)) {
         String name = type.getName().replace('.', '/') + ".class";
         out.putNextEntry(new ZipEntry(name));
         try (InputStream in = type.getClassLoader().getResourceAsStream(name)) {

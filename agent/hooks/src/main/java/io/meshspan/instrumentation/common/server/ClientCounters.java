@@ -146,7 +146,7 @@ public final class ClientCounters {
     }
 
     void send(NodeSpans spans) {
-      CounterSpan span = spans.runtime().counter(counter.name(), baseline.value());
+      CounterSpan span = spans.runtime().counter(counter.name(), baseline.value()).declared(true);
       span = span.role(counter.role()).unit(counter.unit()).threshold(counter.threshold());
       if (named.address() != null) {
         span = named.cleaned().describe(span.share(share()), isOneOfMany);

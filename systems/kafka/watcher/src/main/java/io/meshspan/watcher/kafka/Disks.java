@@ -76,6 +76,7 @@ final class Disks {
               CounterSpan span =
                   runtime
                       .counter("growth", rates.get(topic))
+                      .declared(true)
                       .role(CounterRole.SPACE)
                       .unit(CounterUnit.BYTES_PER_SECOND)
                       .subject("topic " + topic)
