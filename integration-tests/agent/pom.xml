@@ -22,6 +22,7 @@
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-fixture</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-diagnosis</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-kafka-cluster</artifactId><scope>test</scope></dependency>
     <!-- a library to trace -->
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><scope>test</scope></dependency>
