@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * Sends a batch, and splits it if the backend rejects it: the request may be too large, or a single
@@ -16,23 +17,28 @@ import java.util.function.Function;
  * sent or counted twice. Not thread-safe.
  */
 final class BatchSplitter {
-  private static final int MAX_REQUESTS = 64;
+  /** Bounds the search for malformed spans at twice as many requests. */
+  private static final int MAX_SPLITS = 32;
 
   /** Rejections beyond those that isolate one span, after which the batch is given up. */
   private static final int EXTRA_REJECTIONS = 3;
 
   private final Function<List<SpanData>, ExportResult> exporter;
+  private final RequestSizeLimit sizeLimit;
   private final Map<String, SpanPlace> outcomes = new HashMap<>();
 
-  BatchSplitter(Function<List<SpanData>, ExportResult> exporter) {
+  BatchSplitter(Function<List<SpanData>, ExportResult> exporter, LongSupplier nanoClock) {
     this.exporter = exporter;
+    this.sizeLimit = new RequestSizeLimit(nanoClock);
   }
 
   /** Sends the spans without an outcome. */
   ExportResult send(List<SpanData> spans) {
     List<SpanData> remaining = unsettled(spans);
-    ExportResult result = remaining.isEmpty() ? ExportResult.ACCEPTED : exporter.apply(remaining);
-    if (result.kind() == ExportResult.Kind.REJECTED && remaining.size() > 1) {
+    boolean isTooLarge = sizeLimit.isExceededBy(remaining);
+    ExportResult result =
+        remaining.isEmpty() || isTooLarge ? ExportResult.ACCEPTED : export(remaining);
+    if (isTooLarge || (result.kind() == ExportResult.Kind.REJECTED && remaining.size() > 1)) {
       result = sendParts(remaining, result);
     }
     boolean isSettled =
@@ -60,31 +66,52 @@ final class BatchSplitter {
   }
 
   /**
-   * Returns the result of the last part if it must be retried, otherwise that of the whole batch.
+   * Returns the result of the last part if it must be retried. Otherwise returns a rejection, or a
+   * warning if nothing was rejected.
    */
   private ExportResult sendParts(List<SpanData> spans, ExportResult batchResult) {
     int maxRejections =
         Integer.SIZE - Integer.numberOfLeadingZeros(spans.size()) + EXTRA_REJECTIONS;
     Deque<List<SpanData>> parts = new ArrayDeque<>();
     split(spans, parts);
+    ExportResult summary = batchResult;
     boolean isAnyAccepted = false;
-    for (int requests = 1; !parts.isEmpty(); requests++) {
+    int requests = 0;
+    int splits = 1;
+    while (!parts.isEmpty()) {
       List<SpanData> part = parts.pop();
-      ExportResult result = exporter.apply(part);
-      isAnyAccepted |= result.kind() == ExportResult.Kind.ACCEPTED;
-      if (result.kind() == ExportResult.Kind.RETRY || result.kind() == ExportResult.Kind.UNCLEAR) {
+      if (sizeLimit.isExceededBy(part)) {
+        split(part, parts);
+        continue;
+      }
+      ExportResult result = export(part);
+      boolean isAccepted = result.kind() == ExportResult.Kind.ACCEPTED;
+      if (!isAccepted && result.kind() != ExportResult.Kind.REJECTED) {
         return result;
-      } else if (!isAnyAccepted && requests >= maxRejections) {
-        return batchResult;
-      } else if (result.kind() == ExportResult.Kind.ACCEPTED
+      }
+      isAnyAccepted |= isAccepted;
+      if (!isAccepted || summary.reason().isEmpty()) {
+        summary = result;
+      }
+      if (!isAnyAccepted && ++requests >= maxRejections) {
+        return summary;
+      } else if (isAccepted
           || part.size() == 1
-          || requests >= MAX_REQUESTS) {
+          || (result.cause() != ExportResult.Cause.TOO_LARGE && ++splits > MAX_SPLITS)) {
         record(part, result);
       } else {
         split(part, parts);
       }
     }
-    return batchResult;
+    return summary;
+  }
+
+  private ExportResult export(List<SpanData> spans) {
+    ExportResult result = exporter.apply(spans);
+    if (result.cause() == ExportResult.Cause.TOO_LARGE) {
+      sizeLimit.rejected(spans);
+    }
+    return result;
   }
 
   private static void split(List<SpanData> spans, Deque<List<SpanData>> into) {

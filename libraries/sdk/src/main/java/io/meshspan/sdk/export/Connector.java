@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -15,8 +16,20 @@ import javax.net.ssl.SSLSocket;
 
 /** Opens one socket. Any thread may close it. Public only for the agent. */
 public final class Connector {
+  private final ReceiverAddresses receiver;
   private Socket socket;
+  private InetAddress connected; // null before a connection, and with a proxy
   private volatile boolean isClosed;
+
+  /** Knows of no earlier failure. */
+  public Connector() {
+    this(new ReceiverAddresses());
+  }
+
+  /** Shares what is known of the addresses with other connections. */
+  public Connector(ReceiverAddresses receiver) {
+    this.receiver = receiver;
+  }
 
   /** Tries the host's addresses in turn, each for an equal share of the timeout. */
   public Socket connect(URI url, Proxy proxy, int timeoutMillis) throws IOException {
@@ -27,16 +40,18 @@ public final class Connector {
       tunnel.connect(InetSocketAddress.createUnresolved(url.getHost(), port), timeoutMillis);
       return tunnel;
     }
-    InetAddress[] addresses = InetAddress.getAllByName(url.getHost());
+    List<InetAddress> addresses = receiver.resolve(url.getHost());
     IOException failure = null;
     for (InetAddress address : addresses) {
       var target = new InetSocketAddress(address, port);
       Socket attempt = newSocket(proxy);
       try {
-        attempt.connect(target, Math.max(1, timeoutMillis / addresses.length));
+        attempt.connect(target, Math.max(1, timeoutMillis / addresses.size()));
         attempt.setTcpNoDelay(true);
+        connected = address;
         return attempt;
       } catch (IOException e) {
+        receiver.failed(address);
         attempt.close();
         if (failure == null) {
           failure = new IOException("Failed to connect to " + target + ": " + e.getMessage(), e);
@@ -68,6 +83,13 @@ public final class Connector {
     }
     socket = new EarlyResponseSocket(proxy);
     return socket;
+  }
+
+  /** Makes the next connection start at another address. For the thread that has connected. */
+  void avoidAddress() {
+    if (connected != null) {
+      receiver.failed(connected);
+    }
   }
 
   boolean isClosed() {

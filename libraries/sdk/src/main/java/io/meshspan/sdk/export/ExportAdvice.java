@@ -43,7 +43,7 @@ final class ExportAdvice {
           "This JVM's sandbox refuses the connection. Grant Meshspan's jar a"
               + " java.net.SocketPermission to connect to that address, and restart; see"
               + " docs/servers/agent.md#sandboxes.";
-      case NONE, OTHER -> "";
+      case NONE, TOO_LARGE, OTHER -> "";
     };
   }
 }

@@ -57,6 +57,8 @@ record ExportResult(
     CREDENTIALS,
     /** The backend has no such path or service. */
     PATH,
+    /** The request exceeds the backend's limit. */
+    TOO_LARGE,
     /** The backend is overloaded. */
     BUSY,
     /** A login page, a redirect or another server responded. */

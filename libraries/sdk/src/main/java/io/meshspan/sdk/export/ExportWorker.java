@@ -30,7 +30,7 @@ final class ExportWorker {
   private final ExporterLog log;
   private final ExportQueue queue;
   private final PendingFlushes flushes;
-  private final BatchSplitter splitter = new BatchSplitter(this::export);
+  private final BatchSplitter splitter = new BatchSplitter(this::export, System::nanoTime);
   private final RetrySchedule schedule = new RetrySchedule();
   private final ReportHeader header = new ReportHeader();
   private final Thread sender;

@@ -82,6 +82,11 @@ final class FailedExport {
                     Kind.UNCLEAR, Cause.OTHER, firstLine(failure.getCause(), failure)));
   }
 
+  /** Whether the backend has refused the spans, as any of its addresses would. */
+  static boolean isRejection(IOException failure) {
+    return of(failure).kind() == Kind.REJECTED;
+  }
+
   /** The exception of OpenTelemetry's exporters is internal, but the response in it is public. */
   private static Object response(Throwable thrown) {
     try {
@@ -133,6 +138,7 @@ final class FailedExport {
         switch (status) {
           case 401, 403 -> Cause.CREDENTIALS;
           case 404, 405 -> Cause.PATH;
+          case 413 -> Cause.TOO_LARGE;
           case 429, 502, 503, 504 -> Cause.BUSY;
           default -> status < 400 ? Cause.NO_BACKEND : Cause.OTHER;
         };
@@ -153,7 +159,13 @@ final class FailedExport {
           case DEADLINE_EXCEEDED -> Cause.NO_ANSWER;
           default -> Cause.OTHER;
         };
-    return new ExportResult(kind(error), cause, error.getMessage(), List.of(), error.retryDelay());
+    boolean isTooLarge = TOO_LARGE.matcher(error.getMessage()).find();
+    return new ExportResult(
+        kind(error),
+        isTooLarge ? Cause.TOO_LARGE : cause,
+        error.getMessage(),
+        List.of(),
+        error.retryDelay());
   }
 
   private static Kind kind(GrpcStatusException error) {

@@ -17,7 +17,7 @@ final class GrpcStatusException extends IOException {
 
   /** The delay is zero if the backend requested none. */
   GrpcStatusException(GrpcStatusCode status, String description, Duration retryDelay) {
-    super(("gRPC status " + status + " " + description).strip());
+    super(ReceiverText.printable("gRPC status " + status + " " + description));
     this.status = status;
     this.retryDelay = retryDelay;
   }

@@ -29,14 +29,15 @@ final class Http1Connection {
   private final Proxy proxy;
   private final SSLContext tls; // null for plain HTTP
   private final long timeoutNanos;
-  private final Connector connector = new Connector();
+  private final Connector connector;
   private final Thread watchdog = DaemonThreads.create("meshspan-timeouts", this::watch);
   private InputStream in;
   private OutputStream out;
   private volatile long requestStart;
   private volatile boolean isBusy;
 
-  Http1Connection(HttpSenderConfig settings, Proxy proxy, SSLContext tls) {
+  Http1Connection(HttpSenderConfig settings, Proxy proxy, SSLContext tls, Connector connector) {
+    this.connector = connector;
     this.settings = settings;
     this.proxy = proxy;
     this.tls = tls;
@@ -59,7 +60,11 @@ final class Http1Connection {
       isWritten = true;
       Http1Response response = new Http1Response(in);
       HttpStatusException.throwUnlessOk(
-          settings.getEndpoint(), response.status(), response.message(), response::header);
+          settings.getEndpoint(),
+          response.status(),
+          response.message(),
+          response::header,
+          response::readBody);
       byte[] content = response.readBody(Math.toIntExact(settings.getMaxResponseBodySize()));
       keepsAlive = response.keepsAlive();
       return new ReceivedResponse(response.status(), content);
@@ -97,6 +102,13 @@ final class Http1Connection {
       } else {
         close();
       }
+    }
+  }
+
+  /** Called after a failed request. A rejection of the spans is not the address's fault. */
+  void failed(IOException failure) {
+    if (!FailedExport.isRejection(failure)) {
+      connector.avoidAddress();
     }
   }
 

@@ -25,7 +25,7 @@ public final class HttpStatusException extends IOException {
   }
 
   private HttpStatusException(int status, String message, Duration retryDelay) {
-    super(("HTTP status " + status + " " + message).strip());
+    super(ReceiverText.printable("HTTP status " + status + " " + message));
     this.status = status;
     this.retryDelay = retryDelay;
   }
@@ -43,8 +43,16 @@ public final class HttpStatusException extends IOException {
   public static void throwUnlessOk(
       URI url, int status, String message, UnaryOperator<String> headers)
       throws HttpStatusException {
-    String type = Objects.requireNonNullElse(headers.apply("Content-Type"), "");
-    boolean isPage = type.toLowerCase(Locale.ROOT).contains("html");
+    throwUnlessOk(url, status, message, headers, maxBytes -> new byte[0]);
+  }
+
+  /** Also reads the receiver's reason from the body of an error. */
+  static void throwUnlessOk(
+      URI url, int status, String message, UnaryOperator<String> headers, ReceiverText.Body body)
+      throws HttpStatusException {
+    String type =
+        Objects.requireNonNullElse(headers.apply("Content-Type"), "").toLowerCase(Locale.ROOT);
+    boolean isPage = type.contains("html");
     if (status / 100 == 2 && !isPage) {
       return;
     }
@@ -56,7 +64,14 @@ public final class HttpStatusException extends IOException {
         };
     Duration retryDelay =
         RetryAfter.delay(headers.apply("Retry-After"), headers.apply("Date"), Instant.now());
-    throw new HttpStatusException(status, message + details, retryDelay);
+    // A refusal of credentials may quote them.
+    boolean hasReason = status >= 400 && status != 401 && status != 407;
+    String reason = hasReason ? ReceiverText.reason(type, body).strip() : "";
+    String summary = (message + details).strip();
+    throw new HttpStatusException(
+        status,
+        reason.isEmpty() || summary.isEmpty() ? summary + reason : summary + ": " + reason,
+        retryDelay);
   }
 
   private static String target(URI url, UnaryOperator<String> headers) {

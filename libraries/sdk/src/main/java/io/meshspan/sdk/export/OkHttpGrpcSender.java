@@ -29,9 +29,9 @@ final class OkHttpGrpcSender implements GrpcSender {
   private final GrpcSenderConfig settings;
   private final OkHttpTransport transport;
 
-  OkHttpGrpcSender(GrpcSenderConfig settings) {
+  OkHttpGrpcSender(GrpcSenderConfig settings, ReceiverAddresses addresses) {
     this.settings = settings;
-    this.transport = OkHttpTransport.of(settings);
+    this.transport = OkHttpTransport.of(settings, addresses);
   }
 
   @Override
@@ -54,7 +54,7 @@ final class OkHttpGrpcSender implements GrpcSender {
     Headers trailers = response.header(STATUS) == null ? response.trailers() : response.headers();
     String status = trailers.get(STATUS);
     if (status == null) {
-      throw notGrpc(response);
+      throw notGrpc(response, frame);
     }
     if (!status.equals("0")) {
       throw new GrpcStatusException(code(status), description(trailers), retryDelay(trailers));
@@ -65,9 +65,14 @@ final class OkHttpGrpcSender implements GrpcSender {
   }
 
   /** A proxy or web server responded. */
-  private static HttpStatusException notGrpc(Response response) throws HttpStatusException {
+  private static HttpStatusException notGrpc(Response response, byte[] body)
+      throws HttpStatusException {
     HttpStatusException.throwUnlessOk(
-        response.request().url().uri(), response.code(), response.message(), response::header);
+        response.request().url().uri(),
+        response.code(),
+        response.message(),
+        response::header,
+        maxBytes -> body);
     return new HttpStatusException(response.code(), "without a gRPC status");
   }
 

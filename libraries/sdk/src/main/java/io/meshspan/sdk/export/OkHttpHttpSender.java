@@ -19,10 +19,10 @@ final class OkHttpHttpSender implements HttpSender {
   private final MediaType type;
   private final OkHttpTransport transport;
 
-  OkHttpHttpSender(HttpSenderConfig settings) {
+  OkHttpHttpSender(HttpSenderConfig settings, ReceiverAddresses addresses) {
     this.settings = settings;
     this.type = MediaType.get(settings.getContentType());
-    this.transport = OkHttpTransport.of(settings);
+    this.transport = OkHttpTransport.of(settings, addresses);
   }
 
   @Override
@@ -40,7 +40,8 @@ final class OkHttpHttpSender implements HttpSender {
         response.request().url().uri(),
         response.code(),
         response.message(),
-        name -> response.header(name.equals("Location") ? OkHttpTransport.REDIRECT_TARGET : name));
+        name -> response.header(name.equals("Location") ? OkHttpTransport.REDIRECT_TARGET : name),
+        response.body().byteStream()::readNBytes);
     int maxBytes = (int) Math.min(settings.getMaxResponseBodySize(), Integer.MAX_VALUE);
     return new ReceivedResponse(response.code(), response.body().byteStream().readNBytes(maxBytes));
   }

@@ -48,6 +48,8 @@ final class OkHttpTransport {
   private final Supplier<Map<String, List<String>>> headers;
   private final Duration timeout;
   private final OkHttpThreads threads;
+  private final ReceiverAddresses addresses;
+  private final OkHttpRoutes routes;
   private OkHttpClient redirected; // null until a backend redirects to HTTPS
   private volatile boolean isShutDown;
 
@@ -55,7 +57,11 @@ final class OkHttpTransport {
       OkHttpClient.Builder client,
       HttpUrl url,
       Supplier<Map<String, List<String>>> headers,
-      Duration timeout) {
+      Duration timeout,
+      ReceiverAddresses addresses) {
+    this.addresses = addresses;
+    this.routes = new OkHttpRoutes(addresses);
+    routes.addTo(client);
     this.threads = new OkHttpThreads(client);
     this.client = client.build();
     this.url = url;
@@ -63,7 +69,7 @@ final class OkHttpTransport {
     this.timeout = bounded(timeout);
   }
 
-  static OkHttpTransport of(HttpSenderConfig settings) {
+  static OkHttpTransport of(HttpSenderConfig settings, ReceiverAddresses addresses) {
     HttpUrl url = HttpUrl.get(settings.getEndpoint());
     OkHttpClient.Builder client = client(settings.getConnectTimeout());
     if (settings.getProxyOptions() != null) {
@@ -75,10 +81,11 @@ final class OkHttpTransport {
     } else {
       client.connectionSpecs(PLAIN);
     }
-    return new OkHttpTransport(client, url, settings.getHeadersSupplier(), settings.getTimeout());
+    return new OkHttpTransport(
+        client, url, settings.getHeadersSupplier(), settings.getTimeout(), addresses);
   }
 
-  static OkHttpTransport of(GrpcSenderConfig settings) {
+  static OkHttpTransport of(GrpcSenderConfig settings, ReceiverAddresses addresses) {
     HttpUrl url = HttpUrl.get(settings.getEndpoint().resolve("/" + settings.getFullMethodName()));
     OkHttpClient.Builder client = client(settings.getConnectTimeout());
     if (url.isHttps()) {
@@ -88,7 +95,8 @@ final class OkHttpTransport {
     } else {
       client.protocols(List.of(Protocol.H2_PRIOR_KNOWLEDGE)).connectionSpecs(PLAIN);
     }
-    return new OkHttpTransport(client, url, settings.getHeadersSupplier(), settings.getTimeout());
+    return new OkHttpTransport(
+        client, url, settings.getHeadersSupplier(), settings.getTimeout(), addresses);
   }
 
   /** {@link #exchange} has the timeout: OkHttp's for reads and writes could end it earlier. */
@@ -210,11 +218,17 @@ final class OkHttpTransport {
         .forEach((name, values) -> values.forEach(value -> request.addHeader(name, value)));
     ReportHeader.current().ifPresent(report -> request.header(ReportHeader.NAME, report));
     body.describe(request);
+    if (addresses.claimRenewal()) {
+      client.connectionPool().evictAll();
+    }
     Deadline deadline = new Deadline();
     Future<?> timer = threads.after(timeout, deadline::pass);
     try (Response response = execute(request.build(), deadline)) {
       return reader.read(response);
     } catch (IOException e) {
+      if (routes.failed(e)) {
+        client.connectionPool().evictAll();
+      }
       IOException failure = deadline.hasPassed() ? timedOut(e) : e;
       if (!(failure instanceof InterruptedIOException) || !body.isWritten()) {
         throw failure; // a backend that has received nothing is handled like a failed connection

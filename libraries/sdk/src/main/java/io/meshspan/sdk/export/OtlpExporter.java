@@ -50,7 +50,7 @@ public final class OtlpExporter implements SpanExporter {
     return ComponentLoader.forClassLoader(SpanExporter.class.getClassLoader());
   }
 
-  private static SpanExporter over(SpanExporter configured, OtlpTransportCapture capture) {
+  static SpanExporter over(SpanExporter configured, OtlpTransportCapture capture) {
     return capture
         .transport()
         .<SpanExporter>map(transport -> new OtlpExporter(configured, transport))

@@ -19,9 +19,15 @@ final class OtlpTransportCapture implements ComponentLoader {
   private static final String PROTOBUF = "application/x-protobuf";
 
   private final ComponentLoader components;
+  private final ReceiverAddresses addresses;
   private Optional<OtlpTransport> transport = Optional.empty();
 
   OtlpTransportCapture(ComponentLoader components) {
+    this(components, new ReceiverAddresses());
+  }
+
+  OtlpTransportCapture(ComponentLoader components, ReceiverAddresses addresses) {
+    this.addresses = addresses;
     this.components = components;
   }
 
@@ -60,7 +66,7 @@ final class OtlpTransportCapture implements ComponentLoader {
                 select(
                     grpc,
                     settings.getRetryPolicy(),
-                    () -> new OkHttpGrpcSender(settings),
+                    () -> new OkHttpGrpcSender(settings, addresses),
                     () -> grpc.createSender(settings));
             transport = Optional.of(OtlpTransport.over(sender));
             return sender;
@@ -71,16 +77,16 @@ final class OtlpTransportCapture implements ComponentLoader {
   }
 
   /** OkHttp handles what is rare, such as a host name that {@link java.net.URI} cannot parse. */
-  private static HttpSender httpSender(HttpSenderConfig settings) {
+  private HttpSender httpSender(HttpSenderConfig settings) {
     Object trust = settings.getTrustManager(); // only the JDK's is known to check the host name
     if (settings.getEndpoint().getHost() == null
         || settings.getProxyOptions() != null
         || settings.getEnabledProtocols() != null
         || (trust != null && trust.getClass().getClassLoader() != null)) {
-      return new OkHttpHttpSender(settings);
+      return new OkHttpHttpSender(settings, addresses);
     }
-    HttpSender okHttp = new LazyHttpSender(() -> new OkHttpHttpSender(settings));
-    return new SocketHttpSender(settings, settings::getSslContext, okHttp);
+    HttpSender okHttp = new LazyHttpSender(() -> new OkHttpHttpSender(settings, addresses));
+    return new SocketHttpSender(settings, settings::getSslContext, okHttp, addresses);
   }
 
   /**

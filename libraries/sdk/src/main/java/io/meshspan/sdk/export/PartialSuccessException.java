@@ -10,12 +10,13 @@ final class PartialSuccessException extends Exception {
 
   PartialSuccessException(PartialSuccess response) {
     super(
-        response.rejectedSpans() == 0
-            ? response.message()
-            : "the backend rejected "
-                + response.rejectedSpans()
-                + " of the spans"
-                + (response.message().isEmpty() ? "" : ": " + response.message()));
+        ReceiverText.printable(
+            response.rejectedSpans() == 0
+                ? response.message()
+                : "the backend rejected "
+                    + response.rejectedSpans()
+                    + " of the spans"
+                    + (response.message().isEmpty() ? "" : ": " + response.message())));
     this.rejectedSpans = response.rejectedSpans();
   }
 

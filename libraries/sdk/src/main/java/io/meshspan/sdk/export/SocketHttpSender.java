@@ -20,6 +20,7 @@ public final class SocketHttpSender implements HttpSender {
   private final Supplier<SSLContext> tls;
   private final HttpSender fallback;
   private final RequestHead head;
+  private final ReceiverAddresses addresses;
   private boolean usesFallback;
   private volatile Http1Connection connection;
   private volatile boolean isShutDown;
@@ -33,6 +34,15 @@ public final class SocketHttpSender implements HttpSender {
    */
   public SocketHttpSender(
       HttpSenderConfig settings, Supplier<SSLContext> tls, HttpSender fallback) {
+    this(settings, tls, fallback, new ReceiverAddresses());
+  }
+
+  SocketHttpSender(
+      HttpSenderConfig settings,
+      Supplier<SSLContext> tls,
+      HttpSender fallback,
+      ReceiverAddresses addresses) {
+    this.addresses = addresses;
     this.settings = settings;
     this.tls = tls;
     this.fallback = fallback;
@@ -65,11 +75,12 @@ public final class SocketHttpSender implements HttpSender {
     MessageWriter body = codec == null ? message : new MessageBody.Compressed(message, codec);
     String request = head.format(body.getContentLength());
     SSLContext context = settings.getEndpoint().getScheme().equals("https") ? context() : null;
-    if (connection != null && connection.isOpenWith(context)) {
+    if (!addresses.claimRenewal() && connection != null && connection.isOpenWith(context)) {
       try {
         return connection.post(request, body, start);
       } catch (IOException e) {
         if (e instanceof HttpStatusException http ? http.status() != 408 : connection.isOverdue()) {
+          connection.failed(e);
           throw e;
         }
         // The server may have closed the connection while it was idle.
@@ -80,12 +91,17 @@ public final class SocketHttpSender implements HttpSender {
     if (proxy.type() != Proxy.Type.DIRECT && fallback != null) {
       return null;
     }
-    connection = new Http1Connection(settings, proxy, context);
+    connection = new Http1Connection(settings, proxy, context, new Connector(addresses));
     if (isShutDown) { // after the assignment, so that no shutdown misses the connection
       disconnect();
       throw new IOException("the exporter is shut down");
     }
-    return connection.post(request, body, start);
+    try {
+      return connection.post(request, body, start);
+    } catch (IOException e) {
+      connection.failed(e);
+      throw e;
+    }
   }
 
   private Proxy proxy() {

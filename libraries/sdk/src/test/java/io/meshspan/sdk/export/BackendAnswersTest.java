@@ -21,12 +21,14 @@ import io.opentelemetry.proto.collector.trace.v1.ExportTracePartialSuccess;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceResponse;
 import io.opentelemetry.sdk.common.CompletableResultCode;
+import io.opentelemetry.sdk.common.export.ProxyOptions;
 import io.opentelemetry.sdk.common.export.RetryPolicy;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ProxySelector;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -156,6 +158,51 @@ final class BackendAnswersTest {
     assertThat(flush(export)).isFalse();
     assertThat(export.health().get(0).spans().exported()).isZero();
     assertThat(log).singleElement().asString().contains("HTTP status 200", "login page");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "application/x-protobuf | \10\3\22\16unknown tenant | true",
+        "application/json | {\"code\": 3, \"message\": \"unknown tenant\"} | true",
+        "text/plain | unknown\33\u202e tenant | true",
+        "text/html | <p>unknown tenant | false"
+      },
+      ignoreLeadingAndTrailingWhitespace = false)
+  void theReasonInTheBodyOfAnErrorIsLogged(String type, String body, String isLogged)
+      throws IOException {
+    Reply reply =
+        new Reply(
+            400,
+            headers -> headers.set("Content-Type", type.strip()),
+            ByteString.copyFromUtf8(body.substring(1, body.length() - 1)));
+    String url = server(number -> reply);
+    var okHttp =
+        OtlpHttpSpanExporter.builder()
+            .setEndpoint(url)
+            .setRetryPolicy(null)
+            .setProxy(ProxyOptions.create(ProxySelector.of(null)));
+
+    flush(exportingTo(url));
+    flush(exporting(OtlpExporter.of(okHttp), LONG));
+
+    String reason = isLogged.contains("true") ? ": unknown tenant." : ".";
+    await().until(() -> log.size() == 2);
+    assertThat(log).allMatch(line -> line.contains("HTTP status 400 Bad Request" + reason));
+  }
+
+  @Test
+  void aLongReasonIsCutOff() throws IOException {
+    ByteString body = ByteString.copyFromUtf8("word\n".repeat(100_000));
+    BatchExport export = exportingTo(server(number -> new Reply(400, headers -> {}, body)));
+
+    flush(export);
+
+    assertThat(export.health().get(0).lastAnswer())
+        .contains("word word")
+        .endsWith("…")
+        .hasSizeLessThan(600);
   }
 
   @ParameterizedTest
