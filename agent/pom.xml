@@ -135,10 +135,9 @@
                 <filter>
                   <artifact>io.meshspan:*</artifact>
                   <excludes>
-                    <!-- for the packager, a compiler, OpenTelemetry's configuration file, and a library on the application's class path -->
+                    <!-- for the packager, a compiler, and a library on the application's class path -->
                     <exclude>META-INF/services/*LibraryHooks</exclude>
                     <exclude>META-INF/services/javax.annotation.processing.Processor</exclude>
-                    <exclude>META-INF/services/*ComponentProvider</exclude>
                     <exclude>io/meshspan/api/processor/**</exclude>
                     <exclude>reference.conf</exclude>
                     <!-- the agent's own, to compile against -->
@@ -155,6 +154,7 @@
                   <!-- registered through entry classes -->
                   <artifact>io.meshspan:meshspan-sdk</artifact>
                   <excludes>
+                    <exclude>META-INF/services/*ComponentProvider</exclude>
                     <exclude>META-INF/services/*ConfigurableSamplerProvider</exclude>
                     <exclude>META-INF/services/*ConfigurableSpanExporterProvider</exclude>
                   </excludes>

@@ -24,6 +24,7 @@ public final class AgentEngine implements BeforeAgentListener {
   @Override
   public void beforeAgent(AutoConfiguredOpenTelemetrySdk agent) {
     OpenTelemetrySdk sdk = agent.getOpenTelemetrySdk();
+    AgentPipeline.addToFile(sdk); // before any span, which afterAgent does not guarantee
     OpenTelemetry ours = AgentPipeline.PIPELINE.withEngine(sdk);
     if (ours != sdk) {
       GlobalOpenTelemetry.resetForTest();

@@ -3,6 +3,7 @@ package io.meshspan.agent;
 import io.meshspan.sdk.PipelineCustomizer;
 import io.meshspan.sdk.settings.Settings;
 import io.opentelemetry.javaagent.extension.AgentListener;
+import io.opentelemetry.sdk.OpenTelemetrySdk;
 import io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdk;
 import io.opentelemetry.sdk.autoconfigure.spi.AutoConfigurationCustomizer;
 import io.opentelemetry.sdk.autoconfigure.spi.AutoConfigurationCustomizerProvider;
@@ -44,8 +45,14 @@ public final class AgentPipeline implements AutoConfigurationCustomizerProvider,
     return PIPELINE.isEngineWanted(settings) ? Map.of(THREADS, "false") : Map.of();
   }
 
+  /** Keeps redaction and filters if a configuration file has replaced the pipeline. Idempotent. */
+  static void addToFile(OpenTelemetrySdk sdk) {
+    PIPELINE.addToFile(sdk, new JsonRpcUrls()).ifPresent(settings -> exportSettings = settings);
+  }
+
   @Override
   public void afterAgent(AutoConfiguredOpenTelemetrySdk agent) {
+    addToFile(agent.getOpenTelemetrySdk()); // in case the agent has not called AgentEngine
     PIPELINE.measureWith(agent.getOpenTelemetrySdk().getMeterProvider());
     if (exportSettings != null) {
       new ExtensionHost(agent.getOpenTelemetrySdk(), exportSettings).start();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.instrumentation.common.hooks.LibraryHooks;
 import io.opentelemetry.javaagent.extension.instrumentation.InstrumentationModule;
+import io.opentelemetry.sdk.autoconfigure.spi.internal.ComponentProvider;
 import io.opentelemetry.sdk.autoconfigure.spi.traces.ConfigurableSamplerProvider;
 import io.opentelemetry.sdk.autoconfigure.spi.traces.ConfigurableSpanExporterProvider;
 import java.io.IOException;
@@ -47,6 +48,7 @@ final class ExtensionJarIT {
 
   @Test
   void everySamplerAndExporterOfTheSdkHasAnEntry() {
+    assertSameNames(ComponentProvider.class, each -> each.getType() + " " + each.getName());
     assertSameNames(ConfigurableSamplerProvider.class, ConfigurableSamplerProvider::getName);
     assertSameNames(
         ConfigurableSpanExporterProvider.class, ConfigurableSpanExporterProvider::getName);

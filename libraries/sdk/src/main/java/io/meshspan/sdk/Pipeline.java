@@ -7,6 +7,7 @@ import io.meshspan.sdk.export.OtlpExporter;
 import io.meshspan.sdk.export.Target;
 import io.meshspan.sdk.export.TokenFile;
 import io.meshspan.sdk.file.FileComponents;
+import io.meshspan.sdk.file.ProcessSettings;
 import io.meshspan.sdk.inflight.OpenSpans;
 import io.meshspan.sdk.redaction.Redaction;
 import io.meshspan.sdk.settings.Catalogue;
@@ -60,6 +61,8 @@ final class Pipeline {
   private Optional<TokenFile> token = Optional.empty();
   private volatile SpanProcessor afterSampling; // null without an exporter
   private volatile ProcessSpans process; // the same
+  private volatile boolean isApplied;
+  private volatile Optional<FilePipeline> file = Optional.empty();
   private volatile Optional<LogFilters> filters = Optional.empty();
 
   /**
@@ -87,13 +90,38 @@ final class Pipeline {
     AutoConfiguredOpenTelemetrySdkBuilder builder = AutoConfiguredOpenTelemetrySdk.builder();
     ComponentLoader components =
         supportsConfigurationFile() // OTEL_CONFIG_FILE replaces everything below
-            ? new FileComponents(new Exporters.FileQueues(exporters))
+            ? new FileComponents(new Exporters.FileQueues(exporters), code.settings())
             : ComponentLoader.forClassLoader(builder.getClass().getClassLoader());
     builder.setComponentLoader(LazyHttpSender.within(remoteSamplers.watch(components)));
     engine.watch(builder).disableShutdownHook(); // Meshspan's hook has a time limit and is optional
     builder.addPropertiesSupplier(Catalogue::presets);
     addTo(builder, Catalogue.presets());
-    return builder.build().getOpenTelemetrySdk();
+    OpenTelemetrySdk sdk = builder.build().getOpenTelemetrySdk();
+    try {
+      var unused = addToFile(sdk, code.settings());
+    } catch (ConfigurationException e) {
+      sdk.shutdown();
+      throw e;
+    }
+    return sdk;
+  }
+
+  /**
+   * Adds redaction to an SDK that was built without this pipeline, as from a configuration file.
+   *
+   * @param defaults values for what the process does not set
+   * @throws ConfigurationException if a setting of redaction is invalid
+   */
+  Optional<FilePipeline> addToFile(OpenTelemetrySdk sdk, Map<String, String> defaults) {
+    if (isApplied) {
+      return Optional.empty();
+    }
+    isApplied = true;
+    file = FilePipeline.addTo(sdk, new ProcessSettings(defaults).properties(), report);
+    if (!delivery.hasExporters()) {
+      file.flatMap(FilePipeline::queues).ifPresent(delivery::setExport);
+    }
+    return file;
   }
 
   /** Undoes what {@link #build} did besides the SDK. Call it after a failed build, too. */
@@ -113,6 +141,7 @@ final class Pipeline {
     sdk.addResourceCustomizer(resource::addTo)
         .addResourceCustomizer(
             (resolved, settings) -> {
+              isApplied = true;
               report.setInForce(settings);
               if (isDisabled(settings)) {
                 return resolved;
@@ -192,7 +221,7 @@ final class Pipeline {
   /** Creates an OpenTelemetry whose spans are redacted and exported, but pass no sampler. */
   OpenTelemetry unsampled() {
     if (afterSampling == null) {
-      return OpenTelemetry.noop();
+      return file.map(FilePipeline::unsampled).orElseGet(OpenTelemetry::noop);
     }
     SdkTracerProvider tracers =
         SdkTracerProvider.builder()
@@ -203,6 +232,7 @@ final class Pipeline {
   }
 
   void omitNodeStop() {
+    file.ifPresent(FilePipeline::omitNodeStop);
     if (process != null) {
       process.omitStop();
     }

@@ -12,10 +12,12 @@ import io.opentelemetry.sdk.autoconfigure.spi.AutoConfigurationCustomizer;
 import io.opentelemetry.sdk.autoconfigure.spi.AutoConfigurationCustomizerProvider;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
+import io.opentelemetry.sdk.trace.SpanProcessor;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.logging.Logger;
 
@@ -78,6 +80,39 @@ public final class PipelineCustomizer implements AutoConfigurationCustomizerProv
       for (String line : Environment.ofThisProcess().misspelt()) {
         LOGGER.warning(line);
       }
+    }
+  }
+
+  /**
+   * Call it once the SDK is built, before its first span. OpenTelemetry ignores customizers if it
+   * reads a configuration file, so this then adds redaction and the spans of the process's start
+   * and stop. Idempotent.
+   *
+   * @param first a processor to run before those of the file
+   * @return the settings in force, if this call has added to an SDK that exports spans
+   */
+  public Optional<ConfigProperties> addToFile(OpenTelemetrySdk sdk, SpanProcessor first) {
+    int logged = report.remarks().size();
+    try {
+      Optional<FilePipeline> file =
+          pipeline.addToFile(sdk, Map.of(Settings.NODE_LIFECYCLE.property(), "on"));
+      if (file.isPresent()) {
+        extend(file.get(), first);
+      }
+      return file.map(FilePipeline::settings);
+    } catch (ConfigurationException e) {
+      report.warn("Tracing is off: " + Configuration.reasonWithRemedy(e) + ".");
+      return Optional.empty();
+    } finally {
+      report.remarks().stream().skip(logged).forEach(each -> LOGGER.log(each.level(), each.text()));
+    }
+  }
+
+  private void extend(FilePipeline file, SpanProcessor first) {
+    try {
+      file.extend(first);
+    } catch (ConfigurationException | ReflectiveOperationException e) {
+      report.warn("This process records no start, stop or pause: " + e.getMessage() + ".");
     }
   }
 

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class ProcessSpans implements SpanProcessor {
   private final SpanProcessor next;
+  private final SpanProcessor destination;
   private final Resource resource;
   private volatile boolean hasLifecycle;
   private final Optional<PauseDetector> pauses;
@@ -31,6 +32,13 @@ final class ProcessSpans implements SpanProcessor {
   private Tracer tracer;
 
   ProcessSpans(SpanProcessor next, Resource resource, ConfigProperties settings) {
+    this(next, next, resource, settings);
+  }
+
+  /** Passes the application's spans to {@code next}, and its own to {@code destination}. */
+  ProcessSpans(
+      SpanProcessor next, SpanProcessor destination, Resource resource, ConfigProperties settings) {
+    this.destination = destination;
     this.next = next;
     this.resource = resource;
     hasLifecycle = Settings.NODE_LIFECYCLE.of(settings).equals("on");
@@ -67,7 +75,7 @@ final class ProcessSpans implements SpanProcessor {
       tracer =
           SdkTracerProvider.builder()
               .setResource(resource)
-              .addSpanProcessor(next)
+              .addSpanProcessor(destination)
               .build()
               .get("io.meshspan.sdk");
     }

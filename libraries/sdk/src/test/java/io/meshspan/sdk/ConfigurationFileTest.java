@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -137,6 +138,47 @@ final class ConfigurationFileTest {
       sdk.meshspan().raft().leaderElection(1, "node-1").run(span -> {});
     }
     assertThat(backend.spansReceived() - before).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"batch: {exporter: %s}", "simple: {exporter: %s}", "meshspan: {exporters: [%s]}"})
+  void theSettingsOfRedactionHoldForEveryProcessor(String processor) throws Exception {
+    String service = processor.substring(0, processor.indexOf(':')) + "-redacted";
+    String yaml =
+        """
+        file_format: "1.2"
+        resource:
+          attributes:
+            - {name: service.name, value: %s}
+            - {name: customer.id, value: user-4711}
+        tracer_provider:
+          processors:
+            - %s
+        """
+            .formatted(service, processor.formatted(otlp()));
+    properties.set(
+        "otel.config.file", Files.writeString(folder.resolve("a.yaml"), yaml).toString());
+    properties.set("meshspan.redaction.key", "0123456789abcdef");
+
+    try (MeshspanSdk sdk =
+        MeshspanSdk.builder()
+            .settings(Map.of("meshspan.redact", "customer.id")) // as from a Spring Boot starter
+            .atExit(MeshspanSdk.AtExit.NOTHING)
+            .start()) {
+      sdk.meshspan().raft().leaderElection(1, "node-1").run(span -> {});
+    }
+
+    assertThat(new ReceivedTraces(backend).resourceOf(service).get("customer.id"))
+        .isEqualTo("hmac:9340945ba4b1d9a3");
+  }
+
+  @Test
+  void anInvalidSettingOfRedactionTurnsTracingOffAlsoWithAFile() throws Exception {
+    properties.set("meshspan.redaction.key", "short");
+
+    try (MeshspanSdk sdk = start("{always_on: }", "batch: {exporter: " + otlp() + "}")) {
+      assertThat(sdk.status().state()).isEqualTo(TracingStatus.State.FAILED);
+    }
   }
 
   @ParameterizedTest

@@ -1,7 +1,6 @@
 package io.meshspan.sdk.file;
 
 import io.opentelemetry.api.incubator.config.DeclarativeConfigProperties;
-import io.opentelemetry.sdk.autoconfigure.spi.internal.ExtendedDeclarativeConfigProperties;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 
@@ -18,10 +17,11 @@ final class ExporterSettings {
     return (DeclarativeConfigProperties)
         Proxy.newProxyInstance(
             ExporterSettings.class.getClassLoader(),
-            new Class<?>[] {ExtendedDeclarativeConfigProperties.class},
+            outermost.getClass().getInterfaces(),
             (proxy, method, arguments) -> {
+              // The extended interface has no name here, since older agents lack it.
               boolean isOwn =
-                  method.getDeclaringClass() != ExtendedDeclarativeConfigProperties.class;
+                  method.getDeclaringClass().isAssignableFrom(DeclarativeConfigProperties.class);
               try {
                 return method.invoke(isOwn ? own : outermost, arguments);
               } catch (InvocationTargetException e) {

@@ -3,6 +3,7 @@ package io.meshspan.sdk.file;
 import io.opentelemetry.common.ComponentLoader;
 import io.opentelemetry.sdk.autoconfigure.spi.internal.ComponentProvider;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Loads components like OpenTelemetry, except that the processor {@code meshspan} uses the queues
@@ -14,8 +15,13 @@ public final class FileComponents implements ComponentLoader {
 
   /** Uses the class loader of this class. */
   public FileComponents(Queues queues) {
+    this(queues, Map.of());
+  }
+
+  /** Also applies the redaction of these settings from the code. */
+  public FileComponents(Queues queues, Map<String, String> code) {
     this.loader = ComponentLoader.forClassLoader(FileComponents.class.getClassLoader());
-    this.processor = new ProcessorComponent(queues);
+    this.processor = new ProcessorComponent(queues, code);
   }
 
   @Override

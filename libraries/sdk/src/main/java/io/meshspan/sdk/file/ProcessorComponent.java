@@ -32,35 +32,41 @@ import java.util.stream.Stream;
  */
 public final class ProcessorComponent implements ComponentProvider {
   private static final String EXPORTERS = "exporters";
+  static final List<Setting<?>> REDACTION =
+      List.of(
+          Settings.REDACTION,
+          Settings.REDACTED,
+          Settings.REDACTION_KEY,
+          Settings.REDACTION_KEY_FILE);
   private static final FileSettings SETTINGS =
       new FileSettings(
-          Stream.of(
-                  Settings.QUEUE_SIZE,
-                  Settings.BATCH_SIZE,
-                  Settings.DELAY,
-                  Settings.ANSWER_TIMEOUT,
-                  Settings.EXPORTER_HEADER,
-                  Settings.SPOOL,
-                  Settings.SPOOL_BYTES,
-                  Settings.TAIL_SAMPLING,
-                  Settings.TAIL_KEEP,
-                  Settings.TAIL_SHARE,
-                  Settings.TAIL_WAIT,
-                  Settings.TAIL_SPANS,
-                  Settings.REDACTION,
-                  Settings.REDACTED,
-                  Settings.REDACTION_KEY,
-                  Settings.REDACTION_KEY_FILE)
+          Stream.concat(
+                  REDACTION.stream(),
+                  Stream.of(
+                      Settings.QUEUE_SIZE,
+                      Settings.BATCH_SIZE,
+                      Settings.DELAY,
+                      Settings.ANSWER_TIMEOUT,
+                      Settings.EXPORTER_HEADER,
+                      Settings.SPOOL,
+                      Settings.SPOOL_BYTES,
+                      Settings.TAIL_SAMPLING,
+                      Settings.TAIL_KEEP,
+                      Settings.TAIL_SHARE,
+                      Settings.TAIL_WAIT,
+                      Settings.TAIL_SPANS))
               .collect(Collectors.toMap(ProcessorComponent::key, Function.identity())));
 
   private final Queues queues;
+  private final Map<String, String> code;
 
   /** For the service loader. */
   public ProcessorComponent() {
-    this(new StandaloneQueues());
+    this(new StandaloneQueues(), Map.of());
   }
 
-  ProcessorComponent(Queues queues) {
+  ProcessorComponent(Queues queues, Map<String, String> code) {
+    this.code = code;
     this.queues = queues;
   }
 
@@ -92,14 +98,18 @@ public final class ProcessorComponent implements ComponentProvider {
     return SETTINGS.create(
         own,
         settings -> {
-          Redaction redaction = Redaction.of(settings);
+          ConfigProperties all = new ProcessSettings(code).withRedactionOf(settings);
+          Redaction redaction = Redaction.of(all);
           List<Target> targets = new ArrayList<>();
           exporters.forEach(each -> targets.add(target(each, targets, redaction, properties)));
           SpanProcessor queue = queues.start(targets, settings);
-          return redaction.before(
+          return new RedactingProcessor(
               TailSampling.isWanted(settings)
                   ? TailSampling.before(queue, settings, queues::notKept)
-                  : queue);
+                  : queue,
+              queue,
+              redaction,
+              all);
         });
   }
 

@@ -33,10 +33,10 @@ record ResourceRedaction(SpanExporter exporter, Redaction redaction) implements 
     return exporter.shutdown();
   }
 
-  private static final class OfResource extends DelegatingSpanData {
+  static final class OfResource extends DelegatingSpanData {
     private final Resource resource;
 
-    private OfResource(SpanData span, Resource resource) {
+    OfResource(SpanData span, Resource resource) {
       super(span);
       this.resource = resource;
     }
