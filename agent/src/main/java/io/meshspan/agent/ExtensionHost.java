@@ -7,6 +7,7 @@ import io.meshspan.agent.evidence.JvmLaunch;
 import io.meshspan.agent.evidence.exit.ProcessEnd;
 import io.meshspan.api.Meshspan;
 import io.meshspan.api.runtime.ExitReason;
+import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
@@ -33,11 +34,12 @@ final class ExtensionHost implements EvidenceHost {
 
   private final OpenTelemetrySdk sdk;
   private final ConfigProperties settings;
+  private final OpenTelemetry unsampled = AgentPipeline.PIPELINE.unsampled();
   private final EvidenceChannel channel =
-      new EvidenceChannel(
-          Meshspan.of(AgentPipeline.PIPELINE.unsampled()), Attributes.empty(), false);
+      new EvidenceChannel(Meshspan.of(unsampled), Attributes.empty(), false);
   private final long startedAt = System.nanoTime();
   private volatile boolean hasFailed;
+  private boolean isPrepared;
 
   ExtensionHost(OpenTelemetrySdk sdk, ConfigProperties settings) {
     this.sdk = sdk;
@@ -83,6 +85,15 @@ final class ExtensionHost implements EvidenceHost {
   @Override
   public boolean isNode() {
     return hasFailed || System.nanoTime() - startedAt >= TimeUnit.SECONDS.toNanos(STATUS_SECONDS);
+  }
+
+  /** Loads the code of a flush. That of the whole SDK would hasten tail sampling. */
+  @Override
+  public void prepareHalt() {
+    if (!isPrepared && unsampled instanceof OpenTelemetrySdk queues) {
+      isPrepared = true;
+      queues.getSdkTracerProvider().forceFlush();
+    }
   }
 
   @Override

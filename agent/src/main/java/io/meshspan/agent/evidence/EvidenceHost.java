@@ -18,9 +18,6 @@ public interface EvidenceHost extends ExitHost {
     FAILED
   }
 
-  /** The value of a setting, by its property's name; "" if it is not set. */
-  String setting(String property);
-
   /** The span that is current on the calling thread of the application; invalid if none is. */
   SpanContext currentSpan();
 

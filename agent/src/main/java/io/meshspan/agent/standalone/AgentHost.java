@@ -228,6 +228,11 @@ final class AgentHost extends ServerHost {
   }
 
   @Override
+  public void flush() {
+    running.forEach(each -> each.sdk().flush(Duration.ZERO));
+  }
+
+  @Override
   public boolean needsLastRound() {
     return hasFailed;
   }
@@ -360,7 +365,7 @@ final class AgentHost extends ServerHost {
    */
   void endExit(boolean isSignal, boolean isFailure) {
     if (isFailure) { // a slow last round must not hold back the reason
-      running.forEach(each -> each.sdk().flush(Duration.ZERO));
+      flush();
     }
     endReporters();
     for (Running each : running) {

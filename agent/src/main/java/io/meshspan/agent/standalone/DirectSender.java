@@ -3,52 +3,56 @@ package io.meshspan.agent.standalone;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.meshspan.sdk.export.Connector;
+import io.meshspan.sdk.export.ReceiverAddresses;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.exporter.internal.TlsConfigHelper;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import javax.net.ssl.SSLContext;
 
 /**
  * Posts the {@code runtime.exit} of a process without an SDK, whose start may take longer than an
- * exit waits. Unlike the JDK's HTTP clients, it needs no thread and no logging. Sends once.
+ * exit waits. Unlike the JDK's HTTP clients, it needs no thread and no logging.
  */
-final class DirectSender implements Consumer<Attributes> {
+final class DirectSender {
   private static final int TIMEOUT_MILLIS = 2_000;
 
-  private final StringBuilder head = new StringBuilder("POST ");
-  private final Map<String, String> resource;
-  private final Attributes process;
-  private final Socket socket;
+  /** Leaves an exit the time to try another address. */
+  private static final int SHARE_MILLIS = 400;
 
-  /** Connects. */
-  DirectSender(DirectSettings settings, Map<String, String> resource, Attributes process)
-      throws IOException {
-    this.resource = resource;
-    this.process = process;
-    URI url = settings.url();
+  private final StringBuilder head = new StringBuilder("POST ");
+  private final ReceiverAddresses addresses = new ReceiverAddresses();
+  private final URI url;
+  private final SSLContext tls; // null for plain HTTP
+  private final Function<Attributes, byte[]> encoder;
+
+  /** Reads the token and the certificates. */
+  DirectSender(DirectSettings settings, Function<Attributes, byte[]> encoder) throws IOException {
+    this.encoder = encoder;
+    url = settings.url();
     head.append(url.getRawPath().isEmpty() ? "/" : url.getRawPath()).append(" HTTP/1.1\r\n");
     addHeader("Host", url.getRawAuthority());
     addHeader("Content-Type", "application/x-protobuf");
     for (Map.Entry<String, String> header : settings.headers().entrySet()) {
       addHeader(header.getKey(), header.getValue());
     }
-    Socket plain = new Connector().connect(url, Proxy.NO_PROXY, TIMEOUT_MILLIS);
-    plain.setSoTimeout(TIMEOUT_MILLIS);
-    socket = url.getScheme().equals("https") ? secure(plain, settings) : plain;
+    tls = url.getScheme().equals("https") ? tls(settings) : null;
   }
 
   private void addHeader(String name, String value) {
     head.append(String.join(": ", name, value).replaceAll("[\r\n]", " ")).append("\r\n");
   }
 
-  private static Socket secure(Socket plain, DirectSettings settings) throws IOException {
+  private static SSLContext tls(DirectSettings settings) throws IOException {
     TlsConfigHelper tls = new TlsConfigHelper();
     if (!settings.otlp("certificate").isEmpty()) {
       tls.setTrustManagerFromCerts(read(settings, "certificate"));
@@ -57,25 +61,86 @@ final class DirectSender implements Consumer<Attributes> {
       tls.setKeyManagerFromCerts(
           read(settings, "client.key"), read(settings, "client.certificate"));
     }
-    return Connector.secure(plain, settings.url().getHost(), tls.getSslContext());
+    return tls.getSslContext();
   }
 
   private static byte[] read(DirectSettings settings, String name) throws IOException {
     return Files.readAllBytes(Path.of(settings.otlp(name)));
   }
 
-  @Override
-  public void accept(Attributes exit) {
-    Map<Object, Object> attributes = new HashMap<>(process.asMap());
-    attributes.putAll(exit.asMap());
-    byte[] body = SingleSpanRequest.encode(resource, "runtime.exit", attributes);
-    addHeader("Content-Length", String.valueOf(body.length));
-    try (socket) {
-      socket.getOutputStream().write(head.append("\r\n").toString().getBytes(UTF_8));
-      socket.getOutputStream().write(body);
-      var unused = socket.getInputStream().read(); // a server may drop a request whose client left
-    } catch (IOException e) {
-      // No time is left for a retry.
+  /**
+   * Connects to the first address that works.
+   *
+   * @param awaitsResponse whether the connection reads the status, and then tries other addresses
+   */
+  Connection connect(boolean awaitsResponse) throws IOException {
+    while (true) {
+      Socket plain = new Connector(addresses).connect(url, Proxy.NO_PROXY, TIMEOUT_MILLIS);
+      InetAddress address = plain.getInetAddress();
+      try {
+        plain.setSoTimeout(addresses.hasOtherThan(address) ? SHARE_MILLIS : TIMEOUT_MILLIS);
+        Socket socket = tls == null ? plain : Connector.secure(plain, url.getHost(), tls);
+        return new Connection(socket, address, awaitsResponse);
+      } catch (IOException e) {
+        plain.close();
+        addresses.failed(address);
+        if (!addresses.hasOtherThan(address)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** The whole request, for a single write. */
+  byte[] request(Attributes exit) {
+    byte[] body = encoder.apply(exit);
+    ByteArrayOutputStream request = new ByteArrayOutputStream();
+    request.writeBytes((head + "Content-Length: " + body.length + "\r\n\r\n").getBytes(UTF_8));
+    request.writeBytes(body);
+    return request.toByteArray();
+  }
+
+  /** An open connection, for one report. */
+  final class Connection implements Consumer<Attributes> {
+    private final Socket socket;
+    private final InetAddress address;
+    private final boolean awaitsResponse;
+
+    private Connection(Socket socket, InetAddress address, boolean awaitsResponse) {
+      this.socket = socket;
+      this.address = address;
+      this.awaitsResponse = awaitsResponse;
+    }
+
+    @Override
+    public void accept(Attributes exit) {
+      byte[] request = request(exit);
+      try {
+        for (Connection each = this; !each.post(request); each = connect(true)) {
+          each.close();
+          addresses.failed(each.address);
+          if (!addresses.hasOtherThan(each.address)) {
+            return;
+          }
+        }
+      } catch (IOException e) {
+        // No address is left.
+      }
+    }
+
+    /** Leaves the socket open, since a server may drop a request whose client has left. */
+    private boolean post(byte[] request) {
+      try {
+        socket.getOutputStream().write(request);
+        return !awaitsResponse
+            || new String(socket.getInputStream().readNBytes(10), UTF_8).endsWith(" 2");
+      } catch (IOException e) {
+        return false;
+      }
+    }
+
+    void close() throws IOException {
+      socket.close();
     }
   }
 }

@@ -3,7 +3,9 @@ package io.meshspan.agent.standalone;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.meshspan.api.catalog.SpanCatalog;
+import io.meshspan.sdk.export.Connector;
 import io.meshspan.sdk.export.TokenFile;
+import java.io.IOException;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.URI;
@@ -32,6 +34,13 @@ final class DirectSettings {
           | [^=]*\\.(service\\.(host|port)|port\\.\\d|port=tcp:).*
           """);
 
+  /** Settings with which spans may go elsewhere than to the OTLP endpoint. */
+  private static final Pattern OTHER_ROUTE =
+      Pattern.compile("(?s)otel\\.traces\\.exporter=(?!otlp$).*|meshspan\\.spool\\.directory=.*");
+
+  /** After this, an exit would have no time left to start an SDK. */
+  private static final int PROBE_MILLIS = 1_000;
+
   private final Map<String, String> values = new HashMap<>();
 
   /** A later source overrides an earlier one. An empty value unsets a setting. */
@@ -59,8 +68,31 @@ final class DirectSettings {
     }
   }
 
-  private boolean isSupported(URI url) {
+  /**
+   * Connects to the receiver of an SDK, unless only the SDK knows where it is.
+   *
+   * @throws IOException if it is unreachable, and no spool would keep the spans
+   */
+  void probe() throws IOException {
+    for (Map.Entry<String, String> each : values.entrySet()) {
+      if (!each.getValue().isEmpty()
+          && OTHER_ROUTE.matcher(String.join("=", each.getKey(), each.getValue())).matches()) {
+        return;
+      }
+    }
+    if (otlp("endpoint").matches("https?://[\\w.:/-]+")
+        && url().getHost() != null
+        && isDirect(url())) {
+      new Connector().connect(url(), Proxy.NO_PROXY, PROBE_MILLIS).close();
+    }
+  }
+
+  private static boolean isDirect(URI url) {
     ProxySelector proxies = ProxySelector.getDefault();
+    return proxies == null || proxies.select(url).equals(List.of(Proxy.NO_PROXY));
+  }
+
+  private boolean isSupported(URI url) {
     Set<String> resource = pairs(get("otel.resource.attributes")).keySet();
     return url.toString().matches("https?://[^@?#]+")
         && url.getHost() != null
@@ -68,7 +100,7 @@ final class DirectSettings {
             ? url.getPort() != 4317
             : otlp("protocol").equals("http/protobuf"))
         && otlp("client.key").isEmpty() == otlp("client.certificate").isEmpty()
-        && (proxies == null || proxies.select(url).equals(List.of(Proxy.NO_PROXY)))
+        && isDirect(url)
         && (resource.isEmpty()
             || Collections.disjoint(resource, SpanCatalog.sensitiveAttributes()));
   }

@@ -7,6 +7,7 @@ import io.meshspan.agent.evidence.ListeningPorts;
 import io.meshspan.agent.evidence.Program;
 import io.meshspan.agent.evidence.exit.ProcessEnd;
 import io.meshspan.agent.evidence.profile.Profiles;
+import io.meshspan.api.runtime.ExitReason;
 import io.meshspan.api.runtime.ProcessKind;
 import io.meshspan.api.runtime.RuntimeAttributes;
 import io.meshspan.sdk.Configuration;
@@ -38,12 +39,15 @@ final class ProcessNode implements EvidenceHost {
   private final Instrumentation instrumentation;
   private final InstanceSlot slot = new InstanceSlot(Path.of(System.getProperty("java.io.tmpdir")));
   private final Set<String> profileMistakes = ConcurrentHashMap.newKeySet();
+  private final StandbyConnection standby = new StandbyConnection();
   private Program program; // null until it is needed
   private volatile ListeningPorts ports; // the same
   private volatile boolean hasExtension;
   private volatile Optional<Program> profiled = Optional.empty();
   private boolean hasReadProfiles;
   private boolean isPrepared;
+  private boolean hasStandby;
+  private Optional<EvidenceChannel> flushed = Optional.empty();
 
   ProcessNode(AgentHost host, LibraryIndex index, Instrumentation instrumentation) {
     this.host = host;
@@ -87,7 +91,7 @@ final class ProcessNode implements EvidenceHost {
             system.isEmpty() && hasSettledPorts(),
             isNamed() && (age >= WRAPPER_AGE || !program().mayEmbedServer()));
     if (hasFailed || facts.isPending()) {
-      if (host.channel().isEmpty() && isOnlyAgent()) {
+      if (lacksSdk()) {
         host.openPending(system.orElse(program().name()));
       }
     } else if (facts.isNode() && isOnlyAgent()) {
@@ -174,17 +178,54 @@ final class ProcessNode implements EvidenceHost {
     host.beginExit(end.isFailure());
   }
 
+  @Override
+  public void prepareHalt() {
+    Optional<EvidenceChannel> channel = host.channel();
+    if (channel.isPresent() && !channel.equals(flushed)) {
+      flushed = channel;
+      host.flush(); // loads the code
+    } else if (channel.isEmpty() && !hasStandby) {
+      hasStandby = true;
+      standby.start(this::newSender, () -> !isClosed() && !program().isTool() && lacksSdk());
+    }
+  }
+
+  private boolean lacksSdk() {
+    return host.channel().isEmpty() && isOnlyAgent();
+  }
+
+  private Optional<DirectSender> newSender() throws IOException {
+    DirectSettings settings = host.directSettings();
+    return settings.isSupported()
+        ? Optional.of(new DirectSender(settings, exit -> encode(settings, exit)))
+        : Optional.empty();
+  }
+
   /** Also serves a node whose SDK is still starting, and so takes no lock. */
   @Override
-  public Optional<Consumer<Attributes>> directSender() {
+  public Optional<Consumer<Attributes>> directSender(ProcessEnd end) throws IOException {
     long start = System.nanoTime();
-    if (host.channel().isPresent() || !isOnlyAgent()) {
+    boolean isHalt = end.reason() == ExitReason.HALT;
+    Optional<Consumer<Attributes>> open =
+        isHalt && !hasExtension && host.channel().isEmpty() ? standby.take() : Optional.empty();
+    if (open.isPresent() || !lacksSdk()) {
+      return open;
+    }
+    Optional<DirectSender> sender = newSender();
+    if (sender.isEmpty()) {
+      host.directSettings().probe(); // sooner than an SDK starts
       return Optional.empty();
     }
-    DirectSettings settings = host.directSettings();
-    if (!settings.isSupported()) {
-      return Optional.empty();
+    Consumer<Attributes> connection = sender.get().connect(/* awaitsResponse= */ !isHalt);
+    if (System.nanoTime() - start < SLOW_EXIT_NANOS
+        && host.awaited().system(program()).isEmpty()
+        && (ports == null || !ports.isListening())) {
+      var unused = hasSettledPorts(); // they decide the kind of process
     }
+    return Optional.of(connection);
+  }
+
+  private byte[] encode(DirectSettings settings, Attributes exit) {
     JvmLaunch launch = JvmLaunch.current();
     Attributes process =
         Attributes.of(
@@ -194,17 +235,10 @@ final class ProcessNode implements EvidenceHost {
             launch.id(),
             RuntimeAttributes.RUNTIME_UPTIME,
             launch.uptimeAt(System.nanoTime()));
-    Optional<String> system = host.awaited().system(program());
-    boolean hasTime = System.nanoTime() - start < SLOW_EXIT_NANOS;
-    if (hasTime && system.isEmpty() && (ports == null || !ports.isListening())) {
-      var unused = hasSettledPorts(); // they decide the kind of process
-    }
-    String service = system.orElse(program().name());
-    try {
-      return Optional.of(new DirectSender(settings, settings.resource(service), describe(process)));
-    } catch (IOException e) {
-      return Optional.of(exit -> {}); // an SDK could not connect either
-    }
+    return SingleSpanRequest.encode(
+        settings.resource(host.awaited().system(program()).orElse(program().name())),
+        "runtime.exit",
+        describe(process).toBuilder().putAll(exit).build().asMap());
   }
 
   @Override

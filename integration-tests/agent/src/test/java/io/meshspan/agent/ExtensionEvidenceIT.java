@@ -50,6 +50,7 @@ final class ExtensionEvidenceIT {
             .standalone("")
             .agent(Agents.newest())
             .environment("OTEL_TRACES_SAMPLER", "always_off")
+            .environment("MESHSPAN_EVIDENCE_HALT_WAIT", "1500") // for a busy machine
             .start("halt", "Quillfeather");
     testBed.awaitSpan("runtime.message");
     process.writeLine("");

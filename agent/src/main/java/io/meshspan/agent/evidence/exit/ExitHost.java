@@ -1,11 +1,15 @@
 package io.meshspan.agent.evidence.exit;
 
 import io.opentelemetry.api.common.Attributes;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** What the report of an exit needs of the jar that runs it. The defaults suit the extension. */
 public interface ExitHost {
+  /** The value of a setting, by its property's name; "" if it is not set. */
+  String setting(String property);
+
   /** Whether an orderly end is reported too. Must not block. */
   default boolean isNode() {
     return true;
@@ -16,11 +20,18 @@ public interface ExitHost {
     return true;
   }
 
-  /** Called on the exiting thread, before any hook, if {@link #endExit} follows. Must not block. */
+  /** Called before any shutdown hook if {@link #endExit} follows. Must not block. */
   default void beginExit(ProcessEnd end) {}
 
-  /** Takes the attributes of {@code runtime.exit}. Empty if an SDK must send them. May block. */
-  default Optional<Consumer<Attributes>> directSender() {
+  /** Loads the code and opens the connection that a halt needs. Called often; must not block. */
+  default void prepareHalt() {}
+
+  /**
+   * Takes the attributes of {@code runtime.exit}. Empty if an SDK must send them. May block.
+   *
+   * @throws IOException if the backend is unreachable
+   */
+  default Optional<Consumer<Attributes>> directSender(ProcessEnd end) throws IOException {
     return Optional.empty();
   }
 

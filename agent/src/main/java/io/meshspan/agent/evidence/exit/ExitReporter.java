@@ -1,17 +1,13 @@
 package io.meshspan.agent.evidence.exit;
 
 import io.meshspan.agent.evidence.EvidenceReport;
-import io.meshspan.agent.evidence.FilteredException;
-import io.meshspan.agent.evidence.LoggedError;
 import io.meshspan.agent.evidence.TextFilter;
-import io.meshspan.api.runtime.ExitSpan;
-import io.meshspan.api.runtime.RuntimeAttributes;
+import io.meshspan.api.Meshspan;
+import io.meshspan.sdk.threads.DaemonThreads;
+import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.Attributes;
-import io.opentelemetry.api.common.AttributesBuilder;
-import java.util.List;
+import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -25,16 +21,9 @@ public final class ExitReporter {
   private static final long FILTER_NANOS = 1_250_000_000;
   private static final long HOOKS_NANOS = 5_000_000_000L;
   private static final long LAST_POLL_NANOS = 600_000_000;
-  private static final List<String> JVM_TEXTS =
-      List.of(
-          "Java heap space",
-          "GC overhead limit exceeded",
-          "Metaspace",
-          "unable to create native thread",
-          "Too many open files",
-          "No space left on device",
-          "Address already in use",
-          "Permission denied");
+
+  /** Enough to announce a stop to a healthy backend, and little against a shutdown's timeout. */
+  private static final long HEAD_START_NANOS = 250_000_000;
 
   /** The way of all other evidence. */
   public interface Reports {
@@ -51,43 +40,100 @@ public final class ExitReporter {
   private final TextFilter filter;
   private final Reports reports;
   private final boolean isOn;
-  private final StandbyThread sending = new StandbyThread("meshspan-exit");
-  private final StandbyThread filtering = new StandbyThread("meshspan-exit-filter");
-  private final CountDownLatch filtered = new CountDownLatch(1);
-  private volatile long startedAt;
+  private final HaltDeadline halt;
+  private final StandbyThread sending = new StandbyThread("meshspan-exit", this::send);
+  private final StandbyThread filtering = new StandbyThread("meshspan-exit-filter", this::filter);
+  private volatile Runnable beginHalt; // null without a halt
+  private volatile ExitReport report; // null unless one is started
 
   /** The limits count from here, since the time of the application's own hooks is no delay. */
   private volatile long delayedSince;
 
   private volatile boolean isDelayed;
-  private volatile FilteredException exception = new FilteredException("", "", "");
-  private volatile String text = "";
+  private volatile boolean isFiltered;
 
-  /** Starts the threads. Unless {@code isOn}, an exit sends only the other spans. */
+  /** Starts the threads. Unless {@code isOn}, an exit sends only the other spans, a halt none. */
   public ExitReporter(ExitHost host, TextFilter filter, Reports reports, boolean isOn) {
     this.host = host;
     this.filter = filter;
     this.reports = reports;
     this.isOn = isOn;
+    halt = new HaltDeadline(isOn ? host.setting(HaltDeadline.SETTING) : "0");
+  }
+
+  /** Runs the code of a report without sending it, since a halt has no time to load classes. */
+  void rehearse(ProcessEnd sample) {
+    if (halt.isWaiting()) {
+      ExitReport rehearsal = new ExitReport(sample, filter);
+      rehearsal.describeQuickly();
+      rehearsal.start(Meshspan.of(OpenTelemetry.noop()).runtime().root().detached()).close();
+    }
+  }
+
+  void prepareHost() {
+    if (halt.isWaiting()) {
+      host.prepareHalt();
+    }
   }
 
   void start(ProcessEnd end) {
-    startedAt = end.at();
-    delayedSince = startedAt + HOOKS_NANOS;
+    delayedSince = end.at() + HOOKS_NANOS;
     isDelayed = false;
+    report = new ExitReport(end, filter);
     host.beginExit(end);
-    filtering.execute(() -> filter(end));
-    sending.execute(() -> send(end));
+    filtering.start();
+    sending.start();
   }
 
+  /** Delays an exit until the report is sent. A halt on another thread cuts this short. */
   void await() {
+    if (report == null) {
+      return;
+    }
     if (!isDelayed) {
       long now = System.nanoTime();
+      long startedAt = report.end().at();
       // A shorter time went into choosing the error.
       delayedSince = now - startedAt < LAST_POLL_NANOS ? startedAt : now;
       isDelayed = true;
     }
-    sending.await(delayedSince + LIMIT_NANOS);
+    awaitSending(delayedSince + LIMIT_NANOS);
+  }
+
+  /** After a signal, a shutdown hook that halts must not make the stop look like a crash. */
+  void awaitBeforeHooks() {
+    if (report != null && report.end().isSignal()) {
+      awaitSending(System.nanoTime() + HEAD_START_NANOS);
+    }
+  }
+
+  /**
+   * Delays a halt for milliseconds. Takes no lock, loads no class and allocates nothing.
+   *
+   * @param begin calls {@link #start} if the halt is to be reported; runs on another thread
+   */
+  void awaitHalt(long haltedAt, Runnable begin) {
+    halt.start(haltedAt);
+    if (halt.isWaiting()) {
+      beginHalt = begin;
+      sending.start();
+      awaitSending(haltedAt + LIMIT_NANOS);
+    }
+  }
+
+  /** Gives a thread that is waiting only the time of a halt. */
+  void cutShort(long haltedAt) {
+    halt.start(haltedAt);
+  }
+
+  private void awaitSending(long deadline) {
+    boolean isInterrupted = false;
+    while (sending.isAlive() && halt.limit(deadline) - System.nanoTime() > 0) {
+      isInterrupted |= StandbyThread.pause();
+    }
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   void close() {
@@ -95,110 +141,62 @@ public final class ExitReporter {
     filtering.cancel();
   }
 
-  private void filter(ProcessEnd end) {
-    LoggedError error = end.error();
+  private void filter() {
     try {
-      if (error != null) {
-        filter.setHurried(true); // a busy machine has time for one quick pass only
-        describeWithoutFilter(error.thrown());
-        describe(error, end);
-        if (System.nanoTime() - delayedSince < LAST_POLL_NANOS) {
-          filter.setHurried(false);
-          describe(error, end);
+      if (report.end().error() != null) {
+        report.describeQuickly();
+        if (halt.leavesTime(LAST_POLL_NANOS)
+            && System.nanoTime() - delayedSince < LAST_POLL_NANOS) {
+          report.describe();
         }
       }
     } finally {
-      filtered.countDown();
+      isFiltered = true;
     }
     if (host.isNode()) {
       reports.pollLogs();
     }
   }
 
-  private void describe(LoggedError error, ProcessEnd end) {
-    if (error.thrown() != null) {
-      exception = filter.exception(error.thrown(), error.loader());
+  private void send() {
+    if (beginHalt != null) {
+      beginHalt.run();
     }
-    if (!"".equals(error.text())) {
-      text =
-          filter.message(
-              error.text(),
-              error.callers().isEmpty() ? end.callers() : error.callers(),
-              error.loader());
+    if (report == null) {
+      return;
     }
-  }
-
-  /** Publishes each step, since the next one may throw or hang. */
-  private void describeWithoutFilter(Throwable thrown) {
-    Throwable cause = thrown;
-    for (int depth = 0; cause != null && depth < 64; depth++, cause = cause.getCause()) {
-      String type = cause.getClass().getName();
-      exception = new FilteredException(type, "", "");
-      for (String known : JVM_TEXTS) {
-        if (type.startsWith("java.") && String.valueOf(cause.getMessage()).contains(known)) {
-          exception = new FilteredException(type, known, "");
-        }
-      }
-    }
-  }
-
-  private void send(ProcessEnd end) {
+    ProcessEnd end = report.end();
     try {
       Optional<Consumer<Attributes>> direct =
-          isOn && end.isFailure() ? host.directSender() : Optional.empty();
+          isOn && end.isFailure() ? host.directSender(end) : Optional.empty();
       if (direct.isPresent()) {
-        direct.get().accept(attributes(end));
+        awaitFilter();
+        direct.get().accept(report.attributes());
       } else if (isOn || host.isNode()) {
-        sendWithSdk(end);
+        sendWithSdk();
       }
+    } catch (IOException e) {
+      // The backend is unreachable, so the exit need not wait for the filter.
     } finally {
       host.endExit(end);
     }
   }
 
-  private void sendWithSdk(ProcessEnd end) {
+  private void sendWithSdk() {
     reports.sendQueued(); // an SDK may start while the text is filtered
-    filtering.await(startedAt + LAST_POLL_NANOS);
+    while (filtering.isAlive() && halt.mayFilterUntil(report.end().at() + LAST_POLL_NANOS)) {
+      DaemonThreads.park(StandbyThread.POLL_NANOS);
+    }
     if (isOn) {
-      Attributes attributes = attributes(end);
-      reports.add(
-          spans -> {
-            ExitSpan span = spans.exit(end.reason());
-            span.span().setAllAttributes(attributes);
-            return span;
-          });
+      awaitFilter();
+      reports.add(report);
     }
     reports.sendQueued();
   }
 
-  private Attributes attributes(ProcessEnd end) {
-    AttributesBuilder all =
-        Attributes.builder().put(RuntimeAttributes.RUNTIME_EXIT_REASON, end.reason().wireValue());
-    if (end.code() != null) {
-      all.put("process.exit.code", end.code().longValue());
+  private void awaitFilter() {
+    while (!isFiltered && halt.mayFilterUntil(delayedSince + FILTER_NANOS)) {
+      DaemonThreads.park(StandbyThread.POLL_NANOS);
     }
-    if (end.error() != null) {
-      all.put(
-          RuntimeAttributes.RUNTIME_MESSAGE_IDLE_TIME,
-          Math.max(0, end.at() - end.error().at()) / 1e9);
-    }
-    try {
-      boolean isFiltered = false;
-      while (!isFiltered && System.nanoTime() - delayedSince < FILTER_NANOS) {
-        isFiltered = filtered.await(20, TimeUnit.MILLISECONDS);
-      }
-    } catch (InterruptedException e) {
-      // What is filtered so far is sent.
-    }
-    put(all, "code.function.name", ProcessEnd.function(end.callers()));
-    put(all, RuntimeAttributes.RUNTIME_MESSAGE_TEXT.getKey(), text);
-    put(all, "exception.type", exception.type());
-    put(all, "exception.message", exception.message());
-    put(all, "exception.stacktrace", exception.stacktrace());
-    return all.build();
-  }
-
-  private static void put(AttributesBuilder attributes, String name, String value) {
-    attributes.put(name, value.isEmpty() ? null : value);
   }
 }

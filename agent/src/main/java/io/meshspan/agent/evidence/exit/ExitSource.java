@@ -11,24 +11,34 @@ import java.util.function.Consumer;
 
 /**
  * Notices the end of the process, and delays it until it is reported. Every end passes through
- * {@code java.lang.Shutdown}. The report is sent while the application's shutdown hooks run.
+ * {@code java.lang.Shutdown}. The report is sent while the application's shutdown hooks run. {@code
+ * Runtime.halt} is delayed only until its {@link HaltDeadline}.
  */
 public final class ExitSource implements EvidenceSource {
   private static final String SHUTDOWN = "java.lang.Shutdown";
   private static final long HALT_NANOS = 10_000_000_000L;
+
+  /** A shorter run is not worth the processor time, and its halt is not reported. */
+  private static final int REHEARSAL_POLL = 2;
 
   private final ExitHost host;
   private final LogSource logs;
   private final ExitReporter reporter;
   private final Reserves reserves = new Reserves();
   private final UnloggedErrors unlogged = new UnloggedErrors();
+  private final Object haltLock = new Object();
+  private final Runnable beginHalt = this::beginHalt; // linked before it is needed
   private final Thread main; // null after an attach
   private volatile LoggedError mainError;
   private volatile long lastThreadId; // of main, or of a thread that outlived it and then died
   private Integer exitCode; // guarded by this
-  private Thread exiting; // the same
+  private volatile Thread exiting;
   private volatile boolean isReported;
-  private volatile Thread halting;
+  private volatile Thread halting; // the first in Shutdown.halt, which System.exit calls too
+  private volatile long haltedAt;
+  private volatile Integer haltCode;
+  private volatile Throwable haltStack;
+  private long polls;
 
   public ExitSource(ExitHost host, LogSource logs, ExitReporter reporter) {
     this.host = host;
@@ -62,6 +72,12 @@ public final class ExitSource implements EvidenceSource {
   public void poll(long now, Consumer<EvidenceReport> reports) {
     unlogged.expire(now);
     reserves.renewHeap();
+    if (++polls >= REHEARSAL_POLL) {
+      reporter.prepareHost();
+    }
+    if (polls == REHEARSAL_POLL) {
+      rehearse(now);
+    }
   }
 
   /** Whether the last report is on its way, which no other should follow. */
@@ -125,54 +141,86 @@ public final class ExitSource implements EvidenceSource {
 
   /** Runs under the JDK's lock, which holds back other calls of {@code System.exit}. */
   private void onHooks() {
+    yieldToHalt();
     reserves.release();
     boolean isHaltNext;
     synchronized (this) {
       exiting = Thread.currentThread();
-      begin(exitCode);
+      begin(System.nanoTime(), exitCode, new Throwable(), exiting);
       isHaltNext = exitCode != null;
     }
     if (!isHaltNext || host.closesInShutdownHook()) {
       reporter.await();
+    } else {
+      reporter.awaitBeforeHooks();
     }
     yieldToHalt();
   }
 
+  /** Leaves all work to another thread, so that nothing can extend the deadline of a halt. */
   private void onHalt(Object code) {
-    reserves.release();
-    synchronized (this) {
-      if (halting == null) {
-        halting = Thread.currentThread();
-        if (!halting.equals(exiting)) {
-          begin((Integer) code);
-        }
-      }
+    long now = System.nanoTime();
+    Thread current = Thread.currentThread();
+    reserves.releaseHeap();
+    synchronized (haltLock) {
+      halting = halting == null ? current : halting;
     }
-    reporter.await();
+    if (current.equals(exiting)) { // the end of System.exit
+      reporter.await();
+    } else if (current.equals(halting)) {
+      haltedAt = now;
+      haltCode = (Integer) code;
+      haltStack = new Throwable();
+      reporter.awaitHalt(now, beginHalt);
+    } else {
+      reporter.cutShort(now);
+    }
     yieldToHalt();
+  }
+
+  private synchronized void beginHalt() {
+    reserves.release();
+    begin(haltedAt, haltCode, haltStack, halting);
   }
 
   /** Without the delay, the first halt would have ended the process already, with its own code. */
   private void yieldToHalt() {
     Thread first = halting;
-    if (first != null && !first.equals(Thread.currentThread())) {
-      StandbyThread.join(first, System.nanoTime() + HALT_NANOS);
+    long start = System.nanoTime();
+    while (first != null
+        && !first.equals(Thread.currentThread())
+        && System.nanoTime() - start < HALT_NANOS) {
+      var unused = StandbyThread.pause();
     }
   }
 
-  private void begin(Integer code) {
+  private void begin(long at, Integer code, Throwable stack, Thread thread) {
     if (isReported) {
       return;
     }
-    ProcessEnd end =
-        explain(ProcessEnd.of(System.nanoTime(), code, List.of(new Throwable().getStackTrace())));
+    ProcessEnd end = explain(ProcessEnd.of(at, code, List.of(stack.getStackTrace())), thread);
     if (end.isFailure() || host.isNode()) {
       isReported = true;
       reporter.start(end);
     }
   }
 
-  private ProcessEnd explain(ProcessEnd end) {
+  /** Takes a made-up halt through the code that chooses and describes its error. */
+  private void rehearse(long now) {
+    List<StackTraceElement> stack =
+        List.of(
+            new StackTraceElement("java.lang.Runtime", "halt", null, 0),
+            new StackTraceElement("Sample", "halt", null, 0),
+            new StackTraceElement("Sample", "main", null, 0));
+    Throwable thrown = new IllegalStateException("The sample has failed");
+    thrown.setStackTrace(stack.toArray(new StackTraceElement[0]));
+    LoggedError error = new UnloggedErrors().add(UnloggedErrors.UNCAUGHT, "It halts", thrown);
+    ProcessEnd end = explain(ProcessEnd.of(now, 1, stack), Thread.currentThread());
+    var unused = new LastError(end, error.threadId(), List.of(error)).choose();
+    reporter.rehearse(end.withError(error));
+  }
+
+  private ProcessEnd explain(ProcessEnd end, Thread thread) {
     boolean isFinished = end.reason() == ExitReason.FINISHED;
     if (isFinished && mainError != null) {
       return new ProcessEnd(end.at(), ExitReason.UNCAUGHT, 1, List.of(), mainError);
@@ -183,7 +231,7 @@ public final class ExitSource implements EvidenceSource {
     }
     List<LoggedError> errors = unlogged.expire(end.at());
     errors.addAll(logs.recentErrors());
-    long threadId = isFinished ? lastThreadId : Thread.currentThread().getId();
+    long threadId = isFinished ? lastThreadId : thread.getId();
     return end.isSignal() || errors.isEmpty()
         ? end
         : end.withError(new LastError(end, threadId, errors).choose());

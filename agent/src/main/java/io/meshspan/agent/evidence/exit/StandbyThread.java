@@ -3,13 +3,18 @@ package io.meshspan.agent.evidence.exit;
 import io.meshspan.sdk.threads.DaemonThreads;
 import java.util.concurrent.locks.LockSupport;
 
-/** A thread that waits for a single task, since the process may be unable to start one later. */
+/** A thread that waits to run a single task, since the process may be unable to start one later. */
 final class StandbyThread implements Runnable {
+  /** Short against the milliseconds of a halt. Unlike a monitor, polling waits for no thread. */
+  static final long POLL_NANOS = 250_000;
+
+  private final Runnable task;
   private final Thread thread;
-  private volatile Runnable task;
+  private volatile boolean isStarted;
   private volatile boolean isCancelled;
 
-  StandbyThread(String name) {
+  StandbyThread(String name, Runnable task) {
+    this.task = task;
     thread = DaemonThreads.create(name, this);
     thread.start();
   }
@@ -17,10 +22,10 @@ final class StandbyThread implements Runnable {
   @Override
   public void run() {
     try {
-      while (task == null && !isCancelled) {
+      while (!isStarted && !isCancelled) {
         DaemonThreads.park(Long.MAX_VALUE);
       }
-      if (task != null) {
+      if (isStarted) {
         task.run();
       }
     } catch (Throwable e) {
@@ -28,8 +33,9 @@ final class StandbyThread implements Runnable {
     }
   }
 
-  void execute(Runnable only) {
-    task = only;
+  /** Runs the task. Idempotent. */
+  void start() {
+    isStarted = true;
     LockSupport.unpark(thread);
   }
 
@@ -38,22 +44,21 @@ final class StandbyThread implements Runnable {
     LockSupport.unpark(thread);
   }
 
-  /** Waits for the task, if there is one. */
-  void await(long deadline) {
-    if (task != null) {
-      join(thread, deadline);
-    }
+  boolean isAlive() {
+    return thread.isAlive();
   }
 
-  /** Ignores and keeps an interrupt. Unlike {@link Thread#join}, it takes no monitor. */
-  static void join(Thread thread, long deadline) {
-    boolean isInterrupted = false;
-    while (thread.isAlive() && deadline - System.nanoTime() > 0) {
-      isInterrupted |= Thread.interrupted();
-      LockSupport.parkNanos(2_000_000);
+  /**
+   * Waits briefly on a thread of the application, and returns and clears its interrupt. A virtual
+   * thread spins, since it might never get a carrier again.
+   */
+  static boolean pause() {
+    if (Thread.currentThread().getClass() != Thread.class
+        && Thread.currentThread().getClass().getName().endsWith(".VirtualThread")) {
+      Thread.onSpinWait();
+    } else {
+      LockSupport.parkNanos(POLL_NANOS);
     }
-    if (isInterrupted) {
-      Thread.currentThread().interrupt();
-    }
+    return Thread.interrupted();
   }
 }

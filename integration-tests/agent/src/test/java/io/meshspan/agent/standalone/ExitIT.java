@@ -4,14 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.meshspan.agent.fixture.Application;
 import io.meshspan.agent.fixture.ApplicationProcess;
 import io.meshspan.agent.fixture.TestBed;
 import io.meshspan.examples.Ending;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -29,6 +32,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(300) // s
 final class ExitIT {
   private static final String EXIT = "runtime.exit";
+
+  /** The default is too short for a busy machine, and for a halt right after the start. */
+  private static final String HALT_WAIT = "MESHSPAN_EVIDENCE_HALT_WAIT";
+
   private static final String PRLIMIT = "/usr/bin/prlimit";
 
   @AutoClose private final TestBed testBed = TestBed.start();
@@ -149,17 +156,45 @@ final class ExitIT {
               .standalone(
                   "endpoint=http://127.0.0.1:" + silent.getLocalPort() + ",token-file=" + token)
               .environment("OTEL_EXPORTER_OTLP_HEADERS", "api-key=theirs")
+              .environment(HALT_WAIT, "1500")
               .start();
       take(process, "hook rival halt");
 
       assertThat(process.awaitExit()).isEqualTo(4);
 
       assertThat(process.log()).isEmpty();
-      try (Socket request = silent.accept()) {
-        assertThat(new String(request.getInputStream().readAllBytes(), UTF_8))
-            .contains("POST /v1/traces ", "Authorization: Bearer ours\r\n", EXIT)
-            .doesNotContain("theirs");
+      String request = "";
+      while (request.isEmpty()) { // a connection may have been opened in advance
+        try (Socket connection = silent.accept()) {
+          request = new String(connection.getInputStream().readAllBytes(), UTF_8);
+        }
       }
+      assertThat(request)
+          .contains("POST /v1/traces ", "Authorization: Bearer ours\r\n", EXIT)
+          .doesNotContain("theirs");
+    }
+  }
+
+  @Test
+  void anAddressThatAnswersWithAnErrorIsPassedOver(@TempDir Path folder) throws Exception {
+    assumeTrue(System.getProperty("os.name").equals("Linux"), "needs Linux, for 127.0.0.2");
+    int port = URI.create(testBed.endpoint()).getPort();
+    Path hosts =
+        Files.writeString(folder.resolve("hosts"), "127.0.0.2 localhost\n127.0.0.1 localhost\n");
+    HttpServer broken = HttpServer.create(new InetSocketAddress("127.0.0.2", port), 0);
+    broken.createContext("/", exchange -> exchange.sendResponseHeaders(503, -1));
+    broken.start();
+    try {
+      take(
+          application("shop")
+              .jvmOptions("-Djdk.net.hosts.file=" + hosts)
+              .environment("OTEL_EXPORTER_OTLP_ENDPOINT", "http://localhost:" + port)
+              .start(),
+          "exit");
+
+      assertThat(testBed.awaitSpan(EXIT).attributes()).containsEntry("process.exit.code", 3L);
+    } finally {
+      broken.stop(0);
     }
   }
 
@@ -168,6 +203,7 @@ final class ExitIT {
         .application(Ending.class)
         .standalone("")
         .jvmOptions("-Xms32m", "-Xmx32m")
+        .environment(HALT_WAIT, "1500")
         .environment("MESHSPAN_NODE_ID", node)
         .environment("CUSTOMER", "Zq7secret");
   }

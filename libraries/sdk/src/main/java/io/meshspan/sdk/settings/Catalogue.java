@@ -92,6 +92,7 @@ public final class Catalogue {
                   Settings.EVIDENCE_PROFILE,
                   Settings.EVIDENCE_SETTINGS,
                   Settings.EVIDENCE_EXIT,
+                  Settings.EVIDENCE_HALT_WAIT,
                   Settings.EVIDENCE_TEXT)),
           new Topic("Span limits, propagation and engine", OpenTelemetrySettings.RECORDING),
           new Topic("Metrics and logs", OpenTelemetrySettings.METRICS_AND_LOGS),

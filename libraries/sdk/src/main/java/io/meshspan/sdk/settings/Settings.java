@@ -32,7 +32,7 @@ public final class Settings {
   public static final Setting<Path> CONFIG_FILE =
       Setting.of("otel.config.file", SettingFormat.path("a file"))
           .describedAs(
-              "configuration file that replaces all other settings"
+              "configuration file that replaces all other settings but redaction"
                   + " ([format](configuration-file.md))");
   public static final Setting<String> SERVICE_NAME =
       Setting.of("otel.service.name", SettingFormat.text("a name"))
@@ -86,6 +86,11 @@ public final class Settings {
       Setting.of("meshspan.evidence.exit", SettingFormat.oneOf("on", "off"))
           .describedAs("reports why the process ended, with its last error")
           .withDefault("on");
+  public static final Setting<Integer> EVIDENCE_HALT_WAIT =
+      Setting.of("meshspan.evidence.halt.wait", SettingFormat.integer(0, 1_500))
+          .describedAs(
+              "milliseconds that `Runtime.halt` waits for its report; other threads run on")
+          .withDefault(15);
   public static final Setting<String> EVIDENCE_TEXT =
       Setting.of("meshspan.evidence.text", SettingFormat.oneOf("filtered", "whole"))
           .describedAs("text of messages and exceptions; `whole` may send passwords and user data")

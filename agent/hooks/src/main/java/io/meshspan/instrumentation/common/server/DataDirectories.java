@@ -13,12 +13,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * that has failed stays so until the server restarts. Thread-safe.
  */
 public final class DataDirectories {
+  private final SpanReporter reporter;
   private final Set<File> directories = ConcurrentHashMap.newKeySet();
   private final Map<File, String> errors = new ConcurrentHashMap<>();
   private final AtomicBoolean hasNewError = new AtomicBoolean();
   private final Interval interval = new Interval(5 * SpanReporter.SECOND);
 
   public DataDirectories(SpanReporter reporter) {
+    this.reporter = reporter;
     reporter.everyRound(this::report);
   }
 
@@ -43,6 +45,7 @@ public final class DataDirectories {
     watch(directory);
     if (isNew) {
       hasNewError.set(true);
+      reporter.hurry();
     }
   }
 

@@ -36,6 +36,9 @@ public class ServerHost {
    */
   public void release(Reference<?> reporter) {}
 
+  /** Starts to send the spans that have ended. Does not block. */
+  public void flush() {}
+
   /** Whether the process ends with a failure, which a round after the closing may explain. */
   public boolean needsLastRound() {
     return false;

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -18,8 +19,8 @@ import java.util.function.LongSupplier;
 
 /**
  * The thread that creates all spans of a server. It works in rounds, two per second: each runs the
- * reports that hooks have queued, then the periodic tasks. Hooks never wake it, so they make no
- * system call. Thread-safe.
+ * reports that hooks have queued, then the periodic tasks. Hooks wake it only for a fatal error, so
+ * they make no system call. Thread-safe.
  */
 public final class SpanReporter {
   /** One second in nanoseconds. */
@@ -39,6 +40,8 @@ public final class SpanReporter {
   private final FailureLog failureLog = new FailureLog();
   private final List<Consumer<NodeSpans>> tasks = new CopyOnWriteArrayList<>();
   private final Set<String> warnings = ConcurrentHashMap.newKeySet();
+  private final AtomicBoolean isUrgent = new AtomicBoolean();
+  private volatile Thread thread; // null until the start
   private volatile Throwable failure;
   private volatile String stopReason;
 
@@ -66,6 +69,12 @@ public final class SpanReporter {
     if (queued.incrementAndGet() <= MAX_QUEUED) {
       queue.add(report);
     }
+  }
+
+  /** Runs a round and sends its spans at once, since the server may halt. Never blocks. */
+  public void hurry() {
+    isUrgent.set(true);
+    LockSupport.unpark(thread);
   }
 
   /**
@@ -104,7 +113,7 @@ public final class SpanReporter {
   public void start() {
     Runnable rounds = new Rounds(identity, new WeakReference<>(this));
     PrivilegedAction<Thread> create = () -> new Thread(null, rounds, "meshspan-reporter", 0, false);
-    Thread thread =
+    thread =
         Runtime.version().feature() < 24
             ? java.security.AccessController.doPrivileged(create)
             : create.run();
@@ -146,7 +155,11 @@ public final class SpanReporter {
       }
       boolean isClosed = host.isClosed();
       if (!isClosed || host.needsLastRound()) {
+        boolean isUrgent = alive.isUrgent.getAndSet(false);
         alive.runRound(new NodeSpans(identity, meshspan, alive.nanoTime(), Instant.now()));
+        if (isUrgent) {
+          host.flush();
+        }
       }
       return !isClosed;
     }

@@ -84,4 +84,31 @@ final class DataDirectoriesTest {
 
     assertThat(reported.await(1, TimeUnit.MINUTES)).isTrue();
   }
+
+  @Test
+  void aFailedDirectoryIsSentAtOnce() throws InterruptedException {
+    CountDownLatch flushed = new CountDownLatch(1);
+    ServerHost.install(
+        new ServerHost() {
+          @Override
+          public Meshspan open(ServerIdentity identity) {
+            return Meshspan.of(OpenTelemetry.noop());
+          }
+
+          @Override
+          public void flush() {
+            flushed.countDown();
+          }
+
+          @Override
+          public boolean isClosed() {
+            return flushed.getCount() == 0;
+          }
+        });
+    node.reporter().start();
+
+    directories.failed(folder, new AccessDeniedException("a.log"));
+
+    assertThat(flushed.await(1, TimeUnit.MINUTES)).isTrue();
+  }
 }
