@@ -15,16 +15,20 @@ import java.util.Map;
  * send what these keep private. Immutable.
  */
 public final class ProcessSettings {
+  private static final List<Setting<?>> SETTINGS =
+      Catalogue.topics().stream()
+          .<Setting<?>>flatMap(topic -> topic.settings().stream())
+          .filter(setting -> setting.property().startsWith("meshspan."))
+          .toList();
+
   private final Map<String, String> values = new HashMap<>();
 
   /** System properties override variables, and those override the settings from the code. */
   public ProcessSettings(Map<String, String> code) {
     for (Environment source : List.of(Environment.ofCode(code), Environment.ofThisProcess())) {
-      Catalogue.topics().stream()
-          .flatMap(topic -> topic.settings().stream())
-          .filter(setting -> setting.property().startsWith("meshspan."))
-          .forEach(
-              setting -> source.value(setting).ifPresent(it -> values.put(setting.property(), it)));
+      for (Setting<?> setting : SETTINGS) {
+        source.value(setting).ifPresent(value -> values.put(setting.property(), value));
+      }
     }
   }
 
@@ -33,8 +37,10 @@ public final class ProcessSettings {
     return DefaultConfigProperties.createFromMap(values);
   }
 
-  /** With the redaction of a processor: its list adds to this one, and the rest overrides. */
-  ConfigProperties withRedactionOf(ConfigProperties processor) {
+  /**
+   * With the settings of a processor: its list to redact adds to this one, and the rest overrides.
+   */
+  ConfigProperties with(ConfigProperties processor) {
     Map<String, String> all = new HashMap<>(values);
     if (Settings.REDACTION_KEY.isGiven(processor)
         || Settings.REDACTION_KEY_FILE.isGiven(processor)) {
@@ -44,7 +50,7 @@ public final class ProcessSettings {
     if (Settings.REDACTED.isGiven(processor)) {
       all.remove(Settings.REDACTION.property(), "keep");
     }
-    for (Setting<?> setting : ProcessorComponent.REDACTION) {
+    for (Setting<?> setting : SETTINGS) {
       if (setting.isGiven(processor)) {
         boolean isList = setting.equals(Settings.REDACTED);
         all.merge(

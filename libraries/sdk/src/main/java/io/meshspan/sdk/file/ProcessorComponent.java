@@ -32,29 +32,25 @@ import java.util.stream.Stream;
  */
 public final class ProcessorComponent implements ComponentProvider {
   private static final String EXPORTERS = "exporters";
-  static final List<Setting<?>> REDACTION =
-      List.of(
-          Settings.REDACTION,
-          Settings.REDACTED,
-          Settings.REDACTION_KEY,
-          Settings.REDACTION_KEY_FILE);
   private static final FileSettings SETTINGS =
       new FileSettings(
-          Stream.concat(
-                  REDACTION.stream(),
-                  Stream.of(
-                      Settings.QUEUE_SIZE,
-                      Settings.BATCH_SIZE,
-                      Settings.DELAY,
-                      Settings.ANSWER_TIMEOUT,
-                      Settings.EXPORTER_HEADER,
-                      Settings.SPOOL,
-                      Settings.SPOOL_BYTES,
-                      Settings.TAIL_SAMPLING,
-                      Settings.TAIL_KEEP,
-                      Settings.TAIL_SHARE,
-                      Settings.TAIL_WAIT,
-                      Settings.TAIL_SPANS))
+          Stream.of(
+                  Settings.QUEUE_SIZE,
+                  Settings.BATCH_SIZE,
+                  Settings.DELAY,
+                  Settings.ANSWER_TIMEOUT,
+                  Settings.EXPORTER_HEADER,
+                  Settings.SPOOL,
+                  Settings.SPOOL_BYTES,
+                  Settings.TAIL_SAMPLING,
+                  Settings.TAIL_KEEP,
+                  Settings.TAIL_SHARE,
+                  Settings.TAIL_WAIT,
+                  Settings.TAIL_SPANS,
+                  Settings.REDACTION,
+                  Settings.REDACTED,
+                  Settings.REDACTION_KEY,
+                  Settings.REDACTION_KEY_FILE)
               .collect(Collectors.toMap(ProcessorComponent::key, Function.identity())));
 
   private final Queues queues;
@@ -98,7 +94,7 @@ public final class ProcessorComponent implements ComponentProvider {
     return SETTINGS.create(
         own,
         settings -> {
-          ConfigProperties all = new ProcessSettings(code).withRedactionOf(settings);
+          ConfigProperties all = new ProcessSettings(code).with(settings);
           Redaction redaction = Redaction.of(all);
           List<Target> targets = new ArrayList<>();
           exporters.forEach(each -> targets.add(target(each, targets, redaction, properties)));

@@ -100,7 +100,9 @@ public final class Environment {
   public List<String> voidBy(Setting<?> file) {
     return Catalogue.all()
         .filter(setting -> setting != file && value(setting).isPresent())
-        .filter(setting -> !setting.property().startsWith("meshspan.redact")) // these still hold
+        .filter(
+            setting ->
+                !setting.property().matches("meshspan\\.(redact.*|privacy)")) // still in force
         .map(
             setting ->
                 String.format("%s is ignored unless the file in %s refers to it.", setting, file))
