@@ -22,6 +22,7 @@ import java.util.Optional;
  */
 final class FilePipeline {
   private final FileProcessors file;
+  private final ConfigProperties ofProcess;
   private final Resource resource;
   private final List<SpanProcessor> all = new ArrayList<>();
   private final List<RedactingProcessor> exporting = new ArrayList<>();
@@ -31,12 +32,15 @@ final class FilePipeline {
       throws ReflectiveOperationException {
     this.file = file;
     resource = file.resource();
+    ofProcess = settings;
+    Redaction redaction = null; // until a processor needs it
     for (SpanProcessor each : file.list()) {
       if (each instanceof RedactingProcessor ours) {
         all.add(ours);
         exporting.add(0, ours);
       } else if (each.isEndRequired()) {
-        RedactingProcessor wrapped = RedactingProcessor.before(each, settings, resource);
+        redaction = redaction == null ? Redaction.of(settings) : redaction;
+        RedactingProcessor wrapped = RedactingProcessor.before(each, redaction, settings, resource);
         all.add(wrapped);
         exporting.add(wrapped);
       } else {
@@ -75,7 +79,7 @@ final class FilePipeline {
   }
 
   private void warnOfResource(SettingsReport report) {
-    Attributes redacted = Redaction.of(settings()).redacted(resource).getAttributes();
+    Attributes redacted = exporting.get(0).redaction().redacted(resource).getAttributes();
     resource
         .getAttributes()
         .forEach(
@@ -106,7 +110,7 @@ final class FilePipeline {
   void extend(SpanProcessor first) throws ReflectiveOperationException {
     all.add(0, first);
     file.replace(all); // also if a setting of the next step is invalid
-    process = new ProcessSpans(first, afterSampling(), resource, settings());
+    process = new ProcessSpans(first, afterSampling(), resource, ofProcess);
     all.set(0, process);
     file.replace(all);
     process.start();

@@ -11,7 +11,6 @@ import io.meshspan.sdk.settings.Settings;
 import io.meshspan.sdk.tail.TailSampling;
 import io.opentelemetry.api.incubator.config.DeclarativeConfigException;
 import io.opentelemetry.api.incubator.config.DeclarativeConfigProperties;
-import io.opentelemetry.common.ComponentLoader;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.internal.ComponentProvider;
 import io.opentelemetry.sdk.trace.SpanProcessor;
@@ -25,6 +24,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * The processor {@code meshspan} in the configuration file: redaction, tail sampling, and a queue
@@ -116,8 +116,11 @@ public final class ProcessorComponent implements ComponentProvider {
       DeclarativeConfigProperties file) {
     String name = properties.getPropertyKeys().stream().findFirst().orElse("");
     DeclarativeConfigProperties own = ExporterSettings.of(properties.get(name), file);
+    // Older agents lack ComponentLoader.loadList.
+    Iterable<ComponentProvider> providers =
+        properties.getComponentLoader().load(ComponentProvider.class);
     SpanExporter exporter =
-        ComponentLoader.loadList(properties.getComponentLoader(), ComponentProvider.class).stream()
+        StreamSupport.stream(providers.spliterator(), false)
             .filter(each -> each.getType() == SpanExporter.class && each.getName().equals(name))
             .findFirst()
             .map(each -> (SpanExporter) each.create(own))

@@ -43,8 +43,7 @@ public final class RedactingProcessor implements ExtendedSpanProcessor {
 
   /** Wraps a processor of OpenTelemetry or of an extension, whose spans have this resource. */
   public static RedactingProcessor before(
-      SpanProcessor next, ConfigProperties settings, Resource resource) {
-    Redaction redaction = Redaction.of(settings);
+      SpanProcessor next, Redaction redaction, ConfigProperties settings, Resource resource) {
     return new RedactingProcessor(next, next, redaction, settings, redaction.redacted(resource));
   }
 
@@ -56,6 +55,11 @@ public final class RedactingProcessor implements ExtendedSpanProcessor {
   /** What receives the spans after redaction and tail sampling. */
   public SpanProcessor queue() {
     return queue;
+  }
+
+  /** What this processor applies. */
+  public Redaction redaction() {
+    return redaction;
   }
 
   /** The settings of the process, with this processor's for redaction. */
