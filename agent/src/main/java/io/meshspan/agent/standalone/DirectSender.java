@@ -8,6 +8,7 @@ import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.exporter.internal.TlsConfigHelper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -103,11 +104,14 @@ final class DirectSender {
   /** An open connection, for one report. */
   final class Connection implements Consumer<Attributes> {
     private final Socket socket;
+    private final OutputStream out;
     private final InetAddress address;
     private final boolean awaitsResponse;
 
-    private Connection(Socket socket, InetAddress address, boolean awaitsResponse) {
+    private Connection(Socket socket, InetAddress address, boolean awaitsResponse)
+        throws IOException {
       this.socket = socket;
+      this.out = socket.getOutputStream();
       this.address = address;
       this.awaitsResponse = awaitsResponse;
     }
@@ -131,7 +135,7 @@ final class DirectSender {
     /** Leaves the socket open, since a server may drop a request whose client has left. */
     private boolean post(byte[] request) {
       try {
-        socket.getOutputStream().write(request);
+        out.write(request);
         return !awaitsResponse
             || new String(socket.getInputStream().readNBytes(10), UTF_8).endsWith(" 2");
       } catch (IOException e) {

@@ -65,6 +65,7 @@ public final class ExitReporter {
   void rehearse(ProcessEnd sample) {
     if (halt.isWaiting()) {
       ExitReport rehearsal = new ExitReport(sample, filter);
+      rehearsal.describe(); // first, since a quick pass would cache the class without indexing it
       rehearsal.describeQuickly();
       rehearsal.start(Meshspan.of(OpenTelemetry.noop()).runtime().root().detached()).close();
     }
@@ -153,7 +154,7 @@ public final class ExitReporter {
     } finally {
       isFiltered = true;
     }
-    if (host.isNode()) {
+    if (host.isNode() && halt.leavesTime(LAST_POLL_NANOS)) { // it would compete with the report
       reports.pollLogs();
     }
   }

@@ -2,6 +2,7 @@ package io.meshspan.agent.evidence.exit;
 
 import io.meshspan.agent.evidence.EvidenceReport;
 import io.meshspan.agent.evidence.EvidenceSource;
+import io.meshspan.agent.evidence.JvmLaunch;
 import io.meshspan.agent.evidence.LoggedError;
 import io.meshspan.agent.evidence.MethodTap;
 import io.meshspan.agent.evidence.log.LogSource;
@@ -205,16 +206,19 @@ public final class ExitSource implements EvidenceSource {
     }
   }
 
-  /** Takes a made-up halt through the code that chooses and describes its error. */
+  /**
+   * Takes a made-up halt through the code that chooses and describes its error. The text is a
+   * single word, for which the filter searches no jar.
+   */
   private void rehearse(long now) {
     List<StackTraceElement> stack =
         List.of(
             new StackTraceElement("java.lang.Runtime", "halt", null, 0),
             new StackTraceElement("Sample", "halt", null, 0),
-            new StackTraceElement("Sample", "main", null, 0));
-    Throwable thrown = new IllegalStateException("The sample has failed");
+            new StackTraceElement(JvmLaunch.current().program(), "main", null, 0));
+    Throwable thrown = new IllegalStateException("halt");
     thrown.setStackTrace(stack.toArray(new StackTraceElement[0]));
-    LoggedError error = new UnloggedErrors().add(UnloggedErrors.UNCAUGHT, "It halts", thrown);
+    LoggedError error = new UnloggedErrors().add(UnloggedErrors.UNCAUGHT, "halt", thrown);
     ProcessEnd end = explain(ProcessEnd.of(now, 1, stack), Thread.currentThread());
     var unused = new LastError(end, error.threadId(), List.of(error)).choose();
     reporter.rehearse(end.withError(error));

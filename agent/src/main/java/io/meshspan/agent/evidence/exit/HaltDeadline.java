@@ -8,8 +8,8 @@ package io.meshspan.agent.evidence.exit;
 final class HaltDeadline {
   static final String SETTING = "meshspan.evidence.halt.wait";
 
-  /** Other threads may get 20 ms. The rest is for waking the thread that halts. */
-  private static final int DEFAULT_MILLIS = 15;
+  /** Other threads may get 20 ms. The rest is for waking the halting thread on a busy machine. */
+  private static final int DEFAULT_MILLIS = 12;
 
   /** Less than an exit waits. */
   private static final int MAX_MILLIS = 1_500;
@@ -48,8 +48,8 @@ final class HaltDeadline {
     return limit(then) == then;
   }
 
-  /** Whether a deadline is ahead, and half of a halt's time is left to encode and write. */
+  /** Whether a deadline is ahead, and two thirds of a halt's time are left to encode and write. */
   boolean mayFilterUntil(long deadline) {
-    return deadline - System.nanoTime() > 0 && leavesTime(waitNanos / 2);
+    return deadline - System.nanoTime() > 0 && leavesTime(waitNanos * 2 / 3);
   }
 }

@@ -90,7 +90,7 @@ public final class Settings {
       Setting.of("meshspan.evidence.halt.wait", SettingFormat.integer(0, 1_500))
           .describedAs(
               "milliseconds that `Runtime.halt` waits for its report; other threads run on")
-          .withDefault(15);
+          .withDefault(12);
   public static final Setting<String> EVIDENCE_TEXT =
       Setting.of("meshspan.evidence.text", SettingFormat.oneOf("filtered", "whole"))
           .describedAs("text of messages and exceptions; `whole` may send passwords and user data")
