@@ -2,6 +2,8 @@ package io.meshspan.bench;
 
 import io.meshspan.bench.agent.AgentStart;
 import io.meshspan.bench.agent.EvidenceBench;
+import io.meshspan.bench.agent.FootprintBench;
+import io.meshspan.bench.agent.HaltBench;
 import io.meshspan.bench.backend.BackendBench;
 import io.meshspan.bench.backend.DiskBench;
 import io.meshspan.bench.backend.ScaleBench;
@@ -61,6 +63,8 @@ import picocli.CommandLine.Parameters;
       DiagnosisMemory.class,
       DiskBench.class,
       EvidenceBench.class,
+      FootprintBench.class,
+      HaltBench.class,
       KafkaBench.class,
       UnhookedBench.class,
       RecordingBench.class,
