@@ -70,7 +70,11 @@ public final class HaltBench implements Callable<Integer> {
 
   private void compare(int healthy, int silent) throws IOException, InterruptedException {
     String agent = ServiceProcess.AGENT;
-    String[] extension = {JavaProcess.agentOption(), JavaProcess.AGENT_EXTENSION};
+    String[] extension = {
+      JavaProcess.agentOption(),
+      JavaProcess.AGENT_EXTENSION,
+      "-Dotel.instrumentation.common.default-enabled=false" // a shorter start
+    };
     List<Case> nodes =
         List.of(
             new Case("no agent", healthy),
