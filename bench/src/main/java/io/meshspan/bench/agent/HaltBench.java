@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import picocli.CommandLine.Command;
@@ -94,7 +95,8 @@ public final class HaltBench implements Callable<Integer> {
     for (List<Case> cases : List.of(nodes, List.of(young, cold))) {
       for (Case each : cases) {
         String millis = ServiceProcess.summary(each.millis);
-        System.out.printf("%-28s %-26s %8d %10d%n", each.name, millis, each.reports, each.texts);
+        System.out.printf(
+            Locale.ROOT, "%-28s %-26s %8d %10d%n", each.name, millis, each.reports, each.texts);
       }
     }
   }

@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Locale;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -151,11 +152,15 @@ final class HaltIT {
     int port = URI.create(testBed.endpoint()).getPort();
     for (int i = 1; i <= requests; i++) {
       String body =
-          """
+          String.format(
+              Locale.ROOT,
+              """
           {"resourceSpans": [{"scopeSpans": [{"spans": [{"name": "left", "traceId": "%032x",
            "spanId": "%016x", "startTimeUnixNano": "%3$d", "endTimeUnixNano": "%3$d"}]}]}]}
-          """
-              .formatted(i, i, System.currentTimeMillis() * 1_000_000);
+          """,
+              i,
+              i,
+              System.currentTimeMillis() * 1_000_000);
       String head =
           "POST /v1/traces HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: application/json\r\n"
               + ("Content-Length: " + body.length() + "\r\n\r\n");

@@ -181,7 +181,8 @@ final class ExitIT {
     int port = URI.create(testBed.endpoint()).getPort();
     Path hosts =
         Files.writeString(folder.resolve("hosts"), "127.0.0.2 localhost\n127.0.0.1 localhost\n");
-    HttpServer broken = HttpServer.create(new InetSocketAddress("127.0.0.2", port), 0);
+    HttpServer broken =
+        HttpServer.create(new InetSocketAddress(InetAddress.getAllByName("127.0.0.2")[0], port), 0);
     broken.createContext("/", exchange -> exchange.sendResponseHeaders(503, -1));
     broken.start();
     try {

@@ -14,6 +14,7 @@ import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -29,14 +30,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ReceiverAddressesTest {
   private static final int NO_RESPONSE = 0;
 
-  private final InetAddress first = new InetSocketAddress("127.0.0.1", 0).getAddress();
-  private final InetAddress second = new InetSocketAddress("127.0.0.2", 0).getAddress();
+  private final InetAddress first;
+  private final InetAddress second;
   private final List<InetAddress> requests = new CopyOnWriteArrayList<>();
-  private volatile InetAddress[] answer = {first, second};
+  private volatile InetAddress[] answer;
   private volatile long now;
   @AutoClose private Server firstServer;
   @AutoClose private Server secondServer;
   @AutoClose private SpanExporter exporter;
+
+  ReceiverAddressesTest() throws UnknownHostException {
+    first = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
+    second = InetAddress.getByAddress(new byte[] {127, 0, 0, 2});
+    answer = new InetAddress[] {first, second};
+  }
 
   @BeforeEach
   void requireTwoAddresses() {
