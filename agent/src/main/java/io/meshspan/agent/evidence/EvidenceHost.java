@@ -18,9 +18,6 @@ public interface EvidenceHost extends ExitHost {
     FAILED
   }
 
-  /** The value of a setting, by its property's name; "" if it is not set. */
-  String setting(String property);
-
   /**
    * Whether privacy is strict. The SDK enforces it; this only avoids reports that it would spoil.
    */

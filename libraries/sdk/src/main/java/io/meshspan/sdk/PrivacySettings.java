@@ -2,6 +2,7 @@ package io.meshspan.sdk;
 
 import io.meshspan.sdk.settings.Environment;
 import io.meshspan.sdk.settings.Settings;
+import io.opentelemetry.sdk.OpenTelemetrySdk;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import java.util.HashMap;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.logging.Level;
 
 /** Closes the ways around strict privacy's filter, which sees only spans. */
 final class PrivacySettings {
@@ -33,6 +35,15 @@ final class PrivacySettings {
       }
     }
     return report.derived(Settings.PRIVACY.variable(), off);
+  }
+
+  /** The same for an SDK that a configuration file has built. */
+  static void onlySpans(OpenTelemetrySdk sdk, SettingsReport report) {
+    sdk.getSdkLoggerProvider().shutdown();
+    sdk.getSdkMeterProvider().shutdown();
+    report.remark(
+        Level.INFO,
+        Settings.PRIVACY + "=strict sends only spans, whatever the configuration file says.");
   }
 
   private static void warnOfMissingKey(ConfigProperties settings, SettingsReport report) {

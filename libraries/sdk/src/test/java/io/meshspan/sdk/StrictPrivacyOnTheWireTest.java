@@ -19,6 +19,8 @@ import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -204,6 +207,31 @@ final class StrictPrivacyOnTheWireTest {
               sdk.meshspan().raft().leaderElection(1, "node-1").run(span -> {});
             });
     assertThat(text).contains("raft.leader_election", "node-1").doesNotContain(CANARY);
+  }
+
+  @Test
+  void aConfigurationFileIsNoWayAround(@TempDir Path folder) throws IOException {
+    String yaml =
+        """
+        file_format: "1.0"
+        resource: {attributes: [{name: owner, value: CANARY}]}
+        tracer_provider: {processors: [{batch: {exporter: {otlp_http: {endpoint: "URL/v1/traces"}}}}]}
+        logger_provider: {processors: [{batch: {exporter: {otlp_http: {endpoint: "URL/v1/logs"}}}}]}
+        meter_provider: {readers: [{periodic: {exporter: {otlp_http: {endpoint: "URL/v1/metrics"}}}}]}
+        """;
+    Path file =
+        Files.writeString(
+            folder.resolve("otel.yaml"),
+            yaml.replace("CANARY", CANARY).replace("URL", server.url()));
+    properties.set("otel.config.file", file.toString());
+
+    try (MeshspanSdk sdk = start()) {
+      serveRequest(sdk);
+      sdk.openTelemetry().getLogsBridge().get("a").logRecordBuilder().setBody(CANARY).emit();
+      sdk.openTelemetry().getMeter("a").counterBuilder(CANARY).build().add(1);
+    }
+
+    assertThat(server.text()).contains("GET /users/{id}").doesNotContain(CANARY, ADDRESS);
   }
 
   @ParameterizedTest

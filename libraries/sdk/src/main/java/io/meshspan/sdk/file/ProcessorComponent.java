@@ -11,7 +11,6 @@ import io.meshspan.sdk.settings.Settings;
 import io.meshspan.sdk.tail.TailSampling;
 import io.opentelemetry.api.incubator.config.DeclarativeConfigException;
 import io.opentelemetry.api.incubator.config.DeclarativeConfigProperties;
-import io.opentelemetry.common.ComponentLoader;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.internal.ComponentProvider;
 import io.opentelemetry.sdk.trace.SpanProcessor;
@@ -25,6 +24,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * The processor {@code meshspan} in the configuration file: redaction, tail sampling, and a queue
@@ -55,13 +55,15 @@ public final class ProcessorComponent implements ComponentProvider {
               .collect(Collectors.toMap(ProcessorComponent::key, Function.identity())));
 
   private final Queues queues;
+  private final Map<String, String> code;
 
   /** For the service loader. */
   public ProcessorComponent() {
-    this(new StandaloneQueues());
+    this(new StandaloneQueues(), Map.of());
   }
 
-  ProcessorComponent(Queues queues) {
+  ProcessorComponent(Queues queues, Map<String, String> code) {
+    this.code = code;
     this.queues = queues;
   }
 
@@ -93,14 +95,18 @@ public final class ProcessorComponent implements ComponentProvider {
     return SETTINGS.create(
         own,
         settings -> {
-          Redaction redaction = Redaction.of(settings);
+          ConfigProperties all = new ProcessSettings(code).with(settings);
+          Redaction redaction = Redaction.of(all);
           List<Target> targets = new ArrayList<>();
           exporters.forEach(each -> targets.add(target(each, targets, redaction, properties)));
           SpanProcessor queue = queues.start(targets, settings);
-          return redaction.before(
+          return new RedactingProcessor(
               TailSampling.isWanted(settings)
                   ? TailSampling.before(queue, settings, queues::notKept)
-                  : queue);
+                  : queue,
+              queue,
+              redaction,
+              all);
         });
   }
 
@@ -111,8 +117,11 @@ public final class ProcessorComponent implements ComponentProvider {
       DeclarativeConfigProperties file) {
     String name = properties.getPropertyKeys().stream().findFirst().orElse("");
     DeclarativeConfigProperties own = ExporterSettings.of(properties.get(name), file);
+    // Older agents lack ComponentLoader.loadList.
+    Iterable<ComponentProvider> providers =
+        properties.getComponentLoader().load(ComponentProvider.class);
     SpanExporter exporter =
-        ComponentLoader.loadList(properties.getComponentLoader(), ComponentProvider.class).stream()
+        StreamSupport.stream(providers.spliterator(), false)
             .filter(each -> each.getType() == SpanExporter.class && each.getName().equals(name))
             .findFirst()
             .map(each -> (SpanExporter) each.create(own))
