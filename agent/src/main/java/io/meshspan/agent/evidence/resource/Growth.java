@@ -3,9 +3,12 @@ package io.meshspan.agent.evidence.resource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Detects steady growth at any pace, as five rises of 2 % or more without a fall or a rest. */
+/** Detects steady growth at any pace, as five rises of 2 % or more without a fall, rest or jump. */
 final class Growth {
   private static final int RISES = 5;
+
+  /** If one rise has this share of the growth, the others are chance. */
+  private static final double JUMP = 0.8;
 
   private final List<Mark> marks = new ArrayList<>();
 
@@ -24,10 +27,13 @@ final class Growth {
       return 0;
     }
     double rest = now - marks.get(RISES).at();
+    double step = 0;
     for (int i = 0; i < RISES; i++) {
       rest = Math.max(rest, marks.get(i + 1).at() - marks.get(i).at());
+      step = Math.max(step, marks.get(i + 1).value() - marks.get(i).value());
     }
-    return rest > 0.35 * (now - since()) ? 0 : (value - marks.get(0).value()) / (now - since());
+    double growth = value - marks.get(0).value();
+    return rest > 0.35 * (now - since()) || step > JUMP * growth ? 0 : growth / (now - since());
   }
 
   double since() {

@@ -10,12 +10,16 @@ import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.stream.LongStream;
 
 /** The probes of the JVM's own resources. */
 final class JvmProbes {
+  private long collections = -1;
+  private long lastUsed;
   private long collected;
   private long collectedBefore;
 
@@ -24,7 +28,7 @@ final class JvmProbes {
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
       long max = pool.getUsage().getMax();
       if (pool.getName().matches(".*(Old|Tenured).*|ZHeap|Shenandoah")) {
-        table.accept(memory("heap", 10, () -> retained(pool), max));
+        table.accept(heap(pool, max));
       } else if (pool.getName().equals("Metaspace")) {
         table.accept(memory("metaspace", 30, () -> (double) pool.getUsage().getCommitted(), max));
       }
@@ -46,6 +50,23 @@ final class JvmProbes {
     long flag = Long.parseLong(flags.getVMOption("MaxDirectMemorySize").getValue());
     long max = flag > 0 ? flag : Runtime.getRuntime().maxMemory();
     table.accept(memory("direct_memory", 30, buffers.get(0)::getTotalCapacity, max));
+  }
+
+  private Probe heap(MemoryPoolMXBean pool, long max) {
+    var collectors = new ArrayList<>(ManagementFactory.getGarbageCollectorMXBeans());
+    collectors.removeIf(each -> !List.of(pool.getMemoryManagerNames()).contains(each.getName()));
+    BooleanSupplier isFresh =
+        () -> {
+          long count = collectors.stream().mapToLong(it -> it.getCollectionCount()).sum();
+          long used = pool.getUsage().getUsed();
+          // Before Java 20, G1 frees regions in pauses that it does not count.
+          boolean wasCollected = count != collections || used < lastUsed;
+          collections = count;
+          lastUsed = used;
+          return wasCollected;
+        };
+    return new Probe(
+        "heap", USE, PROCESS, 10, 0.85, () -> retained(pool), () -> (double) max, isFresh);
   }
 
   private static Probe memory(String name, int period, DoubleSupplier used, long max) {

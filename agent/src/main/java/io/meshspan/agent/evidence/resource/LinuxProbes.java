@@ -66,7 +66,7 @@ final class LinuxProbes {
   private String ofGroup(String controller, String max, String oldMax, String... names) {
     for (Path group : groups.getOrDefault(controller, List.of())) {
       String prefix = group + "/" + controller + ".";
-      limit = number(read(prefix + (memberships.startsWith("0:") ? max : oldMax)), "", 0);
+      limit = number(read(prefix + max) + read(prefix + oldMax), "", 0); // a group has one of them
       if (limit < 1e18) {
         return String.join("", List.of(names).stream().map(it -> read(prefix + it)).toList());
       }

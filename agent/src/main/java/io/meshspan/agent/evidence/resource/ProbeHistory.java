@@ -15,6 +15,12 @@ final class ProbeHistory {
   private static final double HORIZON = 3600;
   private static final double NEW_FOR = 120;
 
+  /** After this many seconds, a shortage is an alert by default. */
+  private static final double LASTING = 25;
+
+  /** A full heap that is in use is collected much more often. */
+  private static final double STALE_AFTER = 120;
+
   final Probe probe;
   double value = Double.NaN;
   double limit;
@@ -27,6 +33,7 @@ final class ProbeHistory {
   private double usual = Double.NaN;
   private double timeLeft;
   private double readAt;
+  private double freshAt;
   private double since;
   private long readings;
   private boolean isShort;
@@ -37,6 +44,10 @@ final class ProbeHistory {
 
   /** Takes a reading, and returns whether the resource is short. */
   boolean read(double now) {
+    if (!probe.isFresh().getAsBoolean()) {
+      return skip(now);
+    }
+    freshAt = now;
     boolean isLevel = probe.sign() == ShortageSign.USE && !probe.isWork();
     double amount = probe.amount().getAsDouble();
     value = isLevel ? amount : (amount - total) / (now - readAt);
@@ -67,6 +78,18 @@ final class ProbeHistory {
     period = Math.min(isUrgent ? 10 : 60, probe.period() / (isNear ? 2 : 1));
     period = isLevel ? period : Math.max(10, period); // a shorter interval may miss a burst
     return isShort;
+  }
+
+  /**
+   * Without a collection, a full heap may be garbage. Such time does not count toward a lasting
+   * shortage, and one that has lasted is reported only for a while.
+   */
+  private boolean skip(double now) {
+    boolean hasLasted = readAt - since >= LASTING;
+    since += hasLasted ? 0 : now - readAt;
+    readAt = now;
+    isShort &= now - freshAt < STALE_AFTER;
+    return isShort && hasLasted;
   }
 
   /** Waiting for a processor is the doing of the host, and looking closer would add to it. */

@@ -93,7 +93,13 @@ public final class ResourceSource implements EvidenceSource {
     List<String> names = known.stream().map(it -> it.probe.resource()).toList();
     long[] used = known.stream().mapToLong(it -> (long) it.value).toArray();
     long[] limits = known.stream().mapToLong(it -> Math.max(0, (long) it.limit)).toArray();
-    List<String> unwatched = isLinux ? List.of() : List.of("processors", "descriptors", "host");
+    List<String> unwatched =
+        new ArrayList<>(isLinux ? List.of() : List.of("processors", "descriptors", "host"));
+    if (histories.stream()
+        .noneMatch(
+            it -> it.probe.resource().equals("heap") && it.probe.sign() == ShortageSign.USE)) {
+      unwatched.add("heap"); // the collector's pools are unknown, as are OpenJ9's
+    }
     return spans -> spans.resources().names(names).used(used).limits(limits).unwatched(unwatched);
   }
 

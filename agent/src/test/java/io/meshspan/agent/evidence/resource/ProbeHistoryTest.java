@@ -6,6 +6,8 @@ import io.meshspan.api.runtime.ShortageScope;
 import io.meshspan.api.runtime.ShortageSign;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.DoubleSupplier;
+import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +45,40 @@ final class ProbeHistoryTest {
         .isEmpty();
     assertThat(shortAt(300, 4000, at -> usual.applyAsDouble(at) + 1000 * Math.max(0, at - 80)))
         .startsWith(90, 100);
+  }
+
+  @Test
+  void aFullHeapLastsOnlyIfLaterCollectionsLeaveItFull() {
+    assertThat(heapShortAt(at -> at <= 100)).as("a job, then idle").containsExactly(100);
+    assertThat(heapShortAt(at -> at <= 100 || at == 300)).containsExactly(100, 300);
+    assertThat(heapShortAt(at -> at <= 100 || at % 50 == 0))
+        .as("a collection every 50 s")
+        .startsWith(100, 150, 200, 250, 260, 270)
+        .endsWith(990);
+    assertThat(heapShortAt(at -> at <= 200)).as("a long job").contains(210).endsWith(310);
+  }
+
+  /** The heap rises a little at first, and is full from second 100. */
+  private List<Integer> heapShortAt(IntPredicate isCollected) {
+    DoubleSupplier used = () -> second < 100 ? 10 + second / 10.0 : 950;
+    ProbeHistory history =
+        new ProbeHistory(
+            new Probe(
+                "heap",
+                ShortageSign.USE,
+                ShortageScope.PROCESS,
+                10,
+                0.85,
+                used,
+                () -> 1000,
+                () -> isCollected.test(second)));
+    List<Integer> times = new ArrayList<>();
+    for (second = 0; second < 1000; second += 10) {
+      if (history.read(second)) {
+        times.add(second);
+      }
+    }
+    return times;
   }
 
   private List<Integer> shortAt(double floor, double limit, IntToDoubleFunction amount) {

@@ -81,6 +81,18 @@ final class ResourceSourceTest {
   }
 
   @Test
+  void aUnifiedGroupIsFoundAfterALineOfVersionOne() throws IOException {
+    write("self/cgroup", "1:name=systemd:/other\n0::/app");
+    write("v2/app/memory.max", "1000");
+    write("v2/app/memory.current", "990");
+    write("v2/app/memory.stat", "anon 960\ninactive_file 10\nactive_file 20");
+
+    runUntil(5);
+
+    assertThat(reports.get("container_memory")).containsEntry("limit", 1000L);
+  }
+
+  @Test
   void aMovedProcessIsJudgedByItsNewGroupWithoutThatGroupsPast() throws IOException {
     for (String group : List.of("v1/old/", "v1/new/")) {
       write(group + "cpu.cfs_quota_us", "10000");

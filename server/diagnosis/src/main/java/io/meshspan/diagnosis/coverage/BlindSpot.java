@@ -41,7 +41,7 @@ public record BlindSpot(Reason reason, long count, String sentence) {
         false, "Nodes whose absence would go unnoticed, as they have no peer or replica: %,d."),
     WITHOUT_RESOURCES(
         false,
-        "Nodes without Linux's /proc, which shows CPU, memory, descriptors, disks and network: %,d."),
+        "Nodes with unmeasured resources (no Linux /proc, or an unknown garbage collector): %,d."),
     INVALID_SETTINGS(
         false,
         "The settings file has a mistake, so its earlier settings apply. The backend's log names it."),
