@@ -68,6 +68,11 @@
         </executions>
       </plugin>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <!-- what the agent opens for itself; see JdkInternals -->
+        <configuration><argLine>${test.jvm} --add-opens=java.base/java.util.concurrent.locks=ALL-UNNAMED --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.management/com.sun.jmx.mbeanserver=ALL-UNNAMED --add-opens=java.management/com.sun.jmx.interceptor=ALL-UNNAMED --add-opens=java.management/javax.management.modelmbean=ALL-UNNAMED</argLine></configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <!-- The shaded jar replaces this one, and a second build must not shade it again. -->
         <configuration><forceCreation>true</forceCreation></configuration>

@@ -113,6 +113,11 @@ final class ExtensionHost implements EvidenceHost {
   }
 
   @Override
+  public void inform(String message) {
+    LOGGER.info(message);
+  }
+
+  @Override
   public void warn(String message, Throwable failure) {
     LOGGER.log(Level.WARNING, message, failure);
   }

@@ -4,7 +4,13 @@ import io.meshspan.agent.evidence.EvidenceHost.Urgency;
 import io.meshspan.agent.evidence.counter.CounterSource;
 import io.meshspan.agent.evidence.exit.ExitReporter;
 import io.meshspan.agent.evidence.exit.ExitSource;
+import io.meshspan.agent.evidence.guard.CallBudget;
+import io.meshspan.agent.evidence.guard.ClassFiles;
+import io.meshspan.agent.evidence.guard.ExceptionCopies;
+import io.meshspan.agent.evidence.guard.GuardedCalls;
+import io.meshspan.agent.evidence.guard.ThreadUsage;
 import io.meshspan.agent.evidence.log.LogSource;
+import io.meshspan.agent.evidence.plain.JdkInternals;
 import io.meshspan.agent.evidence.profile.Profiles;
 import io.meshspan.agent.evidence.resource.ResourceSource;
 import io.meshspan.agent.evidence.setting.JvmSettings;
@@ -38,6 +44,12 @@ public final class Evidence {
   private static final long SECOND = 1_000_000_000;
   private static final int HEARTBEAT_SECONDS = 5;
 
+  /** A poll that takes longer would delay a heartbeat noticeably. */
+  private static final long LATE_POLL = 3 * SECOND;
+
+  /** Counted in checks of one second, so that a pause of the JVM is no hang. */
+  private static final int HUNG_POLL_CHECKS = 30;
+
   /** An exit has no time to load the filter, and a short run need not. */
   private static final int WARM_UP_ROUND = 2;
 
@@ -51,18 +63,31 @@ public final class Evidence {
   private final Set<Object> failed = new HashSet<>();
   private final Thread thread = DaemonThreads.create("meshspan-evidence", this::run);
   private final TextFilter filter;
+  private final CallBudget budget = new CallBudget(new ThreadUsage(), this::inform);
+  private final ExceptionCopies copies;
+  private final Object sending = new Object();
+  private Instrumentation instrumentation;
+  private volatile long polledAt;
   private MethodTaps taps;
   private ExitSource exit;
   private volatile boolean isStopped;
-  private EvidenceChannel statusChannel; // null until the first status
+  private EvidenceChannel statusChannel; // guarded by sending; null until the first status
   private long statusDue;
+  private EvidenceChannel openChannel;
+  private volatile Thread backup;
 
   Evidence(EvidenceHost host) {
     this.host = host;
+    GuardedCalls calls = new GuardedCalls(budget);
+    ClassFiles files = new ClassFiles(calls);
+    copies = new ExceptionCopies(calls);
+    sources.add((now, any) -> copies.release());
     names = new KnownNames(() -> host.setting("meshspan.redact"));
     filter =
-        host.setting(TEXT).equalsIgnoreCase("whole") ? new WholeText() : new PhraseFilter(names);
-    logs = new LogSource(filter, host::currentSpan);
+        host.setting(TEXT).equalsIgnoreCase("whole")
+            ? new WholeText()
+            : new PhraseFilter(names, files);
+    logs = new LogSource(filter, copies, files, host::currentSpan);
     settings = new JvmSettings(this::wantsSettings, host::isStrict);
     threads = new ThreadSource(filter);
     if (isOn(host, LOGS)) {
@@ -79,6 +104,8 @@ public final class Evidence {
               names,
               filter,
               isOn(host, SETTINGS),
+              budget,
+              () -> JdkInternals.open(instrumentation),
               host::isNode,
               this::isAlarmed);
       sources.add(counters);
@@ -123,6 +150,7 @@ public final class Evidence {
   }
 
   private void install(Instrumentation instrumentation) {
+    this.instrumentation = instrumentation;
     exit =
         new ExitSource(
             host, logs, new ExitReporter(host, filter, new LastReports(), isOn(host, EXIT)));
@@ -150,6 +178,7 @@ public final class Evidence {
     if (!isStopped) {
       isStopped = true;
       LockSupport.unpark(thread);
+      LockSupport.unpark(backup);
       taps.remove();
       sources.forEach(EvidenceSource::close);
     }
@@ -166,7 +195,8 @@ public final class Evidence {
         } else {
           poll(sources, System.nanoTime());
           if (round == WARM_UP_ROUND) {
-            var unused = filter.exception(new IllegalStateException("The filter is loaded."), null);
+            Throwable sample = new IllegalStateException("The filter is loaded.");
+            var unused = filter.exception(copies.of(sample), null);
           }
         }
       } catch (SecurityException e) { // it would recur, and a sandbox may log each refusal
@@ -198,14 +228,52 @@ public final class Evidence {
         warnOnce(source, e);
       }
     }
+    polledAt = System.nanoTime();
     if (exit != null && exit.isReported()) {
       return;
     }
     Optional<EvidenceChannel> channel =
         host.channel(threads.hasLastingStall() ? Urgency.STALLED : Urgency.ROUTINE);
     if (channel.isPresent()) {
-      addStatusIfDue(channel.get(), now);
-      reports.sendTo(channel.get());
+      synchronized (sending) {
+        if (backup == null && thread.isAlive()) {
+          Thread started = DaemonThreads.create("meshspan-heartbeat", this::sendWhilePollIsLate);
+          started.start();
+          backup = started;
+        }
+        openChannel = channel.get();
+        send(now);
+      }
+    }
+  }
+
+  private void send(long now) {
+    addStatusIfDue(openChannel, now);
+    reports.sendTo(openChannel);
+  }
+
+  /**
+   * Keeps the heartbeats going while a source waits. Not every wait can be guarded: the filter
+   * reads jars, and the JDK calls a thread's overridden {@code getId} to describe it.
+   */
+  private void sendWhilePollIsLate() {
+    int checks = 0;
+    while (!isStopped && thread.isAlive() && !exit.isReported()) {
+      try {
+        long now = System.nanoTime();
+        checks = now - polledAt > LATE_POLL ? checks + 1 : 0;
+        if (checks > 0) {
+          synchronized (sending) {
+            send(now);
+          }
+        }
+        if (checks == HUNG_POLL_CHECKS) {
+          budget.logOnce("poll", "The thread meshspan-evidence hangs, so evidence is missing.");
+        }
+      } catch (Throwable e) {
+        // Most likely the heap is full. The application's handler might end the process.
+      }
+      DaemonThreads.park(checks > 0 ? SECOND : LATE_POLL);
     }
   }
 
@@ -245,6 +313,10 @@ public final class Evidence {
     public void add(EvidenceReport report) {
       reports.add(report);
     }
+  }
+
+  private void inform(String line) {
+    DaemonThreads.create("meshspan-notice", () -> host.inform(line)).start();
   }
 
   /** Another thread writes the line, since standard error may be what blocks the application. */

@@ -45,4 +45,7 @@ public interface EvidenceHost extends ExitHost {
   }
 
   void warn(String message, Throwable failure);
+
+  /** Logs what is worth knowing, but no fault. */
+  void inform(String message);
 }

@@ -1,9 +1,11 @@
 package io.meshspan.agent.evidence;
 
+import io.meshspan.agent.evidence.guard.ExceptionCopy;
+import java.lang.ref.Reference;
 import java.util.List;
 
 /**
- * An unfiltered log event that may explain an exit.
+ * An unfiltered log event that may explain an exit. It keeps no object of the application alive.
  *
  * @param at as by {@link System#nanoTime()}
  * @param isWarning false from the level ERROR up
@@ -15,6 +17,12 @@ public record LoggedError(
     boolean isWarning,
     long threadId,
     String text,
-    Throwable thrown,
+    ExceptionCopy thrown,
     List<StackTraceElement> callers,
-    ClassLoader loader) {}
+    Reference<ClassLoader> weakLoader) {
+
+  /** Null if it is unknown, or its application was undeployed. */
+  public ClassLoader loader() {
+    return weakLoader == null ? null : weakLoader.get();
+  }
+}

@@ -1,5 +1,6 @@
 package io.meshspan.agent.evidence;
 
+import io.meshspan.agent.evidence.guard.ExceptionCopy;
 import java.util.List;
 
 /**
@@ -25,7 +26,7 @@ public interface TextFilter {
    *
    * @param loader that of the code which caught it; null if it is unknown
    */
-  FilteredException exception(Throwable thrown, ClassLoader loader);
+  FilteredException exception(ExceptionCopy thrown, ClassLoader loader);
 
   String threadName(String name);
 

@@ -285,6 +285,11 @@ final class ProcessNode implements EvidenceHost {
   }
 
   @Override
+  public void inform(String message) {
+    AgentLogger.AGENT.info(message);
+  }
+
+  @Override
   public void warn(String message, Throwable failure) {
     if (!profileMistakes.contains(message)) { // the counters read the profiles again
       host.warn(message, failure);

@@ -130,6 +130,9 @@ final class EvidenceTest implements EvidenceHost {
   }
 
   @Override
+  public void inform(String message) {}
+
+  @Override
   public void warn(String message, Throwable failure) {
     warnings.add(failure);
   }

@@ -51,6 +51,7 @@ final class AgentRedeployIT {
         "meshspan-evidence",
         "meshspan-exit",
         "meshspan-exit-filter",
+        "meshspan-heartbeat",
         "meshspan-volumes");
   }
 

@@ -1,5 +1,7 @@
 package io.meshspan.agent.evidence.counter;
 
+import io.meshspan.agent.evidence.guard.CallKind;
+import io.meshspan.agent.evidence.plain.PlainAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -9,8 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.management.JMException;
+import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanInfo;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
 
 /** Sorts MBeans' attributes into families: those that a profile declares, and all others. */
 final class CounterCatalog {
@@ -33,13 +39,13 @@ final class CounterCatalog {
     declared =
         labels.profiles().stream()
             .flatMap(each -> each.counters().stream())
-            .map(spec -> new CounterFamily(spec, true, now))
+            .map(spec -> new CounterFamily(spec, true, true, now))
             .toList();
     families.addAll(declared);
     families.sort(Comparator.comparing(each -> !each.isVital()));
   }
 
-  /** Takes the queued MBeans, for up to a second. */
+  /** Takes the queued MBeans, for up to a second and within the budget. */
   void addAll(Queue<MBeanRegistrations.Registration> queue, MBeanCalls calls, long now)
       throws JMException {
     if (queue.isEmpty()) {
@@ -49,7 +55,9 @@ final class CounterCatalog {
     guessed.values().removeIf(each -> each.isEmpty() || each.get().size() == 0);
     series = families.stream().mapToInt(CounterFamily::size).sum();
     long start = System.nanoTime();
-    while (!queue.isEmpty() && System.nanoTime() - start < CounterSeries.SECOND) {
+    while (!queue.isEmpty()
+        && calls.budget.admits(CallKind.INSPECTION, "")
+        && System.nanoTime() - start < CounterSeries.SECOND) {
       add(queue.remove(), calls, now);
     }
   }
@@ -65,22 +73,31 @@ final class CounterCatalog {
         addTo(family, mbean.fill(family.spec.name() + family.spec.subject()), next, now);
       }
     }
+    if (series >= MAX_GUESSED_SERIES || families.size() >= MAX_FAMILIES) {
+      calls.budget.logOnce("counters", "This JVM has so many counters that some are not read.");
+    }
     if (series >= MAX_GUESSED_SERIES
         || calls.isDamaged()
         || labels.profiles().stream()
             .anyMatch(each -> each.ignored().stream().anyMatch(mbean::matches))) {
       return;
     }
-    MBeanInfo info = calls.call(next.name(), () -> next.server().getMBeanInfo(next.name()));
+    MBeanServer server = next.server().get();
+    ObjectName name = next.name();
+    MBeanInfo info =
+        calls.call(
+            CallKind.INSPECTION, "MBean " + name, name, () -> copy(server.getMBeanInfo(name)));
     if (info == null) {
       return;
     }
-    if (labels.profileOf(mbean).isEmpty()) {
+    boolean isListed = labels.profileOf(mbean).isPresent();
+    if (!isListed) {
       settings.add(next.server(), next.name(), info);
     }
     for (String attribute : CounterGuesses.attributes(info)) {
       String key =
-          String.join(",", mbean.domain(), mbean.get("type"), mbean.get("name"), attribute);
+          String.join(
+              ",", mbean.domain(), mbean.get("type"), mbean.get("name"), attribute, "" + isListed);
       if (explained.contains(attribute)) {
         continue;
       }
@@ -88,15 +105,30 @@ final class CounterCatalog {
         guessed.put(
             key,
             CounterGuesses.of(mbean, info, attribute)
-                .map(spec -> new CounterFamily(spec, false, now)));
+                .map(spec -> new CounterFamily(spec, false, isListed, now)));
         guessed.get(key).ifPresent(families::add);
       }
       Optional<CounterFamily> family = guessed.getOrDefault(key, Optional.empty());
-      if (family.isPresent()) {
+      // The first inspection reads class files, which would distort the cost of a reading.
+      if (family.isPresent()
+          && (isListed
+              || !PlainAttributes.NOT_PLAIN.equals(calls.readPlain(server, name, attribute)))) {
         addTo(family.get(), next.name(), next, now);
         series++;
       }
     }
+  }
+
+  /** The application may have subclasses of these descriptions. */
+  private static MBeanInfo copy(MBeanInfo info) {
+    MBeanAttributeInfo[] attributes =
+        Stream.of(info.getAttributes())
+            .map(
+                it ->
+                    new MBeanAttributeInfo(
+                        it.getName(), it.getType(), "", it.isReadable(), it.isWritable(), false))
+            .toArray(MBeanAttributeInfo[]::new);
+    return new MBeanInfo("", "", attributes, null, null, null);
   }
 
   private static void addTo(

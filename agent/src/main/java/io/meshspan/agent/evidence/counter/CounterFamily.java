@@ -2,6 +2,7 @@ package io.meshspan.agent.evidence.counter;
 
 import static io.meshspan.agent.evidence.counter.CounterSeries.SECOND;
 
+import io.meshspan.agent.evidence.guard.CallKind;
 import io.meshspan.agent.evidence.profile.CounterSpec;
 import io.meshspan.api.runtime.CounterRole;
 import java.util.Comparator;
@@ -9,17 +10,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 
 /** One counter of all subjects, such as the size of each topic. They are read together. */
 final class CounterFamily {
-  private static final long EXPENSIVE_NANOS = 5_000_000;
   private static final int MAX_READ_OFTEN = 32;
   private static final long READ_OFTEN_FOR = 120 * SECOND;
   private static final long LEFT_ALONE = 3600 * SECOND;
 
   final CounterSpec spec;
   final boolean isDeclared;
+  final CallKind kind;
+
+  /** Its getter in all MBeans, for the budget. */
+  String callee = "";
 
   /** Those of its series that were unusually high at the last reading. */
   List<CounterSeries> unusual = List.of();
@@ -27,17 +30,19 @@ final class CounterFamily {
   private final Map<Object, CounterSeries> series = new HashMap<>(2);
   private double costNanos;
   private long readAt;
-  private int slowReadings;
   private boolean isUnfinished;
   private boolean isRising;
 
-  CounterFamily(CounterSpec spec, boolean isDeclared, long now) {
+  /** {@code isListed} says that a profile lists its MBeans, so that getters may be called. */
+  CounterFamily(CounterSpec spec, boolean isDeclared, boolean isListed, long now) {
     this.spec = spec;
     this.isDeclared = isDeclared;
+    kind = !isListed ? CallKind.INSPECTION : isVital() ? CallKind.VITAL_COUNTER : CallKind.COUNTER;
     readAt = now;
   }
 
   void add(Object key, MBeanValue value, boolean isNew, long now) {
+    callee = callee.isEmpty() ? "the getter " + spec.attribute() + " of " + value.name : callee;
     List<MBeanValue> values =
         series.computeIfAbsent(key, any -> new CounterSeries(this, isNew, now)).values;
     if (values.stream().noneMatch(each -> each.name.equals(value.name))) {
@@ -54,32 +59,35 @@ final class CounterFamily {
 
   /** Its claim on the budget. A family that costs 100 times as much is read a tenth as often. */
   double demand() {
-    return isLeftAlone()
+    return isUnfinished
         ? 0
         : Math.sqrt(costNanos * (isVital() ? 5000 : isDeclared ? 100 : 1) * (isRising ? 25 : 1));
   }
 
   /** {@code budget} is the share of a processor for each unit of demand. */
   boolean isDue(double budget, long now) {
-    return isLeftAlone()
+    return isUnfinished
         ? now - readAt > LEFT_ALONE
         : costNanos == 0 || (double) (now - readAt) * budget * demand() >= costNanos;
   }
 
-  private boolean isLeftAlone() {
-    return isUnfinished || slowReadings >= 2;
+  boolean isAdmitted(MBeanCalls calls) {
+    return calls.budget.admits(kind, callee);
   }
 
-  void read(MBeanCalls calls, boolean isThorough, LongSupplier cpuTime, long now) {
+  void read(MBeanCalls calls, boolean isThorough, long now) {
     long start = System.nanoTime();
-    long cpuStart = cpuTime.getAsLong();
+    long cpuStart = calls.budget.usage().cpuNanos();
+    long spentBefore = calls.budget.spent();
     readAt = now;
     unusual = List.of();
     isUnfinished = true; // stays so if a getter hangs
     isRising = false;
     int count = 0;
     for (CounterSeries each : series.values()) {
-      if ((isThorough || isVital() || !each.skipsReading()) && System.nanoTime() - start < SECOND) {
+      if ((isThorough || isVital() || !each.skipsReading())
+          && System.nanoTime() - start < SECOND
+          && isAdmitted(calls)) {
         count += each.values.size();
         each.read(calls, now);
         isRising |= each.baseline.isHigh();
@@ -90,13 +98,9 @@ final class CounterFamily {
       series.values().removeIf(each -> each.values.isEmpty());
       unusual = isRising ? mostUnusual() : List.of();
     }
-    long cost = Math.max(1_000, cpuTime.getAsLong() - cpuStart);
+    long cpu = calls.budget.usage().cpuNanos() - cpuStart;
+    long cost = Math.max(1_000, Math.max(cpu, calls.budget.spent() - spentBefore));
     costNanos = costNanos == 0 ? (double) cost : (costNanos + (double) cost) / 2;
-    if (count > 0) {
-      boolean isSlow = Math.max(cost, (System.nanoTime() - start) / 50) > count * EXPENSIVE_NANOS;
-      slowReadings = isSlow && !isVital() ? slowReadings + 1 : 0;
-      unusual = isSlow && !isVital() ? List.of() : unusual;
-    }
   }
 
   /** Reads only the few series that have just risen, to learn soon whether that lasts. */
@@ -105,7 +109,9 @@ final class CounterFamily {
     unusual = List.of();
     isUnfinished = true;
     for (CounterSeries each : risen) {
-      if (each.values.size() <= MAX_READ_OFTEN && each.baseline.age(now) < READ_OFTEN_FOR) {
+      if (each.values.size() <= MAX_READ_OFTEN
+          && each.baseline.age(now) < READ_OFTEN_FOR
+          && isAdmitted(calls)) {
         each.read(calls, now);
       }
     }
@@ -123,7 +129,7 @@ final class CounterFamily {
 
   Optional<CounterSeries> largest() {
     return series.values().stream()
-        .filter(each -> !isLeftAlone() && each.total >= 0 && each.magnitude() > 0)
+        .filter(each -> !isUnfinished && each.total >= 0 && each.magnitude() > 0)
         .max(Comparator.comparingDouble(CounterSeries::magnitude));
   }
 

@@ -3,14 +3,12 @@ package io.meshspan.agent.evidence.counter;
 import static io.meshspan.agent.evidence.counter.CounterSeries.SECOND;
 
 import io.meshspan.agent.evidence.EvidenceReport;
+import io.meshspan.agent.evidence.guard.CallBudget;
 import io.meshspan.api.runtime.CounterRole;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.management.JMException;
 import javax.management.MBeanServer;
@@ -31,13 +29,12 @@ final class CounterReader {
 
   private static final int MAX_UNUSUAL = 8;
 
-  final MBeanCalls calls = new MBeanCalls();
+  final MBeanCalls calls;
   final MBeanRegistrations registrations;
   volatile boolean isThorough;
 
   private final Supplier<CounterLabels> loader;
   private final boolean readsSettings;
-  private final LongSupplier cpuTime;
   private CounterLabels labels;
   private CounterCatalog catalog; // null until the application has an MBean
   private long startedAt;
@@ -49,22 +46,18 @@ final class CounterReader {
   CounterReader(
       Supplier<List<MBeanServer>> servers,
       Supplier<CounterLabels> loader,
-      LongSupplier cpuTime,
+      CallBudget budget,
       boolean readsSettings) {
     registrations = new MBeanRegistrations(servers);
     this.loader = loader;
-    this.cpuTime = cpuTime;
+    calls = new MBeanCalls(budget);
     this.readsSettings = readsSettings;
   }
 
-  static CounterReader ofThisJvm(Supplier<CounterLabels> loader, boolean readsSettings) {
-    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-    LongSupplier cpuTime =
-        threads.isCurrentThreadCpuTimeSupported() && threads.isThreadCpuTimeEnabled()
-            ? threads::getCurrentThreadCpuTime
-            : System::nanoTime;
+  static CounterReader ofThisJvm(
+      Supplier<CounterLabels> loader, CallBudget budget, boolean readsSettings) {
     return new CounterReader(
-        () -> MBeanServerFactory.findMBeanServer(null), loader, cpuTime, readsSettings);
+        () -> MBeanServerFactory.findMBeanServer(null), loader, budget, readsSettings);
   }
 
   /** Call it every five seconds. */
@@ -106,8 +99,9 @@ final class CounterReader {
     for (CounterFamily each : catalog.families) {
       if (each.isDue(budget, now)
           && each.size() > 0
+          && each.isAdmitted(calls)
           && (each.isVital() || (!calls.isDamaged() && System.nanoTime() - start < 2 * SECOND))) {
-        each.read(calls, isThorough, cpuTime, now);
+        each.read(calls, isThorough, now);
       } else if (!each.unusual.isEmpty() && each.spec.role() != null && !calls.isDamaged()) {
         each.readRisen(calls, now);
       }

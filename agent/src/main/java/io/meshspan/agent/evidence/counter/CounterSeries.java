@@ -46,7 +46,7 @@ final class CounterSeries {
 
   void read(MBeanCalls calls, long now) {
     CounterSpec spec = family.spec;
-    values.removeIf(each -> !each.read(spec, calls));
+    values.removeIf(each -> !each.read(family, calls));
     boolean isFirst = Double.isNaN(total);
     double change = 0;
     double per = 0;

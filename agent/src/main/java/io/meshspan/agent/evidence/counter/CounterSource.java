@@ -3,6 +3,8 @@ package io.meshspan.agent.evidence.counter;
 import io.meshspan.agent.evidence.EvidenceReport;
 import io.meshspan.agent.evidence.EvidenceSource;
 import io.meshspan.agent.evidence.TextFilter;
+import io.meshspan.agent.evidence.guard.CallBudget;
+import io.meshspan.agent.evidence.plain.PlainAttributes;
 import io.meshspan.agent.evidence.profile.Profile;
 import io.meshspan.agent.evidence.text.KnownNames;
 import io.meshspan.sdk.threads.DaemonThreads;
@@ -32,6 +34,7 @@ public final class CounterSource implements EvidenceSource {
   /**
    * Creates a source that loads nothing until it is wanted.
    *
+   * @param openJdk opens what reading plain counters needs, once there is an MBean
    * @param isAlarmed whether another source sees trouble
    */
   public CounterSource(
@@ -39,12 +42,19 @@ public final class CounterSource implements EvidenceSource {
       KnownNames names,
       TextFilter filter,
       boolean readsSettings,
+      CallBudget budget,
+      Runnable openJdk,
       BooleanSupplier isWanted,
       BooleanSupplier isAlarmed) {
     this(
         () ->
             CounterReader.ofThisJvm(
-                () -> new CounterLabels(profiles.get(), names, filter), readsSettings),
+                () -> {
+                  openJdk.run();
+                  return new CounterLabels(profiles.get(), names, filter);
+                },
+                budget,
+                readsSettings),
         isWanted,
         isAlarmed);
   }
@@ -114,6 +124,7 @@ public final class CounterSource implements EvidenceSource {
       round.set(null);
     }
     reader.registrations.close();
+    PlainAttributes.release();
   }
 
   @Override

@@ -1,9 +1,13 @@
 package io.meshspan.agent.evidence.counter;
 
+import io.meshspan.agent.evidence.guard.CallBudget;
+import io.meshspan.agent.evidence.guard.CallKind;
+import io.meshspan.agent.evidence.plain.PlainAttributes;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
 /**
@@ -18,7 +22,9 @@ final class MBeanCalls {
 
   private final AtomicReference<Callable<?>> current = new AtomicReference<>();
   private final Set<ObjectName> hanging = ConcurrentHashMap.newKeySet();
+  final CallBudget budget;
   private volatile ObjectName called;
+  private volatile String callee;
   private Callable<?> watched;
   private int polls;
 
@@ -27,17 +33,22 @@ final class MBeanCalls {
     private static final long serialVersionUID = 1;
   }
 
-  /** Returns null if the call fails, or if an earlier one of that MBean still hangs. */
-  <T> T call(ObjectName name, Callable<T> call) {
-    if (hanging.contains(name)) {
+  MBeanCalls(CallBudget budget) {
+    this.budget = budget;
+  }
+
+  /** Returns null if the call is refused or fails, or an earlier one of that MBean still hangs. */
+  <T> T call(CallKind kind, String callee, ObjectName name, Callable<T> call) {
+    if (hanging.contains(name) || !budget.admits(kind, callee)) {
       return null;
     }
     called = name;
+    this.callee = callee;
     current.set(call);
     T result;
     try {
-      result = call.call();
-    } catch (Throwable e) {
+      result = budget.run(kind, callee, call);
+    } catch (OutOfMemoryError e) { // while it was measured
       result = null;
     }
     if (!current.compareAndSet(call, null)) {
@@ -45,6 +56,22 @@ final class MBeanCalls {
       throw new Abandoned();
     }
     return result;
+  }
+
+  /**
+   * Reads an attribute of an unknown MBean, without calling its getter. Returns a value as by
+   * {@link MBeanValue#detach}, or {@link PlainAttributes#NOT_PLAIN}.
+   */
+  Object readPlain(MBeanServer server, ObjectName name, String attribute) {
+    Callable<Object> call = () -> MBeanValue.detach(PlainAttributes.read(server, name, attribute));
+    Object value = call(CallKind.INSPECTION, "MBean " + name, name, call);
+    if (PlainAttributes.NOT_PLAIN.equals(value)) {
+      budget.logOnce(
+          "plain",
+          ("Some attributes of MBeans are not plain counters, such as " + attribute + " of " + name)
+              + ". They are read only if a profile lists their MBeans under mbeans.");
+    }
+    return value;
   }
 
   /** Returns true if it has just given up the reading thread. Call it once a second. */
@@ -58,10 +85,15 @@ final class MBeanCalls {
     }
     hanging.add(name);
     if (current.compareAndSet(call, null)) {
+      budget.onHang(callee);
       return true;
     }
     hanging.remove(name);
     return false;
+  }
+
+  boolean mayInspect() {
+    return !isDamaged() && budget.admits(CallKind.INSPECTION, "");
   }
 
   /** Whether so many threads hang that only vital counters are worth another. */

@@ -2,7 +2,9 @@ package io.meshspan.agent.evidence.counter;
 
 import io.meshspan.agent.evidence.EvidenceReport;
 import io.meshspan.instrumentation.common.server.SettingsTracker;
+import java.lang.ref.Reference;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +35,13 @@ final class MBeanSettings {
   private final SettingsTracker tracker = new SettingsTracker((name, value) -> false);
 
   private record Reading(
-      MBeanServer server,
+      Reference<MBeanServer> server,
       ObjectName name,
       List<String> attributes,
       Map<String, Object> values,
       int changes) {}
 
-  void add(MBeanServer server, ObjectName name, MBeanInfo info) {
+  void add(Reference<MBeanServer> server, ObjectName name, MBeanInfo info) {
     List<String> attributes =
         Stream.of(info.getAttributes())
             .filter(
@@ -53,33 +55,36 @@ final class MBeanSettings {
     }
   }
 
-  /** Reads the next few. One that hangs, is slow or is gone does not return to the queue. */
+  /** Reads the next few. One that hangs, is not plain or is gone does not return to the queue. */
   void read(MBeanCalls calls, CounterLabels labels, Consumer<EvidenceReport> reports) {
-    for (int left = Math.min(READ_AT_ONCE, queue.size()); left > 0 && !calls.isDamaged(); left--) {
+    for (int left = Math.min(READ_AT_ONCE, queue.size()); left > 0 && calls.mayInspect(); left--) {
       Reading last = queue.remove();
-      long start = System.nanoTime();
-      Map<String, Object> values = new HashMap<>();
-      for (String each : last.attributes) {
-        values.compute(
-            each,
-            (key, none) -> calls.call(last.name, () -> last.server.getAttribute(last.name, key)));
+      MBeanServer server = last.server.get();
+      if (server == null || !server.isRegistered(last.name)) {
+        continue;
       }
-      boolean isSlow = System.nanoTime() - start > CounterSeries.SECOND;
-      boolean hasChanged =
-          !values.isEmpty() && !last.values.isEmpty() && !values.equals(last.values);
+      Map<String, Object> values = new HashMap<>(last.values); // for those that are refused now
+      List<String> plain = new ArrayList<>(last.attributes);
+      for (String each : last.attributes) {
+        Object value = calls.readPlain(server, last.name, each);
+        if (value instanceof Number || value instanceof Boolean) {
+          values.put(each, value);
+        } else if (value != null) {
+          plain.remove(each);
+        }
+      }
+      Map<String, Object> before = new HashMap<>(values);
+      before.putAll(last.values);
+      boolean hasChanged = !values.equals(before);
       if (hasChanged) {
         tracker
-            .between("MBean " + labels.name(MBeanName.of(last.name), ""), last.values, values)
+            .between("MBean " + labels.name(MBeanName.of(last.name), ""), before, values)
             .forEach(span -> reports.accept(span::apply));
       }
-      if (!values.isEmpty() && !isSlow && last.changes < MAX_CHANGES) {
+      if (!plain.isEmpty() && last.changes < MAX_CHANGES) {
         queue.add(
             new Reading(
-                last.server,
-                last.name,
-                last.attributes,
-                values,
-                last.changes + (hasChanged ? 1 : 0)));
+                last.server, last.name, plain, values, last.changes + (hasChanged ? 1 : 0)));
       }
     }
   }

@@ -4,6 +4,7 @@ import io.meshspan.agent.evidence.EvidenceReport;
 import io.meshspan.agent.evidence.FilteredException;
 import io.meshspan.agent.evidence.LoggedError;
 import io.meshspan.agent.evidence.TextFilter;
+import io.meshspan.agent.evidence.guard.ExceptionCopy;
 import io.meshspan.api.runtime.ExitSpan;
 import io.meshspan.api.runtime.RuntimeAttributes;
 import io.meshspan.api.runtime.RuntimeSpans;
@@ -64,17 +65,16 @@ final class ExitReport implements EvidenceReport {
     }
   }
 
-  /** Publishes each step, since the next one may throw or hang. */
-  private void describeWithoutFilter(Throwable thrown) {
-    Throwable cause = thrown;
-    for (int depth = 0; cause != null && depth < 64; depth++, cause = cause.getCause()) {
-      String type = cause.getClass().getName();
-      exception = new FilteredException(type, "", "");
+  /** Needs neither the filter nor the application's code, which may hang. */
+  private void describeWithoutFilter(ExceptionCopy thrown) {
+    if (thrown != null) {
+      ExceptionCopy.Cause root = thrown.causes().get(thrown.causes().size() - 1);
+      String message = "";
       for (String known : JVM_TEXTS) {
-        if (type.startsWith("java.") && String.valueOf(cause.getMessage()).contains(known)) {
-          exception = new FilteredException(type, known, "");
-        }
+        message =
+            root.type().startsWith("java.") && root.message().contains(known) ? known : message;
       }
+      exception = new FilteredException(root.type(), message, "");
     }
   }
 

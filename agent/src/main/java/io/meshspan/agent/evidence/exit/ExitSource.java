@@ -5,6 +5,7 @@ import io.meshspan.agent.evidence.EvidenceSource;
 import io.meshspan.agent.evidence.JvmLaunch;
 import io.meshspan.agent.evidence.LoggedError;
 import io.meshspan.agent.evidence.MethodTap;
+import io.meshspan.agent.evidence.guard.Overridable;
 import io.meshspan.agent.evidence.log.LogSource;
 import io.meshspan.api.runtime.ExitReason;
 import java.util.List;
@@ -26,7 +27,7 @@ public final class ExitSource implements EvidenceSource {
   private final LogSource logs;
   private final ExitReporter reporter;
   private final Reserves reserves = new Reserves();
-  private final UnloggedErrors unlogged = new UnloggedErrors();
+  private final UnloggedErrors unlogged;
   private final Object haltLock = new Object();
   private final Runnable beginHalt = this::beginHalt; // linked before it is needed
   private final Thread main; // null after an attach
@@ -44,9 +45,10 @@ public final class ExitSource implements EvidenceSource {
   public ExitSource(ExitHost host, LogSource logs, ExitReporter reporter) {
     this.host = host;
     this.logs = logs;
+    unlogged = new UnloggedErrors(logs.copies());
     this.reporter = reporter;
     main = Thread.currentThread().getName().equals("main") ? Thread.currentThread() : null;
-    lastThreadId = Thread.currentThread().getId();
+    lastThreadId = Overridable.idOf(Thread.currentThread());
     releaseHeapFor(this); // links the code, which would fail on a full heap
   }
 
@@ -218,7 +220,8 @@ public final class ExitSource implements EvidenceSource {
             new StackTraceElement(JvmLaunch.current().program(), "main", null, 0));
     Throwable thrown = new IllegalStateException("halt");
     thrown.setStackTrace(stack.toArray(new StackTraceElement[0]));
-    LoggedError error = new UnloggedErrors().add(UnloggedErrors.UNCAUGHT, "halt", thrown);
+    LoggedError error =
+        new UnloggedErrors(logs.copies()).add(UnloggedErrors.UNCAUGHT, "halt", thrown);
     ProcessEnd end = explain(ProcessEnd.of(now, 1, stack), Thread.currentThread());
     var unused = new LastError(end, error.threadId(), List.of(error)).choose();
     reporter.rehearse(end.withError(error));
@@ -235,7 +238,7 @@ public final class ExitSource implements EvidenceSource {
     }
     List<LoggedError> errors = unlogged.expire(end.at());
     errors.addAll(logs.recentErrors());
-    long threadId = isFinished ? lastThreadId : thread.getId();
+    long threadId = isFinished ? lastThreadId : Overridable.idOf(thread);
     return end.isSignal() || errors.isEmpty()
         ? end
         : end.withError(new LastError(end, threadId, errors).choose());

@@ -1,6 +1,10 @@
 package io.meshspan.agent.evidence.exit;
 
 import io.meshspan.agent.evidence.LoggedError;
+import io.meshspan.agent.evidence.guard.ExceptionCopies;
+import io.meshspan.agent.evidence.guard.ExceptionCopy;
+import io.meshspan.agent.evidence.guard.Overridable;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -14,17 +18,29 @@ final class UnloggedErrors {
 
   private final AtomicReferenceArray<LoggedError> errors = new AtomicReferenceArray<>(3 * SLOTS);
 
+  private final ExceptionCopies copies;
+
+  UnloggedErrors(ExceptionCopies copies) {
+    this.copies = copies;
+  }
+
   /** Replaces the current thread's last error of a kind. What is printed counts as a warning. */
   LoggedError add(int kind, String text, Throwable thrown) {
     Thread thread = Thread.currentThread();
     @SuppressWarnings("removal") // one that prints its refusal would cause another call
     boolean hasSecurityManager = System.getSecurityManager() != null;
     ClassLoader loader =
-        thrown == null || hasSecurityManager ? null : thread.getContextClassLoader();
+        thrown == null || hasSecurityManager ? null : Overridable.contextLoaderOf(thread);
     LoggedError error =
         new LoggedError(
-            System.nanoTime(), kind != UNCAUGHT, thread.getId(), text, thrown, List.of(), loader);
-    errors.set(kind + (int) (thread.getId() % SLOTS), error);
+            System.nanoTime(),
+            kind != UNCAUGHT,
+            Overridable.idOf(thread),
+            ExceptionCopy.shorten(text),
+            copies.of(thrown),
+            List.of(),
+            new WeakReference<>(loader));
+    errors.set(kind + (int) (error.threadId() % SLOTS), error);
     return error;
   }
 

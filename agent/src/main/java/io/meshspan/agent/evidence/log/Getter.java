@@ -19,6 +19,11 @@ final class Getter extends ClassValue<Method> {
     }
   }
 
+  /** Whether a class of this package implements the method, and not a subclass elsewhere. */
+  boolean isImplementedIn(String packagePrefix, Object target) {
+    return get(target.getClass()).getDeclaringClass().getName().startsWith(packagePrefix);
+  }
+
   @Override
   protected Method computeValue(Class<?> type) {
     try {

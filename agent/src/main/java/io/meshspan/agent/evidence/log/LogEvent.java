@@ -17,7 +17,6 @@ import java.util.regex.Pattern;
 record LogEvent(
     MessageLevel level, String logger, Object format, List<?> arguments, Throwable thrown) {
   private static final int MAX_LENGTH = 2000;
-  private static final int MAX_CAUSES = 20;
   private static final Pattern PLACEHOLDER =
       Pattern.compile("\\{(?:(\\d)(?:,[^{}]*)?)?}|%(?:(\\d)\\$)?[-,.\\d]*[sdfxb]");
   private static final List<Class<?>> VALUE_TYPES =
@@ -45,15 +44,6 @@ record LogEvent(
         format,
         arguments,
         found instanceof Throwable t ? t : null);
-  }
-
-  /** The class name of the root cause; "" for null. */
-  static String rootType(Throwable thrown) {
-    String type = "";
-    for (int i = 0; thrown != null && i < MAX_CAUSES; i++, thrown = thrown.getCause()) {
-      type = thrown.getClass().getName();
-    }
-    return type;
   }
 
   /** Formats the message without running the application's code, which may be slow or log. */
@@ -85,6 +75,9 @@ record LogEvent(
         value == null
             || (value.getClass().getModule() == Object.class.getModule()
                 && VALUE_TYPES.stream().anyMatch(type -> type.isInstance(value)));
+    if (isSafe && value instanceof CharSequence text) { // a copy of all of it could fill the heap
+      return text.subSequence(0, Math.min(text.length(), MAX_LENGTH)).toString();
+    }
     return isSafe ? String.valueOf(value) : "…";
   }
 

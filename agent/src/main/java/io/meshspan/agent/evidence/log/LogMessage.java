@@ -5,6 +5,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.meshspan.agent.evidence.EvidenceReport;
 import io.meshspan.agent.evidence.FilteredException;
 import io.meshspan.agent.evidence.TextFilter;
+import io.meshspan.agent.evidence.guard.ClassFiles;
+import io.meshspan.agent.evidence.guard.ExceptionCopy;
 import io.meshspan.api.runtime.MessageLevel;
 import io.meshspan.api.runtime.MessageOrigin;
 import io.opentelemetry.api.trace.SpanContext;
@@ -16,7 +18,7 @@ final class LogMessage {
   private static final FilteredException NO_EXCEPTION = new FilteredException("", "", "");
 
   /** An unfiltered event, held until the next poll. */
-  record Sample(String text, Throwable thrown, CallSite site, String thread) {}
+  record Sample(String text, ExceptionCopy thrown, CallSite site, String thread) {}
 
   private record Batch(long count, long firstAt, long lastAt) {
     Batch plus(Batch other) {
@@ -119,7 +121,7 @@ final class LogMessage {
   }
 
   /** Replaces the sample, if there is one, by its filtered texts. */
-  void describe(TextFilter filter, boolean keepsStack) {
+  void describe(TextFilter filter, ClassFiles files, boolean keepsStack) {
     Sample taken = sample;
     if (taken == null) {
       return;
@@ -127,7 +129,7 @@ final class LogMessage {
     sample = null;
     try {
       ClassLoader loader = taken.site.loader();
-      id = id == null ? key.id(loader) : id;
+      id = id == null ? key.id(loader, files) : id;
       boolean isOwnText = key.origin() == MessageOrigin.DEAD_THREAD;
       text = isOwnText ? taken.text : filter.message(taken.text, taken.site.frames(), loader);
       // An unknown word in a thread's name starts a scan of the jars, which routine is not worth.

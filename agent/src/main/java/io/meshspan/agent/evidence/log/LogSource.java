@@ -5,9 +5,14 @@ import io.meshspan.agent.evidence.EvidenceSource;
 import io.meshspan.agent.evidence.LoggedError;
 import io.meshspan.agent.evidence.MethodTap;
 import io.meshspan.agent.evidence.TextFilter;
+import io.meshspan.agent.evidence.guard.ClassFiles;
+import io.meshspan.agent.evidence.guard.ExceptionCopies;
+import io.meshspan.agent.evidence.guard.ExceptionCopy;
+import io.meshspan.agent.evidence.guard.Overridable;
 import io.meshspan.api.runtime.MessageLevel;
 import io.meshspan.api.runtime.MessageOrigin;
 import io.opentelemetry.api.trace.SpanContext;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,19 +51,31 @@ public final class LogSource implements EvidenceSource {
           new WalkBudget());
   private final Set<String> libraries = new ConcurrentSkipListSet<>();
   private final RecentErrors recentErrors = new RecentErrors();
-  private final ThreadDeaths deaths = new ThreadDeaths();
+  private final ThreadDeaths deaths;
+  private final ExceptionCopies copies;
 
   /** Creates a source that calls {@code currentSpan} on the thread that logs. */
-  public LogSource(TextFilter filter, Supplier<SpanContext> currentSpan) {
-    this(filter, currentSpan, System::nanoTime);
+  public LogSource(
+      TextFilter filter,
+      ExceptionCopies copies,
+      ClassFiles files,
+      Supplier<SpanContext> currentSpan) {
+    this(filter, copies, files, currentSpan, System::nanoTime);
   }
 
-  LogSource(TextFilter filter, Supplier<SpanContext> currentSpan, LongSupplier clock) {
+  LogSource(
+      TextFilter filter,
+      ExceptionCopies copies,
+      ClassFiles files,
+      Supplier<SpanContext> currentSpan,
+      LongSupplier clock) {
+    this.copies = copies;
+    deaths = new ThreadDeaths(copies);
     this.filter = filter;
     this.currentSpan = currentSpan;
     this.clock = clock;
-    infos = new MessageTable(INFO_REPORTS_PER_SECOND, clock.getAsLong());
-    problems = new MessageTable(PROBLEM_REPORTS_PER_SECOND, clock.getAsLong());
+    infos = new MessageTable(INFO_REPORTS_PER_SECOND, files, clock.getAsLong());
+    problems = new MessageTable(PROBLEM_REPORTS_PER_SECOND, files, clock.getAsLong());
     // Links the code now, which would fail on a full heap.
     onDeath(new Thread(null, null, "", 0, false), null, false);
   }
@@ -92,6 +109,11 @@ public final class LogSource implements EvidenceSource {
     onDeath(thread, thrown, true);
   }
 
+  /** What copies the exceptions of this source. */
+  public ExceptionCopies copies() {
+    return copies;
+  }
+
   /** The logging libraries that have had an event. */
   public List<String> libraries() {
     return List.copyOf(libraries);
@@ -99,6 +121,7 @@ public final class LogSource implements EvidenceSource {
 
   private void onTaskFailed(Object task, Object thrown) {
     if (task instanceof RunnableScheduledFuture<?> future
+        && task.getClass().getClassLoader() == null // or its methods are the application's code
         && future.isPeriodic()
         && !future.isDone()) {
       onDeath(Thread.currentThread(), (Throwable) thrown, false);
@@ -137,12 +160,18 @@ public final class LogSource implements EvidenceSource {
     if (site == null) {
       return null;
     }
-    Throwable thrown = event.thrown();
+    ExceptionCopy thrown = copies.of(event.thrown());
     if (origin == null && event.level() != MessageLevel.INFO) {
       boolean isWarning = event.level() == MessageLevel.WARN;
       recentErrors.add(
           new LoggedError(
-              now, isWarning, thread.getId(), event.text(), thrown, site.frames(), site.loader()));
+              now,
+              isWarning,
+              Overridable.idOf(thread),
+              event.text(),
+              thrown,
+              site.frames(),
+              new WeakReference<>(site.loader())));
       if (thrown != null && deaths.claimDeath(thread)) {
         return null;
       }

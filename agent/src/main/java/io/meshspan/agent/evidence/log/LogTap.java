@@ -101,6 +101,9 @@ record LogTap(
     if (level == null || message == null) {
       return null;
     }
+    if (!FORMAT.isImplementedIn(LOG4J, message) || !PARAMETERS.isImplementedIn(LOG4J, message)) {
+      return LogEvent.of(level, NAME.of(logger), null, null, all[all.length - 1]);
+    }
     // The format of an ObjectMessage is its object's toString().
     Object format = message.getClass().getName().contains("Object") ? "{}" : FORMAT.of(message);
     return LogEvent.of(level, NAME.of(logger), format, PARAMETERS.of(message), all[all.length - 1]);

@@ -1,5 +1,7 @@
 package io.meshspan.agent.evidence.log;
 
+import io.meshspan.agent.evidence.guard.ClassFiles;
+import io.meshspan.agent.evidence.guard.ExceptionCopy;
 import io.meshspan.api.runtime.MessageLevel;
 import io.meshspan.api.runtime.MessageOrigin;
 import java.util.Comparator;
@@ -21,13 +23,17 @@ record MessageKey(
           .thenComparing(key -> String.valueOf(key.origin));
 
   static MessageKey of(
-      MessageLevel level, MessageOrigin origin, List<StackTraceElement> frames, Throwable thrown) {
+      MessageLevel level,
+      MessageOrigin origin,
+      List<StackTraceElement> frames,
+      ExceptionCopy thrown) {
+    String rootType = thrown == null ? "" : thrown.causes().get(thrown.causes().size() - 1).type();
     if (frames.isEmpty()) {
-      return new MessageKey(level, origin, "", 0, LogEvent.rootType(thrown));
+      return new MessageKey(level, origin, "", 0, rootType);
     }
     StackTraceElement site = frames.get(0);
     String function = site.getClassName() + "." + site.getMethodName();
-    return new MessageKey(level, origin, function, site.getLineNumber(), LogEvent.rootType(thrown));
+    return new MessageKey(level, origin, function, site.getLineNumber(), rootType);
   }
 
   boolean isPlainInfo() {
@@ -35,8 +41,8 @@ record MessageKey(
   }
 
   /** An FNV-1a hash, since a message digest would initialize the security providers. */
-  String id(ClassLoader loader) {
-    String name = StatementName.of(function, line, loader) + " " + level + origin + rootType;
+  String id(ClassLoader loader, ClassFiles files) {
+    String name = StatementName.of(function, line, loader, files) + " " + level + origin + rootType;
     long hash = 0xcbf29ce484222325L;
     for (int i = 0; i < name.length(); i++) {
       hash = (hash ^ name.charAt(i)) * 0x100000001b3L;

@@ -2,6 +2,7 @@ package io.meshspan.agent.evidence.log;
 
 import io.meshspan.agent.evidence.EvidenceReport;
 import io.meshspan.agent.evidence.TextFilter;
+import io.meshspan.agent.evidence.guard.ClassFiles;
 import io.meshspan.api.runtime.MessageLevel;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,12 +26,14 @@ final class MessageTable {
   private final Map<MessageKey, LogMessage> messages =
       new ConcurrentSkipListMap<>(MessageKey.ORDER);
   private final double reportsPerSecond;
+  private final ClassFiles files;
   private double tokens = BURST;
   private long polledAt;
   private long turn;
   private volatile long usedAt;
 
-  MessageTable(double reportsPerSecond, long now) {
+  MessageTable(double reportsPerSecond, ClassFiles files, long now) {
+    this.files = files;
     this.reportsPerSecond = reportsPerSecond;
     usedAt = now;
     polledAt = now;
@@ -80,13 +83,13 @@ final class MessageTable {
       // Every fourth report ignores the rank, so that no message starves.
       LogMessage next = ++turn % 4 == 0 ? Collections.min(due, byWait) : due.get(0);
       due.remove(next);
-      next.describe(filter, true);
+      next.describe(filter, files, true);
       reports.accept(next.report(now));
     }
     for (int i = 0; i < due.size(); i++) {
       LogMessage waiting = due.get(i);
       if (!waiting.isSeriesDescribed()) {
-        waiting.describe(filter, i < WAITING_STACKS);
+        waiting.describe(filter, files, i < WAITING_STACKS);
       }
       waiting.sample = null;
     }

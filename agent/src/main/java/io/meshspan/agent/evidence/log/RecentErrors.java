@@ -12,7 +12,6 @@ final class RecentErrors {
   private static final int PER_LEVEL = 8;
   private static final int PER_SITE = 3;
   private static final long MAX_AGE = SECONDS.toNanos(120);
-  private static final long MAX_AGE_IF_DEPLOYED = SECONDS.toNanos(20);
 
   private final AtomicReference<List<LoggedError>> errors = new AtomicReference<>(List.of());
 
@@ -26,14 +25,7 @@ final class RecentErrors {
     if (all.isEmpty()) {
       return all;
     }
-    return errors.updateAndGet(old -> old.stream().filter(e -> isRecent(e, now)).toList());
-  }
-
-  /** An error keeps its class loader alive, which may be that of an undeployed application. */
-  private static boolean isRecent(LoggedError error, long now) {
-    boolean isLasting =
-        error.loader() == null || error.loader() == ClassLoader.getSystemClassLoader();
-    return now - error.at() <= (isLasting ? MAX_AGE : MAX_AGE_IF_DEPLOYED);
+    return errors.updateAndGet(old -> old.stream().filter(e -> now - e.at() <= MAX_AGE).toList());
   }
 
   private static List<LoggedError> with(List<LoggedError> old, LoggedError error) {

@@ -1,7 +1,7 @@
 package io.meshspan.agent.evidence.log;
 
+import io.meshspan.agent.evidence.guard.ClassFiles;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.List;
 import java.util.TreeSet;
 import net.bytebuddy.jar.asm.ClassReader;
@@ -21,7 +21,7 @@ final class StatementName extends ClassVisitor {
   }
 
   /** Reads the class file. Uses the line number if that fails, or the statement is not found. */
-  static String of(String function, int line, ClassLoader loader) {
+  static String of(String function, int line, ClassLoader loader, ClassFiles files) {
     String byLine = function + ":" + line;
     int dot = function.lastIndexOf('.');
     if (loader == null || dot < 0) {
@@ -29,8 +29,8 @@ final class StatementName extends ClassVisitor {
     }
     String type = function.substring(0, dot).replace('.', '/');
     StatementName visitor = new StatementName(withoutLambdaNumber(function.substring(dot + 1)));
-    try (InputStream file = loader.getResourceAsStream(type + ".class")) {
-      byte[] bytes = file.readAllBytes();
+    try {
+      byte[] bytes = files.find(type, loader).orElseThrow().bytes;
       bytes[7] = Opcodes.V17; // the major version, since ASM refuses one that it does not know
       new ClassReader(bytes).accept(visitor, ClassReader.SKIP_FRAMES);
     } catch (IOException | RuntimeException e) {

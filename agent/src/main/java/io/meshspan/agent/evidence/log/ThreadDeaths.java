@@ -2,8 +2,12 @@ package io.meshspan.agent.evidence.log;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.meshspan.agent.evidence.guard.ExceptionCopies;
+import io.meshspan.agent.evidence.guard.ExceptionCopy;
+import io.meshspan.agent.evidence.guard.Overridable;
 import io.meshspan.api.runtime.MessageLevel;
 import io.meshspan.api.runtime.MessageOrigin;
+import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +24,10 @@ final class ThreadDeaths {
 
   /** Allocated in advance, since the heap may be full. Writing {@code thrown} publishes it. */
   private static final class Slot {
-    volatile Throwable thrown;
+    volatile Object thrown; // a copy; on a full heap, the exception itself
     volatile long dyingThreadId;
     String thread;
-    ClassLoader loader;
+    Reference<ClassLoader> loader;
     long at;
   }
 
@@ -32,18 +36,33 @@ final class ThreadDeaths {
   private final Slot[] slots = Stream.generate(Slot::new).limit(SLOTS).toArray(Slot[]::new);
   private final AtomicInteger next = new AtomicInteger();
   private final Map<Long, Suspect> suspects = new ConcurrentSkipListMap<>();
+  private final ExceptionCopies copies;
   private volatile long firstYoungId;
   private long probeId;
   private long probedAt;
 
-  /** Allocates nothing. A periodic task ends without its thread. */
+  ThreadDeaths(ExceptionCopies copies) {
+    this.copies = copies;
+  }
+
+  /** Works on a full heap. A periodic task ends without its thread. */
   void add(Thread thread, Throwable thrown, boolean endsThread, long now) {
     Slot slot = slots[next.getAndIncrement() & (SLOTS - 1)];
-    slot.dyingThreadId = endsThread ? thread.getId() : 0;
+    slot.dyingThreadId = endsThread ? Overridable.idOf(thread) : 0;
     slot.thread = thread.getName();
-    slot.loader = thrown == null ? null : thread.getContextClassLoader();
+    slot.loader = null;
     slot.at = now;
-    slot.thrown = thrown;
+    Object kept = thrown;
+    try {
+      // The JVM's own error refers to nothing, and a failed allocation would cost a collection.
+      if (thrown != null && thrown.getClass() != OutOfMemoryError.class) {
+        kept = copies.of(thrown);
+        slot.loader = new WeakReference<>(Overridable.contextLoaderOf(thread));
+      }
+    } catch (OutOfMemoryError e) {
+      // The next poll copies it.
+    }
+    slot.thrown = kept;
   }
 
   /**
@@ -51,8 +70,8 @@ final class ThreadDeaths {
    */
   boolean claimDeath(Thread thread) {
     for (Slot slot : slots) {
-      if (slot.dyingThreadId == thread.getId()) {
-        slot.dyingThreadId = -thread.getId();
+      if (slot.dyingThreadId == Overridable.idOf(thread)) {
+        slot.dyingThreadId = -Overridable.idOf(thread);
         return true;
       }
     }
@@ -61,24 +80,25 @@ final class ThreadDeaths {
 
   /** Watches a thread that has logged an error, unless it is young and may have a single task. */
   void watch(Thread thread, LogMessage message, long now) {
-    boolean isDying = Stream.of(slots).anyMatch(slot -> slot.dyingThreadId == -thread.getId());
-    if (thread.getId() < firstYoungId && !isDying && suspects.size() < MAX_SUSPECTS) {
-      suspects.put(thread.getId(), new Suspect(new WeakReference<>(thread), message, now));
+    boolean isDying =
+        Stream.of(slots).anyMatch(slot -> slot.dyingThreadId == -Overridable.idOf(thread));
+    if (Overridable.idOf(thread) < firstYoungId && !isDying && suspects.size() < MAX_SUSPECTS) {
+      suspects.put(
+          Overridable.idOf(thread), new Suspect(new WeakReference<>(thread), message, now));
     }
   }
 
   void poll(long now, MessageTable table) {
     for (Slot slot : slots) {
-      Throwable thrown = slot.thrown;
+      Object thrown = slot.thrown;
       if (thrown != null) {
         slot.thrown = null;
         try {
-          count(slot, thrown, table);
+          count(slot, thrown instanceof Throwable t ? copies.of(t) : (ExceptionCopy) thrown, table);
         } catch (OutOfMemoryError e) {
           slot.thrown = thrown;
           throw e;
         }
-        slot.loader = null;
       }
     }
     suspects.values().removeIf(suspect -> resolve(suspect, now));
@@ -99,18 +119,16 @@ final class ThreadDeaths {
     return hasEnded || now - suspect.at >= WATCH_TIME;
   }
 
-  private void count(Slot slot, Throwable thrown, MessageTable table) {
+  private void count(Slot slot, ExceptionCopy thrown, MessageTable table) {
     suspects.remove(Math.abs(slot.dyingThreadId));
     List<StackTraceElement> frames =
-        Stream.of(thrown.getStackTrace())
-            .filter(frame -> !frame.getClassName().matches("(javax?|jdk|sun|scala|kotlin)\\..*"))
-            .limit(1)
-            .toList();
+        Stream.ofNullable(thrown.complete().causes().get(0).origin()).toList();
     MessageKey key = MessageKey.of(MessageLevel.ERROR, MessageOrigin.DEAD_THREAD, frames, thrown);
     LogMessage message = table.get(key, slot.at);
     if (message != null) {
       String text = slot.dyingThreadId == 0 ? "A periodic task failed, and will not run again" : "";
-      CallSite site = new CallSite(frames, slot.loader);
+      Reference<ClassLoader> loader = slot.loader;
+      CallSite site = new CallSite(frames, loader == null ? null : loader.get());
       message.sample = new LogMessage.Sample(text, thrown, site, slot.thread);
       message.add(1, slot.at);
     }

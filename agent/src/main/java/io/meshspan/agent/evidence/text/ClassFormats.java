@@ -1,12 +1,14 @@
 package io.meshspan.agent.evidence.text;
 
+import io.meshspan.agent.evidence.guard.ClassFiles;
+import io.meshspan.agent.evidence.guard.ClassFiles.ClassFile;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URL;
-import java.net.URLConnection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads and caches the formats of classes. It loads no class and keeps no class loader. */
@@ -19,9 +21,11 @@ final class ClassFormats {
   private final Map<String, Pool> cache = new LinkedHashMap<>(64, 0.75f, true);
   private final ProgramIndex index;
   private final JarScanner jars;
+  private final ClassFiles files;
   private int bytes;
 
-  ClassFormats(ProgramIndex index, JarScanner jars) {
+  ClassFormats(ProgramIndex index, JarScanner jars, ClassFiles files) {
+    this.files = files;
     this.index = index;
     this.jars = jars;
   }
@@ -55,10 +59,10 @@ final class ClassFormats {
     }
     pool = new Pool(null, List.of(), List.of(), 300);
     try {
-      URL url = locate(name, loader);
-      if (url != null) {
-        pool = read(url);
-        jars.add(url, name);
+      Optional<ClassFile> file = files.find(name, loader);
+      if (file.isPresent()) {
+        pool = read(file.get());
+        jars.add(file.get().url, name);
       } else if (!name.endsWith("$")) {
         return pool; // without descriptors, a loader may not find a class that it has
       }
@@ -73,15 +77,8 @@ final class ClassFormats {
     return pool;
   }
 
-  private static URL locate(String name, ClassLoader loader) {
-    URL url = loader == null ? null : loader.getResource(name + ".class");
-    return url != null ? url : ClassLoader.getSystemResource(name + ".class");
-  }
-
-  private Pool read(URL url) throws IOException {
-    URLConnection connection = url.openConnection();
-    connection.setUseCaches(false); // a cached jar stays open
-    try (InputStream in = connection.getInputStream()) {
+  private Pool read(ClassFile file) throws IOException {
+    try (InputStream in = new ByteArrayInputStream(file.bytes)) {
       ClassConstants constants = ClassConstants.read(in);
       if (!jars.isSuspended) {
         index.add(constants);

@@ -4,7 +4,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -53,8 +52,8 @@ final class JarScanner {
   }
 
   /** Queues the jar or directory that has a class. */
-  void add(URL classFile, String className) {
-    String url = classFile.toString().replace(className + ".class", "");
+  void add(String classFile, String className) {
+    String url = classFile.replace(className + ".class", "");
     if (url.startsWith("file:") || url.startsWith("jar:file:")) {
       queue(Path.of(URI.create(url.replaceAll("^jar:|!/.*", "").replace(" ", "%20"))));
     }

@@ -2,7 +2,9 @@ package io.meshspan.agent.evidence.text;
 
 import io.meshspan.agent.evidence.FilteredException;
 import io.meshspan.agent.evidence.TextFilter;
-import io.meshspan.agent.evidence.text.CauseChain.Cause;
+import io.meshspan.agent.evidence.guard.ClassFiles;
+import io.meshspan.agent.evidence.guard.ExceptionCopy;
+import io.meshspan.agent.evidence.guard.ExceptionCopy.Cause;
 import io.meshspan.agent.evidence.text.ClassFormats.Pool;
 import io.meshspan.sdk.redaction.PlatformErrors;
 import java.util.ArrayList;
@@ -31,14 +33,14 @@ public final class PhraseFilter implements TextFilter {
   private final JarScanner jars;
   private final ClassFormats classes;
 
-  public PhraseFilter(KnownNames names) {
-    this(names, System::nanoTime);
+  public PhraseFilter(KnownNames names, ClassFiles files) {
+    this(names, files, System::nanoTime);
   }
 
-  PhraseFilter(KnownNames names, LongSupplier nanoClock) {
+  PhraseFilter(KnownNames names, ClassFiles files, LongSupplier nanoClock) {
     this.names = names;
     jars = new JarScanner(index, nanoClock);
-    classes = new ClassFormats(index, jars);
+    classes = new ClassFormats(index, jars, files);
     PlatformErrors.PHRASES.forEach(it -> index.add(ProgramIndex.Kind.PHRASE, it));
   }
 
@@ -54,20 +56,19 @@ public final class PhraseFilter implements TextFilter {
   }
 
   @Override
-  public FilteredException exception(Throwable thrown, ClassLoader loader) {
-    List<Cause> chain = CauseChain.of(thrown); // runs the application's code, so without the lock
+  public FilteredException exception(ExceptionCopy thrown, ClassLoader loader) {
+    List<Cause> chain = thrown.complete().causes(); // may wait, so without the lock
     synchronized (this) {
       List<Pool> pools = new ArrayList<>();
       for (Cause cause : chain) {
-        ClassLoader own = cause.type().getClassLoader();
+        ClassLoader own = cause.loader();
         pools.addAll(classes.of(classNames(cause.frames()), loader == null ? own : loader));
-        pools.addAll(classes.of(Stream.of(cause.type().getName()), own));
+        pools.addAll(classes.of(Stream.of(cause.type()), own));
         if (cause.frames().isEmpty() && own != null) {
           jars.addSiblings();
         }
       }
-      return CauseChain.describe(
-          chain, it -> filter(it.type().getName() + ": ", it.message(), pools));
+      return CauseChain.describe(chain, it -> filter(it.type() + ": ", it.message(), pools));
     }
   }
 

@@ -2,6 +2,7 @@ package io.meshspan.agent.evidence.text;
 
 import io.meshspan.agent.evidence.FilteredException;
 import io.meshspan.agent.evidence.TextFilter;
+import io.meshspan.agent.evidence.guard.ExceptionCopy;
 import java.util.List;
 
 /** Sends texts with users' data. It only limits them to one line of bounded length. */
@@ -14,9 +15,9 @@ public final class WholeText implements TextFilter {
   }
 
   @Override
-  public FilteredException exception(Throwable thrown, ClassLoader loader) {
+  public FilteredException exception(ExceptionCopy thrown, ClassLoader loader) {
     return CauseChain.describe(
-        CauseChain.of(thrown), it -> Excerpt.oneLine(it.message(), MAX_LENGTH));
+        thrown.complete().causes(), it -> Excerpt.oneLine(it.message(), MAX_LENGTH));
   }
 
   @Override

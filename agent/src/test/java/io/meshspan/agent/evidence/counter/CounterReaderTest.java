@@ -3,6 +3,11 @@ package io.meshspan.agent.evidence.counter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.agent.evidence.counter.ObservedMBeans.Gauge;
+import io.meshspan.agent.evidence.guard.CallBudget;
+import io.meshspan.agent.evidence.guard.ThreadUsage;
+import io.meshspan.agent.evidence.text.KnownNames;
+import io.meshspan.agent.evidence.text.WholeText;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -12,6 +17,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
+import javax.management.ObjectName;
+import javax.management.StandardMBean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -244,26 +253,26 @@ public class CounterReaderTest {
   void manyCountersAreReadLessOftenToKeepTheBudget() throws JMException {
     for (int i = 0; i < 200; i++) {
       mbeans.register(
-          "shop:type=Table,name=Rows" + i % 20 + ",table=t" + i,
+          "kafka.shop:type=Table,name=Rows" + i % 20 + ",table=t" + i,
           Gauge.class,
           () -> mbeans.cpuNanos.addAndGet(100_000) % 7);
     }
     mbeans.run(200, () -> {});
-    mbeans.cpuNanos.set(0);
+    long before = mbeans.cpuNanos.get();
 
     mbeans.run(2_000, () -> {});
 
-    assertThat(mbeans.cpuNanos.get() / 2_000)
+    assertThat((mbeans.cpuNanos.get() - before) / 2_000)
         .as("nanoseconds a second")
         .isBetween(100_000L, 330_000L);
   }
 
   @Test
-  void anExpensiveGetterIsLeftAlone() throws JMException {
+  void anExpensiveGetterIsRarelyCalled() throws JMException {
     AtomicLong calls = new AtomicLong();
 
     mbeans.register(
-        "shop:type=Files",
+        "kafka.shop:type=Files",
         Gauge.class,
         () -> {
           mbeans.cpuNanos.addAndGet(20_000_000);
@@ -272,7 +281,8 @@ public class CounterReaderTest {
 
     mbeans.run(1_800, () -> {});
 
-    assertThat(calls).hasValue(2);
+    assertThat(calls.get() * 20).as("milliseconds").isBetween(40L, 250L);
+    assertThat(mbeans.lines).singleElement().asString().contains("kafka.shop:type=Files", "20 ms");
   }
 
   @Test
@@ -307,6 +317,30 @@ public class CounterReaderTest {
 
     assertThat(only()).containsEntry("name", "Deliveries");
     assertThat(calls).hasValue(1);
+  }
+
+  @Test
+  void aReleasedServerIsNotKeptAlive() throws JMException {
+    List<MBeanServer> servers = new ArrayList<>(List.of(MBeanServerFactory.newMBeanServer()));
+    var released = new WeakReference<>(servers.get(0));
+    servers
+        .get(0)
+        .registerMBean(
+            new StandardMBean(new ObservedMBeans.Counter(new AtomicLong()), Gauge.class),
+            new ObjectName("shop:type=Served"));
+    CounterReader reader =
+        new CounterReader(
+            () -> servers,
+            () -> new CounterLabels(List.of(), new KnownNames(() -> ""), new WholeText()),
+            new CallBudget(new ThreadUsage(), line -> {}),
+            true);
+    reader.round(0, false, report -> {});
+
+    servers.clear();
+    System.gc();
+
+    assertThat(released.get()).isNull();
+    reader.round(5 * CounterSeries.SECOND, false, report -> {});
   }
 
   private Map<String, Object> only() {

@@ -3,6 +3,9 @@ package io.meshspan.agent.evidence.counter;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.meshspan.agent.evidence.EvidenceReport;
+import io.meshspan.agent.evidence.guard.CallBudget;
+import io.meshspan.agent.evidence.guard.Guards;
+import io.meshspan.agent.evidence.guard.ThreadUsage;
 import io.meshspan.agent.evidence.profile.Profile;
 import io.meshspan.agent.evidence.profile.Profiles;
 import io.meshspan.agent.evidence.text.KnownNames;
@@ -35,6 +38,8 @@ public final class ObservedMBeans {
   /** The attributes of each span, by the last part of their names. */
   final List<Map<String, Object>> reports = new CopyOnWriteArrayList<>();
 
+  final List<String> lines = new CopyOnWriteArrayList<>();
+
   long now = System.nanoTime();
   String redacted = "";
 
@@ -59,6 +64,37 @@ public final class ObservedMBeans {
     Object getValue();
   }
 
+  /** Unlike a lambda, it has a class file. */
+  public record Counter(AtomicLong count) implements Meter, Gauge {
+    @Override
+    public long getCount() {
+      return count.get();
+    }
+
+    @Override
+    public Object getValue() {
+      return count.get();
+    }
+  }
+
+  /** Only the getters that say so take time. */
+  private final class Usage extends ThreadUsage {
+    @Override
+    public long nanoTime() {
+      return now + cpuNanos.get();
+    }
+
+    @Override
+    public long cpuNanos() {
+      return cpuNanos.get();
+    }
+
+    @Override
+    public long allocatedBytes() {
+      return 0;
+    }
+  }
+
   /** Has the built-in profiles, and those in these files. */
   ObservedMBeans(String files) {
     KnownNames names = new KnownNames(() -> redacted);
@@ -66,8 +102,8 @@ public final class ObservedMBeans {
     reader =
         new CounterReader(
             () -> List.of(server),
-            () -> new CounterLabels(profiles, names, new PhraseFilter(names)),
-            cpuNanos::get,
+            () -> new CounterLabels(profiles, names, new PhraseFilter(names, Guards.files())),
+            new CallBudget(new Usage(), lines::add),
             true);
   }
 
@@ -77,13 +113,13 @@ public final class ObservedMBeans {
 
   AtomicLong meter(String name) throws JMException {
     AtomicLong count = new AtomicLong();
-    register(name, Meter.class, count::get);
+    register(name, Meter.class, new Counter(count));
     return count;
   }
 
   AtomicLong gauge(String name) throws JMException {
     AtomicLong value = new AtomicLong();
-    register(name, Gauge.class, value::get);
+    register(name, Gauge.class, new Counter(value));
     return value;
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.agent.evidence.LoggedError;
 import io.meshspan.agent.evidence.TextFilter;
+import io.meshspan.agent.evidence.guard.Guards;
 import io.meshspan.agent.evidence.text.KnownNames;
 import io.meshspan.agent.evidence.text.PhraseFilter;
 import io.meshspan.api.runtime.ExitReason;
@@ -24,9 +25,9 @@ final class ExitReporterTest implements ExitHost {
 
   @Test
   void aBlockedFilterLeavesTheTypeAndTheJvmsText() throws Exception {
-    TextFilter filter = new PhraseFilter(new KnownNames(() -> ""));
+    TextFilter filter = new PhraseFilter(new KnownNames(() -> ""), Guards.files());
     Throwable thrown = new IllegalStateException(new IOException("alice (Too many open files)"));
-    LoggedError error = new LoggedError(0, false, 1, "alice", thrown, List.of(), null);
+    LoggedError error = new LoggedError(0, false, 1, "alice", Guards.copy(thrown), List.of(), null);
 
     synchronized (filter) {
       new ExitReporter(this, filter, null, true)
@@ -40,7 +41,7 @@ final class ExitReporterTest implements ExitHost {
 
   @Test
   void anUnreachableBackendEndsTheWaitAlthoughTheFilterIsBusy() throws Exception {
-    TextFilter filter = new PhraseFilter(new KnownNames(() -> ""));
+    TextFilter filter = new PhraseFilter(new KnownNames(() -> ""), Guards.files());
     LoggedError error = new LoggedError(0, false, 1, "It fails", null, List.of(), null);
     long never = System.nanoTime() + TimeUnit.DAYS.toNanos(1); // the limits count from the exit
     isUnreachable = true;

@@ -3,6 +3,7 @@ package io.meshspan.agent.evidence.exit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.agent.evidence.LoggedError;
+import io.meshspan.agent.evidence.guard.Guards;
 import io.meshspan.api.runtime.ExitReason;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -57,7 +58,8 @@ final class LastErrorTest {
   private void log(long secondsAgo, long thread, String text, Throwable thrown) {
     var site = List.of(new StackTraceElement("Shop", text, null, 1));
     errors.add(
-        new LoggedError(-secondsAgo * 1_000_000_000, false, thread, text, thrown, site, null));
+        new LoggedError(
+            -secondsAgo * 1_000_000_000, false, thread, text, Guards.copy(thrown), site, null));
   }
 
   private String chosen(int code) {

@@ -3,6 +3,7 @@ package io.meshspan.agent.evidence.log;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.agent.evidence.guard.Guards;
 import io.meshspan.api.runtime.MessageLevel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -36,7 +37,13 @@ class LogEventTest {
   void findsAnExceptionAmongTheArgumentsEvenWithACycleOfCauses() {
     IOException thrown = new IOException();
     thrown.initCause(new IOException(thrown));
-    assertThat(LogEvent.rootType(event("{} {}", thrown, 1).thrown()))
+    assertThat(
+            MessageKey.of(
+                    MessageLevel.WARN,
+                    null,
+                    List.of(),
+                    Guards.copy(event("{} {}", thrown, 1).thrown()))
+                .rootType())
         .isEqualTo("java.io.IOException");
   }
 }

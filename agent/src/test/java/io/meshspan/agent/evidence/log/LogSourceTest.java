@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.agent.evidence.LoggedError;
 import io.meshspan.agent.evidence.MethodTap;
+import io.meshspan.agent.evidence.guard.Guards;
 import io.meshspan.agent.evidence.text.WholeText;
 import io.meshspan.api.runtime.MessageOrigin;
 import io.opentelemetry.api.trace.SpanContext;
@@ -22,7 +23,8 @@ import org.junit.jupiter.api.Test;
 class LogSourceTest {
   private long now;
   private SpanContext span = SpanContext.getInvalid();
-  private final LogSource source = new LogSource(new WholeText(), () -> span, () -> now);
+  private final LogSource source =
+      new LogSource(new WholeText(), Guards.copies(), Guards.files(), () -> span, () -> now);
   private final Logger logger = tapped("shop");
 
   private Logger tapped(String name) {
@@ -99,7 +101,9 @@ class LogSourceTest {
 
     assertThat(reports).map(LogReport::id).hasSize(4).doesNotHaveDuplicates();
     MessageKey last = reports.get(3).key();
-    assertThat(StatementName.of(last.function(), last.line(), getClass().getClassLoader()))
+    assertThat(
+            StatementName.of(
+                last.function(), last.line(), getClass().getClassLoader(), Guards.files()))
         .endsWith("TextsDoNot#1");
   }
 

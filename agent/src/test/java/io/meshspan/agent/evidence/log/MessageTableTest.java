@@ -3,6 +3,7 @@ package io.meshspan.agent.evidence.log;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.agent.evidence.guard.Guards;
 import io.meshspan.agent.evidence.text.WholeText;
 import io.meshspan.api.runtime.MessageLevel;
 import java.util.ArrayList;
@@ -10,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MessageTableTest {
-  private final MessageTable table = new MessageTable(4, 0);
+  private final MessageTable table = new MessageTable(4, Guards.files(), 0);
   private long now;
 
   private void add(MessageLevel level, int fromLine, int toLine) {

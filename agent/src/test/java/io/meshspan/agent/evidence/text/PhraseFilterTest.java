@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.meshspan.agent.evidence.FilteredException;
 import io.meshspan.agent.evidence.TextFilter;
+import io.meshspan.agent.evidence.guard.Guards;
 import io.opentelemetry.sdk.trace.ReadableSpan;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
@@ -38,7 +39,7 @@ class PhraseFilterTest {
 
   private String redacted = "";
   private final KnownNames names = new KnownNames(() -> redacted);
-  private final PhraseFilter filter = new PhraseFilter(names, () -> 0);
+  private final PhraseFilter filter = new PhraseFilter(names, Guards.files(), () -> 0);
   @TempDir Path directory;
   private URLClassLoader loader;
 
@@ -150,7 +151,7 @@ class PhraseFilterTest {
         };
     Exception wrapper = Shop.failure("alice", root);
     root.initCause(wrapper);
-    FilteredException whole = new WholeText().exception(wrapper, null);
+    FilteredException whole = new WholeText().exception(Guards.copy(wrapper), null);
     assertThat(whole.type()).isEqualTo(root.getClass().getName());
     assertThat(whole.message()).isEqualTo("No shelf is free for alice");
   }
@@ -212,7 +213,7 @@ class PhraseFilterTest {
           new StackTraceElement("checkpoint for anna", "GET /users/anna", null, -1)
         });
     for (TextFilter each : List.of(filter, new WholeText())) {
-      assertThat(each.exception(thrown, loader).stacktrace())
+      assertThat(each.exception(Guards.copy(thrown), loader).stacktrace())
           .contains("\tat Job.run(Job.java:7)")
           .doesNotContain("anna");
     }
@@ -303,7 +304,7 @@ class PhraseFilterTest {
   }
 
   private FilteredException describe(Throwable thrown) {
-    return filter.exception(inShop(thrown), loader);
+    return filter.exception(Guards.copy(inShop(thrown)), loader);
   }
 
   private String threadName(String suffix) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.agent.evidence.FilteredException;
 import io.meshspan.agent.evidence.TextFilter;
+import io.meshspan.agent.evidence.guard.ExceptionCopy;
 import io.meshspan.api.Meshspan;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
@@ -148,7 +149,7 @@ final class ObservedThreads implements TextFilter {
   }
 
   @Override
-  public FilteredException exception(Throwable thrown, ClassLoader loader) {
+  public FilteredException exception(ExceptionCopy thrown, ClassLoader loader) {
     throw new AssertionError("a stall has no exception");
   }
 }

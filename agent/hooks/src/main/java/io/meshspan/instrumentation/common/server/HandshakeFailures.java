@@ -25,7 +25,7 @@ public final class HandshakeFailures {
       Pattern.compile("Received fatal alert: (\\w*certificate|unknown_ca)");
 
   private final String ownId;
-  private final Map<String, Throwable> latest = new ConcurrentHashMap<>();
+  private final Map<String, Rejection> latest = new ConcurrentHashMap<>();
   private final Interval interval = new Interval(2 * SpanReporter.SECOND);
 
   /** {@code isOwn} if the peer has rejected this node, and not this node the peer. */
@@ -39,7 +39,7 @@ public final class HandshakeFailures {
   /** A failure that is not caused by TLS counts as a rejected login. */
   public void failed(String peerId, Throwable failure) {
     if (!peerId.equals(ownId)) { // a node may connect to itself
-      latest.put(peerId, failure);
+      latest.put(peerId, rejectionIn(failure));
     }
   }
 
@@ -48,7 +48,7 @@ public final class HandshakeFailures {
       return;
     }
     for (String peerId : List.copyOf(latest.keySet())) {
-      Rejection rejection = rejectionIn(latest.remove(peerId));
+      Rejection rejection = latest.remove(peerId);
       String peer = spans.identity().nameOf(peerId);
       String rejected = rejection.isOwn() ? spans.identity().name() : peer;
       spans.end(
