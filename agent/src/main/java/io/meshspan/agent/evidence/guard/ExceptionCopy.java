@@ -2,6 +2,7 @@ package io.meshspan.agent.evidence.guard;
 
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
+import java.security.PrivilegedAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -139,9 +140,14 @@ public final class ExceptionCopy {
     return isPlain || isGuarded;
   }
 
+  /** Under a security manager, the agent needs the permission, and not the code that logs. */
+  @SuppressWarnings("removal")
   private static ClassLoader loaderOf(Class<?> type) {
     try {
-      return type.getClassLoader();
+      PrivilegedAction<ClassLoader> action = type::getClassLoader;
+      return Runtime.version().feature() < 24
+          ? java.security.AccessController.doPrivileged(action)
+          : action.run();
     } catch (SecurityException e) {
       return null;
     }

@@ -21,7 +21,7 @@ public final class Overridable extends ClassValue<Class<?>> {
     return isOfJdk(implementer(target));
   }
 
-  static boolean isOfJdk(Class<?> type) {
+  public static boolean isOfJdk(Class<?> type) {
     String module = type.getModule().getName();
     return module != null && (module.startsWith("java.") || module.startsWith("jdk."));
   }

@@ -121,7 +121,7 @@ public final class LogSource implements EvidenceSource {
 
   private void onTaskFailed(Object task, Object thrown) {
     if (task instanceof RunnableScheduledFuture<?> future
-        && task.getClass().getClassLoader() == null // or its methods are the application's code
+        && Overridable.isOfJdk(task.getClass()) // or its methods are the application's code
         && future.isPeriodic()
         && !future.isDone()) {
       onDeath(Thread.currentThread(), (Throwable) thrown, false);
