@@ -267,6 +267,14 @@ final class NoDataTest {
   }
 
   @Test
+  void aLullAfterABurstOnAQuietServiceIsNoOutage() {
+    serve("reports", 0, 2 * HOUR, 1 / 1_000.0);
+    serve("reports", 2 * HOUR, 2 * HOUR + 600, 1);
+
+    assertThat(backend().runUntil(2 * HOUR + 600 + 1_800).states()).isEmpty();
+  }
+
+  @Test
   void anIdleTimeThatHasOccurredTwiceIsNormal() {
     IntStream.range(0, 4).forEach(i -> serve("batch-api", i * 1_500, i * 1_500 + 300, 5));
 

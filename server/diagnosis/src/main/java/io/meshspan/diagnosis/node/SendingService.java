@@ -126,9 +126,9 @@ public final class SendingService {
     return sender.lastSeenAt >= lastSeenAt - sender.silenceLimit;
   }
 
-  /** Whether its traffic is worth remembering while it has no node. */
+  /** A rarely called service has no node for most of the time, and its idle times must be known. */
   boolean hasHistory(long now) {
-    return traffic.isKnown() && now - lastSeenAt < TrafficBaseline.MEMORY;
+    return now - lastSeenAt < TrafficBaseline.MEMORY;
   }
 
   /** Lets the nodes whose stop span was lost leave with the others. */

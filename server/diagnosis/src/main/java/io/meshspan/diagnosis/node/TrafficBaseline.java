@@ -1,6 +1,7 @@
 package io.meshspan.diagnosis.node;
 
 import static io.meshspan.diagnosis.support.Times.DAY;
+import static io.meshspan.diagnosis.support.Times.HOUR;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -20,14 +21,15 @@ final class TrafficBaseline {
 
   private static final long MIN_ACTIVE = 2 * MINUTE;
 
-  /** The time constant of the rate. Traffic that fades in the evening lowers it in time. */
-  private static final long RATE_WINDOW = 5 * MINUTE;
-
   /** Idle times are remembered for one to two of these, so that a weekend is known. */
   static final long MEMORY = 8 * DAY;
 
-  private double recentRequests;
-  private double recentNanos;
+  /** Traffic that fades in the evening lowers this rate in time. */
+  private final Rate recent = new Rate(5 * MINUTE);
+
+  /** A burst on a quiet service, such as a nightly report, hardly raises this one. */
+  private final Rate sustained = new Rate(HOUR);
+
   private long requests;
   private long nanos;
   private long longestGap;
@@ -36,11 +38,41 @@ final class TrafficBaseline {
   /** A gap that fired an alert is an outage, unless it recurs. */
   private long alertedGap;
 
+  /** An exponentially weighted average. */
+  private static final class Rate {
+    final long timeConstant;
+    double requests;
+    double nanos;
+
+    Rate(long timeConstant) {
+      this.timeConstant = timeConstant;
+    }
+
+    void add(long count, long gap) {
+      double decay = Math.exp(-(double) gap / timeConstant);
+      requests = requests * decay + count;
+      nanos = nanos * decay + (double) timeConstant * (1 - decay);
+    }
+
+    /** The mean time between two requests. */
+    double interval() {
+      return nanos / requests;
+    }
+
+    ObjectNode toJson() {
+      return JsonNodeFactory.instance.objectNode().put("requests", requests).put("nanos", nanos);
+    }
+
+    void read(JsonNode json) {
+      requests = json.required("requests").asDouble();
+      nanos = json.required("nanos").asDouble();
+    }
+  }
+
   /** Records the requests that arrived at the end of a gap. */
   void add(long count, long gap, boolean hasAlerted) {
-    double decay = Math.exp(-(double) gap / RATE_WINDOW);
-    recentRequests = recentRequests * decay + count;
-    recentNanos = recentNanos * decay + RATE_WINDOW * (1 - decay);
+    recent.add(count, gap);
+    sustained.add(count, gap);
     requests += count;
     if (nanos / MEMORY != (nanos + gap) / MEMORY) {
       longestGapBefore = longestGap;
@@ -51,10 +83,6 @@ final class TrafficBaseline {
     alertedGap = hasAlerted ? gap : alertedGap;
   }
 
-  boolean isKnown() {
-    return requests >= MIN_REQUESTS && nanos >= MIN_ACTIVE;
-  }
-
   /** The time without spans that is more than any lull so far. */
   long unusualGap() {
     return 2 * Math.max(longestGap, longestGapBefore);
@@ -62,19 +90,19 @@ final class TrafficBaseline {
 
   /** The time without spans that is worth an alert; {@code Long.MAX_VALUE} if none is. */
   long silenceLimit() {
-    if (!isKnown()) {
+    if (requests < MIN_REQUESTS || nanos < MIN_ACTIVE) {
       return Long.MAX_VALUE;
     }
-    long untilMissed = (long) (MIN_MISSED_REQUESTS * recentNanos / recentRequests);
+    long untilMissed =
+        (long) (MIN_MISSED_REQUESTS * Math.max(recent.interval(), sustained.interval()));
     return Math.max(MIN_SILENCE, Math.max(untilMissed, unusualGap()));
   }
 
   ObjectNode toJson() {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("recentRequests", recentRequests)
-        .put("recentNanos", recentNanos)
-        .put("requests", requests)
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.set("recent", recent.toJson());
+    json.set("sustained", sustained.toJson());
+    return json.put("requests", requests)
         .put("nanos", nanos)
         .put("longestGap", longestGap)
         .put("longestGapBefore", longestGapBefore)
@@ -82,8 +110,8 @@ final class TrafficBaseline {
   }
 
   void read(JsonNode json) {
-    recentRequests = json.required("recentRequests").asDouble();
-    recentNanos = json.required("recentNanos").asDouble();
+    recent.read(json.required("recent"));
+    sustained.read(json.required("sustained"));
     requests = json.required("requests").asLong();
     nanos = json.required("nanos").asLong();
     longestGap = json.required("longestGap").asLong();
