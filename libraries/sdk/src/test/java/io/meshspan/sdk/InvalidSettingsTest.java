@@ -84,7 +84,7 @@ final class InvalidSettingsTest {
           "JAEGER_SAMPLER_PARAM");
 
   private static final String UNSAFE_TO_IGNORE =
-      "MESHSPAN_REDACTION(_KEY_FILE)?"
+      "MESHSPAN_PRIVACY|MESHSPAN_REDACTION(_KEY_FILE)?"
           + "|OTEL_EXPORTER_OTLP_(TRACES_)?(ENDPOINT|CERTIFICATE|CLIENT_KEY|CLIENT_CERTIFICATE)";
 
   @RegisterExtension final RecordedLog log = new RecordedLog();
