@@ -18,6 +18,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -34,9 +35,13 @@ final class ReceiverAddressesTest {
   private final InetAddress second;
   private final List<InetAddress> requests = new CopyOnWriteArrayList<>();
   private volatile InetAddress[] answer;
-  private volatile long now;
+  private final AtomicLong now = new AtomicLong();
   @AutoClose private Server firstServer;
-  @AutoClose private Server secondServer;
+
+  @SuppressWarnings("UnusedVariable") // JUnit closes it
+  @AutoClose
+  private Server secondServer;
+
   @AutoClose private SpanExporter exporter;
 
   ReceiverAddressesTest() throws UnknownHostException {
@@ -57,7 +62,7 @@ final class ReceiverAddressesTest {
 
     assertThat(export()).isEqualTo(ExportResult.Kind.RETRY);
     assertThat(export()).isEqualTo(ExportResult.Kind.ACCEPTED);
-    now += Duration.ofMinutes(5).toNanos();
+    now.addAndGet(Duration.ofMinutes(5).toNanos());
     assertThat(export()).isEqualTo(ExportResult.Kind.ACCEPTED);
   }
 
@@ -78,7 +83,7 @@ final class ReceiverAddressesTest {
     export();
     answer = new InetAddress[] {second};
     export();
-    now += Duration.ofMinutes(5).toNanos();
+    now.addAndGet(Duration.ofMinutes(5).toNanos());
     export();
 
     assertThat(requests).containsExactly(first, first, second);
@@ -96,7 +101,7 @@ final class ReceiverAddressesTest {
     OtlpTransportCapture capture =
         new OtlpTransportCapture(
             ComponentLoader.forClassLoader(getClass().getClassLoader()),
-            new ReceiverAddresses(host -> answer, () -> now));
+            new ReceiverAddresses(host -> answer, now::get));
     var http = OtlpHttpSpanExporter.builder().setEndpoint(url + "/v1/traces").setRetryPolicy(null);
     if (transport.equals("okhttp")) {
       http.setProxy(ProxyOptions.create(ProxySelector.of(null)));

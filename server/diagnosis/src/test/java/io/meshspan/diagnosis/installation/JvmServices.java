@@ -2,7 +2,6 @@ package io.meshspan.diagnosis.installation;
 
 import io.meshspan.diagnosis.installation.LoggedMessage.Site;
 import io.meshspan.diagnosis.installation.ObservedJvm.Counter;
-import io.meshspan.diagnosis.installation.ReplicaSet.Type;
 import io.meshspan.store.model.Span;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,12 +44,12 @@ final class JvmServices implements Part {
 
   private final Random random = new Random(Long.getLong("test.seed", 20_270_101L));
   private final List<Span> sent = new ArrayList<>();
-  private final ReplicaSet search = replicas("search", Type.DEPLOYMENT);
-  private final ReplicaSet checkout = replicas("checkout", Type.DEPLOYMENT);
-  private final ReplicaSet reports = replicas("reports", Type.DEPLOYMENT);
-  private final ReplicaSet store = replicas("store", Type.STATEFUL_SET);
-  private final ReplicaSet invoices = replicas("invoices", Type.JOB);
-  private final ReplicaSet cleanup = replicas("cleanup", Type.PLAIN_JOB);
+  private final ReplicaSet search = replicas("search", ReplicaSet.Type.DEPLOYMENT);
+  private final ReplicaSet checkout = replicas("checkout", ReplicaSet.Type.DEPLOYMENT);
+  private final ReplicaSet reports = replicas("reports", ReplicaSet.Type.DEPLOYMENT);
+  private final ReplicaSet store = replicas("store", ReplicaSet.Type.STATEFUL_SET);
+  private final ReplicaSet invoices = replicas("invoices", ReplicaSet.Type.JOB);
+  private final ReplicaSet cleanup = replicas("cleanup", ReplicaSet.Type.PLAIN_JOB);
   private final List<Fault> faults = new ArrayList<>();
   private int now = -1;
   private int timeOfDay;
@@ -58,7 +57,7 @@ final class JvmServices implements Part {
   /** 1 at noon. */
   private double load;
 
-  private ReplicaSet replicas(String service, Type type) {
+  private ReplicaSet replicas(String service, ReplicaSet.Type type) {
     return new ReplicaSet(service, type, random, sent::add);
   }
 
