@@ -178,6 +178,9 @@ public final class SpanReporter {
     }
     failures.set(0);
     failureLog.write(identity);
+    if (!isStopped()) {
+      failure = null; // it may refer to the application's objects
+    }
   }
 
   private void run(Consumer<NodeSpans> work, NodeSpans spans) {

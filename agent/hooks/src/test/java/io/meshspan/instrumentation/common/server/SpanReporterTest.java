@@ -2,6 +2,7 @@ package io.meshspan.instrumentation.common.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -45,6 +46,23 @@ final class SpanReporterTest {
     assertThat(rounds).hasValue(200);
     assertThat(warnings).singleElement().asString().startsWith("Tracing of db-1 failed");
     assertThat(node.reporter().isStopped()).isFalse();
+  }
+
+  @Test
+  void aHooksExceptionIsReleasedOnceItIsLogged() {
+    WeakReference<Throwable> thrown = failInAHook();
+    node.run(1);
+    failures.clear();
+
+    System.gc();
+
+    assertThat(thrown.get()).isNull();
+  }
+
+  private WeakReference<Throwable> failInAHook() {
+    Throwable thrown = new IllegalStateException();
+    node.reporter().failed(thrown);
+    return new WeakReference<>(thrown);
   }
 
   @Test
