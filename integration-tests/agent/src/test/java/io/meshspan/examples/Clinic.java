@@ -7,6 +7,8 @@ import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.Timer;
+import java.util.TimerTask;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
@@ -78,7 +80,7 @@ public final class Clinic {
         new Ward() {
           @Override
           public int getMaxBeds() {
-            return beds.incrementAndGet();
+            return beds.get();
           }
 
           @Override
@@ -86,6 +88,16 @@ public final class Clinic {
             beds.set(count);
           }
         };
+    new Timer(true)
+        .schedule(
+            new TimerTask() {
+              @Override
+              public void run() {
+                beds.incrementAndGet();
+              }
+            },
+            0,
+            1_000);
     ManagementFactory.getPlatformMBeanServer()
         .registerMBean(
             new StandardMBean(ward, Ward.class),
