@@ -16,9 +16,11 @@ import java.net.InetSocketAddress;
 import java.net.ProxySelector;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -36,12 +38,7 @@ final class ReceiverAddressesTest {
   private final List<InetAddress> requests = new CopyOnWriteArrayList<>();
   private volatile InetAddress[] answer;
   private final AtomicLong now = new AtomicLong();
-  @AutoClose private Server firstServer;
-
-  @SuppressWarnings("UnusedVariable") // JUnit closes it
-  @AutoClose
-  private Server secondServer;
-
+  private final List<Server> servers = new ArrayList<>();
   @AutoClose private SpanExporter exporter;
 
   ReceiverAddressesTest() throws UnknownHostException {
@@ -53,6 +50,14 @@ final class ReceiverAddressesTest {
   @BeforeEach
   void requireTwoAddresses() {
     assumeTrue(System.getProperty("os.name").equals("Linux"), "needs Linux, for 127.0.0.2");
+  }
+
+  /** Does not wait, since a server takes two seconds to stop its threads. */
+  @AfterEach
+  void stopServers() {
+    for (Server each : servers) {
+      var unused = each.stop();
+    }
   }
 
   @ParameterizedTest
@@ -94,9 +99,9 @@ final class ReceiverAddressesTest {
   }
 
   private void start(String transport, int statusOfFirst) {
-    firstServer = serve(first, 0, statusOfFirst);
-    secondServer = serve(second, firstServer.activeLocalPort(), 200);
-    String url = "http://traces.example.com:" + firstServer.activeLocalPort();
+    int port = serve(first, 0, statusOfFirst);
+    var unused = serve(second, port, 200);
+    String url = "http://traces.example.com:" + port;
     Duration timeout = Duration.ofSeconds(statusOfFirst == NO_RESPONSE ? 2 : 60);
     OtlpTransportCapture capture =
         new OtlpTransportCapture(
@@ -115,7 +120,7 @@ final class ReceiverAddressesTest {
             capture);
   }
 
-  private Server serve(InetAddress address, int port, int status) {
+  private int serve(InetAddress address, int port, int status) {
     Server server =
         Server.builder()
             .http(new InetSocketAddress(address, port))
@@ -133,6 +138,7 @@ final class ReceiverAddressesTest {
                 })
             .build();
     server.start().join();
-    return server;
+    servers.add(server);
+    return server.activeLocalPort();
   }
 }
