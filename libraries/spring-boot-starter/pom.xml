@@ -45,8 +45,7 @@
     <dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId><optional>true</optional></dependency>
     <dependency><groupId>jakarta.servlet</groupId><artifactId>jakarta.servlet-api</artifactId><scope>provided</scope></dependency>
-    <!-- a real service and a real backend -->
-    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-backend</artifactId><scope>test</scope></dependency>
+    <!-- a real service -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-restclient</artifactId><scope>test</scope></dependency>
     <dependency>
@@ -84,11 +83,11 @@
         <executions>
           <execution>
             <id>settings-metadata</id>
-            <phase>process-test-classes</phase>
+            <phase>process-classes</phase>
             <goals><goal>java</goal></goals>
             <configuration>
               <skip>false</skip>
-              <classpathScope>test</classpathScope>
+              <classpathScope>compile</classpathScope>
               <mainClass>io.meshspan.spring.SettingsMetadata</mainClass>
               <arguments><argument>${project.build.outputDirectory}/META-INF/additional-spring-configuration-metadata.json</argument></arguments>
             </configuration>
@@ -103,6 +102,7 @@
             <phase>process-test-resources</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
+              <skip>${maven.test.skip}</skip>
               <outputDirectory>${project.build.directory}/agent</outputDirectory>
               <stripVersion>true</stripVersion>
               <artifactItems>
@@ -114,4 +114,15 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Tests use a real backend. Installing the libraries must not build it. -->
+      <id>tests</id>
+      <activation><property><name>!maven.test.skip</name></property></activation>
+      <dependencies>
+        <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-backend</artifactId><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

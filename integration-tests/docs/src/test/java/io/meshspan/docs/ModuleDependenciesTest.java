@@ -45,7 +45,9 @@ final class ModuleDependenciesTest {
     }
     for (Path folder : poms.keySet()) {
       for (Node dependency :
-          select("/project/dependencies/dependency[groupId='io.meshspan']", poms.get(folder))) {
+          select(
+              "(/project | //profile)/dependencies/dependency[groupId='io.meshspan']",
+              poms.get(folder))) {
         Path to = folders.get(XPATH.evaluate("artifactId", dependency));
         DEPENDENCIES.add(
             new Dependency(folder, to, XPATH.evaluate("scope", dependency).equals("test")));
