@@ -20,9 +20,11 @@
     <module>libraries/bom</module>
     <module>conventions</module>
     <module>conventions/codegen</module>
+    <module>conventions/maven-plugin</module>
     <module>libraries/append-log</module>
     <module>libraries/api</module>
     <module>libraries/testing</module>
+    <module>libraries/kotlin</module>
     <module>libraries/sdk</module>
     <module>libraries/spring-boot-starter</module>
     <module>libraries/spring-boot-starter/boot3</module>
@@ -102,6 +104,11 @@
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.14.4</junit.version>
     <guava.version>33.7.2-jre</guava.version>
+    <kotlin.version>2.4.21</kotlin.version>
+    <kotlin-coroutines.version>1.10.2</kotlin-coroutines.version>
+    <!-- The oldest Maven that runs our plugin. -->
+    <maven-api.version>3.8.6</maven-api.version>
+    <maven-plugin-tools.version>3.15.2</maven-plugin-tools.version>
     <lit.version>3.3.2</lit.version>
     <lit-element.version>4.2.2</lit-element.version>
     <lit-html.version>3.3.2</lit-html.version>
@@ -138,6 +145,7 @@
       <!-- our own -->
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-conventions</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-codegen</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-maven-plugin</artifactId><version>${project.version}</version><type>pom</type></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-log</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-log</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId><version>${project.version}</version></dependency>
@@ -398,7 +406,7 @@
           <version>3.11.0</version>
           <configuration>
             <java>
-              <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include><include>src/it/**/*.java</include></includes>
+              <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include><include>src/it/**/*.java</include><include>examples/paxos/src/**/*.java</include></includes>
               <googleJavaFormat><version>${google-java-format.version}</version></googleJavaFormat>
             </java>
           </configuration>

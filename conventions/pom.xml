@@ -12,7 +12,8 @@
   <description>The semantic-convention registry: families, spans, attributes and metrics as YAML.</description>
 
   <properties>
-    <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- Internal, but published for the Maven plugin. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
   <build>

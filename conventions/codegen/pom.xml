@@ -12,15 +12,18 @@
   <description>Reads and validates the registry; writes Java sources and reference pages.</description>
 
   <properties>
-    <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- Internal, but published for the Maven plugin. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
   <dependencies>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-conventions</artifactId></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-log</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <!-- OpenTelemetry's own conventions, as their descriptions stand in the sources. -->
     <dependency><groupId>io.opentelemetry.semconv</groupId><artifactId>opentelemetry-semconv-incubating</artifactId><classifier>sources</classifier><scope>runtime</scope></dependency>
     <!-- What generated sources compile against. -->
+    <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId><version>${kotlin.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
   </dependencies>

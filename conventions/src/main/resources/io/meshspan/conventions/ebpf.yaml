@@ -311,3 +311,10 @@ groups:
       {subject} lost {ebpf.events.lost} eBPF events: its buffer is full.
     evidence:
       - {span: ebpf.buffer_read, attribute: ebpf.events.lost, above: 0}
+
+view:
+  - {title: Events lost, span: ebpf.buffer_read, value: ebpf.events.lost, statistic: sum, findings: [full-buffer]}
+  - {title: Events per read, span: ebpf.buffer_read, value: ebpf.events.count}
+  - {title: Program runs per report, span: ebpf.execute, value: ebpf.program.runs, by: &program [ebpf.program.name, ebpf.runtime]}
+  - {title: "Program run time, mean", span: ebpf.execute, value: ebpf.program.run_time, per: ebpf.program.runs, by: *program}
+  - {title: Program events per report, span: ebpf.execute, value: ebpf.events.count, by: *program}

@@ -275,3 +275,15 @@ groups:
     sentence: "The training of {ml.model.name} on {subject} diverged: its loss is infinite or NaN."
     evidence:
       - {span: ml.training, attribute: ml.training.outcome, is: diverged}
+
+view:
+  - {title: "Inference latency, mean", span: ml.inference, value: duration, by: &model [ml.model.name, node]}
+  - {title: "Input size, max", span: ml.inference, value: ml.input.size, statistic: max, by: *model, findings: [larger-inputs, oversized-input]}
+  - {title: Concurrent inferences, span: ml.inference, value: ml.inference.concurrency, statistic: max, by: *model, findings: [inference-contention]}
+  - {title: Failed inferences, span: ml.inference, value: errors, by: *model}
+  - {title: Model load time, span: ml.model_load, value: duration, statistic: sum, by: *model, findings: [reloaded-model]}
+  - {title: Accuracy, span: ml.evaluation, value: ml.evaluation.accuracy, statistic: last, by: *model}
+  - {title: Evaluation examples, span: ml.evaluation, value: ml.evaluation.examples, statistic: last, by: *model}
+  - {title: Training loss, span: ml.training, value: ml.training.loss, by: *model}
+  - {title: Evaluation loss, span: ml.evaluation, value: ml.evaluation.loss, by: *model}
+  - {title: Diverged epochs, span: ml.training, value: count, where: {attribute: ml.training.outcome, is: diverged}, by: *model, findings: [diverged-training]}

@@ -1,2 +1,2 @@
-/** Generates Java sources, documentation and JSON from the registry. Runs at build time only. */
+/** Generates Java sources, documentation and JSON from the registry. */
 package io.meshspan.codegen;

@@ -4,10 +4,13 @@ import io.meshspan.api.annotation.TracedCall;
 import io.meshspan.api.annotation.TracedMethods;
 import io.meshspan.api.annotation.TracedProxy;
 import io.meshspan.api.core.Rejection;
+import io.meshspan.api.core.SpanFamily;
+import io.meshspan.api.core.SpanStart;
 import io.meshspan.api.core.Telemetry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.lang.reflect.Method;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Entry point for typed spans of all component families.
@@ -50,6 +53,16 @@ public final class Meshspan extends Families {
    */
   public static Meshspan global() {
     return GLOBAL;
+  }
+
+  /**
+   * Returns a family that was generated from your own YAML file. Its class has the shortcut {@code
+   * of(meshspan)}.
+   *
+   * @param constructor for example {@code PaxosSpans::new}
+   */
+  public <F extends SpanFamily<F>> F family(Function<SpanStart, F> constructor) {
+    return constructor.apply(SpanStart.plain(telemetry));
   }
 
   /**

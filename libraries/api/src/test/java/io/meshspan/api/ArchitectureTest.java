@@ -78,6 +78,7 @@ class ArchitectureTest {
               "io.opentelemetry.api..",
               "io.opentelemetry.context..",
               "java..",
+              "kotlin.internal", // an annotation that is not retained at run time
               "javax.annotation.processing..",
               "javax.lang.model..",
               "javax.tools..")

@@ -1,5 +1,7 @@
 package io.meshspan.sdk;
 
+import io.meshspan.api.annotation.Traced;
+import io.meshspan.api.catalog.UntracedMethods;
 import io.meshspan.sdk.engine.EngineChoice;
 import io.meshspan.sdk.export.BatchExport;
 import io.meshspan.sdk.inflight.OpenSpans;
@@ -93,6 +95,7 @@ final class SdkLauncher {
     } catch (ConfigurationException | IllegalArgumentException e) {
       return failed(Configuration.reasonWithRemedy(e));
     } finally {
+      UntracedMethods.warning(Traced.class).ifPresent(LOGGER::warning);
       report.remarks().forEach(remark -> LOGGER.log(remark.level(), remark.text()));
       for (Environment each :
           List.of(Environment.ofThisProcess(), Environment.ofCode(code.settings()))) {

@@ -2,7 +2,7 @@ package io.meshspan.testing;
 
 /** Assertions for a span that is not in the registry. */
 public final class NamedSpanAssert extends SpanAssert<NamedSpanAssert> {
-  NamedSpanAssert(Recorded recorded, String name) {
-    super(recorded, name);
+  NamedSpanAssert(SpansAssert spans, String name) {
+    super(spans, name);
   }
 }

@@ -23,15 +23,17 @@ public abstract class SpanAssert<S extends SpanAssert<S>> {
   private final Recorded recorded;
   private final String name;
   private final List<Condition> conditions = new ArrayList<>();
-  private List<SpanData> found = List.of();
+  private List<SpanData> found;
 
-  SpanAssert(Recorded recorded, String name) {
-    this.recorded = recorded;
+  /** Requires a span with this name. For generated assertions. */
+  protected SpanAssert(SpansAssert spans, String name) {
+    this.recorded = spans.recorded();
     this.name = name;
+    found = recorded.anyOf(name, conditions);
   }
 
   /** Requires at least one matching span. */
-  final S exists() {
+  private S exists() {
     found = recorded.anyOf(name, conditions);
     return self();
   }

@@ -38,7 +38,12 @@ public final class SpansAssert extends FamilyAsserts {
 
   /** Requires a span with this name. */
   public NamedSpanAssert span(String name) {
-    return new NamedSpanAssert(recorded, name).exists();
+    return new NamedSpanAssert(this, name);
+  }
+
+  /** Requires that no span with this name has ended. */
+  public void hasNoSpan(String name) {
+    recorded.hasNone(name);
   }
 
   /** Requires that no span has ended. */
@@ -47,6 +52,10 @@ public final class SpansAssert extends FamilyAsserts {
   }
 
   @Override
+  SpansAssert spans() {
+    return this;
+  }
+
   Recorded recorded() {
     return recorded;
   }

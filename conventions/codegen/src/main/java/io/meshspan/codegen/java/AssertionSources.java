@@ -22,7 +22,7 @@ public final class AssertionSources {
   /** Generates the sources. */
   public static List<GeneratedFile> of(Registry registry) {
     List<GeneratedFile> files = new ArrayList<>();
-    registry.families().forEach(family -> files.add(family(family)));
+    registry.families().forEach(family -> files.add(family(JavaPackages.BUILT_IN, family)));
     files.add(families(registry));
     return files;
   }
@@ -40,27 +40,49 @@ public final class AssertionSources {
     file.javadoc(
         "", new Javadoc().text("Entry points of the assertions on each component family."));
     file.line("abstract sealed class FamilyAsserts permits SpansAssert {");
-    file.line("  abstract Recorded recorded();");
+    file.line("  abstract SpansAssert spans();");
     for (FamilyDefinition family : registry.families()) {
       String type = familyClass(family);
       file.blank().javadoc("  ", new Javadoc().text(family.text().brief()));
       file.line("  public " + type + " " + JavaWords.camel(family.id()) + "() {");
-      file.line("    return new " + type + "(recorded());").line("  }");
+      file.line("    return new " + type + "(spans());").line("  }");
     }
     return file.line("}").finish();
   }
 
-  private static GeneratedFile family(FamilyDefinition family) {
+  static GeneratedFile family(JavaPackages packages, FamilyDefinition family) {
     String type = familyClass(family);
-    JavaFile file = new JavaFile(PACKAGE, type, family.at());
+    JavaFile file =
+        family.isOwn()
+            ? packages.newFile(family.id(), type, family.at())
+            : new JavaFile(PACKAGE, type, family.at());
+    file.use(PACKAGE + ".SpanAssert").use(PACKAGE + ".SpansAssert");
     file.javadoc("", new Javadoc().text("Assertions on spans: " + family.displayName() + "."));
     file.line("public final class " + type + " {");
-    file.line("  private final Recorded recorded;").blank();
-    file.line("  " + type + "(Recorded recorded) {");
-    file.line("    this.recorded = recorded;").line("  }");
+    file.line("  private final SpansAssert spans;").blank();
+    file.line("  " + type + "(SpansAssert spans) {");
+    file.line("    this.spans = spans;").line("  }");
+    if (family.isOwn()) {
+      factories(file, family);
+    }
     family.spans().forEach(span -> operation(file, span));
     family.spans().forEach(span -> span(file, span));
     return file.line("}").finish();
+  }
+
+  /** The entry points of a user's family, for which {@code SpansAssert} has no method. */
+  private static void factories(JavaFile file, FamilyDefinition family) {
+    String type = familyClass(family);
+    String head = "  public static " + type + " assertThat" + JavaWords.pascal(family.id());
+    file.use(PACKAGE + ".MeshspanExtension");
+    file.blank().javadoc("  ", new Javadoc().text("For the spans that have ended by now."));
+    file.line(head + "(MeshspanExtension spans) {");
+    file.line("    return new " + type + "(spans.assertThat());").line("  }");
+    file.blank()
+        .javadoc(
+            "  ", new Javadoc().html("For example for {@code assertThat(spans).within(limit)}."));
+    file.line(head + "(SpansAssert spans) {");
+    file.line("    return new " + type + "(spans);").line("  }");
   }
 
   private static void operation(JavaFile file, SpanDefinition span) {
@@ -69,11 +91,11 @@ public final class AssertionSources {
     Javadoc asserts = new Javadoc().html("Asserts that a " + name + " span was recorded.");
     file.blank().javadoc("  ", asserts.text(span.text().brief()));
     file.line("  public " + type + " " + span.javaName() + "() {");
-    file.line("    return new " + type + "(recorded).exists();").line("  }");
+    file.line("    return new " + type + "(spans);").line("  }");
     file.blank()
         .javadoc("  ", new Javadoc().html("Asserts that no " + name + " span was recorded."));
     file.line("  public void no" + JavaWords.capital(span.javaName()) + "() {");
-    file.line("    recorded.hasNone(" + JavaFile.quote(span.name()) + ");").line("  }");
+    file.line("    spans.hasNoSpan(" + JavaFile.quote(span.name()) + ");").line("  }");
   }
 
   private static void span(JavaFile file, SpanDefinition span) {
@@ -88,8 +110,8 @@ public final class AssertionSources {
     } else {
       file.line(name).line("     " + parent);
     }
-    file.line("    private " + type + "(Recorded recorded) {");
-    file.line("      super(recorded, " + JavaFile.quote(span.name()) + ");").line("    }");
+    file.line("    private " + type + "(SpansAssert spans) {");
+    file.line("      super(spans, " + JavaFile.quote(span.name()) + ");").line("    }");
     span.attributes().stream()
         .filter(use -> !use.attribute().name().equals(ON_EVERY_SPAN))
         .forEach(use -> attribute(file, type, use));

@@ -12,13 +12,14 @@ final class AttributesSource {
   private AttributesSource() {}
 
   static GeneratedFile of(
+      JavaPackages packages,
       String family,
       String title,
       List<AttributeDefinition> attributes,
       Registry registry,
       Location at) {
     String type = JavaNames.attributesClass(family);
-    JavaFile file = new JavaFile(JavaNames.packageOf(family), type, at);
+    JavaFile file = packages.newFile(family, type, at);
     file.use("io.opentelemetry.api.common.AttributeKey");
     file.javadoc("", new Javadoc().text("Attribute keys: " + title + "."));
     file.line("public final class " + type + " {");

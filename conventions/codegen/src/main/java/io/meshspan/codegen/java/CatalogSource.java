@@ -170,14 +170,16 @@ final class CatalogSource {
   }
 
   /** Slow spans are left out: tail sampling has its own rule for them. */
+  static Stream<String> tailRules(Stream<FindingDefinition> findings) {
+    return findings
+        .flatMap(finding -> finding.evidence().stream())
+        .filter(each -> !each.containsKey("slow"))
+        .map(each -> each.get("span") + condition(each))
+        .distinct();
+  }
+
   private static void evidence(JavaFile file, Registry registry) {
-    List<String> rules =
-        registry.findings().stream()
-            .flatMap(finding -> finding.evidence().stream())
-            .filter(each -> !each.containsKey("slow"))
-            .map(each -> JavaFile.quote(each.get("span") + condition(each)))
-            .distinct()
-            .toList();
+    List<String> rules = tailRules(registry.findings().stream()).map(JavaFile::quote).toList();
     file.javadoc(
         "  ",
         new Javadoc().text("Spans that are evidence of findings, as rules of tail sampling."));
@@ -196,7 +198,7 @@ final class CatalogSource {
     if (evidence.get("above") instanceof BigDecimal bound) {
       return "[" + attribute + ">" + bound.toPlainString() + "]";
     }
-    return evidence.get("is") instanceof String value && !value.contains("*")
+    return evidence.get("is") instanceof String value && value.matches("[\\w.:/-]+")
         ? "[" + attribute + "=" + value + "]"
         : "";
   }

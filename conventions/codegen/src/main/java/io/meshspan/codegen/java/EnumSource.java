@@ -10,10 +10,12 @@ import java.util.Iterator;
 final class EnumSource {
   private EnumSource() {}
 
-  static GeneratedFile of(AttributeDefinition attribute, Enumeration enumeration) {
+  static GeneratedFile of(
+      JavaPackages packages, AttributeDefinition attribute, Enumeration enumeration) {
     String type = enumeration.javaName();
     JavaFile file =
-        new JavaFile(JavaNames.packageOf(attribute.family()), type, attribute.at())
+        packages
+            .newFile(attribute.family(), type, attribute.at())
             .use("io.meshspan.api.core.WireValue")
             .use("java.util.Optional");
     file.javadoc(

@@ -10,6 +10,7 @@ import java.util.TreeSet;
 final class JavaFile {
   private static final int WIDTH = 100;
 
+  private final JavaPackages packages;
   private final String javaPackage;
   private final String type;
   private final Location from;
@@ -17,6 +18,11 @@ final class JavaFile {
   private final StringBuilder body = new StringBuilder();
 
   JavaFile(String javaPackage, String type, Location from) {
+    this(JavaPackages.BUILT_IN, javaPackage, type, from);
+  }
+
+  JavaFile(JavaPackages packages, String javaPackage, String type, Location from) {
+    this.packages = packages;
     this.javaPackage = javaPackage;
     this.type = type;
     this.from = from;
@@ -29,6 +35,11 @@ final class JavaFile {
       imports.add(qualifiedName);
     }
     return this;
+  }
+
+  /** Imports a type of a family. */
+  JavaFile use(String family, String type) {
+    return use(packages.of(family) + "." + type);
   }
 
   JavaFile line(String text) {
@@ -83,7 +94,7 @@ final class JavaFile {
     StringBuilder text = new StringBuilder();
     text.append("// Generated from ").append(from.file());
     text.append(from.line() > 0 ? ":" + from.line() : "")
-        .append(".\n// Change that file, not this one.\n");
+        .append(".\n// " + GeneratedFile.NOTICE + "\n");
     boolean isPackagePage = type.equals("package-info");
     if (isPackagePage) {
       return new GeneratedFile(JavaNames.pathOf(javaPackage, type), text.append(body).toString());

@@ -18,7 +18,8 @@ public final class JavaSources {
   public static List<GeneratedFile> of(Registry registry) {
     List<GeneratedFile> files = new ArrayList<>();
     for (FamilyDefinition family : registry.families()) {
-      addFamily(registry, family, files);
+      addFamily(JavaPackages.BUILT_IN, registry, family, files);
+      files.add(packagePage(family));
     }
     if (!registry.shared().isEmpty()) {
       addShared(registry, files);
@@ -28,22 +29,29 @@ public final class JavaSources {
     return files;
   }
 
-  private static void addFamily(
-      Registry registry, FamilyDefinition family, List<GeneratedFile> files) {
-    files.add(SpansSource.of(family));
+  static void addFamily(
+      JavaPackages packages,
+      Registry registry,
+      FamilyDefinition family,
+      List<GeneratedFile> files) {
+    files.add(SpansSource.of(packages, family));
     for (SpanDefinition span : family.spans()) {
-      files.add(new SpanSource(family, span).write());
+      files.add(new SpanSource(packages, family, span).write());
     }
     for (AttributeDefinition attribute : family.enumerations()) {
-      files.add(EnumSource.of(attribute, (Enumeration) attribute.type()));
+      files.add(EnumSource.of(packages, attribute, (Enumeration) attribute.type()));
     }
     files.add(
         AttributesSource.of(
-            family.id(), family.displayName(), family.attributes(), registry, family.at()));
+            packages,
+            family.id(),
+            family.displayName(),
+            family.attributes(),
+            registry,
+            family.at()));
     if (!family.metrics().isEmpty()) {
-      files.add(MetricsSource.of(family));
+      files.add(MetricsSource.of(packages, family));
     }
-    files.add(packagePage(family));
   }
 
   private static GeneratedFile packagePage(FamilyDefinition family) {
@@ -66,10 +74,15 @@ public final class JavaSources {
     AttributeDefinition first = shared.get(0);
     files.add(
         AttributesSource.of(
-            FamilyDefinition.SHARED, "shared attributes", shared, registry, first.at()));
+            JavaPackages.BUILT_IN,
+            FamilyDefinition.SHARED,
+            "shared attributes",
+            shared,
+            registry,
+            first.at()));
     for (AttributeDefinition attribute : shared) {
       if (attribute.type() instanceof Enumeration enumeration) {
-        files.add(EnumSource.of(attribute, enumeration));
+        files.add(EnumSource.of(JavaPackages.BUILT_IN, attribute, enumeration));
       }
     }
     files.add(

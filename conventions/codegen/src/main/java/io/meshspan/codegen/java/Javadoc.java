@@ -87,7 +87,7 @@ final class Javadoc {
   static String code(String text) {
     boolean balanced =
         text.chars().filter(c -> c == '{').count() == text.chars().filter(c -> c == '}').count();
-    return balanced && !text.contains("*/") && !text.contains("@")
+    return balanced && !text.contains("*/") && !text.contains("@") && !text.contains("\\u")
         ? "{@code " + text + "}"
         : "<code>" + escape(text) + "</code>";
   }
@@ -97,6 +97,7 @@ final class Javadoc {
         .replace("<", "&lt;")
         .replace(">", "&gt;")
         .replace("@", "&#64;")
+        .replace("\\u", "&#92;u") // the compiler reads Unicode escapes in comments too
         .replace("*/", "*&#47;")
         .replace("{", "&#123;")
         .replace("}", "&#125;");

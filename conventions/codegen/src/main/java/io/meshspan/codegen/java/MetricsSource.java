@@ -10,9 +10,9 @@ import java.util.List;
 final class MetricsSource {
   private MetricsSource() {}
 
-  static GeneratedFile of(FamilyDefinition family) {
+  static GeneratedFile of(JavaPackages packages, FamilyDefinition family) {
     String type = JavaNames.metricsClass(family);
-    JavaFile file = new JavaFile(JavaNames.packageOf(family.id()), type, family.at());
+    JavaFile file = packages.newFile(family.id(), type, family.at());
     file.use("io.meshspan.api.core.MetricType");
     file.javadoc("", new Javadoc().text("Metrics: " + family.displayName() + "."));
     file.line("public final class " + type + " {");

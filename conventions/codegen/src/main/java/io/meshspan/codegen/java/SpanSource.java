@@ -3,6 +3,7 @@ package io.meshspan.codegen.java;
 import io.meshspan.codegen.GeneratedFile;
 import io.meshspan.codegen.registry.AttributeDefinition;
 import io.meshspan.codegen.registry.AttributeType.Enumeration;
+import io.meshspan.codegen.registry.AttributeType.Member;
 import io.meshspan.codegen.registry.AttributeType.Plain;
 import io.meshspan.codegen.registry.AttributeUse;
 import io.meshspan.codegen.registry.EventDefinition;
@@ -20,11 +21,11 @@ final class SpanSource {
   private final String type;
   private final JavaFile file;
 
-  SpanSource(FamilyDefinition family, SpanDefinition span) {
+  SpanSource(JavaPackages packages, FamilyDefinition family, SpanDefinition span) {
     this.family = family;
     this.span = span;
     type = JavaNames.spanClass(span);
-    file = new JavaFile(JavaNames.packageOf(family.id()), type, span.at());
+    file = packages.newFile(family.id(), type, span.at());
   }
 
   GeneratedFile write() {
@@ -50,6 +51,16 @@ final class SpanSource {
     for (AttributeUse use : span.attributes()) {
       if (use.attribute().isOutcome() && use.attribute().type() instanceof Enumeration outcome) {
         parts.add(".outcomes(" + outcome.javaName() + ".values())");
+        for (Member member : outcome.members()) {
+          if (member.isError()) {
+            parts.add(
+                ".failingOn("
+                    + outcome.javaName()
+                    + "."
+                    + JavaNames.constant(member.value())
+                    + ")");
+          }
+        }
       }
     }
     List<MetricDefinition> counters = family.countersOf(span);

@@ -17,15 +17,19 @@ import java.util.List;
 final class SpansSource {
   private SpansSource() {}
 
-  static GeneratedFile of(FamilyDefinition family) {
+  static GeneratedFile of(JavaPackages packages, FamilyDefinition family) {
     String type = JavaNames.spansClass(family);
     JavaFile file =
-        new JavaFile(JavaNames.packageOf(family.id()), type, family.at())
+        packages
+            .newFile(family.id(), type, family.at())
             .use("io.meshspan.api.core.SpanFamily")
             .use("io.meshspan.api.core.SpanStart");
     file.javadoc("", new Javadoc().text(family.text().brief()).note(family.text()));
     file.line("public final class " + type + " extends SpanFamily<" + type + "> {");
-    String accessor = "Meshspan." + JavaWords.camel(family.id()) + "()";
+    if (family.isOwn()) {
+      factory(file, family);
+    }
+    String accessor = family.isOwn() ? "of" : "Meshspan." + JavaWords.camel(family.id()) + "()";
     file.javadoc("  ", new Javadoc().html("Used by {@code " + accessor + "}."));
     file.line("  public " + type + "(SpanStart start) {").line("    super(start);").line("  }");
     file.blank().line("  @Override").line("  protected " + type + " with(SpanStart other) {");
@@ -37,6 +41,21 @@ final class SpansSource {
       }
     }
     return file.line("}").finish();
+  }
+
+  /** The entry point of a user's family, for which {@code Meshspan} has no method. */
+  private static void factory(JavaFile file, FamilyDefinition family) {
+    String type = JavaNames.spansClass(family);
+    if (family.attributes().stream().anyMatch(AttributeDefinition::isSensitive)) {
+      file.use("io.meshspan.api.catalog.OwnFamily").line("  static {");
+      file.call("    ", "OwnFamily.warnUnlessRedacted", List.of(JavaFile.quote(family.id())), ";");
+      file.line("  }").blank();
+    }
+    file.use("io.meshspan.api.Meshspan");
+    file.javadoc(
+        "  ", new Javadoc().text("Returns the family. It is immutable: keep it in a field."));
+    file.line("  public static " + type + " of(Meshspan meshspan) {");
+    file.line("    return meshspan.family(" + type + "::new);").line("  }").blank();
   }
 
   private static void operation(JavaFile file, SpanDefinition span) {
@@ -120,12 +139,12 @@ final class SpansSource {
 
   static void importEnum(JavaFile file, AttributeDefinition attribute) {
     if (attribute.type() instanceof Enumeration enumeration) {
-      file.use(JavaNames.packageOf(attribute.family()) + "." + enumeration.javaName());
+      file.use(attribute.family(), enumeration.javaName());
     }
   }
 
   static void importKeys(JavaFile file, AttributeDefinition attribute) {
     String family = attribute.family();
-    file.use(JavaNames.packageOf(family) + "." + JavaNames.attributesClass(family));
+    file.use(family, JavaNames.attributesClass(family));
   }
 }

@@ -5,6 +5,7 @@ import static io.meshspan.codegen.json.Json.object;
 import io.meshspan.codegen.GeneratedFile;
 import io.meshspan.codegen.registry.AttributeDefinition;
 import io.meshspan.codegen.registry.AttributeType.Enumeration;
+import io.meshspan.codegen.registry.AttributeType.Member;
 import io.meshspan.codegen.registry.Descriptions;
 import io.meshspan.codegen.registry.EventDefinition;
 import io.meshspan.codegen.registry.FamilyDefinition;
@@ -33,6 +34,17 @@ public final class RegistryJson {
 
   /** Generates the document. */
   public static List<GeneratedFile> of(Registry registry) {
+    Map<String, Object> root = document(registry);
+    root.put("openTelemetry", openTelemetry(SemanticConventions.load()));
+    return List.of(new GeneratedFile(PATH, Json.write(root)));
+  }
+
+  /** Returns the document without OpenTelemetry's conventions, whose sources only the build has. */
+  public static String withoutOpenTelemetry(Registry registry) {
+    return Json.write(document(registry));
+  }
+
+  private static Map<String, Object> document(Registry registry) {
     Map<String, Object> spans = object();
     Map<String, Object> attributes = object();
     Map<String, Object> events = object();
@@ -51,17 +63,14 @@ public final class RegistryJson {
     registry
         .findings()
         .forEach(finding -> findings.put(finding.kind(), finding(finding, registry.findings())));
-    Map<String, Object> root =
-        object(
-            "families", registry.families().stream().map(RegistryJson::family).toList(),
-            "spans", spans,
-            "attributes", attributes,
-            "events", events,
-            "metrics", metrics,
-            "findings", findings,
-            "systems", registry.systems(),
-            "openTelemetry", openTelemetry(SemanticConventions.load()));
-    return List.of(new GeneratedFile(PATH, Json.write(root)));
+    return object(
+        "families", registry.families().stream().map(RegistryJson::family).toList(),
+        "spans", spans,
+        "attributes", attributes,
+        "events", events,
+        "metrics", metrics,
+        "findings", findings,
+        "systems", registry.systems());
   }
 
   private static Map<String, Object> openTelemetry(SemanticConventions conventions) {
@@ -100,6 +109,12 @@ public final class RegistryJson {
     json.put("spans", family.spans().stream().map(SpanDefinition::name).toList());
     json.put("events", family.events().stream().map(EventDefinition::name).toList());
     json.put("metrics", family.metrics().stream().map(MetricDefinition::name).toList());
+    if (family.isOwn()) {
+      json.put("own", true);
+    }
+    if (!family.charts().isEmpty()) {
+      json.put("charts", family.charts());
+    }
     return json;
   }
 
@@ -128,9 +143,7 @@ public final class RegistryJson {
       json.put("max", attribute.range().max());
     }
     if (attribute.type() instanceof Enumeration enumeration) {
-      json.put(
-          "members",
-          enumeration.members().stream().map(each -> member(each.value(), each.brief())).toList());
+      json.put("members", enumeration.members().stream().map(RegistryJson::member).toList());
     }
     json.put("examples", attribute.examples());
     json.put("sensitive", attribute.isSensitive());
@@ -142,6 +155,14 @@ public final class RegistryJson {
     Map<String, Object> json = attribute(old.now());
     json.put("replacedBy", old.now().name());
     json.put("spans", old.spans());
+    return json;
+  }
+
+  private static Map<String, Object> member(Member member) {
+    Map<String, Object> json = member(member.value(), member.brief());
+    if (member.isError()) {
+      json.put("error", true);
+    }
     return json;
   }
 
@@ -208,7 +229,7 @@ public final class RegistryJson {
     }
   }
 
-  private static String lower(Enum<?> constant) {
+  static String lower(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -19,7 +19,8 @@ final class AttributeReader {
               + " stability");
   private static final List<String> STRICT_RULES =
       YamlMap.keys("keep code hash partition label text stack setting drop");
-  private static final List<String> MEMBER_KEYS = YamlMap.keys("id value brief note stability");
+  private static final List<String> MEMBER_KEYS =
+      YamlMap.keys("id value error brief note stability");
 
   private final Problems problems;
   private final String file;
@@ -39,7 +40,6 @@ final class AttributeReader {
 
   private AttributeDefinition attribute(YamlMap map) {
     String name = map.required("id");
-    map.required("stability");
     AttributeType type = type(map, name);
     AttributeDefinition.Range range =
         new AttributeDefinition.Range(
@@ -135,10 +135,14 @@ final class AttributeReader {
     if (type.flag("protocols_of_systems")) {
       systems.stream()
           .flatMap(system -> system.raft().stream())
-          .forEach(raft -> members.add(new Member(raft.protocol(), raft.brief())));
+          .forEach(raft -> members.add(new Member(raft.protocol(), raft.brief(), false)));
     }
     if (members.isEmpty()) {
       type.problem("members", "an enumeration needs members", "list them with id, value and brief");
+    }
+    if (!map.flag("outcome") && members.stream().anyMatch(Member::isError)) {
+      map.problem(
+          "id", "only an outcome has members that are errors", "add a line \"outcome: true\"");
     }
     String given = map.text("java_enum");
     String javaName = given.isEmpty() ? JavaWords.pascal(NameRules.without(family, name)) : given;
@@ -153,7 +157,7 @@ final class AttributeReader {
 
   private static void addMember(YamlMap member, Set<String> values, List<Member> members) {
     String id = member.required("id");
-    String value = member.required("value");
+    String value = member.has("value") ? member.text("value") : id;
     if (!NameRules.isWord(id)) {
       member.problem("id", "\"" + id + "\" is not snake_case", "write it like timed_out");
     }
@@ -163,12 +167,15 @@ final class AttributeReader {
     if (!values.add(value)) {
       member.problem("value", "duplicate member " + value, "remove one of them");
     }
-    members.add(new Member(value, member.required("brief")));
+    members.add(new Member(value, member.required("brief"), member.flag("error")));
   }
 
   private List<Object> examples(
       YamlMap map, String name, AttributeType type, AttributeDefinition.Range range) {
     List<Node> nodes = map.list("examples");
+    if (nodes.isEmpty() && type instanceof Enumeration enumeration) {
+      return enumeration.members().stream().limit(1).<Object>map(Member::value).toList();
+    }
     if (nodes.isEmpty()) {
       map.problem("examples", "examples are missing", "add a line \"examples: [ … ]\"");
     }

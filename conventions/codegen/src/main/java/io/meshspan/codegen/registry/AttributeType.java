@@ -53,8 +53,9 @@ public sealed interface AttributeType {
    *
    * @param value the recorded string
    * @param brief its description
+   * @param isError whether a span with this outcome has failed
    */
-  record Member(String value, String brief) {}
+  record Member(String value, String brief, boolean isError) {}
 
   /** The type's name in the registry. */
   String word();

@@ -31,7 +31,7 @@ final class Examples {
       return tag.equals(Tag.INT) || tag.equals(Tag.FLOAT) ? realNumber(value) : Optional.empty();
     }
     if (type == Plain.BOOLEAN) {
-      return tag.equals(Tag.BOOL) ? Optional.of(Boolean.valueOf(value)) : Optional.empty();
+      return YamlMap.isBoolean(scalar) ? Optional.of(Boolean.valueOf(value)) : Optional.empty();
     }
     boolean isMember =
         !(type instanceof Enumeration enumeration)

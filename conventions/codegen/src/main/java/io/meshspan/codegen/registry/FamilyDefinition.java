@@ -12,6 +12,8 @@ import java.util.List;
  * @param spans its operations
  * @param events events of its spans
  * @param metrics its metrics
+ * @param charts those that its view shows; empty for the default ones
+ * @param isOwn whether a user has defined it
  * @param at location of its first group
  */
 public record FamilyDefinition(
@@ -22,6 +24,8 @@ public record FamilyDefinition(
     List<SpanDefinition> spans,
     List<EventDefinition> events,
     List<MetricDefinition> metrics,
+    List<ChartDefinition> charts,
+    boolean isOwn,
     Location at) {
   /** ID of the file with the shared attributes. */
   public static final String SHARED = "shared";
@@ -31,6 +35,7 @@ public record FamilyDefinition(
     spans = List.copyOf(spans);
     events = List.copyOf(events);
     metrics = List.copyOf(metrics);
+    charts = List.copyOf(charts);
   }
 
   /** Returns the metrics that are recorded when the attribute is set on the span. */

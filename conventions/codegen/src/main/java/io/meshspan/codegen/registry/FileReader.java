@@ -32,7 +32,7 @@ final class FileReader {
   }
 
   Optional<ParsedFile> read() {
-    return YamlMap.parse(problems, source, List.of("groups")).flatMap(this::draft);
+    return YamlMap.parse(problems, source, List.of("groups", "view")).flatMap(this::draft);
   }
 
   private Optional<ParsedFile> draft(YamlMap root) {
@@ -44,6 +44,7 @@ final class FileReader {
     Optional<ParsedFile> draft =
         YamlMap.of(problems, file, groups.get(0), "the family", FAMILY_KEYS).map(this::family);
     draft.ifPresent(into -> groups.stream().skip(1).forEach(group -> readGroup(group, into)));
+    draft.ifPresent(into -> into.charts.addAll(root.maps("view", ChartReader.KEYS)));
     return draft;
   }
 
@@ -58,10 +59,9 @@ final class FileReader {
     if (!NameRules.isWord(source.id()) || !NameRules.isFreeFamily(source.id())) {
       map.problem("id", "invalid or reserved family name " + source.id(), "rename the file");
     }
-    map.required("stability");
     Descriptions text =
         new Descriptions(map.required("brief"), map.text("note"), map.text("source"), "");
-    ParsedFile draft = new ParsedFile(source.id(), map.required("display_name"), text, map.at());
+    ParsedFile draft = new ParsedFile(source, map.required("display_name"), text, map.at());
     AttributeReader attributes = new AttributeReader(problems, file, source.id(), systems);
     for (Node node : map.list("attributes")) {
       if (YamlMap.find(node, "deprecated").isPresent()) {
@@ -124,7 +124,6 @@ final class FileReader {
 
   private ParsedFile.SpanDraft span(YamlMap map) {
     String name = nameFromId(map, "span.");
-    map.required("stability");
     List<SpanDefinition.Kind> kinds = new ArrayList<>();
     for (Word word : map.words("span_kind")) {
       SpanDefinition.Kind kind = map.constant(word, "span kind", SpanDefinition.Kind.values());
@@ -136,10 +135,13 @@ final class FileReader {
     if (kinds.isEmpty()) {
       map.problem("span_kind", "span_kind is missing", "add a line \"span_kind: internal\"");
     }
-    String javaName = map.required("java");
+    String javaName =
+        map.has("java") ? map.text("java") : JavaWords.camel(NameRules.without(source.id(), name));
     if (!NameRules.isJavaName(javaName) || !NameRules.isFreeOperation(javaName)) {
       map.problem(
-          "java", "invalid or reserved Java method name " + javaName, "choose another Java name");
+          "java",
+          "invalid or reserved Java method name " + javaName,
+          "choose another Java name with \"java: …\"");
     }
     Descriptions text =
         new Descriptions(
@@ -150,8 +152,7 @@ final class FileReader {
 
   private ParsedFile.EventDraft event(YamlMap map) {
     String name = nameFromId(map, "event.");
-    map.required("stability");
-    if (!map.required("name").equals(name)) {
+    if (map.has("name") && !map.text("name").equals(name)) {
       map.problem("name", "the name differs from the id", "name it " + name);
     }
     String given = map.text("java");
@@ -184,7 +185,6 @@ final class FileReader {
   }
 
   private static Use use(YamlMap map) {
-    map.required("requirement_level");
     AttributeUse.Level level =
         map.words("requirement_level").stream()
             .findFirst()

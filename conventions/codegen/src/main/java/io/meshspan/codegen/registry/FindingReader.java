@@ -34,7 +34,7 @@ final class FindingReader {
       YamlMap.keys("subject node nodes lasted first peak");
   private static final List<String> NAMES = YamlMap.keys("{subject} {node} {nodes} {cluster}");
   private static final Pattern BRACES = Pattern.compile("\\{[^{}]*}|[{}]");
-  private static final Pattern KIND = Pattern.compile("[a-z]+(-[a-z]+)*");
+  private static final Pattern KIND = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
   private static final Pattern PLACEHOLDER =
       Pattern.compile("\\{([^{}]*?)(?::(?:number|time|MiB))?(?:\\|[^{}]*)?}");
   private static final double DEFAULT_LAG_SECONDS = 15;
@@ -47,12 +47,20 @@ final class FindingReader {
     families.forEach(family -> family.spans().forEach(span -> spans.put(span.name(), span)));
   }
 
-  List<FindingDefinition> read(List<YamlMap> groups) {
+  List<FindingDefinition> read(List<YamlMap> builtIn, List<YamlMap> own) {
+    own.forEach(FindingReader::checkCanFire);
+    List<YamlMap> groups = Stream.concat(builtIn.stream(), own.stream()).toList();
     List<FindingDefinition> findings = groups.stream().map(this::finding).toList();
     Set<String> kinds = new HashSet<>();
     for (FindingDefinition finding : findings) {
       if (!kinds.add(finding.kind())) {
-        problems.add(finding.at(), "duplicate finding " + finding.kind(), "rename one of them");
+        problems.add(
+            finding.at(),
+            "duplicate finding " + finding.kind(),
+            "rename it, for example to "
+                + finding.family().replace('_', '-')
+                + "-"
+                + finding.kind());
       }
     }
     for (YamlMap group : groups) {
@@ -65,12 +73,21 @@ final class FindingReader {
     return findings;
   }
 
+  /** Only built-in kinds can have a rule in Java. */
+  private static void checkCanFire(YamlMap map) {
+    List<YamlMap> evidence = map.maps("evidence", EVIDENCE_KEYS);
+    if (map.text("sentence").isEmpty()
+        && (evidence.isEmpty()
+            || evidence.stream().anyMatch(each -> each.text("sentence").isEmpty()))) {
+      map.problem("id", "it would never be reported", "give it a sentence and evidence");
+    }
+  }
+
   private FindingDefinition finding(YamlMap map) {
     String kind = FileReader.nameFromId(map, "finding.");
     if (!KIND.matcher(kind).matches()) {
       map.problem("id", "\"" + kind + "\" is not kebab-case", "write it like out-of-gas");
     }
-    map.required("stability");
     checkRule(map);
     List<YamlMap> evidence = map.maps("evidence", EVIDENCE_KEYS);
     evidence.forEach(each -> checkEvidence(each, map));
@@ -78,7 +95,7 @@ final class FindingReader {
       map.problem("sentence", "a sentence needs evidence", "list the spans that show it");
     }
     // A system's finding belongs to the family of its spans.
-    String file = map.at().file().replaceAll(".*[/\\\\]|\\.yaml$", "");
+    String file = RegistrySource.idOf(map.at().file());
     String family =
         file.equals("system") && !evidence.isEmpty()
             ? evidence.get(0).text("span").split("\\.", -1)[0]
@@ -108,6 +125,7 @@ final class FindingReader {
     checkForm(map, "role", "change|load|fault|harm", "write change, load, fault or harm");
     checkForm(map, "severity", "critical|warning|info", "write critical, warning or info");
     checkForm(map, "precision", "\\d{1,9}", "write a whole number of seconds");
+    Stream.of("causes", "follows").forEach(map::list); // reports a value that is no list
     for (Word effect :
         Stream.of("causes", "follows").flatMap(key -> map.words(key).stream()).toList()) {
       if (!EFFECTS.contains(effect.text())) {
@@ -143,6 +161,11 @@ final class FindingReader {
     }
   }
 
+  /** The diagnosis would read a list at these keys as no condition at all. */
+  private static void checkStrings(YamlMap map, String keys) {
+    YamlMap.keys(keys).forEach(map::text);
+  }
+
   private static void checkQuantities(YamlMap map, List<String> keys) {
     for (var each : map.plain(keys).entrySet()) {
       if (Quantities.valueOf(each.getValue()).isEmpty()) {
@@ -161,6 +184,8 @@ final class FindingReader {
     if (map.has("slow") && (map.has("attribute") || map.has("event"))) {
       map.problem("span", "slow with an attribute or an event", "list them separately");
     }
+    checkStrings(map, "span_kind slow");
+    checkStrings(finding, "same");
     checkForm(map, "urgent", "true|false", "write true");
     map.words("span_kind")
         .forEach(word -> map.constant(word, "span kind", SpanDefinition.Kind.values()));
@@ -191,6 +216,7 @@ final class FindingReader {
           "an attribute needs either is or above, at_least or below",
           "add or remove one");
     }
+    checkStrings(map, "attribute of is");
     checkQuantities(map, FindingDefinition.COMPARISONS);
     find(map, "of", attributes);
     find(map, "attribute", attributes).forEach(attribute -> checkValue(map, attribute));
@@ -225,7 +251,7 @@ final class FindingReader {
     return names.stream().filter(attributes::containsKey).map(attributes::get).toList();
   }
 
-  private static void checkValue(YamlMap map, AttributeDefinition attribute) {
+  static void checkValue(YamlMap map, AttributeDefinition attribute) {
     if (FindingDefinition.COMPARISONS.stream().anyMatch(map::has) && !attribute.type().isNumber()) {
       map.problem("attribute", attribute.name() + " is not a number", "use is");
     }

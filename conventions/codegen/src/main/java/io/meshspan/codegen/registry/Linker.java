@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Resolves references between groups and files. */
 final class Linker {
@@ -48,16 +47,16 @@ final class Linker {
                     attribute.at(),
                     "unused attribute " + attribute.name(),
                     "reference it in a group, or remove it"));
-    List<YamlMap> findings =
-        Stream.concat(
-                drafts.stream().flatMap(draft -> draft.findings.stream()),
-                findingsOfSystems.stream())
-            .toList();
+    // Users' findings come last, so that a duplicate is reported in their file.
+    List<YamlMap> builtIn = new ArrayList<>();
+    List<YamlMap> own = new ArrayList<>();
+    drafts.forEach(draft -> (draft.isOwn ? own : builtIn).addAll(draft.findings));
+    builtIn.addAll(findingsOfSystems);
     return new Registry(
         families,
         shared,
         renamed(families),
-        new FindingReader(problems, families).read(findings),
+        new FindingReader(problems, families).read(builtIn, own),
         systems);
   }
 
@@ -117,6 +116,11 @@ final class Linker {
                       metric.at()))
           .ifPresent(metrics::add);
     }
+    if (draft.isOwn && spans.isEmpty()) {
+      problems.add(draft.at, "the family has no span", "add a group with \"type: span\"");
+    }
+    List<String> kinds =
+        draft.findings.stream().map(each -> NameRules.without("finding", each.text("id"))).toList();
     return new FamilyDefinition(
         draft.id,
         draft.displayName,
@@ -125,6 +129,10 @@ final class Linker {
         spans,
         eventsInOrder,
         metrics,
+        draft.charts.stream()
+            .flatMap(each -> ChartReader.read(each, spans, kinds).stream())
+            .toList(),
+        draft.isOwn,
         draft.at);
   }
 
@@ -172,11 +180,16 @@ final class Linker {
   private Optional<AttributeDefinition> resolve(ParsedFile draft, Word ref) {
     AttributeDefinition attribute = attributes.get(ref.text());
     if (attribute == null) {
-      unknown(ref, "attribute", "define it in the first group of this file, or in shared.yaml");
+      unknown(
+          ref,
+          "attribute",
+          "define it in the first group of this file, or "
+              + (draft.isOwn ? "name a built-in one" : "in shared.yaml"));
       return Optional.empty();
     }
     used.add(attribute.name());
-    if (!attribute.family().equals(draft.id)
+    if (!draft.isOwn
+        && !attribute.family().equals(draft.id)
         && !attribute.family().equals(FamilyDefinition.SHARED)) {
       problems.add(
           ref.at(),

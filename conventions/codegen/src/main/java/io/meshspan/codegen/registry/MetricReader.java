@@ -27,9 +27,8 @@ final class MetricReader {
 
   Optional<ParsedFile.MetricDraft> read(YamlMap map) {
     String name = FileReader.nameFromId(map, "metric.");
-    map.required("stability");
     map.required("instrument");
-    if (!map.required("metric_name").equals(name)) {
+    if (map.has("metric_name") && !map.text("metric_name").equals(name)) {
       map.problem("metric_name", "the name differs from the id", "name it " + name);
     }
     MetricDefinition.Instrument instrument =

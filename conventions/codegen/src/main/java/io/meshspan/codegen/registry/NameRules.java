@@ -29,12 +29,13 @@ final class NameRules {
           """
           nodeId failed attribute event link trace context span run call callAsync result close
           closeAt isOff measure setText setTexts setLong setDouble setBoolean setEnum setOutcome self
+          setLongs failedWithoutMessage isRecording
           """
               + OBJECT_METHODS);
 
   private static final Set<String> FAMILY_METHODS =
       words(
-          "with continuing root linkedTo startedAt as detached isOff start record self"
+          "with continuing root linkedTo startedAt as detached isOff start record self of"
               + OBJECT_METHODS);
 
   /** Packages and methods of the API. */
@@ -52,7 +53,8 @@ final class NameRules {
           AttributeKey Attributes Boolean Class Character Double Enum Error Exception Float Integer
           Iterable List Long Math MetricType Module Number Object Optional Override Package Process
           Record Runnable Runtime Short SpanFamily SpanKind SpanStart SpanType String System Thread
-          Throwable TypedSpan Void WireValue
+          Throwable TypedSpan Void WireValue Deprecated Meshspan MeshspanExtension OwnFamily
+          SpanAssert SpansAssert
           """);
 
   private NameRules() {}

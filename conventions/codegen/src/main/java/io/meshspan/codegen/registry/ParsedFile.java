@@ -7,6 +7,7 @@ import java.util.List;
 /** A parsed file with unresolved references. */
 final class ParsedFile {
   final String id;
+  final boolean isOwn;
   final String displayName;
   final Descriptions text;
   final Location at;
@@ -16,9 +17,11 @@ final class ParsedFile {
   final List<EventDraft> events = new ArrayList<>();
   final List<MetricDraft> metrics = new ArrayList<>();
   final List<YamlMap> findings = new ArrayList<>();
+  final List<YamlMap> charts = new ArrayList<>();
 
-  ParsedFile(String id, String displayName, Descriptions text, Location at) {
-    this.id = id;
+  ParsedFile(RegistrySource source, String displayName, Descriptions text, Location at) {
+    this.id = source.id();
+    this.isOwn = source.isOwn();
     this.displayName = displayName;
     this.text = text;
     this.at = at;

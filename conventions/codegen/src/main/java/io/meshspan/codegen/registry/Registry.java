@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * registry.families().forEach(family -> System.out.println(family.id()));
  * }</pre>
  *
- * @param families sorted by ID
+ * @param families the built-in ones sorted by ID, then the user's
  * @param shared attributes that several families use
  * @param renamed former names of attributes
  * @param findings the kinds of findings of all families and systems
@@ -51,6 +51,10 @@ public record Registry(
    * @throws InvalidRegistryException if it is invalid
    */
   public static Registry load() {
+    return read(builtIn());
+  }
+
+  static List<RegistrySource> builtIn() {
     URL schema = Registry.class.getClassLoader().getResource(FOLDER + "registry.schema.json");
     if (schema == null) {
       throw new IllegalStateException(
@@ -59,11 +63,11 @@ public record Registry(
     try {
       URI uri = URI.create(schema.toString().replace(" ", "%20"));
       if (!"jar".equals(uri.getScheme())) {
-        return load(Path.of(uri).getParent(), REPOSITORY_FOLDER);
+        return sourcesIn(Path.of(uri).getParent(), REPOSITORY_FOLDER);
       }
       String jar = uri.getRawSchemeSpecificPart().replaceFirst("!/.*", "");
       try (FileSystem files = FileSystems.newFileSystem(Path.of(URI.create(jar)), Map.of())) {
-        return load(files.getPath("/" + FOLDER), REPOSITORY_FOLDER);
+        return sourcesIn(files.getPath("/" + FOLDER), REPOSITORY_FOLDER);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the registry at " + schema, e);
@@ -79,6 +83,10 @@ public record Registry(
    * @throws IOException if the folder cannot be read
    */
   public static Registry load(Path folder, String shownAs) throws IOException {
+    return read(sourcesIn(folder, shownAs));
+  }
+
+  private static List<RegistrySource> sourcesIn(Path folder, String shownAs) throws IOException {
     List<RegistrySource> sources = new ArrayList<>();
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.sorted().toList()) {
@@ -89,7 +97,7 @@ public record Registry(
         }
       }
     }
-    return read(sources);
+    return sources;
   }
 
   /**
@@ -108,10 +116,19 @@ public record Registry(
     for (RegistrySource source : families) {
       new FileReader(problems, source, systems).read().ifPresent(drafts::add);
     }
+    if (sources.stream().anyMatch(RegistrySource::isOwn)) {
+      // References to an unreadable group would bury the one mistake that the user made.
+      problems.throwIfAny();
+    }
     Registry registry = new Linker(problems, drafts).link(systems, reader.findings);
     reader.checkCommands(registry.findings());
     problems.throwIfAny();
     return registry;
+  }
+
+  /** Returns the families that a user has defined. */
+  public List<FamilyDefinition> ownFamilies() {
+    return families.stream().filter(FamilyDefinition::isOwn).toList();
   }
 
   /** Returns the family with this ID. */

@@ -132,7 +132,10 @@ final class YamlMap {
     if (node instanceof ScalarNode scalar && scalar.getTag().equals(Tag.STR)) {
       return scalar.getValue().strip();
     }
-    problems.add(at(key), what + ": \"" + key + "\" must be a string", "put it in quotes");
+    problems.add(
+        at(key),
+        what + ": \"" + key + "\" must be a string",
+        node instanceof SequenceNode ? "write one value, not a list" : "put it in quotes");
     return "";
   }
 
@@ -145,9 +148,14 @@ final class YamlMap {
     return text;
   }
 
+  /** The parser knows only JSON's spelling, but YAML also has True and TRUE. */
+  static boolean isBoolean(ScalarNode scalar) {
+    return scalar.isPlain() && scalar.getValue().matches("(?i)true|false");
+  }
+
   boolean flag(String key) {
     Node node = values.get(key);
-    if (node instanceof ScalarNode scalar && scalar.getTag().equals(Tag.BOOL)) {
+    if (node instanceof ScalarNode scalar && isBoolean(scalar)) {
       return Boolean.parseBoolean(scalar.getValue());
     }
     if (node != null) {
@@ -164,7 +172,7 @@ final class YamlMap {
     if (node instanceof ScalarNode scalar
         && (scalar.getTag().equals(Tag.INT) || scalar.getTag().equals(Tag.FLOAT))) {
       try {
-        return Double.parseDouble(scalar.getValue());
+        return BigDecimal.valueOf(Double.parseDouble(scalar.getValue())).doubleValue();
       } catch (NumberFormatException e) {
         problems.add(at(key), what + ": \"" + key + "\" must be finite", "write a finite number");
         return otherwise;
@@ -186,6 +194,10 @@ final class YamlMap {
   }
 
   private Object plain(String key, Node node) {
+    if (node.isRecursive()) {
+      problem(key, "an alias refers to itself", "remove it");
+      return "";
+    }
     if (node instanceof MappingNode mapping) {
       Map<String, Object> plain = new LinkedHashMap<>();
       mapping.getValue().forEach(each -> plain.put(key(each), plain(key, each.getValueNode())));
@@ -199,7 +211,12 @@ final class YamlMap {
           BigDecimal.valueOf(number(key, node, 0)).stripTrailingZeros().toPlainString());
     }
     String text = ((ScalarNode) node).getValue().strip();
-    return node.getTag().equals(Tag.BOOL) ? Boolean.valueOf(text) : text;
+    return isBoolean((ScalarNode) node) ? Boolean.valueOf(text) : text;
+  }
+
+  /** Returns the mapping at a key. */
+  Optional<YamlMap> map(String key, List<String> allowed) {
+    return node(key).flatMap(node -> of(problems, file, node, key, allowed));
   }
 
   /** Returns the mapping, or list of mappings, at a key. */

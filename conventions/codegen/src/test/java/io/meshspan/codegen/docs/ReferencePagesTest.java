@@ -21,6 +21,7 @@ class ReferencePagesTest {
     "commands.md",
     "compatibility.md",
     "configuration-file.md",
+    "family-format.md",
     "faults.md",
     "files.md",
     "jaeger-api.md",

@@ -4,10 +4,10 @@ package io.meshspan.testing;
 
 /** Entry points of the assertions on each component family. */
 abstract sealed class FamilyAsserts permits SpansAssert {
-  abstract Recorded recorded();
+  abstract SpansAssert spans();
 
   /** How the sea's level is measured. */
   public TideAssert tide() {
-    return new TideAssert(recorded());
+    return new TideAssert(spans());
   }
 }

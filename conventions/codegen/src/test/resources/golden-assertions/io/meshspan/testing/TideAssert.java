@@ -9,10 +9,10 @@ import java.util.List;
 
 /** Assertions on spans: Tide gauges. */
 public final class TideAssert {
-  private final Recorded recorded;
+  private final SpansAssert spans;
 
-  TideAssert(Recorded recorded) {
-    this.recorded = recorded;
+  TideAssert(SpansAssert spans) {
+    this.spans = spans;
   }
 
   /**
@@ -21,18 +21,18 @@ public final class TideAssert {
    * <p>Takes readings and makes one level of them.
    */
   public MeasurementAssert measurement() {
-    return new MeasurementAssert(recorded).exists();
+    return new MeasurementAssert(spans);
   }
 
   /** Asserts that no {@code tide.measure} span was recorded. */
   public void noMeasurement() {
-    recorded.hasNone("tide.measure");
+    spans.hasNoSpan("tide.measure");
   }
 
   /** Assertions that must all hold for the same {@code tide.measure} span. */
   public static final class MeasurementAssert extends SpanAssert<MeasurementAssert> {
-    private MeasurementAssert(Recorded recorded) {
-      super(recorded, "tide.measure");
+    private MeasurementAssert(SpansAssert spans) {
+      super(spans, "tide.measure");
     }
 
     /**

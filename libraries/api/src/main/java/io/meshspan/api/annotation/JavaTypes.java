@@ -1,9 +1,14 @@
 package io.meshspan.api.annotation;
 
+import io.meshspan.api.catalog.AttributeDescription;
 import io.meshspan.api.catalog.SpanUse;
 import io.meshspan.api.catalog.SpanUse.Shape;
 import io.meshspan.api.core.TypedSpan;
+import io.meshspan.api.core.WireValue;
+import io.opentelemetry.api.common.AttributeKey;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Objects;
 import java.util.Set;
 
 /** Converts Java types and values of annotated methods to those of the typed API. */
@@ -56,6 +61,45 @@ final class JavaTypes {
       return value instanceof Number number ? number.doubleValue() : Double.NaN;
     }
     return value instanceof String[] texts ? Arrays.asList(texts) : value;
+  }
+
+  /** Sets an attribute that the span does not declare. Other objects are recorded as their text. */
+  static void setPlain(TypedSpan<?> span, AttributeDescription attribute, Object value) {
+    String key = attribute.key();
+    try {
+      if (!span.span().isRecording()) {
+        return;
+      }
+      switch (attribute.type()) {
+        case LONG -> span.attribute(AttributeKey.longKey(key), ((Number) value).longValue());
+        case DOUBLE -> span.attribute(AttributeKey.doubleKey(key), ((Number) value).doubleValue());
+        case BOOLEAN -> span.attribute(AttributeKey.booleanKey(key), (Boolean) value);
+        case LONG_LIST ->
+            span.attribute(
+                AttributeKey.longArrayKey(key),
+                Arrays.stream((long[]) value).limit(TypedSpan.MAX_LIST_SIZE).boxed().toList());
+        case STRING, STRING_LIST, ENUM -> setTexts(span, key, convert(value, Object.class));
+      }
+    } catch (Throwable e) { // such as a concurrent modification
+      span.attribute(AttributeKey.stringKey(key), null); // counts it as missing
+    }
+  }
+
+  /** Only collections become lists: another Iterable may be a path, or be readable only once. */
+  private static void setTexts(TypedSpan<?> span, String key, Object value) {
+    if (value instanceof Collection<?> values) {
+      span.attribute(
+          AttributeKey.stringArrayKey(key),
+          values.stream()
+              .limit(TypedSpan.MAX_LIST_SIZE)
+              .map(JavaTypes::text)
+              .filter(Objects::nonNull)
+              .toList());
+    } else {
+      span.attribute(
+          AttributeKey.stringKey(key),
+          value instanceof WireValue member ? member.wireValue() : text(value));
+    }
   }
 
   private static String text(Object value) {

@@ -15,9 +15,10 @@ import java.lang.annotation.Target;
 @Target(ElementType.PARAMETER)
 public @interface SpanAttribute {
   /**
-   * The attribute's name in the registry, for example {@code raft.term}. By default the parameter
-   * must have the name of the attribute's setter, for example {@code term}; {@code Meshspan.traced}
-   * then needs classes that were compiled with {@code -parameters}.
+   * The attribute's name: one that the span declares, such as {@code raft.term}, or one of your own
+   * outside of the family's namespace. By default the parameter must have the name of the
+   * attribute's setter, for example {@code term}; {@code Meshspan.traced} then needs classes that
+   * were compiled with {@code -parameters}.
    */
   String value() default "";
 }

@@ -7,10 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Records each call of the method as a span of the registry. Exceptions are recorded and rethrown.
- * If the method returns a {@code CompletionStage}, the span ends when the stage completes. It does
- * not wait for other asynchronous results, such as {@code Future} or {@code Mono}; the compiler
- * reports those.
+ * Records each call of the method as a span. Exceptions are recorded and rethrown. If the method
+ * returns a {@code CompletionStage}, the span ends when the stage completes. It does not wait for
+ * other asynchronous results, such as {@code Future} or {@code Mono}; the compiler reports those.
  *
  * <pre>{@code
  * @Traced("raft.leader_election")
@@ -25,6 +24,9 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface Traced {
-  /** The span's name in the registry, for example {@code raft.leader_election}. */
+  /**
+   * The span's name. With the prefix of a built-in family or of your own, it must be one of that
+   * family's spans, such as {@code raft.leader_election}. Any other name gives a plain span.
+   */
   String value();
 }

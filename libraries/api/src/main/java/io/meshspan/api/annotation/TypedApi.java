@@ -1,21 +1,41 @@
 package io.meshspan.api.annotation;
 
 import io.meshspan.api.catalog.AttributeDescription;
+import io.meshspan.api.catalog.OwnFamily;
 import io.meshspan.api.catalog.SpanDescription;
+import io.meshspan.api.core.SpanStart;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.function.Function;
 
 /** Reflective access to the generated families, by the names in the catalogue. */
 final class TypedApi {
   private final Object spans;
 
+  private final Method ownFactory; // null for the built-in families
+
   TypedApi(Object spans) {
+    this(spans, null);
+  }
+
+  private TypedApi(Object spans, Method ownFactory) {
     this.spans = spans;
+    this.ownFactory = ownFactory;
+  }
+
+  /** Returns the access to a family of the application. */
+  TypedApi of(OwnFamily family, ClassLoader loader) throws ClassNotFoundException {
+    return new TypedApi(spans, declared(Class.forName(family.className(), true, loader), "of"));
+  }
+
+  PlainSpans plain() {
+    Function<SpanStart, PlainSpans> constructor = PlainSpans::new;
+    return (PlainSpans) call(declared(spans.getClass(), "family"), spans, constructor);
   }
 
   Object family(SpanDescription span) {
-    return call(familyMethod(span), spans);
+    return ownFactory == null ? call(familyMethod(span), spans) : call(ownFactory, null, spans);
   }
 
   Method start(SpanDescription span) {
@@ -37,7 +57,7 @@ final class TypedApi {
 
   private Method familyMethod(SpanDescription span) {
     try {
-      return spans.getClass().getMethod(span.familyMethod());
+      return ownFactory != null ? ownFactory : spans.getClass().getMethod(span.familyMethod());
     } catch (NoSuchMethodException e) {
       throw new IllegalStateException(spans.getClass() + " has no " + span.familyMethod(), e);
     }

@@ -16,7 +16,7 @@ import java.util.List;
  * @param max the maximum; positive infinity if unbounded
  * @param members the values of an enumeration; empty for other types
  * @param examples values of its type: String, Long, Double, Boolean or a list of String; never
- *     empty
+ *     empty for a built-in attribute
  */
 public record AttributeDescription(
     String key,
@@ -33,5 +33,21 @@ public record AttributeDescription(
   public AttributeDescription {
     members = List.copyOf(members);
     examples = List.copyOf(examples);
+  }
+
+  /** Describes only the name and the type. */
+  static AttributeDescription of(String key, ValueType type, String setter, List<String> members) {
+    return new AttributeDescription(
+        key,
+        type,
+        "",
+        "",
+        setter,
+        false,
+        false,
+        Double.NEGATIVE_INFINITY,
+        Double.POSITIVE_INFINITY,
+        members,
+        List.of());
   }
 }

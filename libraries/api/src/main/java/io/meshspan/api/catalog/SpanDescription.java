@@ -8,7 +8,8 @@ import java.util.List;
  *
  * @param name the span's name, for example {@code raft.leader_election}
  * @param family the family's ID, for example {@code raft}
- * @param familyMethod the method of {@code Meshspan} that returns the family
+ * @param familyMethod the method of {@code Meshspan} that returns the family; empty unless it is
+ *     built in
  * @param method the family's method that starts the span, with the required attributes in order
  * @param brief a one-sentence description
  * @param kinds the supported span kinds; the first is the default

@@ -1,5 +1,6 @@
 package io.meshspan.api.catalog;
 
+import io.opentelemetry.api.trace.SpanKind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -12,10 +13,14 @@ import java.util.stream.Stream;
  * Maps the parameters of a method with {@code @Traced} to span attributes. The annotation processor
  * and the instrumentation at run time share these rules, so they do not use reflection.
  *
- * @param span the span
- * @param attributes the attribute of each annotated parameter, in order
+ * @param span the span; its family is empty if no family declares it
+ * @param attributes the attribute of each annotated parameter, in order; its setter is empty if the
+ *     span does not declare it
  */
 public record SpanUse(SpanDescription span, List<AttributeDescription> attributes) {
+  /** Names that differ by more characters are different words. */
+  private static final int MAX_TYPO_EDITS = 2;
+
   public SpanUse {
     attributes = List.copyOf(attributes);
   }
@@ -89,9 +94,31 @@ public record SpanUse(SpanDescription span, List<AttributeDescription> attribute
    */
   public static Optional<SpanUse> check(
       String spanName, List<Parameter> parameters, EnumTypes enumTypes, List<Problem> problems) {
-    Optional<SpanDescription> span = SpanCatalog.find(spanName);
+    return check(spanName, Optional.empty(), parameters, enumTypes, problems);
+  }
+
+  /**
+   * Checks the annotations of a method. A name with the prefix of a family must be one of its
+   * spans; any other name is a plain span.
+   *
+   * @param own the application's family with the prefix of this name, if it has one
+   */
+  public static Optional<SpanUse> check(
+      String spanName,
+      Optional<OwnFamily> own,
+      List<Parameter> parameters,
+      EnumTypes enumTypes,
+      List<Problem> problems) {
+    List<SpanDescription> known = own.map(OwnFamily::spans).orElseGet(SpanCatalog::spans);
+    boolean isPlain =
+        !spanName.isBlank()
+            && known.stream().noneMatch(each -> each.family().equals(namespaceOf(spanName)));
+    Optional<SpanDescription> span =
+        isPlain
+            ? Optional.of(plain(spanName))
+            : known.stream().filter(each -> each.name().equals(spanName)).findFirst();
     if (span.isEmpty()) {
-      List<String> names = SpanCatalog.spans().stream().map(SpanDescription::name).toList();
+      List<String> names = known.stream().map(SpanDescription::name).toList();
       problems.add(
           new Problem(
               Problem.METHOD,
@@ -99,10 +126,32 @@ public record SpanUse(SpanDescription span, List<AttributeDescription> attribute
       return Optional.empty();
     }
     int before = problems.size();
+    EnumTypes enums =
+        own.isPresent() ? (any, attribute) -> own.get().enumType(attribute) : enumTypes;
     List<AttributeDescription> attributes =
-        new Checker(span.get(), enumTypes, problems).attributesOf(parameters);
+        new Checker(span.get(), enums, problems).attributesOf(parameters);
     return problems.size() == before
         ? Optional.of(new SpanUse(span.get(), attributes))
+        : Optional.empty();
+  }
+
+  /** Returns the text before the first dot, or "". */
+  static String namespaceOf(String name) {
+    return name.substring(0, Math.max(0, name.indexOf('.')));
+  }
+
+  private static SpanDescription plain(String name) {
+    return new SpanDescription(
+        name, "", "", "", "", List.of(SpanKind.INTERNAL), List.of(), List.of(), List.of());
+  }
+
+  /** Returns the built-in span whose name this plain span nearly has. */
+  public Optional<String> similarSpan() {
+    return span.family().isEmpty()
+        ? NearestName.to(
+            span.name(),
+            SpanCatalog.spans().stream().map(SpanDescription::name).toList(),
+            MAX_TYPO_EDITS)
         : Optional.empty();
   }
 
@@ -125,19 +174,21 @@ public record SpanUse(SpanDescription span, List<AttributeDescription> attribute
 
     List<AttributeDescription> attributesOf(List<Parameter> parameters) {
       List<AttributeDescription> attributes = new ArrayList<>();
-      Set<AttributeDescription> seen = new HashSet<>();
+      Set<String> seen = new HashSet<>();
       for (int i = 0; i < parameters.size(); i++) {
         Optional<AttributeDescription> found = find(parameters.get(i), i);
         if (found.isPresent()) {
-          checkType(found.get(), parameters.get(i).type(), i);
-          if (!seen.add(found.get())) {
+          if (!found.get().setter().isEmpty()) {
+            checkType(found.get(), parameters.get(i).type(), i);
+          }
+          if (!seen.add(found.get().key())) {
             add(i, found.get().key() + " is given twice; remove one of them");
           }
           attributes.add(found.get());
         }
       }
       for (AttributeDescription required : span.required()) {
-        if (!seen.contains(required)) {
+        if (!seen.contains(required.key())) {
           add(
               Problem.METHOD,
               span.name()
@@ -160,6 +211,10 @@ public record SpanUse(SpanDescription span, List<AttributeDescription> attribute
       String requested = isNamed ? parameter.attribute() : parameter.name();
       Optional<AttributeDescription> found =
           all().filter(a -> (isNamed ? a.key() : a.setter()).equals(requested)).findFirst();
+      if (found.isEmpty() && (span.family().isEmpty() || (isNamed && isUnrelated(requested)))) {
+        return Optional.of(
+            AttributeDescription.of(requested, typeOf(parameter.type().shape()), "", List.of()));
+      }
       if (found.isEmpty()) {
         List<String> names =
             all().map(isNamed ? AttributeDescription::key : AttributeDescription::setter).toList();
@@ -168,6 +223,25 @@ public record SpanUse(SpanDescription span, List<AttributeDescription> attribute
             span.name() + " has no attribute \"" + requested + "\"" + suggestion(requested, names));
       }
       return found;
+    }
+
+    /** Whether a key is the application's own, rather than a mistyped one of the span. */
+    private boolean isUnrelated(String key) {
+      return !namespaceOf(key).equals(span.family())
+          && all().noneMatch(each -> each.setter().equals(key))
+          && NearestName.to(key, all().map(AttributeDescription::key).toList(), MAX_TYPO_EDITS)
+              .isEmpty();
+    }
+
+    private static ValueType typeOf(Shape shape) {
+      return switch (shape) {
+        case WHOLE -> ValueType.LONG;
+        case REAL -> ValueType.DOUBLE;
+        case TRUTH, BOXED_TRUTH -> ValueType.BOOLEAN;
+        case TEXTS -> ValueType.STRING_LIST;
+        case LONGS -> ValueType.LONG_LIST;
+        case TEXT, ENUM, OTHER -> ValueType.STRING;
+      };
     }
 
     private void checkType(AttributeDescription attribute, Type type, int index) {

@@ -3,6 +3,7 @@ package io.meshspan.api.core;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.trace.SpanKind;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,13 +26,16 @@ public final class SpanType {
   private final boolean isCounted;
   private final Attributes labels;
   private final Map<String, Attributes> labelsByOutcome;
+  private final List<String> errorOutcomes;
+  private final boolean hasErrorOutcomes;
 
   private SpanType(
       String family,
       String name,
       List<SpanKind> kinds,
       List<MetricType> counters,
-      Map<String, Attributes> labelsByOutcome) {
+      Map<String, Attributes> labelsByOutcome,
+      List<String> errorOutcomes) {
     this.family = family;
     this.name = name;
     this.kinds = kinds;
@@ -40,6 +44,8 @@ public final class SpanType {
     isCounted = !counters.isEmpty();
     this.labels = Attributes.of(FAMILY, family, OPERATION, name);
     this.labelsByOutcome = labelsByOutcome;
+    this.errorOutcomes = errorOutcomes;
+    hasErrorOutcomes = !errorOutcomes.isEmpty();
   }
 
   /**
@@ -54,7 +60,7 @@ public final class SpanType {
     SpanKind[] kinds = new SpanKind[otherKinds.length + 1];
     kinds[0] = kind;
     System.arraycopy(otherKinds, 0, kinds, 1, otherKinds.length);
-    return new SpanType(family, name, List.of(kinds), List.of(), Map.of());
+    return new SpanType(family, name, List.of(kinds), List.of(), Map.of(), List.of());
   }
 
   /** Adds the possible outcomes of the operation, which become a metric attribute. */
@@ -64,12 +70,19 @@ public final class SpanType {
       byOutcome.put(
           outcome.wireValue(), labels.toBuilder().put(OUTCOME, outcome.wireValue()).build());
     }
-    return new SpanType(family, name, kinds, counters, Map.copyOf(byOutcome));
+    return new SpanType(family, name, kinds, counters, Map.copyOf(byOutcome), errorOutcomes);
+  }
+
+  /** Makes one of the outcomes an error: a span that ends with it gets the status ERROR. */
+  public SpanType failingOn(WireValue outcome) {
+    List<String> errors = new ArrayList<>(errorOutcomes);
+    errors.add(outcome.wireValue());
+    return new SpanType(family, name, kinds, counters, labelsByOutcome, List.copyOf(errors));
   }
 
   /** Adds counters that are incremented by each ended span. */
   public SpanType counting(MetricType... counting) {
-    return new SpanType(family, name, kinds, List.of(counting), labelsByOutcome);
+    return new SpanType(family, name, kinds, List.of(counting), labelsByOutcome, errorOutcomes);
   }
 
   /** The family's ID, for example {@code raft}. */
@@ -93,6 +106,14 @@ public final class SpanType {
 
   List<MetricType> counters() {
     return counters;
+  }
+
+  boolean hasErrorOutcomes() {
+    return hasErrorOutcomes;
+  }
+
+  boolean isError(String outcome) {
+    return outcome != null && errorOutcomes.contains(outcome);
   }
 
   boolean isCounted() {

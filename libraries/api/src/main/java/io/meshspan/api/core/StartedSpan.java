@@ -3,6 +3,7 @@ package io.meshspan.api.core;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.context.Context;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -143,7 +144,22 @@ abstract class StartedSpan {
       telemetry.reject(Rejection.CLOSED_TWICE, type.name());
       return false;
     }
+    if (type.hasErrorOutcomes()) {
+      failOnErrorOutcome();
+    }
     return instruments != null;
+  }
+
+  /** Only the last outcome counts, and a recorded failure says more than it. */
+  private void failOnErrorOutcome() {
+    String outcome = labels.get(SpanType.OUTCOME);
+    if (type.isError(outcome) && labels.get(SpanType.ERROR_TYPE) == null) {
+      label(outcome);
+      if (recording) {
+        put(SpanType.ERROR_TYPE, outcome);
+        guarded(() -> span.setStatus(StatusCode.ERROR, outcome));
+      }
+    }
   }
 
   private void measure(long nanosAgo) {
@@ -168,8 +184,12 @@ abstract class StartedSpan {
     return startTick != 0 || type.isCounted();
   }
 
+  private boolean needsLabels() {
+    return isMeasured() || type.hasErrorOutcomes();
+  }
+
   final void label(String errorType) {
-    if (isMeasured()) {
+    if (needsLabels()) {
       labels = type.withError(labels, errorType);
     }
   }
@@ -235,7 +255,7 @@ abstract class StartedSpan {
   /** Sets the operation's outcome, which also becomes a metric attribute. */
   protected final void setOutcome(AttributeKey<String> key, WireValue value) {
     setEnum(key, value);
-    if (value != null && !isOff() && isMeasured()) {
+    if (value != null && !isOff() && needsLabels()) {
       labels = type.withOutcome(labels, value.wireValue());
     }
   }

@@ -9,6 +9,7 @@ import io.opentelemetry.context.Context;
 import java.time.Instant;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import kotlin.internal.LowPriorityInOverloadResolution;
 
 /**
  * A span of one operation. It is started by its creation and, unless detached, current until it is
@@ -184,6 +185,7 @@ public abstract class TypedSpan<S extends TypedSpan<S>> extends StartedSpan
   // --- running code in the span
 
   /** Runs the action and closes the span. An exception is recorded and rethrown. */
+  @LowPriorityInOverloadResolution
   public final <X extends Throwable> void run(Action<? super S, X> action) throws X {
     try {
       action.run(self());
@@ -199,6 +201,7 @@ public abstract class TypedSpan<S extends TypedSpan<S>> extends StartedSpan
    * Calls the operation, closes the span and returns the result. An exception is recorded and
    * rethrown.
    */
+  @LowPriorityInOverloadResolution
   public final <T, X extends Throwable> T call(Operation<? super S, T, X> operation) throws X {
     try {
       return operation.call(self());
@@ -264,6 +267,16 @@ public abstract class TypedSpan<S extends TypedSpan<S>> extends StartedSpan
    */
   public final <T> T result(T value) {
     return value;
+  }
+
+  /** Only for Kotlin, where {@code span.run { }} resolves to it; see {@link KotlinCalls}. */
+  public final KotlinCalls.Run<S> getRun() {
+    return this::run;
+  }
+
+  /** Only for Kotlin, where {@code span.call { }} resolves to it; see {@link KotlinCalls}. */
+  public final KotlinCalls.Call<S> getCall() {
+    return this::call;
   }
 
   // --- ending

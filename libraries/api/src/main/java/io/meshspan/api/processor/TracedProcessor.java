@@ -1,11 +1,20 @@
 package io.meshspan.api.processor;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.meshspan.api.annotation.SpanAttribute;
 import io.meshspan.api.annotation.Traced;
+import io.meshspan.api.catalog.OwnFamily;
 import io.meshspan.api.catalog.SpanUse;
+import io.meshspan.api.catalog.UntracedMethods;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import javax.annotation.processing.AbstractProcessor;
 import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.SourceVersion;
@@ -15,9 +24,12 @@ import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.tools.Diagnostic;
+import javax.tools.StandardLocation;
 
 /** Checks methods with {@link Traced} against the registry. */
 public final class TracedProcessor extends AbstractProcessor {
+  private final Set<String> tracedClasses = new TreeSet<>();
+
   /** For the compiler. */
   public TracedProcessor() {}
 
@@ -37,6 +49,11 @@ public final class TracedProcessor extends AbstractProcessor {
     for (Element element : round.getElementsAnnotatedWith(Traced.class)) {
       if (element instanceof ExecutableElement method) {
         check(method);
+        tracedClasses.add(
+            processingEnv
+                .getElementUtils()
+                .getBinaryName((TypeElement) method.getEnclosingElement())
+                .toString());
       }
     }
     for (Element element : round.getElementsAnnotatedWith(SpanAttribute.class)) {
@@ -47,7 +64,36 @@ public final class TracedProcessor extends AbstractProcessor {
             "@SpanAttribute has no effect: its method is not annotated with @Traced");
       }
     }
+    if (round.processingOver() && !round.errorRaised()) {
+      writeIndex();
+    }
     return false; // other processors may use these annotations, too
+  }
+
+  /** Only the running application knows whether an agent or Spring applies the annotations. */
+  private void writeIndex() {
+    try (OutputStream out =
+        processingEnv
+            .getFiler()
+            .createResource(StandardLocation.CLASS_OUTPUT, "", UntracedMethods.INDEX)
+            .openOutputStream()) {
+      out.write((String.join("\n", tracedClasses) + "\n").getBytes(UTF_8));
+    } catch (IOException e) {
+      processingEnv
+          .getMessager()
+          .printMessage(Diagnostic.Kind.NOTE, "cannot write " + UntracedMethods.INDEX + ": " + e);
+    }
+  }
+
+  private Optional<OwnFamily> ownFamily(String spanName) {
+    return Stream.of(StandardLocation.CLASS_PATH, StandardLocation.CLASS_OUTPUT)
+        .flatMap(
+            place ->
+                OwnFamily.find(
+                    spanName,
+                    name -> processingEnv.getFiler().getResource(place, "", name).openInputStream())
+                    .stream())
+        .findFirst();
   }
 
   private void check(ExecutableElement method) {
@@ -67,8 +113,16 @@ public final class TracedProcessor extends AbstractProcessor {
       }
     }
     List<SpanUse.Problem> problems = new ArrayList<>();
-    SpanUse.check(
-        method.getAnnotation(Traced.class).value(), parameters, types::enumType, problems);
+    String name = method.getAnnotation(Traced.class).value();
+    SpanUse.check(name, ownFamily(name), parameters, types::enumType, problems)
+        .flatMap(SpanUse::similarSpan)
+        .ifPresent(
+            similar ->
+                print(
+                    Diagnostic.Kind.NOTE,
+                    method,
+                    Traced.class,
+                    "\"" + name + "\" is a plain span; did you mean \"" + similar + "\"?"));
     for (SpanUse.Problem problem : problems) {
       if (problem.parameter() == SpanUse.Problem.METHOD) {
         error(method, Traced.class, problem.message());

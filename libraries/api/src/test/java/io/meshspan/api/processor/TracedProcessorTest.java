@@ -38,8 +38,8 @@ class TracedProcessorTest {
             "@Traced(\"raft.leader_electoin\") void f();",
             "there is no span \"raft.leader_electoin\"; did you mean \"raft.leader_election\"?"),
         arguments(
-            "@Traced(\"quantum.entangle\") void f();",
-            "there is no span \"quantum.entangle\"; the names are in the reference"),
+            "@Traced(\"raft.quantum_entanglement\") void f();",
+            "there is no span \"raft.quantum_entanglement\"; the names are in the reference"),
         arguments(
             "@Traced(\"raft.leader_election\") void f(@SpanAttribute(\"raft.term\") long term);",
             "raft.leader_election needs raft.candidate.id; annotate the parameter that holds it"

@@ -2,8 +2,10 @@ package io.meshspan.sdk.redaction;
 
 import io.meshspan.api.catalog.AttributeDescription;
 import io.meshspan.api.catalog.EventDescription;
+import io.meshspan.api.catalog.OwnFamily;
 import io.meshspan.api.catalog.SpanCatalog;
 import io.meshspan.api.catalog.SpanDescription;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -60,7 +62,12 @@ final class AllowList {
   private final Set<String> ofResources = namesOfResources();
 
   AllowList() {
-    for (SpanDescription span : SpanCatalog.spans()) {
+    List<OwnFamily> own = OwnFamily.all();
+    // Built-in spans come last: an own family may know fewer members of a built-in attribute.
+    List<SpanDescription> spans = new ArrayList<>();
+    own.forEach(family -> spans.addAll(family.spans()));
+    spans.addAll(SpanCatalog.spans());
+    for (SpanDescription span : spans) {
       spansAndEvents.add(span.name());
       add(span.required());
       add(span.optional());
@@ -69,6 +76,7 @@ final class AllowList {
         add(event.attributes());
       }
     }
+    own.forEach(family -> addRules(family.strictRules(), rules));
     rules.putAll(namedRules());
   }
 
@@ -88,10 +96,14 @@ final class AllowList {
         rules.put(name, each.getKey());
       }
     }
-    for (Map.Entry<String, String> each : SpanCatalog.strictRules().entrySet()) {
+    addRules(SpanCatalog.strictRules(), rules);
+    return rules;
+  }
+
+  private static void addRules(Map<String, String> declared, Map<String, StrictRule> rules) {
+    for (Map.Entry<String, String> each : declared.entrySet()) {
       rules.put(each.getKey(), StrictRule.valueOf(each.getValue().toUpperCase(Locale.ROOT)));
     }
-    return rules;
   }
 
   /** The attributes that a resource keeps as they are. */

@@ -1,5 +1,6 @@
 package io.meshspan.sdk.redaction;
 
+import io.meshspan.api.catalog.OwnFamily;
 import io.meshspan.api.catalog.SpanCatalog;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,13 +22,16 @@ record SensitiveKeys(Set<String> names, List<String> prefixes) {
   }
 
   /**
-   * The registry's sensitive attributes, and additional ones.
+   * The sensitive attributes of built-in and own families, and additional ones.
    *
    * @param patterns names such as {@code customer.id}, or prefixes such as {@code customer.*}
    * @throws IllegalArgumentException for an invalid pattern
    */
   static SensitiveKeys ofRegistryAnd(List<String> patterns) {
     Set<String> names = new HashSet<>(SpanCatalog.sensitiveAttributes());
+    for (OwnFamily family : OwnFamily.all()) {
+      names.addAll(family.sensitiveAttributes());
+    }
     List<String> prefixes = new ArrayList<>();
     for (String pattern : patterns) {
       int star = pattern.indexOf(WILDCARD);

@@ -1,0 +1,149 @@
+package io.meshspan.codegen.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.meshspan.codegen.GeneratedFile;
+import io.meshspan.codegen.OutputFolder;
+import io.meshspan.codegen.java.OwnSources;
+import io.meshspan.codegen.json.RegistryJson;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class FamilyFolderTest {
+  @TempDir Path folder;
+  private String yaml;
+
+  @BeforeEach
+  void readTheFamily() throws IOException {
+    yaml = Files.readString(FamilyFormatTest.RELEASED.resolve("dht.yaml"));
+  }
+
+  private static List<GeneratedFile> generate(Path families) throws IOException {
+    return OwnSources.of(FamilyFolder.load(families), "com.example");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void aByteOrderMarkAndWindowsLineEndsChangeNothing(Charset charset) throws IOException {
+    Files.writeString(folder.resolve("dht.yaml"), "\uFEFF" + yaml.replace("\n", "\r\n"), charset);
+
+    assertThat(generate(folder)).isEqualTo(generate(FamilyFormatTest.RELEASED));
+  }
+
+  @Test
+  void booleansMayBeCapitalized() throws IOException {
+    Files.writeString(folder.resolve("dht.yaml"), yaml.replace("true", "True"));
+
+    assertThat(RegistryJson.withoutOpenTelemetry(FamilyFolder.load(folder)))
+        .isEqualTo(RegistryJson.withoutOpenTelemetry(FamilyFolder.load(FamilyFormatTest.RELEASED)));
+  }
+
+  @Test
+  void anUnreadableGroupIsTheOnlyMistake() throws IOException {
+    Files.writeString(folder.resolve("dht.yaml"), yaml.replaceFirst("type: span", "type: Span"));
+
+    assertThatThrownBy(() -> generate(folder))
+        .message()
+        .hasLineCount(1)
+        .contains("unsupported group type");
+  }
+
+  @Test
+  void anotherEncodingIsNamedWithItsLine() throws IOException {
+    Files.writeString(folder.resolve("dht.yaml"), yaml, StandardCharsets.ISO_8859_1);
+
+    assertThatThrownBy(() -> generate(folder)).hasMessageContaining("line 9 is not UTF-8 text");
+  }
+
+  @Test
+  void theCopiesOfEditorsAndConfigMapsAreSkipped() throws IOException {
+    Files.createDirectory(folder.resolve("..data"));
+    for (String name : List.of("dht.yml", "dht.yaml~", "._dht.yaml", "..data/dht.yaml")) {
+      Files.writeString(folder.resolve(name), yaml);
+    }
+
+    assertThat(FamilyFolder.load(folder).ownFamilies())
+        .extracting(FamilyDefinition::id)
+        .containsExactly("dht");
+  }
+
+  @Test
+  void aMissingOrEmptyFolderIsAnError() {
+    assertThatThrownBy(() -> generate(folder)).hasMessageContaining("has no family");
+    assertThatThrownBy(() -> generate(folder.resolve("typo")))
+        .hasMessageContaining("there is no readable folder");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"raft", "shared", "http"})
+  void aBuiltInNameIsRefused(String name) throws IOException {
+    Files.writeString(folder.resolve(name + ".yaml"), yaml.replace("dht", name));
+
+    assertThatThrownBy(() -> generate(folder))
+        .hasMessageContaining(name + ".yaml:1:1: the family name " + name + " is built in");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      type: int,                   | type: integer,               | 13:30: an attribute: unknown type "integer"
+      outcome: true                | outcome: false               | only an outcome has members that are errors
+      finding.dht-slow-refresh     | finding.slow-disk            | duplicate finding slow-disk
+      sentence: "{subject} takes   | title: "{subject} takes      | it would never be reported
+      causes: [latency]            | causes: latency              | "causes" must be a list
+      words: {dht.result:          | words: &a {b: *a, c:         | an alias refers to itself
+      above: 20                    | above: 1e999                 | must be finite
+      value: dht.hops              | value: dht.key               | value cannot be "dht.key"; use one of duration, count, errors, dht.hops, dht.wait
+      attribute: dht.hops, above   | attribute: [dht.hops], above | write one value, not a list
+      span_kind: client,           | span_kind: [client],         | write one value, not a list
+      statistic: max               | statistic: p99               | statistic cannot be "p99"
+      is: found}                   | is: fuond}                   | use one of found, gave_up
+      findings: [dht-failed        | findings: [dht-faild         | findings cannot be
+      java_enum: LookupOutcome     | java_enum: EbpfRuntime       | duplicate Java type EbpfRuntime
+      level: required              | level: required, java: start | reserved Java name start
+      span.dht.refresh_table, type | span.dht.typed, type         | reserved Java type TypedSpan
+      """)
+  void aMistakeIsReportedInTheUsersFile(String right, String wrong, String message)
+      throws IOException {
+    Files.writeString(folder.resolve("dht.yaml"), yaml.replace(right, wrong));
+
+    assertThatThrownBy(() -> generate(folder))
+        .hasMessageContaining(message)
+        .isInstanceOfSatisfying(
+            InvalidRegistryException.class,
+            e ->
+                assertThat(e.problems())
+                    .allMatch(
+                        each -> each.at().file().endsWith("/dht.yaml") && each.at().line() > 1));
+  }
+
+  @Test
+  void anUpdateDeletesItsOldFilesButNeverTouchesOthers() throws IOException {
+    Registry registry = FamilyFolder.load(FamilyFormatTest.RELEASED);
+    OutputFolder.update(folder, OwnSources.of(registry, "old"));
+    Path foreign =
+        Files.writeString(folder.resolve("main/java/Lexer.java"), "// Generated from Lexer.g4");
+
+    OutputFolder.update(folder, OwnSources.of(registry, "next"));
+
+    assertThat(foreign).exists();
+    assertThat(folder.resolve("main/java/old/dht")).isEmptyDirectory();
+    Path own = Files.writeString(folder.resolve("main/java/next/dht/DhtSpans.java"), "// mine");
+    assertThatThrownBy(() -> OutputFolder.update(folder, OwnSources.of(registry, "next")))
+        .hasMessageContaining("Meshspan did not generate it");
+    assertThat(own).hasContent("// mine");
+  }
+}
